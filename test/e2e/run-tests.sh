@@ -385,7 +385,7 @@ tell() { # TASK
 }
 is_nowhere() { # SECRET TASK
   local places
-  tell "$2" >"$work/told" && places=$(find_secret "$1" "$work/told" "$work/traffic") || return
+  tell "$2" >"$work/told" && places=$(find_secret "$1" "$work/told" "$work/traffic.pcap") || return
   echo "$places"
   [[ -z $places ]]
 }
@@ -393,12 +393,12 @@ is_nowhere() { # SECRET TASK
 # Records what the nodes send each other on this machine, but not the requests of clients. The buffer has 64 MiB, because
 # a busy machine reads it late.
 record_traffic() {
-  tcpdump -i lo -B 65536 -U -Z root -w "$work/traffic" not port 8080 2>"$work/tcpdump" &
+  tcpdump -i lo -B 65536 -U -Z root -w "$work/traffic.pcap" not port 8080 2>"$work/tcpdump" &
   recorder=$!
   wait_for 10 grep "listening on lo" "$work/tcpdump"
 }
 # The kernel hands packets over with a delay of up to one second.
-is_recorded() { [[ -n $(test/e2e/find_secret.py "$1" "$work/traffic") ]]; }
+is_recorded() { [[ -n $(test/e2e/find_secret.py "$1" "$work/traffic.pcap") ]]; }
 end_recording() {
   kill "$recorder"
   wait "$recorder"
@@ -435,7 +435,7 @@ secrets() {
   check "the recorded traffic contains connections to coordinators" wait_for 10 is_recorded coordinator.zkp.internal
   check "tcpdump has missed nothing" end_recording
   check "a private input is nowhere when its task has failed" is_nowhere "$secret" "$id"
-  check "nobody can read the task's id in it" test -z "$(test/e2e/find_secret.py "$id" "$work/traffic")"
+  check "nobody can read the task's id in it" test -z "$(test/e2e/find_secret.py "$id" "$work/traffic.pcap")"
   replace_key
 }
 

@@ -4,10 +4,10 @@
 import { strict as assert } from "node:assert";
 import { join } from "node:path";
 import * as snarkjs from "snarkjs";
-import { check, file, readJson, runChecks, zkpOk } from "./tools.mjs";
+import { check, file, here, readJson, runChecks, zkpOk } from "./tools.mjs";
 import { checkCircuit } from "./witness.mjs";
 
-const product = (ending) => join(import.meta.dirname, "../../src/prover/iden3/testdata", `product.${ending}`);
+const product = (ending) => join(here, "../../src/prover/iden3/testdata", `product.${ending}`);
 
 await runChecks("arm64", async () => {
   await check("snarkjs verifies the proof of a witness and a key that circom and snarkjs made", async () => {

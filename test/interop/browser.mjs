@@ -7,11 +7,13 @@ import { startDev } from "./network.mjs";
 import { file } from "./tools.mjs";
 
 const types = { ".html": "text/html", ".js": "text/javascript" };
-export const hasBrowser = () => !spawnSync("chromium", ["--version"]).error;
+// Ubuntu's Chromium is a snap, which cannot use the scratch folder.
+export const hasBrowser = () => /^Chromium (?!.*snap)/.test(spawnSync("chromium", ["--version"]).stdout);
 
 function open(url) {
   const options = ["--headless", "--no-sandbox", "--disable-gpu", `--user-data-dir=${file("browser")}`];
-  return spawn("chromium", [...options, url], { stdio: "ignore", detached: true });
+  const offline = ["--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+  return spawn("chromium", [...options, ...offline, url], { stdio: "ignore", detached: true });
 }
 // All of its processes at once, as the kernel does when memory is short.
 async function kill(browser) {

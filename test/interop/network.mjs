@@ -98,7 +98,7 @@ async function checkPublishedCircuit(url, { verificationKey }) {
   });
   await check("the first task gives the inputs their names", async () => {
     const schema = schemaOf("commitment");
-    assert.deepEqual(schema.required.toSorted(), Object.keys(commitmentInputs).toSorted());
+    assert.deepEqual([...schema.required].sort(), Object.keys(commitmentInputs).sort());
     const { salt, ...others } = commitmentInputs;
     assert.deepEqual(await refused(url, { ...others, label: ["1", "2"], slat: salt }), [
       "/inputs/label: has 2 values, want 1",
@@ -110,7 +110,7 @@ async function checkPublishedCircuit(url, { verificationKey }) {
     for (const name of ["symbols", "commitment"]) {
       zkpOk("circuit", "add", name, ...published(), "--sym", file("circuit.sym"), "--url", url);
       const { properties } = schemaOf(name);
-      assert.deepEqual(Object.keys(properties).toSorted(), Object.keys(commitmentInputs).toSorted());
+      assert.deepEqual(Object.keys(properties).sort(), Object.keys(commitmentInputs).sort());
       assert.deepEqual(properties.salt.type, ["string", "integer"]);
     }
   });

@@ -1,7 +1,7 @@
 // Private proving: three operators, each with a network of its own, prove together. snarkjs accepts the proofs, and the
 // witness is in no operator's memory, files, logs or messages.
 import { strict as assert } from "node:assert";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -13,10 +13,10 @@ import { provePrivately } from "../../clients/js/dist/node.js";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { startDev } from "./network.mjs";
 import { proveInPage, startOperators, toJson, writeConfiguration } from "./operators.mjs";
-import { check, circuitPath, compileCircuit, file, readJson, skip, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { check, circuitPath, compileCircuit, file, here, readJson, skip, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 
-const client = join(import.meta.dirname, "../../clients/js");
-const findSecret = join(import.meta.dirname, "../e2e/find_secret.py");
+const client = join(here, "../../clients/js");
+const findSecret = join(here, "../e2e/find_secret.py");
 const packages = dirname(createRequire(import.meta.url).resolve("circomlib/package.json"));
 
 // A number below 2^250 that is found nowhere by chance.
@@ -48,7 +48,7 @@ async function snarkjsAccepts(name) {
 // Where the operators, or whoever transports their messages, could read the number.
 function placesOf(secret, operators) {
   const processes = operators.flatMap(({ child }) => ["--process", child.pid]);
-  const files = [...operators.map(({ name }) => file(name)), file("traffic")];
+  const files = [...operators.map(({ name }) => file(name)), file("traffic.pcap")];
   return execFileSync(findSecret, [String(secret), ...files, ...processes], { encoding: "utf8" });
 }
 
@@ -112,10 +112,17 @@ export async function checkPrivateProving() {
   await withWebsite(files, ["none"], (_, visit, origin) => checkOperators(files, { visit, origin }));
 }
 
+// Returns tcpdump's process, or nothing without the right to record.
+async function recordTraffic() {
+  if (process.getuid() !== 0 || spawnSync("tcpdump", ["-i", "lo", "-L"]).status !== 0) return null;
+  const recorder = spawn("tcpdump", ["-i", "lo", "-B", "65536", "-U", "-Z", "root", "-w", file("traffic.pcap")]);
+  await once(recorder.stderr, "data");
+  return recorder;
+}
+
 async function checkOperators(files, page) {
   const operators = await startOperators(page.origin);
-  const recorder = spawn("tcpdump", ["-i", "lo", "-B", "65536", "-U", "-Z", "root", "-w", file("traffic")]);
-  await once(recorder.stderr, "data");
+  const recorder = await recordTraffic();
   try {
     for (const [name, { source, input, secret }] of Object.entries(circuits)) {
       writeFileSync(file(`${name}.circom`), source());
@@ -148,6 +155,10 @@ async function checkOperators(files, page) {
       } else {
         skip("private proving in a browser: there is no chromium");
       }
+      if (!recorder) {
+        skip(`private proving: ${name}: the search for the secret: tcpdump needs root and CAP_NET_RAW`);
+        continue;
+      }
       await check(
         `private proving: ${name}: the secret is in no operator's memory, files, logs or messages`,
         async () => {
@@ -162,7 +173,7 @@ async function checkOperators(files, page) {
     }
     await checkFaults(operators);
   } finally {
-    recorder.kill();
+    recorder?.kill();
     for (const { child } of operators) child.kill();
   }
 }

@@ -6,14 +6,14 @@
 import { strict as assert } from "node:assert";
 import { execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { openAsBlob, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { startDev } from "./network.mjs";
 import { Client } from "../../clients/js/dist/node.js";
-import { check, file, runChecks, skip } from "./tools.mjs";
+import { check, file, here, runChecks, skip } from "./tools.mjs";
 
-const client = join(import.meta.dirname, "../../clients/js");
+const client = join(here, "../../clients/js");
 const packages = resolve(process.argv[2]);
 const packageOf = (pattern) =>
   join(
@@ -118,7 +118,7 @@ await runChecks("semaphore", async () => {
       };
       await withWebsite(files, [circuit], async (url, visit) => {
         const client = new Client({ url });
-        await client.register(circuit, await openAsBlob(artifacts.wasm), await openAsBlob(artifacts.zkey));
+        await client.register(circuit, new Blob([readFileSync(artifacts.wasm)]), new Blob([readFileSync(artifacts.zkey)]));
         times["in a browser, on a server"] = await visit("page.html");
         assert.ok(times["in a browser, on a server"].valid, times["in a browser, on a server"].error);
       });

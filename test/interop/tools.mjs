@@ -5,8 +5,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 
 const require = createRequire(import.meta.url);
+// The folder test/interop.
+export const here = dirname(fileURLToPath(import.meta.url));
 
 export const zkpProgram = process.env.ZKP ?? "build/release/bin/zkp";
 if (!existsSync(zkpProgram)) throw new Error(`there is no ${zkpProgram}; build it, or set ZKP`);
@@ -16,7 +19,7 @@ export const file = (name) => join(folder, name);
 export const readJson = (name) => JSON.parse(readFileSync(file(name), "utf8"));
 
 // A circuit of circuits/.
-export const circuitPath = (name) => join(import.meta.dirname, "circuits", `${name}.circom`);
+export const circuitPath = (name) => join(here, "circuits", `${name}.circom`);
 
 // Makes NAME.r1cs, NAME.sym and NAME_js/NAME.wasm in the scratch folder. circom sees only files below the folder it runs
 // in, and has circomlib in that one.

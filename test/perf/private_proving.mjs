@@ -12,16 +12,16 @@ import { join } from "node:path";
 import { Client, provePrivately, wtns } from "../../clients/js/dist/node.js";
 import { hasBrowser, withWebsite } from "../interop/browser.mjs";
 import { proveInPage, startOperators, writeConfiguration } from "../interop/operators.mjs";
-import { circuitPath, compileCircuit, file, runChecks } from "../interop/tools.mjs";
+import { circuitPath, compileCircuit, file, here, runChecks } from "../interop/tools.mjs";
 
-const snarkjs = createRequire(join(import.meta.dirname, "../interop/tools.mjs"))("snarkjs");
+const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
 const rounds = Number(process.argv[2] ?? 5);
 const circuits = {
   squares: { change: ["Squares(1000)", "Squares(60000)"], inputs: { a: "123456789012345678901234567890", b: 11 } },
   sha256: { change: ["Sha256(64)", "Sha256(512)"], inputs: { in: Array.from({ length: 512 }, (_, i) => (i * i) % 2) } },
 };
 
-const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
+const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 const cpuOf = ({ child }) => {
   const fields = readFileSync(`/proc/${child.pid}/stat`, "utf8").split(") ")[1].split(" ");
   return (Number(fields[11]) + Number(fields[12])) * 10; // ms: the kernel counts hundredths of a second
@@ -91,7 +91,7 @@ async function measure(name, operators, files, page) {
 }
 
 await runChecks("private proving", async () => {
-  const script = readFileSync(join(import.meta.dirname, "../../clients/js/dist/snarkjs.min.js"));
+  const script = readFileSync(join(here, "../../clients/js/dist/snarkjs.min.js"));
   const files = { "snarkjs.min.js": script };
   await withWebsite(files, ["none"], async (_, visit, origin) => {
     const operators = await startOperators(origin);

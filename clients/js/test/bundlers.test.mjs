@@ -7,7 +7,6 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 
 import { build as esbuild } from "esbuild";
-import { build as vite } from "vite";
 import webpack from "webpack";
 
 const folder = mkdtempSync(join(tmpdir(), "zkp-bundlers-"));
@@ -37,7 +36,10 @@ async function withWebpack(target) {
   assert.equal(stats.toString("errors-only"), "");
   return join(output.path, output.filename);
 }
+const [major, minor] = process.versions.node.split(".").map(Number);
+const viteRuns = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
 async function withVite() {
+  const { build: vite } = await import("vite");
   const outDir = join(folder, "vite");
   const build = { outDir, modulePreload: false, rollupOptions: { input: application } };
   await vite({ root: folder, logLevel: "error", configFile: false, build });
@@ -63,7 +65,8 @@ const placeIn = async (build) =>
 
 for (const [name, build] of Object.entries(builds)) {
   const inBrowser = name.endsWith("browsers");
-  test(name, async () => {
+  const skip = name.startsWith("vite") && !viteRuns && "Vite needs Node 20.19 or 22.12";
+  test(name, { skip }, async () => {
     assert.equal(await placeIn(build), inBrowser ? "nowhere" : "native");
     write("node_modules/snarkjs/package.json", '{"type": "module", "exports": "./index.js"}');
     write("node_modules/snarkjs/index.js", "export const groth16 = {};");

@@ -1,8 +1,9 @@
 // The circuit z = x * y * x + 3, where only z is public, and its wires as bytes.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 
-const data = new URL("../../../src/prover/iden3/testdata/", import.meta.url).pathname;
+const data = fileURLToPath(new URL("../../../src/prover/iden3/testdata/", import.meta.url));
 export const product = {
   wasm: `${data}product.wasm`,
   r1cs: `${data}product.r1cs`,

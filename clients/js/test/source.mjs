@@ -2,10 +2,11 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
 
-const folder = resolve(import.meta.dirname, "../src");
+const folder = fileURLToPath(new URL("../src", import.meta.url));
 
 /**
  * Loads a module of src/. `changes` replace text in its source: { "private/combine.ts": [["text", "other text"]] }.
