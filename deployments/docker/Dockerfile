@@ -11,7 +11,7 @@
 FROM debian:bookworm-slim AS builder
 WORKDIR /src
 COPY scripts/setup scripts/packages.txt scripts/
-RUN scripts/setup --build-only && rm -rf /var/lib/apt/lists/*
+RUN scripts/setup build && rm -rf /var/lib/apt/lists/*
 COPY CMakeLists.txt CMakePresets.json ./
 COPY cmake cmake/
 COPY api api/
@@ -26,7 +26,7 @@ ARG REVISION
 RUN set -e; \
     ZKP_REVISION=$REVISION cmake --build --preset release --target $PROGRAMS; \
     mkdir /out; \
-    for program in $PROGRAMS; do llvm-strip-19 -o "/out/$program" "build/release/bin/$program"; done; \
+    for program in $PROGRAMS; do strip -o "/out/$program" "build/release/bin/$program"; done; \
     rm -rf build
 COPY deployments/docker/runtime-packages ./
 RUN set -e; for program in /out/*; do ./runtime-packages "$program" >"$program.packages"; done

@@ -29,14 +29,16 @@ quietly() {
   fi
 }
 
+has_tests() { grep -qsE '^ZKP_TESTS:[A-Z]+=ON$' "build/$1/CMakeCache.txt"; }
+
 # in_build PRESET COMMAND...: runs the command while no other job configures or builds the preset's folder.
-# A build configures again by itself if a list of files changed, but not if the presets did.
+# A build configures again by itself if a list of files changed, but not if the presets did, or to add the tests.
 in_build() {
   local preset=$1
   shift
   (
     flock 9
-    if [[ ! build/$preset/build.ninja -nt CMakePresets.json ]]; then
+    if [[ ! build/$preset/build.ninja -nt CMakePresets.json ]] || ! has_tests "$preset"; then
       quietly "configure-$preset" cmake --preset "$preset" || exit
     fi
     "$@"
@@ -50,10 +52,22 @@ build() {
   in_build "$1" quietly "build-$1" cmake --build --preset "$@"
 }
 
+# build_for_user PROGRAM ...: in build/release, with no more than `scripts/setup build` has installed. Shows its progress.
+build_for_user() (
+  flock 9
+  local tests=OFF
+  if has_tests release && [[ -e build/release/build.ninja ]]; then tests=ON; fi
+  quietly configure-release cmake --preset release "-DZKP_TESTS=$tests" || exit
+  cmake --build --preset release --target "$@"
+) 9>build/release.lock
+
 # targets PRESET PATTERN: the names of the preset's targets that match.
 targets() {
   in_build "$1" cmake --build --preset "$1" --target help | grep -oE "^$2:" | tr -d :
 }
+
+# node_test_counts LOG: what `node --test` says at its end.
+node_test_counts() { grep -E '^(#|ℹ) (pass|fail|skipped) ' "$logs/$1.log" | cut -d' ' -f2- | paste -sd,; }
 
 sources() { git ls-files --cached --others --exclude-standard "$@"; }
 
