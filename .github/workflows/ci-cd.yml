@@ -13,61 +13,86 @@ concurrency:
   group: ci-cd-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-env:
-  CCACHE_DIR: ${{ github.workspace }}/.cache/ccache
-
+# Options of containers. --init: ended nodes of a cluster must be reaped. --shm-size: for Chromium and PostgreSQL.
+# --privileged: tests read the memory of other processes, and boot a systemd in namespaces of its own.
 jobs:
+  # As a new user: nothing is installed or cached. Without git, the checkout is an archive.
+  readme:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        image: ["debian:bookworm", "debian:trixie", "ubuntu:24.04"]
+    container:
+      image: ${{ matrix.image }}
+      options: --init --shm-size 1g --privileged
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - run: scripts/run --once
+      - run: scripts/test
+
   quality:
     runs-on: ubuntu-latest
     container: debian:bookworm
-    timeout-minutes: 20
-    steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - run: scripts/setup
-      - run: scripts/ci quality
-
-  unit:
-    runs-on: ubuntu-latest
-    container:
-      image: debian:bookworm
-      options: --privileged  # scripts/ci release boots a systemd in namespaces of its own
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
+      - uses: ./.github/actions/prepare
+        with: {groups: test quality, cache: quality}
+      - run: scripts/ci quality
+
+  # A machine for each build.
+  unit:
+    name: unit (${{ matrix.name }})
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: release
+            groups: dashboard
+            run: scripts/ci unit release && scripts/ci interop && scripts/ci dashboard && scripts/ci guides
+          - name: cluster
+            groups: deployments
+            run: scripts/ci circuits && scripts/ci deployments && scripts/ci monitoring
+          - name: asan
+            groups: sanitizers
+            run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz
+          - name: tsan
+            groups: sanitizers quality
+            run: scripts/ci unit tsan && scripts/ci gates
+          - name: packages
+            groups: package deployments arm64
+            run: scripts/ci arm64 && scripts/ci release
+    container:
+      image: debian:bookworm
+      options: --init --shm-size 1g --privileged
+    timeout-minutes: 90
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - uses: ./.github/actions/prepare
         with:
-          path: .cache/ccache
-          key: ccache-unit-${{ github.sha }}
-          restore-keys: ccache-unit-
-      - run: scripts/setup
-      - run: scripts/ci unit
-      - run: scripts/ci arm64
-      - run: scripts/ci fuzz
-      - run: scripts/ci requests
-      - run: scripts/ci interop
-      - run: scripts/ci dashboard
-      - run: scripts/ci guides
-      - run: scripts/ci circuits
-      - run: scripts/ci gates
-      - run: scripts/ci deployments
-      - run: scripts/ci monitoring
-      - run: scripts/ci release
+          groups: test ${{ matrix.groups }}
+          cache: ${{ matrix.name }}
+      - run: ${{ matrix.run }}
       - uses: codecov/codecov-action@b9fd7d16f6d7d1b5d2bec1a2887e65ceed900238  # v4.6.0
+        if: matrix.name == 'asan'
         with:
           files: build/ci/coverage.xml
           token: ${{ secrets.CODECOV_TOKEN }}
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
         if: always()
         with:
-          name: unit-logs
+          name: logs-${{ matrix.name }}
           path: build/ci
 
   images:
     needs: [quality, unit]
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - run: scripts/ci images --save build/images.tar
@@ -80,7 +105,7 @@ jobs:
   integration:
     needs: images
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
@@ -91,7 +116,7 @@ jobs:
   e2e:
     needs: images
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
@@ -103,7 +128,7 @@ jobs:
   failover:
     needs: images
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
@@ -114,26 +139,27 @@ jobs:
   performance:
     needs: [integration, e2e, failover]
     runs-on: ubuntu-latest
-    container: debian:bookworm
-    timeout-minutes: 60
+    container:
+      image: debian:bookworm
+      options: --init --shm-size 1g --privileged
+    timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
         with: {fetch-depth: 0}
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
-        with:
-          path: .cache/ccache
-          key: ccache-performance-${{ github.sha }}
-          restore-keys: |
-            ccache-performance-
-            ccache-unit-
+      - uses: ./.github/actions/prepare
+        with: {groups: test, cache: performance}
       - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
         with:
           path: build/ci/trend.jsonl
           key: trend-${{ github.sha }}
           restore-keys: trend-
-      - run: scripts/setup --debian-only
-      - run: scripts/ci performance --against "${{ github.event.pull_request.base.sha || github.event.before }}"
+      # The first push and a forced one have no commit to compare with.
+      - run: |
+          git cat-file -e "$BASE^{commit}" || BASE=
+          scripts/ci performance ${BASE:+--against "$BASE"}
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - run: scripts/ci chaos
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
         if: always()
@@ -146,14 +172,19 @@ jobs:
     if: github.event_name == 'push' && github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest
     environment: staging
-    timeout-minutes: 20
+    timeout-minutes: 60
+    outputs:
+      deployed: ${{ steps.deploy.outputs.deployed }}
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
-      - run: scripts/ci deploy
+      # Status 77: no cluster is configured.
+      - id: deploy
+        run: if scripts/ci deploy; then echo deployed=true >>"$GITHUB_OUTPUT"; else test $? = 77; fi
         env:
+          ZKP_API_KEY: ${{ secrets.ZKP_API_KEY }}
           ZKP_REGISTRY: ${{ vars.ZKP_REGISTRY }}
           ZKP_REGISTRY_USER: ${{ secrets.ZKP_REGISTRY_USER }}
           ZKP_REGISTRY_PASSWORD: ${{ secrets.ZKP_REGISTRY_PASSWORD }}
@@ -161,13 +192,14 @@ jobs:
           ZKP_NAMESPACE: ${{ vars.ZKP_NAMESPACE }}
 
   notify:
-    needs: [quality, unit, images, integration, e2e, failover, performance, deploy]
-    if: failure() || needs.deploy.result == 'success'
+    needs: [readme, quality, unit, images, integration, e2e, failover, performance, deploy]
+    if: failure() || needs.deploy.outputs.deployed == 'true'
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - run: scripts/notify "$GITHUB_REF_NAME:" "$OUTCOME" "$RUN"
         env:
-          OUTCOME: ${{ needs.deploy.result == 'success' && 'deployed to staging' || 'CI-CD failed' }}
+          OUTCOME: ${{ contains(needs.*.result, 'failure') && 'CI-CD failed' || 'deployed to staging' }}
           RUN: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
+          ZKP_WEBHOOK_FORMAT: ${{ vars.ZKP_WEBHOOK_FORMAT }}
           ZKP_WEBHOOK_URL: ${{ secrets.ZKP_WEBHOOK_URL }}

@@ -13,12 +13,13 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: debian:bookworm
-      options: --privileged  # the Debian packages are installed on a machine of their own
-    timeout-minutes: 60
+      options: --init --privileged  # the Debian packages are installed on a machine of their own
+    timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - run: scripts/setup
+      - uses: ./.github/actions/prepare
+        with: {groups: test package deployments arm64, cache: packages}
       - run: scripts/ci release "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
         with:
@@ -32,12 +33,16 @@ jobs:
     environment: release
     permissions:
       contents: write
+      id-token: write  # for trusted publishing on npm
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
         with: {name: packages, path: build/packages}
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020  # v4.4.0
+        with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
       - run: scripts/ci images
+        if: vars.ZKP_REGISTRY != ''
       - run: scripts/ci publish "$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}
