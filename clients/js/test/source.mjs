@@ -1,10 +1,13 @@
 import { strict as assert } from "node:assert";
+import { webcrypto } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
+
+globalThis.crypto ??= webcrypto; // for Node 18, as src/node/index.ts does
 
 const folder = fileURLToPath(new URL("../src", import.meta.url));
 
