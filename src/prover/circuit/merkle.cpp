@@ -10,7 +10,7 @@
 namespace zkp::prover::circuit {
 
 std::size_t tree_depth(std::size_t leaf_count) {
-  return std::max<std::size_t>(1, std::bit_width(leaf_count - 1));
+  return std::max<std::size_t>(1, static_cast<std::size_t>(std::bit_width(leaf_count - 1)));
 }
 
 base::SecretVector<Fr> merkle_path(std::span<const Fr> leaves, std::size_t index) {
