@@ -1,5 +1,6 @@
 """Reads Markdown as GitHub does."""
 import re
+from collections.abc import Iterator
 
 from markdown_it import MarkdownIt
 
@@ -7,7 +8,8 @@ parser = MarkdownIt("commonmark", {"html": True}).enable(["table", "strikethroug
 
 
 def _inner_text(inline):
-    return "".join(child.content for child in inline.children if child.type in ("text", "code_inline"))
+    return "".join(" " if child.type.endswith("break") else child.content for child in inline.children
+                   if child.type in ("text", "code_inline", "softbreak", "hardbreak"))
 
 
 class Document:
@@ -35,6 +37,14 @@ class Document:
     @property
     def anchors(self):
         return {anchor for _, anchor, _ in self.headings}
+
+    def section_texts(self) -> Iterator[str]:
+        """Yields the text and code below each of `headings`, up to the next one, as one line."""
+        starts = [i for i, token in enumerate(self.tokens) if token.type == "heading_open"]
+        for start, end in zip(starts, [*starts[1:], None]):
+            blocks = [_inner_text(token) if token.type == "inline" else token.content
+                      for token in self.tokens[start + 2:end] if token.type in ("inline", "fence", "code_block")]
+            yield " ".join(" ".join(blocks).split())
 
     def links(self):
         """Yields each link and image as (token, name of the attribute with its address)."""

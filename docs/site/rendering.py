@@ -1,10 +1,12 @@
 """Writes documents as HTML."""
 import html
+from collections.abc import Sequence
 
 import pygments
 import pygments.formatters
 import pygments.lexers
 from markdown_it.renderer import RendererHTML
+from markdown_it.token import Token
 
 from document import parser
 
@@ -35,6 +37,17 @@ class _Renderer(RendererHTML):
         anchor = html.escape(tokens[index - 2].attrGet("id"))
         link = f' <a class="anchor" href="#{anchor}" aria-label="Link to this section">#</a>'
         return f"{'' if tokens[index].tag == 'h1' else link}</{tokens[index].tag}>\n"
+
+    # A link to a file that the site does not have becomes text, with the file's path.
+    def link_open(self, tokens: Sequence[Token], index: int, options: dict, env: dict) -> str:
+        env["link"] = tokens[index]
+        return self.renderToken(tokens, index, options, env) if tokens[index].attrGet("href") else ""
+
+    def link_close(self, tokens: Sequence[Token], index: int, options: dict, env: dict) -> str:
+        if env["link"].attrGet("href"):
+            return "</a>"
+        path = env["link"].meta["path"]
+        return f" (<code>{html.escape(path)}</code>)" if path and path != tokens[index - 1].content else ""
 
     # Comments are for the tests of the documentation. GitHub does not show them either.
     def html_block(self, tokens, index, options, env):

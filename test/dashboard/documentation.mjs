@@ -16,10 +16,17 @@ export async function readDocumentation({ page, errors }) {
   });
   await check("its search finds a heading by its words", async () => {
     await page.type("#words", "quarantined WORKER trouble");
-    await shows(page, "#found", "1 of ");
-    await page.click("main li:not([hidden]) a");
+    await page.click("main li a");
     await shows(page, "h1", "Troubleshooting");
     assert.equal(new URL(page.url()).hash, "#worker_quarantined");
     assert.deepEqual(errors, []);
+  });
+  await check("its search finds words of the text, and shows where they stand", async () => {
+    await page.goto(`${url}/docs/search.html`);
+    await page.type("#words", "authorization.CREDENTIALS_file");
+    await shows(page, "main li mark", "authorization.credentials_file");
+    await inspect(page);
+    await page.type("#words", " (nowhere*");
+    assert.equal(await page.$("main li"), null);
   });
 }

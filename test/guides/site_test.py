@@ -11,7 +11,6 @@ import yaml
 top = pathlib.Path(__file__).resolve().parents[2]
 
 PAGES = """
-repository: https://github.com/someone/project
 navigation:
   Start: {index: README.md, other: docs/OTHER.md}
 """
@@ -49,12 +48,16 @@ class SiteTest(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
         return (self.folder / "site/index.html").read_text()
 
-    def test_links_lead_to_pages_or_to_github(self):
+    def test_the_search_has_what_readers_see(self):
+        self.page('One\n**two**\n\n<!-- unseen -->\n\n## Next\n\n| `cell` |\n|---|\n\n```sh\necho "<a>"\n```\n')
+        texts = re.findall('data-text="(.*?)"', (self.folder / "site/search.html").read_text())
+        self.assertEqual(texts[:2], ["One two", "cell echo &quot;&lt;a&gt;&quot;"])
+
+    def test_links_lead_to_pages_or_become_text(self):
         page = self.page("[a](docs/OTHER.md#same-1) [b](docs/OTHER.md#no_worker-whats-up) [c](src/main.cpp) [d](../../releases)")
-        for address in ("other.html#same-1", "other.html#no_worker-whats-up",
-                        "https://github.com/someone/project/blob/main/src/main.cpp",
-                        "https://github.com/someone/project/releases"):
+        for address in ("other.html#same-1", "other.html#no_worker-whats-up"):
             self.assertIn(f'href="{address}"', page)
+        self.assertIn("</a> c (<code>src/main.cpp</code>) d</p>", page)
 
     def test_a_heading_that_does_not_exist_is_an_error(self):
         self.write("README.md", "# Start\n\n[a](docs/OTHER.md#same-2)\n")
