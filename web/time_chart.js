@@ -72,6 +72,14 @@ function numbers({ label, times, series, format }) {
 
 const colourOf = (name) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
+/**
+ * A value without neighbours gets a dot, because there may be no line to show it.
+ * @param {(number | null)[]} values
+ * @param {number} i
+ * @returns {boolean}
+ */
+const standsAlone = (values, i) => !Number.isFinite(values[i - 1]) && !Number.isFinite(values[i + 1]);
+
 function content({ times, series, isStacked }) {
   return {
     labels: times.map((time) => hourAndMinute(time)),
@@ -81,6 +89,8 @@ function content({ times, series, isStacked }) {
       borderColor: colourOf(colour),
       backgroundColor: isStacked ? colourOf(colour) : `${colourOf(colour)}22`,
       fill: series.length === 1,
+      pointBackgroundColor: colourOf(colour),
+      pointRadius: values.map((_, i) => (standsAlone(values, i) ? 3 : 0)),
     })),
   };
 }
@@ -98,7 +108,7 @@ function settings({ format, isStacked }) {
       borderWidth: 2,
       borderRadius: 2,
       elements: {
-        point: { radius: 0, hitRadius: 8 },
+        point: { hitRadius: 8 },
         line: { borderWidth: 2, cubicInterpolationMode: "monotone", spanGaps: true },
         bar: { borderWidth: 0 },
       },
