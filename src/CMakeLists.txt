@@ -2,6 +2,9 @@
 # rejects any other include.
 zkp_module(base DEPS fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json OpenSSL::Crypto Threads::Threads)
 zkp_module(base/json DEPS base nlohmann_json::nlohmann_json)
+# Files as users bring them: what they are, and how to unpack them.
+zkp_module(files DEPS base)
+target_link_libraries(files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD})
 # What a proof is about: both wings use these types.
 zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
@@ -102,7 +105,7 @@ zkp_module(services/coordinator
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(services/gateway
-  DEPS prover base/json services/input_seal services/status network/store network/rpc
+  DEPS prover base/json files services/input_seal services/status network/store network/rpc
   TEST_DEPS prover_groth16_system network_store_memory)
 
 # Only tests: the services with a proof system that is not Groth16.
@@ -133,7 +136,7 @@ zkp_files(services/gateway embedded_files.h documentation_files ${site})
 # The front doors: read the configuration, wire, run.
 zkp_module(apps/output DEPS base nlohmann_json::nlohmann_json CLI11::CLI11)
 zkp_module(apps/views DEPS apps/output)
-zkp_module(apps/program DEPS apps/output prover/backend CLI11::CLI11)
+zkp_module(apps/program DEPS apps/output files prover/backend CLI11::CLI11)
 target_compile_definitions(apps_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DOUTPUT=${CMAKE_BINARY_DIR}/revision/revision.h

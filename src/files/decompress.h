@@ -1,0 +1,15 @@
+#pragma once
+
+#include "files/kind.h"
+#include "files/sink.h"
+
+namespace zkp::files {
+
+// gzip, zstd, xz or bzip2.
+bool is_compressed(Kind kind);
+
+// Passes on the content of all streams in the file: parallel compressors write several.
+// invalid_argument if the file is damaged or incomplete. REQUIRES: is_compressed(kind_of(file)).
+base::Status decompress(base::ByteView file, const Sink& sink);
+
+}  // namespace zkp::files

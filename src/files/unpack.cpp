@@ -1,0 +1,71 @@
+#include "files/unpack.h"
+
+#include <fmt/format.h>
+
+#include "base/secret.h"
+#include "files/decompress.h"
+#include "files/text_encoding.h"
+
+namespace zkp::files {
+namespace {
+
+// Encoded text, compressed by its author, and again by a web server.
+constexpr int kMostWrappings = 3;
+
+bool is_wrapping(Kind kind) { return is_compressed(kind) || kind == Kind::encoded_text; }
+
+base::Status unwrap(base::ByteView file, const Sink& sink) {
+  return is_compressed(kind_of(file)) ? decompress(file, sink) : convert_to_utf8(file, sink);
+}
+
+// Refuses the wrong file before gigabytes of it are unpacked.
+base::Status check_first_piece(base::ByteView piece, Kind wanted) {
+  const Kind found = kind_of(piece);
+  if (is_wrapping(found)) return {};
+  const bool has_signature = wanted != Kind::json && wanted != Kind::sym;
+  if (has_signature && found != wanted) return wrong_kind(found, wanted);
+  return expect_kind(piece, wanted);
+}
+
+base::Status unwrap_wanted(base::ByteView file, const Wanted& wanted, const Sink& sink) {
+  std::uint64_t size_bytes = 0;
+  return unwrap(file, [&](base::ByteView piece) -> base::Status {
+    if (size_bytes == 0) ZKP_CHECK(check_first_piece(piece, wanted.kind));
+    size_bytes += piece.size();
+    if (size_bytes <= wanted.most_bytes) return sink(piece);
+    return base::Error{base::ErrorCode::too_large,
+                       fmt::format("this is {}, and unpacked it exceeds the limit of {} bytes",
+                                   describe(kind_of(file)), wanted.most_bytes)};
+  });
+}
+
+}  // namespace
+
+base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& keep) {
+  for (int removed = 0; is_wrapping(kind_of(file)); ++removed) {
+    if (removed == kMostWrappings) {
+      return base::Error{
+          base::ErrorCode::invalid_argument,
+          fmt::format("it is compressed or encoded more than {} times: unpack it first", removed)};
+    }
+    ZKP_TRY(file, keep([&](const Sink& sink) { return unwrap_wanted(file, wanted, sink); }));
+  }
+  return expect_kind(file, wanted.kind);
+}
+
+Kind kind_of_content(base::ByteView file) {
+  base::SecretBytes head;
+  for (int removed = 0; removed < kMostWrappings && is_wrapping(kind_of(file)); ++removed) {
+    base::SecretBytes inner;
+    std::ignore = unwrap(file, [&](base::ByteView piece) -> base::Status {
+      inner = base::SecretBytes::copy_of(piece);
+      return base::Error{base::ErrorCode::cancelled, "the first piece is enough"};
+    });
+    if (inner.empty()) break;
+    head = std::move(inner);
+    file = head.reveal();
+  }
+  return kind_of(file);
+}
+
+}  // namespace zkp::files

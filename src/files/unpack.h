@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "files/kind.h"
+#include "files/sink.h"
+
+// Removes the wrappings around a file: compression, and text encodings other than plain UTF-8.
+// The caller decides where the content is kept. Any thread.
+namespace zkp::files {
+
+struct Wanted {
+  Kind kind;
+  std::uint64_t most_bytes;  // after unpacking; a file without a wrapping has no limit
+};
+
+// Passes content to the sink.
+using Producer = std::function<base::Status(const Sink& sink)>;
+// Runs the producer, and returns the content. After that it may free what it held before.
+using Keeper = std::function<base::Result<base::ByteView>(const Producer& produce)>;
+
+// Calls `keep` once for each wrapping, from the outside, and so never for a plain file. Then the
+// caller holds the plain content.
+//   invalid_argument  the file is damaged, or of another kind: see expect_kind()
+//   too_large         the content exceeds wanted.most_bytes
+base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& keep);
+
+// The kind of what is inside the wrappings, as far as the beginning of the file tells.
+Kind kind_of_content(base::ByteView file);
+
+}  // namespace zkp::files

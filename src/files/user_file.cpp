@@ -1,0 +1,121 @@
+#include "files/user_file.h"
+
+#include <cerrno>
+#include <cstdlib>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <fmt/format.h>
+
+#include "base/file_calls.h"
+#include "base/new_file.h"
+
+namespace zkp::files {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool may_be_secret(Kind kind) { return kind == Kind::json || kind == Kind::wtns; }
+
+// Of content that is unpacked, or comes from a pipe.
+std::uint64_t most_bytes_of(Kind kind) {
+  constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
+  if (kind == Kind::json) return 512 * kMiB;  // the longest string of Node, and so of snarkjs
+  if (kind == Kind::wasm) return kGiB;        // the largest module of Node
+  if (kind == Kind::wtns) return 4 * kGiB;
+  return 64 * kGiB;
+}
+
+fs::path temporary_folder() {
+  const char* folder = std::getenv("TMPDIR");
+  return folder != nullptr && *folder != '\0' ? folder : "/tmp";
+}
+
+std::string name_of_file(const fs::path& path) {
+  return path == "-" ? "standard input" : path.native();
+}
+
+base::Status read_stream(const fs::path& path, std::uint64_t most_bytes, const Sink& sink) {
+  // Node gives its children a socket as standard input, which cannot be opened by its name.
+  const bool is_stdin = path == "-" || path == "/dev/stdin";
+  const base::Descriptor stream(is_stdin ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
+                                         : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (stream.get() < 0) return base::file_error(name_of_file(path), "open", errno);
+  base::SecretBytes piece(kPieceBytes);
+  for (std::uint64_t size_bytes = 0; size_bytes <= most_bytes;) {
+    const ssize_t got = ::read(stream.get(), piece.reveal_mutable().data(), piece.size());
+    if (got == 0) return {};
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return base::file_error(name_of_file(path), "read", errno);
+    ZKP_CHECK(sink(piece.reveal().first(static_cast<std::size_t>(got))));
+    size_bytes += static_cast<std::size_t>(got);
+  }
+  return base::Error{base::ErrorCode::too_large,
+                     fmt::format("{}: want at most {} bytes from a pipe: save them to a file",
+                                 name_of_file(path), most_bytes)};
+}
+
+base::Error about_temporary_file(base::Error error) {
+  error.message += " (set TMPDIR to a folder with room for the unpacked file)";
+  return error;
+}
+
+}  // namespace
+
+base::Result<UserFile> UserFile::collect(Kind kind, const Producer& produce) {
+  if (may_be_secret(kind)) {
+    base::GrowingSecret<std::uint8_t> content;
+    ZKP_CHECK(produce([&](base::ByteView piece) {
+      content.append(piece);
+      return base::Status{};
+    }));
+    return UserFile(std::move(content));
+  }
+  auto file = base::NewFile::create_unnamed(temporary_folder());
+  if (!file.ok()) return about_temporary_file(file.error());
+  ZKP_CHECK(produce([&](base::ByteView piece) {
+    const base::Status written = file->append(piece);
+    return written.ok() ? written : about_temporary_file(written.error());
+  }));
+  ZKP_TRY(base::MappedFile content, file->map());
+  return UserFile(std::move(content));
+}
+
+base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
+  std::error_code ignored;  // opening the file reports it
+  const fs::file_status status = fs::status(path, ignored);
+  if (path == "-" || path == "/dev/stdin" || fs::is_fifo(status)) {
+    return collect(kind,
+                   [&](const Sink& sink) { return read_stream(path, most_bytes_of(kind), sink); });
+  }
+  if (fs::is_directory(status)) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("{}: want {}, got a folder", path.native(), describe(kind))};
+  }
+  ZKP_TRY(base::MappedFile content, base::MappedFile::open(path));
+  return UserFile(std::move(content));
+}
+
+base::Result<UserFile> UserFile::open(const fs::path& path, Kind wanted) {
+  ZKP_TRY(UserFile file, read(path, wanted));
+  const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
+    ZKP_TRY(file, collect(wanted, produce));
+    return file.bytes();
+  };
+  const base::Status unpacked = unpack(file.bytes(), {wanted, most_bytes_of(wanted)}, keep);
+  if (unpacked.ok()) return file;
+  return base::Error{unpacked.error().code,
+                     fmt::format("{}: {}", name_of_file(path), unpacked.error().message)};
+}
+
+base::ByteView UserFile::bytes() const {
+  if (const auto* file = std::get_if<base::MappedFile>(&content_)) return file->bytes();
+  return std::get<base::GrowingSecret<std::uint8_t>>(content_).reveal();
+}
+
+base::Result<Kind> kind_of_file(const fs::path& path) {
+  ZKP_TRY(const auto file, base::MappedFile::open(path));
+  return kind_of_content(file.bytes());
+}
+
+}  // namespace zkp::files
