@@ -1,23 +1,16 @@
 #include "base/json/json_text.h"
 
-#include <algorithm>
 #include <vector>
 
 #include <fmt/format.h>
+
+#include "base/input_errors.h"
+#include "base/json/syntax_error.h"
 
 namespace zkp::base {
 namespace {
 
 using nlohmann::json;
-
-// An error at the last of the `read` characters. Lines and columns are counted from 1.
-Error error_at(std::string_view text, std::size_t read, std::string_view what) {
-  const std::string_view before = text.substr(0, read == 0 ? 0 : read - 1);
-  const auto line = std::ranges::count(before, '\n') + 1;
-  const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
-  return {ErrorCode::invalid_argument,
-          fmt::format("JSON: line {}, column {}: {}", line, before.size() - line_start + 1, what)};
-}
 
 // Builds the value from the parser's events.
 class Builder final : public nlohmann::json_sax<json> {
@@ -52,10 +45,7 @@ class Builder final : public nlohmann::json_sax<json> {
   }
 
   bool parse_error(std::size_t read, const std::string&, const json::exception& error) override {
-    constexpr int kNumberOverflow = 406;
-    error_ = error_at(text_, read,
-                      error.id == kNumberOverflow ? "this number is too large"
-                                                  : "this is not valid JSON in UTF-8");
+    error_ = json_syntax_error(text_, {read, error.id});
     return false;
   }
 
@@ -103,7 +93,9 @@ class Builder final : public nlohmann::json_sax<json> {
         pointer /= step.container->size() - 1;
       }
     }
-    error_ = Error{ErrorCode::invalid_argument, "JSON: " + what, {{pointer.to_string(), what}}};
+    InputErrors errors;
+    errors.add(pointer.to_string(), what);
+    error_ = errors.status("JSON").error();
     return false;
   }
 

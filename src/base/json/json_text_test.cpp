@@ -50,12 +50,38 @@ TEST(ParseJson, TellsWholeNumbersFromTheRest) {
 TEST(ParseJson, SaysWhereTheTextIsWrong) {
   EXPECT_EQ(error_of("{\"a\": 1,\n \"b\" 2}"),
             "JSON: line 2, column 6: this is not valid JSON in UTF-8");
-  EXPECT_EQ(error_of("[1,]"), "JSON: line 1, column 4: this is not valid JSON in UTF-8");
+  EXPECT_EQ(error_of("[1,]"),
+            "JSON: line 1, column 4: remove the trailing comma before this bracket");
   EXPECT_EQ(error_of("[" + std::string(400, '9') + "]"),
             "JSON: line 1, column 401: this number is too large");
   for (const char* text : {"", " ", "{", "[1", "[1] x", "01", "+1", "{a:1}", "NaN", "\"\n\"",
                            "\"\xff\"", "// x\n1", "'x'", "\"\\ud800\""}) {
     EXPECT_NE(error_of(text), "no error") << text;
+  }
+}
+
+TEST(ParseJson, NamesTheCause) {
+  for (const auto& [text, cause] :
+       std::vector<std::pair<const char*, const char*>>{{" \n", "empty"},
+                                                        {R"({"a": ["1)", "incomplete"},
+                                                        {"// made today\n{}", "comments"},
+                                                        {"{\"a\": 1 /* one */}", "comments"},
+                                                        {"```json\n{}\n```", "code fence"},
+                                                        {"{'a': 1}", "single quote"},
+                                                        {"{“a”: 1}", "typographic"},
+                                                        {"{a: 1}", "around names"},
+                                                        {"{nonce: 1}", "around names"},
+                                                        {"[NaN]", "NaN"},
+                                                        {"[-Infinity]", "Infinity"},
+                                                        {"[True]", "lower case"},
+                                                        {"[12n]", "BigInt"},
+                                                        {"[0x1f]", "0x"},
+                                                        {"[007]", "begins with"},
+                                                        {R"({"a": 1 "b": 2})", "comma or colon"},
+                                                        {"[\"caf\xe9\"]", "the encoding UTF-8"},
+                                                        {R"(["C:\x"])", "escape"},
+                                                        {"{}\n{}", "more text follows"}}) {
+    EXPECT_NE(error_of(text).find(cause), std::string::npos) << text << ": " << error_of(text);
   }
 }
 
@@ -80,7 +106,7 @@ TEST(ParseJson, RefusesTooManyLevels) {
   EXPECT_TRUE(parse_json("[[1]]", {.most_depth = 2}).ok());
   const auto parsed = parse_json(R"({"a": [0, {"b": []}]})", {.most_depth = 3});
   ASSERT_FALSE(parsed.ok());
-  EXPECT_EQ(parsed.error().message, "JSON: want at most 3 levels");
+  EXPECT_EQ(parsed.error().message, "JSON: /a/1/b: want at most 3 levels");
   EXPECT_EQ(parsed.error().details[0].pointer, "/a/1/b");
 }
 
