@@ -19,6 +19,9 @@ info:
     localhost nor in --public-url. 403: a page of another website tries to change something. 503 with Retry-After: the
     server has no free connections or memory for the request.
 
+    The JSON and the files of tasks, verifications and registrations may be compressed with gzip, zstd, xz or bzip2, and
+    text may be in UTF-16 or UTF-32. This is recognised without a header. Limits also apply to the unpacked size.
+
     Requests that do not follow this description can also get 400 (malformed HTTP or query), 404 (no such path), 405 (no
     such method), 413 and 431 (too large).
   license:
@@ -919,8 +922,8 @@ components:
     Status: {enum: [pending, assigned, running, completed, failed, cancelled]}
     Element:
       description: >-
-        A field element. A decimal or 0x-hexadecimal number must be below the modulus. Any other text is hashed (the
-        first 31 bytes of SHA-256). JSON numbers must be integers; they may have any size.
+        A value for a built-in circuit. A decimal or 0x-hexadecimal number must be below the modulus. Any other text is
+        hashed (the first 31 bytes of SHA-256). JSON numbers must be integers; they may have any size.
       oneOf:
         - {type: string}
         - {type: integer, minimum: 0}
@@ -941,12 +944,11 @@ components:
         inputs:
           description: >-
             Inputs by name, instead of public_inputs and private_inputs. For a registered circuit, this is circom's
-            input.json: numbers below the modulus, as JSON numbers or strings, or (nested) lists of them.
+            input.json: integers as numbers or strings, which are reduced, booleans, (nested) lists, and buses as
+            objects (docs/guides/files.md).
           type: object
           additionalProperties:
-            oneOf:
-              - $ref: "#/components/schemas/Element"
-              - type: array
+            oneOf: [{type: string}, {type: integer}, {type: boolean}, {type: array}, {type: object}]
         options: {$ref: "#/components/schemas/Options"}
     WitnessRequest:
       description: >-
@@ -1018,6 +1020,11 @@ components:
                      out_of_memory, internal]
             message: {type: string}
             advice: {type: string, description: "What to do about it, in one sentence"}
+        warnings:
+          description: >-
+            Only in the answer to a submission: the first 20 inputs that may not be what was meant, such as reduced ones
+          type: array
+          items: {$ref: "#/components/schemas/Detail"}
         history:
           description: The attempts to make the proof, oldest first. Missing in lists of tasks
           type: array
@@ -1064,8 +1071,22 @@ components:
             The name of a registered circuit, or the field `circuit` of a task. For a built-in circuit, the sizes are
             required (merkle_tree/3,2), because a proof for a different size proves a different statement.
           type: string
-        proof: {$ref: "#/components/schemas/Proof"}
-        public_signals: {type: array, items: {type: string}}
+        proof:
+          description: In any form that snarkjs verifies (docs/guides/files.md)
+          type: object
+          required: [pi_a, pi_b, pi_c]
+          properties:
+            pi_a: {$ref: "#/components/schemas/Integers"}
+            pi_b: {type: array, items: {$ref: "#/components/schemas/Integers"}}
+            pi_c: {$ref: "#/components/schemas/Integers"}
+            protocol: {type: string, description: Ignored}
+            curve: {type: string, description: Ignored}
+        public_signals: {$ref: "#/components/schemas/Integers"}
+    Integers:
+      description: Decimal or 0x-hexadecimal numbers below the modulus of their field. They are not reduced
+      type: array
+      items:
+        oneOf: [{type: string}, {type: integer, minimum: 0}]
     Verdict:
       type: object
       required: [verified, circuit, reason]
@@ -1319,9 +1340,11 @@ components:
         request_id: {type: string}
         errors:
           type: array
-          items:
-            type: object
-            required: [pointer, detail]
-            properties:
-              pointer: {type: string, format: json-pointer}
-              detail: {type: string}
+          items: {$ref: "#/components/schemas/Detail"}
+    Detail:
+      description: An error or a warning about one place of a request
+      type: object
+      required: [pointer, detail]
+      properties:
+        pointer: {type: string, format: json-pointer}
+        detail: {type: string}

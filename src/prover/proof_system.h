@@ -70,6 +70,12 @@ struct CheckedKey {
   statement::InputSignals inputs = {};  // of the program
 };
 
+// What check_inputs() found out.
+struct CheckedInputs {
+  statement::InputSignals signals;               // with the names that they have in the inputs
+  std::vector<base::ErrorDetail> warnings = {};  // about values that may not be what was meant
+};
+
 struct CheckOptions {
   std::stop_token stop = {};
   // Gets each part of a file after it was read, so that its memory can be released; may be empty.
@@ -115,9 +121,9 @@ class ProofSystem {
   virtual base::Result<FamilyRequest> read_request(std::string_view family,
                                                    const nlohmann::json& body) const = 0;
   // Checks inputs for a registered circuit, as far as possible without running its program.
-  // `signals` are the circuit's inputs (see CheckedKey). Returns them with the names that they have
-  // in `inputs`. invalid_argument, with pointers into the inputs.
-  virtual base::Result<statement::InputSignals> check_inputs(
+  // `signals` are the circuit's inputs (see CheckedKey). invalid_argument, with pointers into the
+  // inputs.
+  virtual base::Result<CheckedInputs> check_inputs(
       base::ByteView inputs, const statement::InputSignals& signals) const = 0;
   // Finds out which public signals a proof for these inputs has. For a registered circuit and inputs
   // of kind `signals`, only the inputs among them are known, because its program does not run. Takes

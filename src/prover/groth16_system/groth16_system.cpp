@@ -71,10 +71,12 @@ Result<FamilyRequest> Groth16System::read_request(std::string_view family,
   return FamilyRequest{std::move(shape), circuit::write_inputs(inputs)};
 }
 
-Result<statement::InputSignals> Groth16System::check_inputs(
-    base::ByteView inputs, const statement::InputSignals& signals) const {
-  ZKP_TRY(const witness::Inputs read, witness::read_inputs_json(base::as_text(inputs)));
-  return witness::match_inputs(read, signals);
+Result<CheckedInputs> Groth16System::check_inputs(base::ByteView inputs,
+                                                  const statement::InputSignals& signals) const {
+  CheckedInputs checked;
+  ZKP_TRY(const auto read, witness::read_inputs_json(base::as_text(inputs), &checked.warnings));
+  ZKP_TRY(checked.signals, witness::match_inputs(read, signals));
+  return checked;
 }
 
 Result<ExpectedSignals> Groth16System::expected_signals(const statement::Statement& statement,

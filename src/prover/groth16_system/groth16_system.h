@@ -27,8 +27,8 @@ class Groth16System final : public ProofSystem {
 
   base::Result<FamilyRequest> read_request(std::string_view family,
                                            const nlohmann::json& body) const override;
-  base::Result<statement::InputSignals> check_inputs(
-      base::ByteView inputs, const statement::InputSignals& signals) const override;
+  base::Result<CheckedInputs> check_inputs(base::ByteView inputs,
+                                           const statement::InputSignals& signals) const override;
   base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& statement, base::ByteView inputs,
       const RegisteredKey& key) const override;

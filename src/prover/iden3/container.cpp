@@ -15,6 +15,7 @@ constexpr std::size_t kFileHeaderBytes = 12;     // magic, version, number of se
 constexpr std::size_t kSectionHeaderBytes = 12;  // id, size
 // The formats define at most 15 sections. The limit keeps the linear search in find() cheap.
 constexpr std::uint32_t kMostSections = 64;
+constexpr const char* kIncomplete = "it is incomplete, so download or make it again";
 
 Error error_of(const FileKind& kind, std::string_view message) {
   return {ErrorCode::invalid_argument, fmt::format("{}: {}", kind.magic, message)};
@@ -28,7 +29,8 @@ base::Status check_file_header(base::ByteView file, const FileKind& kind) {
   if (base::as_text(file.first(4)) != kind.magic) {
     return error_of(kind, fmt::format("not such a file: does not begin with \"{}\"", kind.magic));
   }
-  if (const auto version = base::load_le<std::uint32_t>(&file[4]); version != kind.version) {
+  if (const auto version = base::load_le<std::uint32_t>(&file[4]);
+      version == 0 || version > kind.version) {
     return error_of(kind, fmt::format("file has version {}, want {}", version, kind.version));
   }
   if (const auto count = base::load_le<std::uint32_t>(&file[8]); count > kMostSections) {
@@ -47,24 +49,21 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
   Container container(kind);
   for (std::uint32_t i = 0; i < count; ++i) {
     if (rest.size() < kSectionHeaderBytes) {
-      return container.error(
-          fmt::format("file ends after {} sections, want {}", container.sections_.size(), count));
+      return container.error(fmt::format("file ends after {} sections, want {}: {}",
+                                         container.sections_.size(), count, kIncomplete));
     }
     const auto id = base::load_le<std::uint32_t>(rest.data());
     const auto size = base::load_le<std::uint64_t>(rest.data() + 4);
     rest = rest.subspan(kSectionHeaderBytes);
     if (size > rest.size()) {
-      return container.error(
-          fmt::format("section {} has {} bytes left of the file, want {}", id, rest.size(), size));
+      return container.error(fmt::format("section {} has {} bytes left of the file, want {}: {}",
+                                         id, rest.size(), size, kIncomplete));
     }
     if (container.has(id)) return container.error(fmt::format("section {} comes twice", id));
     container.sections_.push_back({id, rest.first(size)});
     rest = rest.subspan(size);
   }
-  if (!rest.empty()) {
-    return container.error(fmt::format("{} bytes follow the last section", rest.size()));
-  }
-  return container;
+  return container;  // like snarkjs, ignores what follows the last section
 }
 
 const Container::Section* Container::find(std::uint32_t id) const {

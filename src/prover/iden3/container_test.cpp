@@ -66,20 +66,29 @@ TEST(Container, RefusesOtherFormatsAndVersions) {
 TEST(Container, RefusesSectionsLargerThanTheFile) {
   Bytes file = file_of({{1, "abc"}});
   file[16] = 4;  // the section's size
-  EXPECT_EQ(error_of(file), "zkey: section 1 has 3 bytes left of the file, want 4");
+  EXPECT_EQ(error_of(file),
+            "zkey: section 1 has 3 bytes left of the file, want 4: it is incomplete, so download "
+            "or make it again");
   for (std::size_t i = 16; i < 24; ++i) file[i] = 0xff;
   EXPECT_EQ(error_of(file),
-            "zkey: section 1 has 3 bytes left of the file, want 18446744073709551615");
+            "zkey: section 1 has 3 bytes left of the file, want 18446744073709551615: it is "
+            "incomplete, so download or make it again");
 }
 
 TEST(Container, RefusesAWrongNumberOfSections) {
   Bytes file = file_of({{1, "abc"}});
   file[8] = 2;
-  EXPECT_EQ(error_of(file), "zkey: file ends after 1 sections, want 2");
+  EXPECT_EQ(
+      error_of(file),
+      "zkey: file ends after 1 sections, want 2: it is incomplete, so download or make it again");
   file[8] = 65;
   EXPECT_EQ(error_of(file), "zkey: file has 65 sections, want at most 64");
-  file[8] = 0;
-  EXPECT_EQ(error_of(file), "zkey: 15 bytes follow the last section");
+}
+
+TEST(Container, IgnoresWhatFollowsTheLastSection) {
+  Bytes file = file_of({{1, "abc"}});
+  file.push_back('\n');
+  EXPECT_EQ(base::as_text(Container::parse(file, kZkeyFile)->section(1).value()), "abc");
 }
 
 TEST(Container, RefusesEveryTruncation) {

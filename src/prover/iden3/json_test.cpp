@@ -78,27 +78,48 @@ TEST(Json, APointOffTheCurveIsLeftToTheVerifier) {
 }
 
 TEST(Json, AcceptsTheCurveNamesOfSnarkjs) {
-  const std::string text = test_text("proof.json");
+  const std::string text = test_text("verification_key.json");
+  const auto with_curve = [&](const char* name) {
+    return error_of(read_verification_key_json(replaced(text, "curve", "bn128", name)));
+  };
   for (const char* name : {"bn128", "bn254", "BN-254", "altbn128", "alt_bn128"}) {
-    EXPECT_TRUE(read_proof_json(replaced(text, "curve", "bn128", name)).ok()) << name;
+    EXPECT_EQ(with_curve(name), "none");
   }
-  EXPECT_EQ(error_of(read_proof_json(replaced(text, "curve", "bn128", "bls12381"))),
-            "proof: /curve: want \"bn128\" or \"bn254\"");
-  EXPECT_EQ(error_of(read_proof_json(replaced(text, "curve", "\"bn128\"", "128"))),
-            "proof: /curve: want \"bn128\" or \"bn254\"");
-  EXPECT_TRUE(read_proof_json(replaced(text, "groth16", ",\n \"curve\": \"bn128\"", "")).ok());
+  EXPECT_THAT(with_curve("bls12381"), HasSubstr("/curve: want bn128 (BN254), got BLS12-381"));
 }
 
-TEST(Json, RequiresTheProtocol) {
-  const std::string text = test_text("proof.json");
-  EXPECT_EQ(error_of(read_proof_json(replaced(text, "protocol", "groth16", "plonk"))),
-            "proof: /protocol: want \"groth16\"");
-  EXPECT_EQ(error_of(read_proof_json(replaced(text, "pi_c", "protocol", "x"))),
-            "proof: /protocol: is missing");
+TEST(Json, OnlyThePointsDecide) {
+  const std::string proof = test_text("proof.json"), key = test_text("verification_key.json");
+  for (const char* label : {"protocol", "groth16", "curve"}) {
+    EXPECT_EQ(*read_proof_json(replaced(proof, "{", label, "x")), *read_proof_json(proof));
+  }
+  for (const char* label : {"protocol", "groth16", "curve", "nPublic", "vk_alphabeta_12"}) {
+    EXPECT_EQ(*read_verification_key_json(replaced(key, "{", label, "x")),
+              *read_verification_key_json(key));
+  }
+}
+
+TEST(Json, ReadsEveryFormOfAPoint) {
+  for (const char* generator : {"[1, 2]", R"(["0x01", "002", 1.0])", "[9, 54, 3]"}) {
+    const auto proof = read_proof_json(fmt::format(
+        R"({{"pi_a": {}, "pi_b": [[4, 8], [24, 32], [2, 0]], "pi_c": [5, 6, 0]}})", generator));
+    const auto n = field::Fq::from_u64;
+    EXPECT_EQ(*proof, (Proof{{n(1), n(2)}, {{n(1), n(2)}, {n(3), n(4)}}, {}})) << generator;
+  }
+}
+
+TEST(Json, SaysWhatAnotherDocumentIs) {
+  EXPECT_THAT(error_of(read_proof_json(R"({"A": [], "protocol": "plonk"})")), HasSubstr("PLONK"));
+  EXPECT_THAT(error_of(read_proof_json(test_text("verification_key.json"))),
+              HasSubstr("got a verification key"));
+  EXPECT_EQ(error_of(read_public_json(test_text("proof.json"))),
+            "public signals: want a list, got a proof: check the order of the files");
+  EXPECT_THAT(error_of(read_verification_key_json("[]")), HasSubstr("with IC, got a list"));
 }
 
 TEST(Json, ErrorsPointToTheWrongValue) {
-  constexpr const char* kWantFq = "want decimal digits in a string, below the modulus of Fq";
+  constexpr const char* kWantFq = "want a number that is not negative, and below the modulus of Fq";
+  constexpr const char* kWantPoint = "want a list of 2 or 3 coordinates";
   const std::string text =
       R"({"pi_a": ["1", "2", "1"], "pi_b": [["1", "2"], ["3", "4"], ["1", "0"]],
     "pi_c": ["5", "6", "1"], "protocol": "groth16"})";
@@ -108,21 +129,15 @@ TEST(Json, ErrorsPointToTheWrongValue) {
     std::string after, from, to, pointer, detail;
   };
   for (const Case& c : std::vector<Case>{
-           {"pi_a", "\"2\"", "2", "/pi_a/1", kWantFq},
-           {"pi_a", "\"2\"", "\"0x2\"", "/pi_a/1", kWantFq},
            {"pi_a", "\"2\"", "\"-2\"", "/pi_a/1", kWantFq},
-           {"pi_a", "\"2\"", "\"\"", "/pi_a/1", kWantFq},
-           {"pi_a", "\"2\"", "[]", "/pi_a/1", kWantFq},
+           {"pi_a", "\"2\"", "\"\"", "/pi_a/1", "want an integer, got an empty text"},
+           {"pi_a", "\"2\"", "[]", "/pi_a/1", "want an integer, got array"},
            {"pi_a", "\"2\"", modulus, "/pi_a/1", kWantFq},
-           {"pi_a", ", \"1\"", "", "/pi_a", "has 2 elements, want 3"},
-           {"pi_a", "\"1\"]", "\"2\"]", "/pi_a",
-            "want x, y, 1 for a point or 0, 1, 0 for infinity"},
-           {"pi_a", "[\"1\", \"2\"", "[\"0\", \"0\"", "/pi_a",
-            "want x, y, 1 for a point or 0, 1, 0 for infinity"},
+           {"pi_a", "]", ", 1]", "/pi_a", kWantPoint},
            {"pi_b", "[\"3\", \"4\"]", "\"3\"", "/pi_b/1", "want a list of 2"},
-           {"pi_b", "\"4\"", "null", "/pi_b/1/1", kWantFq},
-           {"pi_b", "\"0\"", "\"1\"", "/pi_b", "want x, y, 1 for a point or 0, 1, 0 for infinity"},
-           {"pi_c", "[\"5\", \"6\", \"1\"]", "{}", "/pi_c", "want a list of 3"},
+           {"pi_b", "\"4\"", "null", "/pi_b/1/1", "want an integer, got null"},
+           {"pi_c", "[\"5\", \"6\", \"1\"]", "null", "/pi_c", kWantPoint},
+           {"{", "protocol", "pi_c", "/pi_c", "this member is given twice"},
            {"{", "pi_c", "pi_d", "/pi_c", "is missing"},
        }) {
     const auto proof = read_proof_json(replaced(text, c.after, c.from, c.to));
@@ -135,13 +150,11 @@ TEST(Json, ErrorsPointToTheWrongValue) {
 
 TEST(Json, NamesSeveralPlacesButNotAll) {
   std::string text = "[";
-  for (int i = 0; i < 100; ++i) text += "1,";
+  for (int i = 0; i < 100; ++i) text += "true,";
   const auto signals = read_public_json(text + "\"1\"]");
   ASSERT_FALSE(signals.ok());
-  EXPECT_EQ(
-      signals.error().message,
-      "public signals: /0: want decimal digits in a string, below the modulus of Fr (the first "
-      "of 100 errors)");
+  EXPECT_EQ(signals.error().message,
+            "public signals: /0: want an integer, got boolean (the first of 100 errors)");
   EXPECT_EQ(signals.error().details.size(), base::InputErrors::kMostDetails);
 }
 
@@ -151,37 +164,20 @@ TEST(Json, RefusesASignalAtTheModulus) {
   std::string modulus = below;
   ++modulus.back();  // it ends in 6
   EXPECT_EQ(error_of(read_public_json(fmt::format("[\"{}\"]", modulus))),
-            "public signals: /0: want decimal digits in a string, below the modulus of Fr");
+            "public signals: /0: want a number that is not negative, and below the modulus of Fr");
 }
 
-TEST(Json, RefusesInvalidJsonAndOtherTypes) {
-  EXPECT_EQ(error_of(read_public_json("[\"1\"")), "public signals: not JSON: at byte 5");
-  EXPECT_EQ(error_of(read_public_json("")), "public signals: not JSON: at byte 1");
-  EXPECT_EQ(error_of(read_public_json("[\"\xff\"]")), "public signals: not JSON: at byte 3");
-  EXPECT_EQ(error_of(read_public_json("{}")), "public signals: want a list");
-  EXPECT_EQ(error_of(read_proof_json("[]")), "proof: want an object");
-  EXPECT_EQ(error_of(read_verification_key_json("1")), "verification key: want an object");
+TEST(Json, RefusesInvalidJson) {
+  EXPECT_EQ(error_of(read_public_json("[1e999]")),
+            "public signals: JSON: line 1, column 6: this number is too large");
+  EXPECT_THAT(error_of(read_public_json(std::string(1'000'000, '['))),
+              HasSubstr("want at most 32 levels"));
 }
 
-TEST(Json, RefusesANumberBeyondADouble) {
-  EXPECT_EQ(error_of(read_public_json("[1e999]")), "public signals: a number is out of range");
-  EXPECT_EQ(error_of(read_proof_json(R"({"x": -1E+400})")), "proof: a number is out of range");
-  EXPECT_FALSE(read_verification_key_json("1e999").ok());
-}
-
-TEST(Json, RefusesDeepNesting) {
-  const std::string deep(1'000'000, '[');
-  EXPECT_FALSE(read_public_json(deep).ok());
-  EXPECT_EQ(error_of(read_public_json(std::string(100'000, '[') + std::string(100'000, ']'))),
-            "public signals: nested more than 4 deep");
-}
-
-TEST(Json, RequiresAPointForEachSignal) {
+TEST(Json, RequiresPointsForTheSignals) {
   const std::string text = test_text("verification_key.json");
-  const char* const wrong = "verification key: /nPublic: want the number of points of IC, less 1";
-  EXPECT_EQ(error_of(read_verification_key_json(replaced(text, "nPublic", "1", "2"))), wrong);
-  EXPECT_EQ(error_of(read_verification_key_json(replaced(text, "nPublic", "1", "\"1\""))), wrong);
-  EXPECT_EQ(error_of(read_verification_key_json(replaced(text, "nPublic", "1", "-1"))), wrong);
+  EXPECT_EQ(error_of(read_verification_key_json(replaced(text, "IC", ":", R"(: [], "x":)"))),
+            "verification key: /IC: want a list of one or more points");
 }
 
 TEST(Json, RequiresPointsInTheirSubgroups) {

@@ -42,8 +42,7 @@ base::Result<PtauLayout> PtauLayout::parse_whole(base::ByteView bytes) {
 }
 
 base::Status PtauLayout::parse_header() {
-  ZKP_TRY(const base::ByteView header, file.section(kHeader, kHeaderBytes));
-  ZKP_CHECK(check_prime<field::Fq>(file, header.data()));
+  ZKP_TRY(const base::ByteView header, header_section<field::Fq>(file, kHeader, kHeaderBytes));
   power = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
   ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes + 4]);
   if (power > kMostPower) {

@@ -23,8 +23,8 @@ base::Status R1csLayout::refuse_custom_gates() const {
 }
 
 base::Status R1csLayout::parse_header() {
-  ZKP_TRY(const base::ByteView bytes, file.section(r1cs_section::kHeader, kR1csHeaderBytes));
-  ZKP_CHECK(check_prime<Fr>(file, bytes.data()));
+  ZKP_TRY(const base::ByteView bytes,
+          header_section<Fr>(file, r1cs_section::kHeader, kR1csHeaderBytes));
   const std::uint8_t* numbers = &bytes[kPrimeBytes];
   wire_count = base::load_le<std::uint32_t>(numbers);
   public_output_count = base::load_le<std::uint32_t>(numbers + 4);

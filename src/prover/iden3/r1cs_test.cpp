@@ -101,7 +101,9 @@ TEST(R1cs, ReadsAnySystemAsWritten) {
 TEST(R1cs, RefusesAnotherField) {
   Bytes file = test_file("product.r1cs");
   file[kPrime] ^= 1;
-  EXPECT_EQ(error_of(file), "r1cs: the prime is not that of BN254 (bn128)");
+  EXPECT_EQ(error_of(file),
+            "r1cs: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "of 254 bits");
 }
 
 TEST(R1cs, RefusesAnUnknownWire) {

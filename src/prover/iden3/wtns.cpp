@@ -19,8 +19,7 @@ constexpr std::size_t kWtnsHeaderBytes = kPrimeBytes + 4;
 
 base::Result<circuit::Witness> read_wtns(base::ByteView bytes) {
   ZKP_TRY(const Container file, Container::parse(bytes, kWtnsFile));
-  ZKP_TRY(const base::ByteView header, file.section(kWtnsHeader, kWtnsHeaderBytes));
-  ZKP_CHECK(check_prime<Fr>(file, header.data()));
+  ZKP_TRY(const base::ByteView header, header_section<Fr>(file, kWtnsHeader, kWtnsHeaderBytes));
   const auto count = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
   ZKP_TRY(const base::ByteView values, file.section(kValues, std::uint64_t{count} * sizeof(Limbs)));
 

@@ -66,7 +66,9 @@ TEST(Wtns, RefusesACountThatDoesNotMatchTheFile) {
 TEST(Wtns, RefusesAnotherField) {
   Bytes file = test_file("product.wtns");
   file[28] ^= 1;
-  EXPECT_EQ(error_of(file), "wtns: the prime is not that of BN254 (bn128)");
+  EXPECT_EQ(error_of(file),
+            "wtns: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "of 254 bits");
 }
 
 TEST(Wtns, SurvivesDamage) {

@@ -17,6 +17,12 @@ constexpr std::size_t kMostContributionsBytes = 16 << 20;
 constexpr std::size_t kContributionBytes =
     3 * kPointBytes<G1Affine> + kPointBytes<G2Affine> + kCircuitHashBytes + 4;
 
+std::string name_of_protocol(std::uint32_t id) {
+  constexpr std::uint32_t kPlonk = 2, kFflonk = 10;
+  if (id == kPlonk) return "PLONK";
+  return id == kFflonk ? "FFLONK" : fmt::format("protocol {}", id);
+}
+
 }  // namespace
 
 base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
@@ -31,11 +37,14 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
 base::Status ZkeyLayout::parse_header() {
   ZKP_TRY(const base::ByteView protocol, file.section(zkey_section::kProtocol, 4));
   if (const auto id = base::load_le<std::uint32_t>(protocol.data()); id != kGroth16) {
-    return file.error(fmt::format("protocol {}, want {} (groth16)", id, kGroth16));
+    return file.error(
+        fmt::format("want a key for Groth16, got one for {}: use snarkjs for it, or make a key "
+                    "with `zkp groth16 setup`",
+                    name_of_protocol(id)));
   }
-  ZKP_TRY(const base::ByteView header, file.section(zkey_section::kHeader, kZkeyHeaderBytes));
-  ZKP_CHECK(check_prime<Fq>(file, header.data()));
-  ZKP_CHECK(check_prime<Fr>(file, &header[kPrimeBytes]));
+  ZKP_TRY(const base::ByteView header,
+          header_section<Fq>(file, zkey_section::kHeader, kZkeyHeaderBytes));
+  ZKP_CHECK(check_prime<Fr>(file, header.subspan(kPrimeBytes)));
   wire_count = base::load_le<std::uint32_t>(&header[2 * kPrimeBytes]);
   public_count = base::load_le<std::uint32_t>(&header[2 * kPrimeBytes + 4]);
   const auto domain_size = base::load_le<std::uint32_t>(&header[2 * kPrimeBytes + 8]);

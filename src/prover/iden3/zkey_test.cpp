@@ -167,13 +167,17 @@ TEST(Zkey, SectionsComeInAnyOrder) {  // as in keys without contributions
 TEST(Zkey, RefusesOtherProtocolsAndFields) {
   Bytes file = test_file("product.zkey");
   file[kProtocol] = 2;
-  EXPECT_EQ(error_of(file), "zkey: protocol 2, want 1 (groth16)");
+  EXPECT_TRUE(error_of(file).starts_with("zkey: want a key for Groth16, got one for PLONK"));
   file = test_file("product.zkey");
   file[kHeader + 4] ^= 1;
-  EXPECT_EQ(error_of(file), "zkey: the prime is not that of BN254 (bn128)");
+  EXPECT_EQ(error_of(file),
+            "zkey: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "of 254 bits");
   file = test_file("product.zkey");
   file[kHeader + 40] ^= 1;
-  EXPECT_EQ(error_of(file), "zkey: the prime is not that of BN254 (bn128)");
+  EXPECT_EQ(error_of(file),
+            "zkey: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "of 254 bits");
 }
 
 TEST(Zkey, RefusesNumbersThatDoNotMatchTheSections) {

@@ -172,12 +172,12 @@ TEST_F(CircuitTest, ReportsThePlacesOfErrors) {
   const std::string modulus =
       "21888242871839275222246405745257275088548364400416034343698204186575808495617";
   EXPECT_EQ(pointer_of("/public_signals/0", modulus), "/public_signals/0");
-  EXPECT_EQ(pointer_of("/public_signals/0", 7), "/public_signals/0");
+  EXPECT_EQ(pointer_of("/public_signals/0", -7), "/public_signals/0");
   EXPECT_EQ(pointer_of("/public_signals", "7"), "/public_signals");
   EXPECT_EQ(pointer_of("/proof", nullptr), "/proof");
   EXPECT_EQ(pointer_of("/proof/pi_a/0", "x"), "/proof/pi_a/0");
   EXPECT_EQ(pointer_of("/proof/pi_b", json::array()), "/proof/pi_b");
-  EXPECT_EQ(pointer_of("/proof/protocol", "plonk"), "/proof/protocol");
+  EXPECT_EQ(pointer_of("/proof", {{"protocol", "plonk"}}), "/proof");
   EXPECT_EQ(pointer_of("/circuit_type", 7), "/circuit_type");
   EXPECT_EQ(pointer_of("/extra", 7), "/extra");
   EXPECT_EQ(client().post("/api/v1/verify", "{").status, 400U);

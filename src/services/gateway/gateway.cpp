@@ -15,6 +15,7 @@
 #include "services/gateway/current_version.h"
 #include "services/gateway/embedded_files.h"
 #include "services/gateway/operations.h"
+#include "services/gateway/plain_content.h"
 #include "services/gateway/proof_handler.h"
 #include "services/gateway/registration_handler.h"
 #include "services/gateway/replies.h"
@@ -70,7 +71,7 @@ class HttpGateway final : public Gateway {
                   options.certificate ? options.certificate->certificate : ""},
                  {ports.store, ports.cluster, submissions_, ports.clock}),
         statistics_(options.reuse_statistics, ports.store, ports.clock),
-        registrations_({options.upload_folder, options.most_body_bytes},
+        registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes},
                        {access_, directory_, registry_, pool_}) {}
 
   ~HttpGateway() override { stop(); }
@@ -136,6 +137,16 @@ class HttpGateway final : public Gateway {
     co_return co_await pool_.run([&] { return call(request); });
   }
 
+  http::Task<Reply> verify(const Request& request, http::BodySource& body) {
+    if (!has_json_body(request)) co_return unsupported_media_type(request);
+    auto whole = co_await http::read_whole(body, options_.most_body_bytes);
+    if (!whole.ok()) co_return whole.error();
+    co_return co_await pool_.run([&]() -> Reply {
+      ZKP_CHECK(make_plain(*whole, {files::Kind::json, options_.most_body_bytes}, body));
+      return verify_proof(request, base::as_text(whole->reveal()), directory_, ports_.proofs);
+    });
+  }
+
   void add_api(http::Router& router) {
     const auto proofs = [this](auto member) {
       return [this, member](const Request& request) { return (proofs_.*member)(request); };
@@ -157,9 +168,9 @@ class HttpGateway final : public Gateway {
     add_blocking(router, "DELETE", "/api/v1/proof/{id}", proofs(&ProofHandler::cancel));
     add_blocking(router, "GET", "/api/v1/proof/{id}/calldata", proofs(&ProofHandler::calldata));
     router.add("GET", "/api/v1/proof/{id}/events", proofs(&ProofHandler::events));
-    add_blocking(router, "POST", "/api/v1/verify", [this](const Request& request) {
-      return verify_proof(request, directory_, ports_.proofs);
-    });
+    router.add_streamed(
+        "POST", "/api/v1/verify", options_.most_body_bytes,
+        [this](const Request& request, http::BodySource& body) { return verify(request, body); });
 
     add_blocking(router, "PUT", "/api/v1/circuits/{type}/current", [this](const Request& request) {
       return change_current_version(request, directory_, ports_.store);

@@ -17,9 +17,9 @@ ordered_json schema_of(const InputSignal& signal) {
     return {{"description", fmt::format("{} value{}, nested in any way; the name comes from a task",
                                         signal.value_count, signal.value_count == 1 ? "" : "s")}};
   }
-  ordered_json schema{{"type", ordered_json::array({"string", "integer"})},
-                      {"pattern", "^([0-9]+|0x[0-9a-fA-F]+)$"},
-                      {"minimum", 0}};
+  ordered_json schema{
+      {"type", ordered_json::array({"string", "integer", "boolean"})},
+      {"pattern", R"(^\s*([+-]?[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)\s*$)"}};
   for (const std::uint32_t dimension : std::views::reverse(*signal.dimensions)) {
     schema = ordered_json{{"type", "array"},
                           {"minItems", dimension},

@@ -7,6 +7,8 @@
 
 #include "base/log.h"
 #include "services/gateway/access.h"
+#include "services/gateway/body_reader.h"
+#include "services/gateway/plain_content.h"
 #include "services/gateway/replies.h"
 #include "services/gateway/request_parameters.h"
 #include "services/gateway/task_json.h"
@@ -35,9 +37,9 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
                                                      http::BodySource& body) {
   const auto wait = wait_of(request);
   if (!wait.ok()) co_return wait.error();
-  Submitted task = Error{ErrorCode::internal, ""};
+  base::Result<Accepted> accepted = Error{ErrorCode::internal, ""};
   if (has_json_body(request)) {
-    task = co_await submit_inputs(request, body);
+    accepted = co_await submit_inputs(request, body);
   } else {
     auto parts = http::MultipartReader::open(request, body);
     if (!parts.ok()) {
@@ -45,38 +47,48 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
                                        "application/json, or multipart/form-data with task "
                                        "and witness");
     }
-    task = co_await submit_witness(request, *parts);
+    accepted = co_await submit_witness(request, body, *parts);
   }
-  if (task.ok() && wait->count() > 0) {
-    task = co_await wait_for_end(caller_of(request), task->id, *wait);
-  }
+  if (!accepted.ok()) co_return accepted.error();
+  Submitted task = std::move(accepted->task);
+  if (wait->count() > 0) task = co_await wait_for_end(caller_of(request), task->id, *wait);
   if (!task.ok()) co_return task.error();
-  const auto json = co_await describe(*task);
+  auto json = co_await describe(*task);
   if (!json.ok()) co_return json.error();
+  for (const auto& [pointer, detail] : accepted->warnings) {
+    (*json)["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
+  }
   auto reply = json_reply(wait->count() > 0 && is_terminal(task->status) ? 200 : 202, *json);
   reply.headers.emplace_back("Location", "/api/v1/proof/" + task->id.to_string());
   co_return reply;
 }
 
-http::Task<ProofHandler::Submitted> ProofHandler::submit_inputs(const Request& request,
-                                                                http::BodySource& body) {
-  const auto whole =
-      co_await http::read_whole(body, caller_of(request).most_bytes(options_.most_body_bytes));
+http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_inputs(
+    const Request& request, http::BodySource& body) {
+  const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_body_bytes);
+  auto whole = co_await http::read_whole(body, most_bytes);
   if (!whole.ok()) co_return whole.error();
-  co_return co_await ports_.pool.run([&]() -> Submitted {
+  co_return co_await ports_.pool.run([&]() -> base::Result<Accepted> {
+    ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
     ZKP_TRY(const auto proof,
             parse_proof_request(base::as_text(whole->reveal()), circuits_for(request)));
     return submit(request, proof, ports_.fingerprints.of(whole->reveal()));
   });
 }
 
-http::Task<ProofHandler::Submitted> ProofHandler::submit_witness(const Request& request,
-                                                                 http::MultipartReader& parts) {
-  auto upload = co_await receive_witness(
-      parts, {.task = kMostTaskBytes,
-              .witness = caller_of(request).most_bytes(options_.most_witness_bytes)});
+http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_witness(
+    const Request& request, http::BodySource& body, http::MultipartReader& parts) {
+  const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_witness_bytes);
+  auto upload = co_await receive_witness(parts, {.task = kMostTaskBytes, .witness = most_bytes});
   if (!upload.ok()) co_return upload.error();
-  co_return co_await ports_.pool.run([&]() -> Submitted {
+  co_return co_await ports_.pool.run([&]() -> base::Result<Accepted> {
+    base::Status plain = make_plain(upload->task, {files::Kind::json, kMostTaskBytes}, body);
+    if (!plain.ok()) return below("/task", plain.error());
+    // A share is encrypted, so it can begin like any file.
+    if (upload->kind == statement::InputKind::witness) {
+      plain = make_plain(upload->witness, {files::Kind::wtns, most_bytes}, body);
+      if (!plain.ok()) return below("/witness", plain.error());
+    }
     const Fingerprints& fingerprints = ports_.fingerprints;
     const auto digest = fingerprints.of(base::as_bytes(fingerprints.of(upload->task.reveal()) +
                                                        fingerprints.of(upload->witness.reveal())));
@@ -87,11 +99,14 @@ http::Task<ProofHandler::Submitted> ProofHandler::submit_witness(const Request& 
   });
 }
 
-ProofHandler::Submitted ProofHandler::submit(const Request& request, const ProofRequest& proof,
-                                             const std::string& request_digest) {
+base::Result<ProofHandler::Accepted> ProofHandler::submit(const Request& request,
+                                                          const ProofRequest& proof,
+                                                          const std::string& request_digest) {
   ZKP_TRY(auto key, idempotency_key(request));
   const std::string& digest = key.empty() ? key : request_digest;
-  return ports_.submissions.submit(caller_of(request), request.trace, proof, {key, digest});
+  ZKP_TRY(auto task,
+          ports_.submissions.submit(caller_of(request), request.trace, proof, {key, digest}));
+  return Accepted{std::move(task), proof.warnings};
 }
 
 KnownCircuits ProofHandler::circuits_for(const Request& request) const {

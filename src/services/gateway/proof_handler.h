@@ -56,13 +56,18 @@ class ProofHandler {
 
  private:
   using Submitted = base::Result<network::task::Task>;
+  struct Accepted {
+    network::task::Task task;
+    std::vector<base::ErrorDetail> warnings;  // not stored: they tell something about the inputs
+  };
 
-  network::http::Task<Submitted> submit_inputs(const Request& request,
-                                               network::http::BodySource& body);
-  network::http::Task<Submitted> submit_witness(const Request& request,
-                                                network::http::MultipartReader& parts);
-  Submitted submit(const Request& request, const ProofRequest& proof,
-                   const std::string& request_digest);
+  network::http::Task<base::Result<Accepted>> submit_inputs(const Request& request,
+                                                            network::http::BodySource& body);
+  network::http::Task<base::Result<Accepted>> submit_witness(const Request& request,
+                                                             network::http::BodySource& body,
+                                                             network::http::MultipartReader& parts);
+  base::Result<Accepted> submit(const Request& request, const ProofRequest& proof,
+                                const std::string& request_digest);
   // Returns the task when it has ended, or when the time is over.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
                                               std::chrono::milliseconds wait);

@@ -81,12 +81,14 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
                  {{"/inputs", "want an object of the circuit's input signals"}}};
   }
   base::SecretBytes signals = base::write_json(*inputs);
-  auto named = proofs.check_inputs(signals.reveal(), circuit.inputs);
-  if (!named.ok()) return below("/inputs", std::move(named).error());
+  auto checked = proofs.check_inputs(signals.reveal(), circuit.inputs);
+  if (!checked.ok()) return below("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
           make_request(circuit, InputKind::signals, std::move(signals), proofs));
-  if (*named != circuit.inputs) {
-    request.named_inputs = *std::move(named);
+  request.warnings = std::move(checked->warnings);
+  for (base::ErrorDetail& warning : request.warnings) warning.pointer.insert(0, "/inputs");
+  if (checked->signals != circuit.inputs) {
+    request.named_inputs = std::move(checked->signals);
     for (statement::InputSignal& signal : request.named_inputs) signal.dimensions.reset();
   }
   return request;

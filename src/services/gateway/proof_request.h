@@ -23,6 +23,7 @@ struct ProofRequest {
   // The inputs of the registered circuit, if this request is the first with their names. Without
   // dimensions, because only the names of a registration are final.
   statement::InputSignals named_inputs = {};
+  std::vector<base::ErrorDetail> warnings = {};  // with pointers into the body
 };
 
 // The circuits that a request can name.

@@ -38,7 +38,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto& named = request->named_inputs;
     ZKP_ASSERT(named.size() == 2 && !has_unknown_names(named));
     const auto again = proofs.check_inputs(request->inputs.reveal(), named);
-    ZKP_ASSERT(again.ok() && *again == named);
+    ZKP_ASSERT(again.ok() && again->signals == named);
     return 0;
   }
   const auto body = base::parse_json(base::as_text(request->inputs.reveal()));

@@ -1,11 +1,15 @@
 #include "services/gateway/registration_handler.h"
 
+#include <algorithm>
+#include <array>
+
 #include <fmt/format.h>
 
 #include "services/gateway/access.h"
 #include "services/gateway/body_reader.h"
 #include "services/gateway/circuit_json.h"
 #include "services/gateway/input_schema.h"
+#include "services/gateway/plain_content.h"
 #include "services/gateway/replies.h"
 
 namespace zkp::services::gateway {
@@ -22,12 +26,28 @@ Error unexpected_part(const std::string& name) {
                                         name)});
 }
 
+struct FilePart {
+  std::string_view name;
+  files::Kind kind;
+  std::optional<TemporaryFile> CircuitUpload::* file;
+};
+
+constexpr std::array<FilePart, 4> kFileParts = {{{"wasm", files::Kind::wasm, &CircuitUpload::wasm},
+                                                 {"zkey", files::Kind::zkey, &CircuitUpload::zkey},
+                                                 {"r1cs", files::Kind::r1cs, &CircuitUpload::r1cs},
+                                                 {"sym", files::Kind::sym, &CircuitUpload::sym}}};
+
 std::optional<TemporaryFile>* file_of(CircuitUpload& upload, std::string_view name) {
-  if (name == "r1cs") return &upload.r1cs;
-  if (name == "wasm") return &upload.wasm;
-  if (name == "zkey") return &upload.zkey;
-  if (name == "sym") return &upload.sym;
-  return nullptr;
+  const auto part = std::ranges::find(kFileParts, name, &FilePart::name);
+  return part == kFileParts.end() ? nullptr : &(upload.*part->file);
+}
+
+// Names the part, unless the fault is the gateway's.
+base::Status in_part(std::string_view name, base::Status status) {
+  if (status.ok() || status.error().code == ErrorCode::unavailable) return status;
+  Error error = below(base::pointer_to("", name), std::move(status).error());
+  error.message = fmt::format("{}: {}", name, error.message);
+  return error;
 }
 
 // Clients cannot repair the gateway's disk, and do not learn the name of its folder.
@@ -61,7 +81,10 @@ http::Task<RegistrationHandler::Reply> RegistrationHandler::put(const Request& r
   // The upload may have taken hours.
   const base::Status allowed = co_await ports_.access.check_again(upload.caller);
   if (!allowed.ok()) co_return allowed.error();
-  co_return co_await ports_.pool.run([&] { return registered(upload); });
+  co_return co_await ports_.pool.run([&]() -> Reply {
+    ZKP_CHECK(unpack(upload, body));
+    return registered(upload);
+  });
 }
 
 // Writes the files on the threads of the pool, because the disk can be slow.
@@ -104,6 +127,41 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
     if (!kept.ok()) co_return kept.error();
     upload.example->append(base::as_bytes(data->bytes));
   }
+}
+
+base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource& body) const {
+  std::uint64_t total_bytes = 0;
+  for (const FilePart& part : kFileParts) {
+    if (const auto& file = upload.*part.file) total_bytes += file->size_bytes();
+  }
+  for (const FilePart& part : kFileParts) {
+    std::optional<TemporaryFile>& file = upload.*part.file;
+    if (!file) continue;
+    total_bytes -= file->size_bytes();
+    const files::Wanted wanted{part.kind, options_.most_circuit_bytes - total_bytes};
+    ZKP_CHECK(in_part(part.name, unpack_file(file, wanted)));
+    total_bytes += file->size_bytes();
+  }
+  if (!upload.example) return {};
+  const files::Wanted wanted{files::Kind::json, options_.most_example_bytes};
+  return in_part("input", make_plain(*upload.example, wanted, body));
+}
+
+base::Status RegistrationHandler::unpack_file(std::optional<TemporaryFile>& file,
+                                              const files::Wanted& wanted) const {
+  ZKP_TRY(base::MappedFile content, file->map());
+  const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {
+    auto plain = TemporaryFile::make(options_.upload_folder);
+    if (!plain.ok()) return not_stored(plain.error());
+    ZKP_CHECK(produce([&](base::ByteView piece) -> base::Status {
+      if (stop_.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
+      const base::Status written = plain->append(base::as_text(piece));
+      return written.ok() ? written : not_stored(written.error());
+    }));
+    ZKP_TRY(content, file.emplace(*std::move(plain)).map());
+    return content.bytes();
+  };
+  return files::unpack(content.bytes(), wanted, keep);
 }
 
 RegistrationHandler::Reply RegistrationHandler::registered(const CircuitUpload& upload) {

@@ -4,6 +4,7 @@
 #include <mutex>
 #include <stop_token>
 
+#include "files/unpack.h"
 #include "network/http/blocking_pool.h"
 #include "network/http/multipart_reader.h"
 #include "services/gateway/access.h"
@@ -21,6 +22,7 @@ class RegistrationHandler {
   struct Options {
     std::filesystem::path upload_folder;
     std::size_t most_example_bytes;
+    std::uint64_t most_circuit_bytes;  // of all files together, unpacked
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
@@ -42,6 +44,9 @@ class RegistrationHandler {
  private:
   network::http::Task<base::Status> receive(network::http::MultipartReader& parts,
                                             CircuitUpload& upload);
+  // Replaces packed files by their content, so that a circuit is the same however it was sent.
+  base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
+  base::Status unpack_file(std::optional<TemporaryFile>& file, const files::Wanted& wanted) const;
   Reply registered(const CircuitUpload& upload);
 
   const Options options_;

@@ -1,4 +1,5 @@
 #include "base/test_files.h"
+#include "files/test_packing.h"
 #include "prover/iden3/formats.h"
 #include "prover/iden3/zkey_layout.h"
 #include "prover/witness/circom/test_module.h"
@@ -93,6 +94,44 @@ TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   const auto refused = put("/api/v1/circuits/product", files("wasm", other_wasm));
   EXPECT_EQ(refused.status, 429U);
   EXPECT_NE(refused.body.find("may have"), std::string::npos) << refused.body;
+}
+
+TEST_F(RegistrationTest, CompressedFilesAreTheSameCircuit) {
+  std::vector<Part> parts = files();
+  EXPECT_EQ(put("/api/v1/circuits/product", parts).status, 201U);
+  for (Part& part : parts) part.content = files::piped_through("gzip", part.content);
+  EXPECT_EQ(put("/api/v1/circuits/product", parts).json()["circuit"], "product@1");
+}
+
+TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
+  options_.most_circuit_bytes = 100'000;
+  options_.most_body_bytes = options_.most_witness_bytes = 50'000;
+  start();
+  const auto padded = [](const std::string& content) {
+    return files::piped_through("gzip", content + std::string(60'000, ' '));
+  };
+  const std::string target = "/api/v1/circuits/product";
+  EXPECT_EQ(put(target, files("zkey", padded(zkey_))).status, 201U);
+  EXPECT_EQ(put(target, {{"wasm", wasm_}, {"zkey", padded(zkey_)}, {"r1cs", padded(r1cs_)}}).status,
+            413U);
+  EXPECT_EQ(put(target, {{"wasm", wasm_}, {"zkey", zkey_}, {"input", padded("{}")}}).status, 413U);
+  for (const char* path : {"/api/v1/proof", "/api/v1/verify"}) {
+    EXPECT_EQ(
+        client().request("POST", path, padded("{}"), {{"Content-Type", "application/json"}}).status,
+        413U);
+  }
+  const std::string upload = multipart({{"task", "{}"}, {"witness", padded("wtns")}});
+  EXPECT_EQ(client()
+                .request("POST", "/api/v1/proof", upload,
+                         {{"Content-Type", "multipart/form-data; boundary=limit"}})
+                .status,
+            413U);
+}
+
+TEST_F(RegistrationTest, SaysWhatAWrongFileIs) {
+  EXPECT_EQ(refusal(files("zkey", "version https://git-lfs.github.com/spec/v1\n"), "zkey"),
+            "want a proving key (.zkey), got a Git LFS pointer: fetch the file itself with `git "
+            "lfs pull`");
 }
 
 TEST_F(RegistrationTest, StoresTheFilesOfACircuit) {
@@ -315,7 +354,7 @@ class InputNamesTest : public RegistrationTest {
     const json& a = shown["properties"]["a"];
     EXPECT_EQ(a["minItems"], 3);
     EXPECT_EQ(a["items"]["maxItems"], 2);
-    EXPECT_EQ(shown["properties"]["b"]["type"], json({"string", "integer"}));
+    EXPECT_EQ(shown["properties"]["b"]["type"], json({"string", "integer", "boolean"}));
   }
 
   const std::string inputs_ = test_file("witness/testdata/weigh.json");
@@ -461,12 +500,15 @@ TEST_F(RegistrationTest, ChecksThatInputsAreNumbers) {
   };
   EXPECT_EQ(refused(R"("inputs": {"a": [["1", "x"]]})"), "/inputs/a/0/1");
   EXPECT_EQ(refused(R"("inputs": {"a": 1.5})"), "/inputs/a");
-  EXPECT_EQ(refused(R"("inputs": {"a": -1})"), "/inputs/a");
+  EXPECT_EQ(refused(R"("inputs": {"a": ""})"), "/inputs/a");
   EXPECT_EQ(refused(R"("inputs": [1])"), "/inputs");
   EXPECT_EQ(refused(R"("public_inputs": ["1"])"), "/inputs");
   constexpr const char* kModulus =
       "21888242871839275222246405745257275088548364400416034343698204186575808495617";
-  EXPECT_EQ(refused(std::string(R"("inputs": {"a": )") + kModulus + "}"), "/inputs/a");
+  const json body = {{"circuit_type", "product"}, {"inputs", {{"a", kModulus}}}};
+  const auto reduced = client().post("/api/v1/proof", body.dump());
+  EXPECT_EQ(reduced.status, 202U);
+  EXPECT_EQ(reduced.json()["warnings"][0]["pointer"], "/inputs/a");
 }
 
 TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {

@@ -28,6 +28,7 @@ class TemporaryFile {
     if (digest_.empty()) digest_ = base::digest_name(stream_.finish());
     return digest_;
   }
+  [[nodiscard]] std::uint64_t size_bytes() const { return file_.size_bytes(); }
   [[nodiscard]] base::Result<base::MappedFile> map() const { return file_.map(); }
 
  private:

@@ -28,17 +28,17 @@ base::Result<Claim> read_claim(std::string_view text) {
     }
   }
   ZKP_CHECK(std::move(reader).status());
-  claim.proof = {body["proof"].dump(), body["public_signals"].dump()};
+  claim.proof = {base::to_string(base::write_json(body["proof"]).reveal()),
+                 base::to_string(base::write_json(body["public_signals"]).reveal())};
   return claim;
 }
 
 }  // namespace
 
-base::Result<http::Response> verify_proof(const http::Request& request,
+base::Result<http::Response> verify_proof(const http::Request& request, std::string_view body,
                                           const CircuitDirectory& directory,
                                           const prover::ProofSystem& proofs) {
-  if (!has_json_body(request)) return unsupported_media_type(request);
-  ZKP_TRY(const Claim claim, read_claim(request.body));
+  ZKP_TRY(const Claim claim, read_claim(body));
   auto circuit = directory.find_ready(project_of(request), claim.circuit_type);
   if (!circuit.ok()) {
     const ErrorCode code = circuit.error().code;

@@ -7,6 +7,7 @@ namespace zkp::services::gateway {
 
 // POST /api/v1/verify: verifies a proof with the key of a circuit. Blocks. Thread-safe.
 base::Result<network::http::Response> verify_proof(const network::http::Request& request,
+                                                   std::string_view body,
                                                    const CircuitDirectory& directory,
                                                    const prover::ProofSystem& proofs);
 

@@ -59,10 +59,10 @@ class SquareSystem final : public prover::ProofSystem {
     return prover::FamilyRequest{{"square", {}},
                                  base::SecretBytes::copy_of(base::as_bytes(inputs))};
   }
-  base::Result<statement::InputSignals> check_inputs(
+  base::Result<prover::CheckedInputs> check_inputs(
       base::ByteView inputs, const statement::InputSignals& signals) const override {
     ZKP_CHECK(read_number(base::as_text(inputs), "root"));
-    return signals;
+    return prover::CheckedInputs{signals};
   }
   base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& /*statement*/, base::ByteView inputs,

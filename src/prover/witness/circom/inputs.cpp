@@ -9,18 +9,25 @@
 #include <nlohmann/json.hpp>
 
 #include "base/input_errors.h"
-#include "prover/circuit/element_text.h"
+#include "base/json/syntax_error.h"
+#include "prover/field/integer.h"
 
 namespace zkp::prover::witness {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
 using field::Fr;
 using field::Limbs;
 using nlohmann::json;
 
-constexpr std::size_t kMostDepth = 32;  // nested lists; circuits have far fewer dimensions
+constexpr std::size_t kMostDepth = 32;  // nested lists and buses; circuits have far fewer
+// Of all names together. Each field repeats the name of its bus, so a short text can have long names.
+constexpr std::size_t kMostBytesOfNames = std::size_t{16} << 20;
+
+constexpr const char* kReduced = "the value is outside the field, and was reduced modulo its prime";
+constexpr const char* kUnsafe =
+    "the number may have lost digits, because JavaScript rounds from 2^53 on: write it in quotes";
+constexpr const char* kMixed = "want a list of values or a list of buses, got both";
 
 // Finds out the dimensions of an input from the lengths of its lists.
 class DimensionFinder {
@@ -53,125 +60,171 @@ class DimensionFinder {
   bool is_regular_ = true;
 };
 
-// Handles the parser's events. The state is in three places: the completed inputs, the values of
-// the current input, and the position within its open lists.
+// Handles the parser's events. Each member of an object is taken for an input, until its value turns
+// out to contain an object: then it is a bus, and the members of that object are the inputs.
 class Reader final : public nlohmann::json_sax<json> {
  public:
   explicit Reader(std::string_view text) : text_(text) {}
 
-  base::Result<Inputs> take() {
-    if (error_) return *std::move(error_);
+  base::Result<Inputs> take(std::vector<base::ErrorDetail>* warnings) {
+    if (syntax_error_) return *std::move(syntax_error_);
+    ZKP_CHECK(errors_.status());
+    if (warnings != nullptr) *warnings = std::move(warnings_);
     return std::move(inputs_);
   }
 
-  bool null() override { return refuse_type("null"); }
-  bool boolean(bool /*value*/) override { return refuse_type("a boolean"); }
-  bool number_integer(number_integer_t /*value*/) override {
-    return refuse("want a number that is not negative");
+  bool null() override {
+    return add(Error{base::ErrorCode::invalid_argument, "want an integer, got null"});
   }
-  bool number_unsigned(number_unsigned_t value) override { return add({value, 0, 0, 0}); }
-  // Called for fractions, but also for integers above 64 bits. `text` has the original digits.
-  bool number_float(number_float_t /*value*/, const string_t& text) override {
-    if (text.starts_with('-')) return refuse("want a number that is not negative");
-    return add_text(text, "want a whole number, without fraction or exponent");
+  bool boolean(bool value) override { return number_unsigned(value ? 1 : 0); }
+  bool number_unsigned(number_unsigned_t value) override {
+    return add_unquoted(field::Integer{.magnitude = {value}, .residue = {value}});
   }
-  bool string(string_t& value) override {
-    return add_text(value, "want a decimal number, or a hexadecimal one after 0x");
+  bool number_integer(number_integer_t value) override {
+    return add_unquoted(field::integer_of_text(fmt::format_int(value).c_str()));
   }
+  // Also called for integers above 64 bits. `text` has the original digits.
+  bool number_float(number_float_t value, const string_t& text) override {
+    const bool is_exact = text.find_first_of(".eE") == string_t::npos;
+    return add_unquoted(is_exact ? field::integer_of_text(text) : field::integer_of_double(value));
+  }
+  bool string(string_t& value) override { return add(field::integer_of_text(value)); }
   bool binary(binary_t& /*value*/) override { return false; }  // does not occur in JSON text
 
   bool start_object(std::size_t /*size*/) override {
-    if (!root_open_) return root_open_ = true;
-    return refuse_type("an object");
+    if (values_.size() > 0) return stop(kMixed);
+    name_.reset();
+    return open({.is_list = false});
   }
-  bool key(string_t& name) override {
-    inputs_.push_back({name, {}});
-    return names_.insert(name).second || refuse("it is given twice");
-  }
-  bool end_object() override { return true; }
-  bool start_array(std::size_t /*size*/) override {
-    if (lists_.size() == kMostDepth) {
-      return refuse(fmt::format("want at most {} nested lists", kMostDepth));
+  bool key(string_t& key) override {
+    path_.back().key = key;
+    name_ = qualified_name();
+    dimensions_ = {};
+    input_depth_ = path_.size();
+    name_bytes_ += name_->size();
+    if (name_bytes_ > kMostBytesOfNames) {
+      return stop(fmt::format("want at most {} bytes of names", kMostBytesOfNames));
     }
-    if (!root_open_) return refuse_type("a list");
-    lists_.push_back(0);
-    return true;
+    return names_.insert(*name_).second || stop("it is given twice");
+  }
+  bool end_object() override {
+    path_.pop_back();
+    return path_.empty() || value_done();
+  }
+  bool start_array(std::size_t /*size*/) override {
+    return path_.empty() ? stop("want an object, got a list") : open({.is_list = true});
   }
   bool end_array() override {
-    const std::size_t length = lists_.back();
-    lists_.pop_back();
-    dimensions_.add_list(lists_.size(), length);
+    const std::size_t length = path_.back().index;
+    path_.pop_back();
+    if (name_) dimensions_.add_list(path_.size() - input_depth_, length);
     return value_done();
   }
 
   bool parse_error(std::size_t read, const std::string& /*token*/,
-                   const json::exception& /*error*/) override {
-    const std::string_view before = text_.substr(0, read == 0 ? 0 : read - 1);
-    const auto line = std::ranges::count(before, '\n') + 1;
-    const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
-    error_ = Error{ErrorCode::invalid_argument,
-                   fmt::format("JSON: line {}, column {}: this is not valid JSON in UTF-8", line,
-                               before.size() - line_start + 1)};
+                   const json::exception& error) override {
+    syntax_error_ = base::json_syntax_error(text_, {read, error.id});
     return false;
   }
 
  private:
-  bool add_text(std::string_view text, std::string_view wanted) {
-    const auto number = circuit::number_of_text(text);
-    if (!number) return refuse(wanted);
-    return add(*number);
-  }
-  bool add(const Limbs& value) {
-    if (!root_open_) return refuse_type("a number");
-    if (!field::less_than(value, Fr::kModulus)) {
-      return refuse("want a number below the prime of BN254");
+  // An open list or object, and the place in it.
+  struct Level {
+    bool is_list;
+    std::size_t index = 0;
+    std::string key = {};
+  };
+
+  bool open(Level level) {
+    if (path_.size() > kMostDepth) {
+      return stop(fmt::format("want at most {} nested lists and buses", kMostDepth));
     }
-    values_.append({&value, 1});
-    dimensions_.add_value(lists_.size());
+    path_.push_back(std::move(level));
+    return true;
+  }
+
+  bool add_unquoted(const base::Result<field::Integer>& value) {
+    if (value.ok() && !field::less_than(value->magnitude, {field::kLeastUnsafeInteger})) {
+      warn(kUnsafe);
+    }
+    return add(value);
+  }
+  bool add(const base::Result<field::Integer>& value) {
+    if (path_.empty()) return stop("want an object, got a single value");
+    if (!name_) return stop(kMixed);
+    if (value.ok()) {
+      if (!field::less_than(value->magnitude, Fr::kModulus)) warn(kReduced);
+      values_.append({&value->residue, 1});
+    } else {
+      refuse(value.error().message);
+    }
+    dimensions_.add_value(path_.size() - input_depth_);
     return value_done();
   }
-  // Called after each complete value: an input, or an element of the innermost list.
+  // Called after each complete value: a member, or an element of the innermost list.
   bool value_done() {
-    if (lists_.empty()) {
-      inputs_.back().dimensions = dimensions_.take(values_.size());
-      inputs_.back().values = values_.take();
-    } else {
-      ++lists_.back();
+    if (path_.back().is_list) {
+      ++path_.back().index;
+    } else if (name_) {
+      auto dimensions = dimensions_.take(values_.size());
+      inputs_.push_back({*std::exchange(name_, {}), values_.take(), std::move(dimensions)});
     }
     return true;
   }
 
-  bool refuse_type(std::string_view came) {
-    return refuse(root_open_ ? fmt::format("want a number, a text or a list, got {}", came)
-                             : fmt::format("want an object, got {}", came));
+  // The current place as circom names it, "tiles[0].size", and as a pointer, "/tiles/0/size".
+  [[nodiscard]] std::string qualified_name() const {
+    std::string name;
+    for (const Level& level : path_) {
+      name += level.is_list ? fmt::format("[{}]", level.index) : '.' + level.key;
+    }
+    return name.substr(1);
   }
-  // Stops the parser with an error about the current value.
-  bool refuse(std::string_view what) {
-    std::string pointer;
-    if (!inputs_.empty()) pointer = base::pointer_to(pointer, inputs_.back().name);
-    for (const std::size_t index : lists_) pointer = base::pointer_to(pointer, index);
-    base::InputErrors errors;
-    errors.add(std::move(pointer), std::string(what));
-    error_ = errors.status().error();
+  [[nodiscard]] std::string pointer() const {
+    std::string to;
+    for (const Level& level : path_) {
+      to = level.is_list ? base::pointer_to(to, level.index) : base::pointer_to(to, level.key);
+    }
+    return to;
+  }
+
+  void warn(const char* what) {
+    if (warnings_.size() < base::InputErrors::kMostDetails) warnings_.push_back({pointer(), what});
+  }
+  void refuse(std::string what) {
+    const bool is_shown = errors_.count() < base::InputErrors::kMostDetails;
+    errors_.add(is_shown ? pointer() : "", std::move(what));
+  }
+  // For errors after which the rest makes no sense.
+  bool stop(std::string what) {
+    refuse(std::move(what));
     return false;
   }
 
   std::string_view text_;
+  std::vector<Level> path_;
   Inputs inputs_;
-  std::set<std::string> names_;
+  std::set<std::string> names_;  // of inputs and buses
+  std::size_t name_bytes_ = 0;
+
+  // The input that is being read. There is none between the buses of a list.
+  std::optional<std::string> name_;
+  std::size_t input_depth_ = 0;
   base::GrowingSecret<Limbs> values_;
   DimensionFinder dimensions_;
-  std::vector<std::size_t> lists_;  // for each open list, how many of its values are read
-  bool root_open_ = false;
-  std::optional<Error> error_;
+
+  std::optional<Error> syntax_error_;
+  base::InputErrors errors_;
+  std::vector<base::ErrorDetail> warnings_;
 };
 
 }  // namespace
 
-base::Result<Inputs> read_inputs_json(std::string_view text) {
+base::Result<Inputs> read_inputs_json(std::string_view text,
+                                      std::vector<base::ErrorDetail>* warnings) {
   Reader reader(text);
   json::sax_parse(text.begin(), text.end(), &reader);
-  return reader.take();
+  return reader.take(warnings);
 }
 
 }  // namespace zkp::prover::witness

@@ -24,11 +24,13 @@ struct Input {
 using Inputs = std::vector<Input>;
 
 // Parses circom's input.json: an object with the name and value of each signal. A value is an
-// integer, a string with a decimal or 0x-hexadecimal number, or a (nested) list of values. Integers
-// of any size are exact.
-// invalid_argument with line and column for invalid JSON; otherwise with a JSON pointer, for
-// numbers outside 0 to r - 1 (they are not reduced), duplicate names, and lists that are nested too
-// deeply. Messages contain no values.
-base::Result<Inputs> read_inputs_json(std::string_view text);
+// integer (field/integer.h), a boolean, a (nested) list of values, or a bus: an object of its
+// fields. Each field becomes an input, with a name such as "tiles[0].size". Integers of any size are
+// exact, and are reduced mod r.
+// invalid_argument with line and column for invalid JSON; otherwise with a JSON pointer for each
+// wrong value and repeated name. `warnings` gets the first values that may not be what their author
+// meant. Neither contain values.
+base::Result<Inputs> read_inputs_json(std::string_view text,
+                                      std::vector<base::ErrorDetail>* warnings = nullptr);
 
 }  // namespace zkp::prover::witness

@@ -58,49 +58,58 @@ TEST(Inputs, NumbersAreExactWhateverTheirSize) {
   EXPECT_THAT(inputs[0].values.reveal(), ElementsAre(Limbs{9007199254740993}, Limbs{1, 1}, last));
 }
 
-TEST(Inputs, RefusesNumbersFromTheModulusOn) {
-  constexpr std::string_view kPrime =
-      "21888242871839275222246405745257275088548364400416034343698204186575808495617";
-  const Error number = error_of(std::string(R"({"a": [1, [2, )") + std::string(kPrime) + "]]}");
-  EXPECT_EQ(number.code, ErrorCode::invalid_argument);
-  EXPECT_EQ(number.message, "/a/1/1: want a number below the prime of BN254");
-  ASSERT_EQ(number.details.size(), 1U);
-  EXPECT_EQ(number.details[0].pointer, "/a/1/1");
-  EXPECT_EQ(error_of(std::string(R"({"a": ")") + std::string(kPrime) + "\"}").message,
-            "/a: want a number below the prime of BN254");
-  EXPECT_EQ(error_of(R"({"a": "0x)" + std::string(100, 'f') + "\"}").message,
-            "/a: want a number below the prime of BN254");
+TEST(Inputs, ReadsEverySpellingOfAValue) {
+  const Inputs inputs = read(R"({"a": [true, false, 7.0, 1e3, -0, " +7", "0B101", -1, "-1"]})");
+  const Limbs last = (-Fr::one()).to_standard();
+  EXPECT_THAT(inputs.at(0).values.reveal(), ElementsAre(Limbs{1}, Limbs{}, Limbs{7}, Limbs{1000},
+                                                        Limbs{}, Limbs{7}, Limbs{5}, last, last));
 }
 
-TEST(Inputs, RefusesFractionsAndNegativeNumbers) {
-  EXPECT_EQ(error_of(R"({"a": 1.5})").message,
-            "/a: want a whole number, without fraction or exponent");
-  EXPECT_EQ(error_of(R"({"a": 1e3})").message,
-            "/a: want a whole number, without fraction or exponent");
-  EXPECT_EQ(error_of(R"({"a": [-1]})").message, "/a/0: want a number that is not negative");
-  EXPECT_EQ(error_of(R"({"a": -18446744073709551617})").message,
-            "/a: want a number that is not negative");
-  for (const char* text : {"", "-1", "0x", "1.5", "12 ", "0xg", "ten", "0b1"}) {
-    EXPECT_EQ(error_of(std::string(R"({"a": ")") + text + "\"}").message,
-              "/a: want a decimal number, or a hexadecimal one after 0x")
-        << text;
-  }
+TEST(Inputs, WarnsOfValuesThatAreReducedOrMayBeRounded) {
+  std::vector<base::ErrorDetail> warnings;
+  const auto inputs = read_inputs_json(R"({"a": [-1, 9007199254740991, 1e18], "b": [
+      "21888242871839275222246405745257275088548364400416034343698204186575808495616",
+      "21888242871839275222246405745257275088548364400416034343698204186575808495617"]})",
+                                       &warnings);
+  EXPECT_EQ(inputs->at(1).values.reveal()[1], Limbs{});
+  EXPECT_THAT(warnings, ElementsAre(testing::FieldsAre("/a/2", testing::HasSubstr("lost digits")),
+                                    testing::FieldsAre("/b/1", testing::HasSubstr("reduced"))));
 }
 
-TEST(Inputs, RefusesOtherTypes) {
-  EXPECT_EQ(error_of(R"({"a": true})").message,
-            "/a: want a number, a text or a list, got a boolean");
-  EXPECT_EQ(error_of(R"({"a": [null]})").message,
-            "/a/0: want a number, a text or a list, got null");
-  EXPECT_EQ(error_of(R"({"a/b": {"x": 1}})").message,
-            "/a~1b: want a number, a text or a list, got an object");
+TEST(Inputs, NamesEachWrongValue) {
+  using testing::FieldsAre;
+  EXPECT_THAT(error_of(R"({"a/b": [1, [2, 1.5]], "c": {"d": ""}, "e": null})").details,
+              ElementsAre(FieldsAre("/a~1b/1/1", "want an integer, got a fraction"),
+                          FieldsAre("/c/d", "want an integer, got an empty text"),
+                          FieldsAre("/e", "want an integer, got null")));
   EXPECT_EQ(error_of("[1]").message, "want an object, got a list");
-  EXPECT_EQ(error_of("1").message, "want an object, got a number");
-  EXPECT_EQ(error_of("\"1\"").message, "want an object, got a number");
+  EXPECT_EQ(error_of("\"1\"").message, "want an object, got a single value");
+}
+
+TEST(Inputs, TheFieldsOfABusAreInputs) {
+  const Inputs inputs = read(R"({"box": {"base": {"w": 1}, "marks": [[2], [3]]},
+                                 "tiles": [[{"w": 4}, {"w": 5}]], "k": [6]})");
+  std::vector<std::string> names;
+  for (const Input& input : inputs) names.push_back(input.name);
+  ASSERT_THAT(names, ElementsAre("box.base.w", "box.marks", "tiles[0][0].w", "tiles[0][1].w", "k"));
+  EXPECT_THAT(inputs[1].dimensions, ElementsAre(2, 1));
+  EXPECT_THAT(inputs[3].values.reveal(), ElementsAre(Limbs{5}));
+  EXPECT_THAT(inputs[4].dimensions, ElementsAre(1));
+  for (const char* mixed : {R"({"a": [1, {"w": 2}]})", R"({"a": [{"w": 2}, 1]})"}) {
+    EXPECT_EQ(error_of(mixed).message, "/a/1: want a list of values or a list of buses, got both");
+  }
 }
 
 TEST(Inputs, RefusesAMemberGivenTwice) {
   EXPECT_EQ(error_of(R"({"a": 1, "b": 2, "a": 3})").message, "/a: it is given twice");
+  EXPECT_EQ(error_of(R"({"a": {"x": 1}, "a": {"y": 2}})").message, "/a: it is given twice");
+  EXPECT_EQ(error_of(R"({"a.x": 1, "a": {"x": 2}})").message, "/a/x: it is given twice");
+}
+
+TEST(Inputs, LimitsTheNamesThatABusMultiplies) {
+  std::string text = "{\"" + std::string(100'000, 'a') + "\": [{}";
+  for (int i = 0; i < 200; ++i) text += R"(, {"w": 1})";
+  EXPECT_EQ(error_of(text + "]}").details.at(0).detail, "want at most 16777216 bytes of names");
 }
 
 TEST(Inputs, RefusesListsThatAreTooDeep) {
@@ -113,7 +122,7 @@ TEST(Inputs, RefusesListsThatAreTooDeep) {
 
 TEST(Inputs, ReportsThePositionOfInvalidJson) {
   EXPECT_EQ(error_of("{\n  \"a\": 1,}").message,
-            "JSON: line 2, column 10: this is not valid JSON in UTF-8");
+            "JSON: line 2, column 10: remove the trailing comma before this bracket");
   EXPECT_EQ(error_of("").code, ErrorCode::invalid_argument);
   EXPECT_EQ(error_of(R"({"a": 1} {})").code, ErrorCode::invalid_argument);
 }
