@@ -11,11 +11,11 @@ import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { startDev } from "./network.mjs";
-import { check, circuitPath, compileCircuit, file, skip, zkpOk, zkpProgram } from "./tools.mjs";
+import { check, circuitPath, compileCircuit, file, here, skip, zkpOk, zkpProgram } from "./tools.mjs";
 
 const require = createRequire(import.meta.url);
 const snarkjsFolder = join(dirname(require.resolve("snarkjs")), "..");
-const client = join(import.meta.dirname, "../../clients/js");
+const client = join(here, "../../clients/js");
 
 // A folder as the example expects it: with the circuit's files, and with the package as npm installs it.
 function makeProject() {
@@ -167,7 +167,7 @@ export async function checkClient() {
   await check("client: without anything that proves, the error names the ways", async () => {
     const { status, stderr } = run("example.cjs");
     assert.notEqual(status, 0);
-    assert.match(stderr, /ZKP_URL.*@zkp-network\/linux-x64.*install snarkjs/);
+    assert.match(stderr, /ZKP_URL.*ZKP_PROGRAM.*install snarkjs/);
   });
 
   const { child, url } = await startDev(file("client-data"));

@@ -1,5 +1,6 @@
 import { platform } from "./platform.js";
 import type { MemoryFile, ZKArtifact } from "./types.js";
+import { decodeJson, isPacked, unpack } from "./unpack.js";
 
 /** The name of a file in a path or URL, without its ending. */
 export function nameOf(artifact: ZKArtifact): string | undefined {
@@ -8,16 +9,34 @@ export function nameOf(artifact: ZKArtifact): string | undefined {
   return name?.replace(/\.[^.]*$/, "") || undefined;
 }
 
+const IN_MEMORY = "the file in memory";
+
+/** The bytes of a file in memory, as they are. */
+export function dataOf(artifact: Uint8Array | MemoryFile): Uint8Array {
+  if (artifact instanceof Uint8Array) return artifact;
+  if (artifact?.data instanceof Uint8Array) return artifact.data;
+  throw new TypeError('expected a path, a URL, a Uint8Array or {type: "mem", data}');
+}
+
+// These three return the content of a file, which is unpacked if it is compressed.
 export async function blobOf(artifact: ZKArtifact | MemoryFile): Promise<Blob> {
-  if (typeof artifact === "string") return platform().open(artifact);
-  return new Blob([(await bytesOf(artifact)) as BlobPart]);
+  if (typeof artifact === "string") return unpack(await platform().open(artifact), artifact);
+  return unpack(new Blob([dataOf(artifact) as BlobPart]), IN_MEMORY);
 }
 
 export async function bytesOf(artifact: ZKArtifact | MemoryFile): Promise<Uint8Array> {
-  if (artifact instanceof Uint8Array) return artifact;
-  if (typeof artifact === "string") return new Uint8Array(await (await platform().open(artifact)).arrayBuffer());
-  if (artifact?.data instanceof Uint8Array) return artifact.data;
-  throw new TypeError('expected a path, a URL, a Uint8Array or {type: "mem", data}');
+  if (typeof artifact !== "string" && !isPacked(dataOf(artifact), IN_MEMORY)) return dataOf(artifact);
+  return new Uint8Array(await (await blobOf(artifact)).arrayBuffer());
+}
+
+export async function jsonOf<Value>(artifact: ZKArtifact): Promise<Value> {
+  return JSON.parse(decodeJson(await bytesOf(artifact)));
+}
+
+/** snarkjs unpacks nothing. It reads other paths and URLs itself, so that none is fetched twice. */
+export async function forSnarkjs(artifact: ZKArtifact | MemoryFile): Promise<ZKArtifact | MemoryFile> {
+  const mayBePacked = typeof artifact === "string" ? /\.gz($|[?#])/i.test(artifact) : artifact instanceof Uint8Array;
+  return mayBePacked ? bytesOf(artifact) : artifact;
 }
 
 const digests = new Map<string, Promise<string>>();

@@ -1,31 +1,59 @@
+import type { IField } from "@noble/curves/abstract/modular.js";
 import { bn254 } from "@noble/curves/bn254.js";
 
 import { SCALAR_ORDER } from "./field.js";
+import { integerOf } from "./integer.js";
 import type { Groth16Proof, NumericString, PublicSignals, VerificationKey } from "./types.js";
 
 const { G1, G2 } = bn254;
+const { Fp, Fp2 } = bn254.fields;
+type Fp2Element = typeof Fp2.ONE;
 export type G1Point = InstanceType<typeof G1.Point>;
 export type G2Point = InstanceType<typeof G2.Point>;
 
-// Points are [x, y, 1], or [0, 1, 0] for the point at infinity. All of these throw if a point is not on its curve or,
-// in G2, not in the subgroup.
-function isInfinity(z: NumericString | NumericString[] = "1"): boolean {
-  if (["0", "0,0"].includes(String(z))) return true;
-  if (["1", "1,0"].includes(String(z))) return false;
-  throw new RangeError("expected a point in affine coordinates");
+// Never reduces: a contract would refuse the number, and a nullifier could be spent twice.
+function element(value: unknown, order: bigint): bigint {
+  const integer = integerOf(value);
+  if (typeof integer === "string") throw new TypeError(`want an integer, got ${integer}`);
+  if (integer < 0n || integer >= order) throw new RangeError("want a number that is in its field");
+  return integer;
 }
-export function g1([x, y, z]: NumericString[]): G1Point {
-  if (isInfinity(z)) return G1.Point.ZERO;
-  const point = G1.Point.fromAffine({ x: BigInt(x), y: BigInt(y) });
-  point.assertValidity();
+const fp = (value: NumericString): bigint => element(value, Fp.ORDER);
+function fp2(pair: NumericString[]): Fp2Element {
+  if (pair.length !== 2) throw new RangeError("want a list of 2");
+  return { c0: fp(pair[0]), c1: fp(pair[1]) };
+}
+
+function toAffine<T>(field: IField<T>, [x, y, z = field.ONE, ...more]: T[]): { x: T; y: T } {
+  if (more.length > 0) throw new RangeError("want 2 or 3 coordinates");
+  const inverse = field.is0(z) ? field.ZERO : field.inv(z);
+  return { x: field.mul(x, field.sqr(inverse)), y: field.mul(y, field.pow(inverse, 3n)) };
+}
+
+// Points are [x, y], or [x, y, z] in Jacobian coordinates. Infinity is [0, 0], or has z = 0. These throw if a point is not
+// on its curve or, in G2, not in the subgroup.
+export function g1(coordinates: NumericString[]): G1Point {
+  const point = G1.Point.fromAffine(toAffine(Fp, coordinates.map(fp)));
+  if (!point.is0()) point.assertValidity();
   return point;
 }
-export function g2([x, y, z]: NumericString[][]): G2Point {
-  if (isInfinity(z)) return G2.Point.ZERO;
-  const fp2 = ([c0, c1]: NumericString[]) => ({ c0: BigInt(c0), c1: BigInt(c1) });
-  const point = G2.Point.fromAffine({ x: fp2(x), y: fp2(y) });
-  point.assertValidity();
+export function g2(coordinates: NumericString[][]): G2Point {
+  const point = G2.Point.fromAffine(toAffine(Fp2, coordinates.map(fp2)));
+  if (!point.is0()) point.assertValidity();
   return point;
+}
+
+// The coordinates that a contract wants. Those of an affine point are not checked, so it can be of any curve.
+const isAffine = (z: unknown = 1): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
+export function affineG1(point: NumericString[]): NumericString[] {
+  if (isAffine(point[2])) return point;
+  const { x, y } = toAffine(Fp, point.map(fp));
+  return [x, y].map(String);
+}
+export function affineG2(point: NumericString[][]): NumericString[][] {
+  if (isAffine(point[2])) return point;
+  const { x, y } = toAffine(Fp2, point.map(fp2));
+  return [x, y].map(({ c0, c1 }) => [c0, c1].map(String));
 }
 
 /**
@@ -33,16 +61,15 @@ export function g2([x, y, z]: NumericString[][]): G2Point {
  * https://eprint.iacr.org/2016/260, section 3.2.
  */
 export function verifyProof(key: VerificationKey, publicSignals: PublicSignals, proof: Groth16Proof): boolean {
-  const publics = publicSignals.map((signal) => BigInt(signal));
-  if (publics.length + 1 !== key.IC.length || publics.some((signal) => signal < 0n || signal >= SCALAR_ORDER)) {
-    return false;
-  }
-  let a: G1Point, b: G2Point, c: G1Point;
+  if (publicSignals.length + 1 !== key.IC.length) return false;
+  let publics: bigint[], a: G1Point, b: G2Point, c: G1Point;
   try {
+    publics = Array.from(publicSignals, (signal) => element(signal, SCALAR_ORDER));
     [a, b, c] = [g1(proof.pi_a), g2(proof.pi_b), g1(proof.pi_c)];
   } catch {
     return false;
   }
+  if (a.is0() || b.is0() || c.is0()) return false;
   const inputs = publics.reduce((sum, signal, i) => {
     return signal === 0n ? sum : sum.add(g1(key.IC[i + 1]).multiplyUnsafe(signal));
   }, g1(key.IC[0]));

@@ -1,7 +1,7 @@
 import { ZkpError } from "./errors.js";
 import { toDecimals } from "./inputs.js";
 import { PendingTask } from "./pending.js";
-import type { CircuitSignals, ProofResult } from "./types.js";
+import type { CircuitInputs, ProofResult } from "./types.js";
 
 export interface Connection {
   /** Of the gateway, such as `https://proofs.example`. */
@@ -22,6 +22,8 @@ export interface ProveOptions {
    * crash or reload gets the proof of the call before.
    */
   idempotencyKey?: string;
+  /** Gets messages about inputs that may not be what was meant, such as reduced ones. Default: `console.warn`. */
+  onWarning?: (message: string) => void;
   /** 0 to 9; higher ones come first. */
   priority?: number;
   /** The task fails if it takes longer. */
@@ -104,8 +106,9 @@ export class Client {
    *
    * A call that was interrupted can be repeated: it then waits for the same task. Rejects with a ZkpError.
    */
-  async prove(circuit: string, inputs: CircuitSignals, options: ProveOptions = {}): Promise<NetworkProof> {
-    const body = JSON.stringify({ circuit_type: circuit, inputs: toDecimals(inputs), options: taskOptions(options) });
+  async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
+    const decimals = toDecimals(inputs, options.onWarning);
+    const body = JSON.stringify({ circuit_type: circuit, inputs: decimals, options: taskOptions(options) });
     return proofOf(await this.run([body], { body, headers: { "Content-Type": "application/json" } }, options));
   }
 

@@ -1,11 +1,12 @@
-import { blobOf, bytesOf, digestOf, nameOf } from "./artifact.js";
-import { verifyProof } from "./bn254.js";
+import { blobOf, bytesOf, digestOf, forSnarkjs, nameOf } from "./artifact.js";
+import { affineG1, affineG2, verifyProof } from "./bn254.js";
 import type { Client, NetworkProof } from "./client.js";
 import { ZkpError } from "./errors.js";
-import { toDecimals } from "./inputs.js";
+import { SCALAR_ORDER } from "./field.js";
+import { signalsOf, toDecimals } from "./inputs.js";
 import { chooseProver, loadSnarkjs } from "./place.js";
 import type {
-  CircuitSignals,
+  CircuitInputs,
   Groth16Proof,
   Logger,
   MemoryFile,
@@ -46,7 +47,7 @@ async function withCircuit(
 }
 
 export async function fullProve(
-  input: CircuitSignals,
+  input: CircuitInputs,
   wasmFile: ZKArtifact,
   zkeyFileName: ZKArtifact,
   logger?: Logger,
@@ -55,16 +56,22 @@ export async function fullProve(
 ): Promise<ProofResult> {
   const prover = await chooseProver();
   logger?.debug?.(`zkp-network: ${prover.place}`);
-  switch (prover.place) {
-    case "server":
-      return withCircuit(prover.client, prover.circuits, zkeyFileName, wasmFile, (circuit) =>
-        prover.client.prove(circuit, input),
-      );
-    case "native":
-      return parsed(await prover.native.fullProve(JSON.stringify(toDecimals(input)), wasmFile, zkeyFileName));
-    case "snarkjs":
-      return prover.groth16.fullProve(input, wasmFile, zkeyFileName, logger, wtnsCalcOptions, proverOptions);
+  const warn = logger?.warn?.bind(logger);
+  if (prover.place === "snarkjs") {
+    // The circuit can be for another curve. Only the proof tells, and so which values were reduced.
+    const signals = Object.fromEntries(signalsOf(input, undefined, () => {}));
+    const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
+    const result = await prover.groth16.fullProve(signals, ...files, logger, wtnsCalcOptions, proverOptions);
+    signalsOf(input, result.proof.curve === "bn128" ? SCALAR_ORDER : undefined, warn);
+    return result;
   }
+  const decimals = toDecimals(input, warn);
+  if (prover.place === "native") {
+    return parsed(await prover.native.fullProve(JSON.stringify(decimals), wasmFile, zkeyFileName));
+  }
+  return withCircuit(prover.client, prover.circuits, zkeyFileName, wasmFile, (circuit) =>
+    prover.client.prove(circuit, decimals),
+  );
 }
 
 export async function prove(
@@ -74,7 +81,10 @@ export async function prove(
   options?: unknown,
 ): Promise<ProofResult> {
   const prover = await chooseProver();
-  if (prover.place === "snarkjs") return prover.groth16.prove(zkeyFileName, witnessFileName, logger, options);
+  if (prover.place === "snarkjs") {
+    const files = await Promise.all([zkeyFileName, witnessFileName].map(forSnarkjs));
+    return prover.groth16.prove(...files, logger, options);
+  }
   const witness = await bytesOf(witnessFileName);
   if (prover.place === "native") return parsed(await prover.native.prove(witness, zkeyFileName));
   return withCircuit(prover.client, prover.circuits, zkeyFileName, undefined, (circuit) =>
@@ -88,7 +98,7 @@ export async function verify(
   proof: Groth16Proof,
   logger?: Logger,
 ): Promise<boolean> {
-  if (!/^(alt)?bn(128|254)$/i.test(String(vk_verifier.curve).replace(/\W|_/g, ""))) {
+  if (!/^(alt)?bn(128|254)$/i.test(String(vk_verifier.curve ?? "bn128").replace(/\W|_/g, ""))) {
     const snarkjs = await loadSnarkjs(`a proof on ${vk_verifier.curve}`);
     return snarkjs.groth16.verify(vk_verifier, publicSignals, proof, logger);
   }
@@ -101,7 +111,7 @@ export async function verify(
 /** The arguments of the Solidity verifier's `verifyProof`. */
 export async function exportSolidityCallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
   const word = (number: string) => `"0x${BigInt(number).toString(16).padStart(64, "0")}"`;
-  const [a, b, c] = [proof.pi_a, proof.pi_b, proof.pi_c];
+  const [a, b, c] = [affineG1(proof.pi_a), affineG2(proof.pi_b), affineG1(proof.pi_c)];
   return (
     `[${word(a[0])}, ${word(a[1])}],` +
     `[[${word(b[0][1])}, ${word(b[0][0])}],[${word(b[1][1])}, ${word(b[1][0])}]],` +

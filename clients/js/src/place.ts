@@ -19,8 +19,8 @@ export type Place =
   | { place: "nowhere"; reason: string };
 
 const OPTIONS =
-  "Nothing can make a proof here. Set a server with configure({url, key}) or ZKP_URL and ZKP_API_KEY, or install the " +
-  "package @zkp-network/linux-x64 or @zkp-network/linux-arm64, or put the program zkp on the PATH, or install snarkjs";
+  "Nothing can make a proof here. Set a server with configure({url, key}) or ZKP_URL and ZKP_API_KEY, or put the " +
+  "program zkp on the PATH or its path into ZKP_PROGRAM, or install snarkjs";
 
 // An application can load this package twice: with import, and with require() in a library. Both have these settings.
 const shared = globalThis as { zkpNetworkSettings?: Settings };

@@ -18,6 +18,13 @@ export interface CircuitSignals {
   [signal: string]: SignalValueType;
 }
 
+export type InputValue = SignalValueType | boolean | CircuitInputs | InputValue[];
+
+/** The same, and also with booleans, and with buses as objects of their fields. */
+export interface CircuitInputs {
+  [signal: string]: InputValue;
+}
+
 export interface Groth16Proof {
   pi_a: NumericString[];
   pi_b: NumericString[][];

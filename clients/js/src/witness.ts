@@ -1,31 +1,8 @@
-import { fromWords, reduce } from "./field.js";
-import { integer } from "./inputs.js";
-import type { CircuitSignals } from "./types.js";
-
-// What a program of circom 2 exports. Numbers pass through a shared buffer of 32-bit words, the lowest word first.
-interface Program {
-  getVersion?(): number;
-  init(checkAsserts: number): void;
-  getFieldNumLen32(): number;
-  getRawPrime(): void;
-  readSharedRWMemory(word: number): number;
-  writeSharedRWMemory(word: number, value: number): void;
-  getInputSize(): number;
-  getInputSignalSize(hashHigh: number, hashLow: number): number;
-  setInputSignal(hashHigh: number, hashLow: number, index: number): void;
-  getWitnessSize(): number;
-  getWitness(index: number): void;
-  getMessageChar(): number;
-}
-
-const EXCEPTIONS: Record<number, string> = {
-  1: "there is no such signal",
-  2: "too many signals were set",
-  3: "the signal was set twice",
-  4: "an assertion or constraint of the circuit failed",
-  5: "the program has no memory left",
-  6: "a signal has fewer elements than were set",
-};
+import { signalsOf } from "./inputs.js";
+import type { CircuitInputs } from "./types.js";
+import { startCircom05 } from "./witness/circom05.js";
+import { startCircom2 } from "./witness/circom2.js";
+import type { Program } from "./witness/program.js";
 
 /** A witness, as numbers of `bytes` bytes each, the lowest byte first. */
 export interface Witness {
@@ -34,82 +11,47 @@ export interface Witness {
   values: Uint8Array;
 }
 
-// 64-bit FNV-1a of the signal's name, as circom calculates it.
-function hashOf(name: string): [number, number] {
-  let hash = 0xcbf29ce484222325n;
-  for (const byte of new TextEncoder().encode(name)) {
-    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+// Programs do not notice a value that is set twice, and old ones not even a wrong size.
+function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
+  const buses = new Map<string, number>(); // with the number of values in their fields
+  let count = 0;
+  for (const [name, { length }] of signals) {
+    const size = program.sizeOf(name) ?? length;
+    if (size === 0 && length > 0) throw new Error(`the circuit has no input '${name}'`);
+    if (length !== size) throw new Error(`the input '${name}' has ${length} values, want ${size}`);
+    count += length;
+    const bus = name.replace(/[.[].*/, "");
+    if (bus === name || length === 0) continue;
+    if (signals.has(bus)) {
+      throw new Error(`the inputs '${bus}' and '${name}' overlap: give a bus as one list or by its fields`);
+    }
+    buses.set(bus, (buses.get(bus) ?? 0) + length);
   }
-  return [Number(hash >> 32n) | 0, Number(hash & 0xffffffffn) | 0];
-}
-
-async function load(code: Uint8Array): Promise<{ program: Program; messages: string[] }> {
-  const messages: string[] = [];
-  let program: Program;
-  const readMessage = () => {
-    let text = "";
-    for (let c = program.getMessageChar(); c !== 0; c = program.getMessageChar()) text += String.fromCharCode(c);
-    return text;
-  };
-  const ignore = () => {};
-  const { instance } = await WebAssembly.instantiate(code as BufferSource, {
-    runtime: {
-      exceptionHandler(exception: number) {
-        const where = messages.length > 0 ? `: ${messages.join("; ")}` : "";
-        throw new Error((EXCEPTIONS[exception] ?? `the program has failed with code ${exception}`) + where);
-      },
-      printErrorMessage: () => messages.push(readMessage().trim()),
-      writeBufferMessage: () => readMessage(), // of log()
-      showSharedRWMemory: ignore,
-      error: ignore,
-      log: ignore,
-    },
-  });
-  program = instance.exports as unknown as Program;
-  if (typeof program.getInputSignalSize !== "function") {
-    throw new Error("the witness program is not from circom 2.0.7 or later");
+  for (const [bus, given] of buses) {
+    const size = program.sizeOf(bus) ?? given;
+    if (given < size) throw new Error(`fields of the input '${bus}' are missing: got ${given} values, want ${size}`);
   }
-  return { program, messages };
+  if (count < program.inputCount) {
+    throw new Error(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing`);
+  }
 }
 
 /** Runs circom's witness program. Throws if the inputs do not fit or do not satisfy the circuit. */
 export async function calculateWitness(
-  inputs: CircuitSignals,
+  inputs: CircuitInputs,
   code: Uint8Array,
   checkAsserts = false,
 ): Promise<Witness> {
-  const { program } = await load(code);
-  program.init(checkAsserts ? 1 : 0);
-  const words = program.getFieldNumLen32();
-  program.getRawPrime();
-  const prime = fromWords(words, (i) => program.readSharedRWMemory(i));
+  const module = await WebAssembly.compile(code as BufferSource);
+  const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
+  const program = await (importsMemory ? startCircom05(module) : startCircom2(module, checkAsserts));
+  const { prime, words, witnessSize } = program;
+  const signals = signalsOf(inputs, prime);
+  checkInputs(program, signals);
+  for (const [name, values] of signals) program.setInput(name, values);
 
-  let count = 0;
-  for (const [name, value] of Object.entries(inputs)) {
-    const [high, low] = hashOf(name);
-    const values = ([value] as unknown[]).flat(Infinity).map((element) => integer(name, element));
-    const size = program.getInputSignalSize(high, low);
-    if (size < 0) throw new Error(`the circuit has no input '${name}'`);
-    if (values.length !== size) throw new Error(`the input '${name}' has ${values.length} values, want ${size}`);
-    values.forEach((value, index) => {
-      let rest = reduce(value, prime);
-      for (let word = 0; word < words; ++word, rest >>= 32n) {
-        program.writeSharedRWMemory(word, Number(rest & 0xffffffffn) | 0);
-      }
-      program.setInputSignal(high, low, index);
-    });
-    count += size;
-  }
-  if (count < program.getInputSize()) {
-    throw new Error(`the inputs have ${count} values, want ${program.getInputSize()}: some inputs are missing`);
-  }
-
-  const size = program.getWitnessSize();
-  const values = new Uint32Array(size * words);
-  for (let i = 0; i < size; ++i) {
-    program.getWitness(i);
-    for (let word = 0; word < words; ++word) values[i * words + word] = program.readSharedRWMemory(word);
-  }
+  const values = new Uint32Array(witnessSize * words);
+  for (let wire = 0; wire < witnessSize; ++wire) program.readWire(wire, values, wire * words);
   return { prime, bytes: words * 4, values: new Uint8Array(values.buffer) };
 }
 

@@ -1,11 +1,11 @@
 import { bytesOf } from "./artifact.js";
 import { platform } from "./platform.js";
-import type { CircuitSignals, MemoryFile, ZKArtifact } from "./types.js";
+import type { CircuitInputs, MemoryFile, ZKArtifact } from "./types.js";
 import { calculateWitness, toWtns } from "./witness.js";
 
 /** Writes a .wtns file, or sets `data` of a file in memory. */
 export async function calculate(
-  input: CircuitSignals,
+  input: CircuitInputs,
   wasmFileName: ZKArtifact,
   wtnsFileName: string | MemoryFile,
   options?: { sanityCheck?: boolean },

@@ -128,8 +128,31 @@ test("refuses an address without https:// at once", () => {
 
 test("errors do not contain inputs", async () => {
   const client = await start(() => ({ body: completed }));
-  const message = "the input 'name' has a value that is not an integer";
+  const message = /^the input 'name' has a value that is not an integer(?!.*(secret|1\.5))/;
   for (const value of ["secret", 1.5]) await assert.rejects(client.prove("vote", { name: [value] }), { message });
+});
+
+test("takes big numbers of libraries for values, and other objects for buses", async () => {
+  const client = await start(() => ({ body: completed }));
+  const digits = "9007199254740993";
+  const inputs = {
+    withoutValueOf: { toString: () => digits },
+    rounding: { toString: () => digits, valueOf: () => Number(digits) },
+    bus: new (class Point {
+      x = 2n ** 256n;
+    })(),
+  };
+  const warnings = [];
+  await client.prove("vote", inputs, { onWarning: (warning) => warnings.push(warning) });
+  const x = "6350874878119819312338956282401532410528162663560392320966563075034087161851";
+  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, {
+    withoutValueOf: digits,
+    rounding: digits,
+    bus: { x },
+  });
+  assert.deepEqual(warnings, ["the input 'bus.x' has a value outside the field, which was reduced modulo its prime"]);
+  await assert.rejects(client.prove("vote", { a: new Array(2) }), /undefined/);
+  await assert.rejects(client.prove("vote", { a: new Uint8Array(2) }), /typed array/);
 });
 
 test("sends nothing to other machines without encryption", () => {

@@ -3,7 +3,7 @@ import { access, constants, mkdtemp, open, readFile, rm, type FileHandle } from 
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 
-import { bytesOf } from "../artifact.js";
+import { dataOf } from "../artifact.js";
 import { ZkpError } from "../errors.js";
 import type { NativeProver } from "../platform.js";
 import type { ZKArtifact } from "../types.js";
@@ -84,7 +84,7 @@ class Native implements NativeProver {
           files.push(artifact);
         } else {
           files.push(`/dev/fd/${3 + opened.length}`);
-          opened.push(await unnamedFile(folder, await bytesOf(artifact)));
+          opened.push(await unnamedFile(folder, dataOf(artifact)));
         }
       }
       const [proof, publicSignals] = ["proof.json", "public.json"].map((name) => join(folder, name));

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { openAsBlob } from "node:fs";
-import { stat, writeFile } from "node:fs/promises";
+import fs from "node:fs";
+import { readFile, stat, writeFile } from "node:fs/promises";
 
 import type { Platform } from "../platform.js";
 import { memory } from "./memory.js";
@@ -12,7 +12,8 @@ export const node: Platform = {
   setting: (name) => process.env[name],
   async open(file) {
     await stat(file); // its error names the file
-    return openAsBlob(file); // does not read it yet
+    // openAsBlob() does not read it yet. Node 18 lacks that function.
+    return fs.openAsBlob?.(file) ?? new Blob([(await readFile(file)) as BlobPart]);
   },
   async versionOf(file) {
     const { mtimeMs, size } = await stat(file);

@@ -19,7 +19,7 @@ function readAnswer(bytes: Uint8Array): Answer {
     String(fromWords(8, (word) => view.getUint32(32 * i + 4 * word, true))),
   );
   const [ax, ay, bx0, bx1, by0, by1, cx, cy] = coordinates;
-  return {
+  const answer = {
     A: g1([ax, ay]),
     B: g2([
       [bx0, bx1],
@@ -27,6 +27,8 @@ function readAnswer(bytes: Uint8Array): Answer {
     ]),
     C: g1([cx, cy]),
   };
+  if (Object.values(answer).some((point) => point.is0())) throw new RangeError("a point is at infinity");
+  return answer;
 }
 
 interface Point<Self> {

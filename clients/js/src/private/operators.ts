@@ -1,4 +1,4 @@
-import { blobOf } from "../artifact.js";
+import { jsonOf } from "../artifact.js";
 import { ZkpError } from "../errors.js";
 
 export interface Operator {
@@ -44,7 +44,7 @@ function checkOperators(operators: Operator[] = []): void {
 /** Returns the operators, and the circuit with paths that can be opened. `config` is operators.json or its content. */
 export async function readConfig(config: string | Operators, name: string): Promise<[Operator[], PrivateCircuit]> {
   const isFile = typeof config === "string";
-  const { operators, circuits }: Operators = isFile ? JSON.parse(await (await blobOf(config)).text()) : config;
+  const { operators, circuits }: Operators = isFile ? await jsonOf<Operators>(config) : config;
   checkOperators(operators);
   const circuit = circuits?.[name];
   if (!circuit) throw invalid(`the configuration has no circuit '${name}'`);

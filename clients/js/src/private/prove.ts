@@ -1,8 +1,8 @@
-import { blobOf, bytesOf } from "../artifact.js";
+import { blobOf, bytesOf, jsonOf } from "../artifact.js";
 import { verifyProof } from "../bn254.js";
 import { Client, type Connection } from "../client.js";
 import { ZkpError } from "../errors.js";
-import type { CircuitSignals, ProofResult, VerificationKey } from "../types.js";
+import type { CircuitInputs, ProofResult, VerificationKey } from "../types.js";
 import { calculateWitness } from "../witness.js";
 import { combine } from "./combine.js";
 import { sealShare, type SealedShare } from "./envelope.js";
@@ -84,14 +84,14 @@ async function ask(
 export async function provePrivately(
   config: string | Operators,
   circuit: string,
-  inputs: CircuitSignals,
+  inputs: CircuitInputs,
   options: PrivateOptions = {},
 ): Promise<ProofResult> {
   const [operators, files] = await readConfig(config, circuit);
   const [program, constraints, key] = await Promise.all([
     bytesOf(files.wasm),
     blobOf(files.r1cs).then(readConstraints),
-    blobOf(files.verification_key).then(async (file): Promise<VerificationKey> => JSON.parse(await file.text())),
+    jsonOf<VerificationKey>(files.verification_key),
   ]);
   const witness = await calculateWitness(inputs, program);
   // Without this check, wrong inputs would look like wrong answers.

@@ -1,0 +1,40 @@
+// Integers as users of snarkjs write them. The rules are those of src/prover/field/integer.h.
+
+/** A round number has at most so many digits before its trailing zeros. */
+const MOST_ROUND_DIGITS = 12;
+
+function ofNumber(value: number): bigint | string {
+  if (!Number.isFinite(value)) return "NaN or Infinity";
+  if (!Number.isInteger(value)) return "a fraction";
+  const exact = BigInt(value);
+  const isRound = String(exact).replace(/^-|0+$/g, "").length <= MOST_ROUND_DIGITS;
+  if (Number.isSafeInteger(value) || isRound) return exact;
+  return "a floating-point number that has lost digits: use a string or a BigInt";
+}
+
+function ofText(text: string): bigint | string {
+  if (text.trim() === "") return "an empty text";
+  try {
+    return BigInt(text);
+  } catch {
+    return "another text: write decimal digits, or digits after 0x, 0o or 0b";
+  }
+}
+
+// The big numbers of libraries such as ethers and bn.js. The valueOf() of some of them rounds.
+function ofObject(value: object): bigint | string {
+  const primitive: unknown = value.valueOf();
+  if (typeof primitive === "bigint" || Number.isSafeInteger(primitive)) return BigInt(primitive as number);
+  const integer = ofText(String(value));
+  const isBytes = typeof integer === "string" && ArrayBuffer.isView(value);
+  return isBytes ? "a typed array: convert it to one BigInt, or with Array.from() to a list" : integer;
+}
+
+/** The integer, or what the value is instead, in words that do not give it away. */
+export function integerOf(value: unknown): bigint | string {
+  if (typeof value === "bigint") return value;
+  if (typeof value === "string") return ofText(value);
+  if (typeof value === "number") return ofNumber(value);
+  if (value === null || value === undefined) return String(value);
+  return typeof value === "object" ? ofObject(value) : `a ${typeof value}`;
+}
