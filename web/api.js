@@ -13,14 +13,15 @@ export class Problem extends Error {
 const READ_MS = 8_000;
 const CHANGE_MS = 60_000;
 
-export async function call(method, path, { body, key } = {}) {
+// `json` is the text of the body, for callers that have it already.
+export async function call(method, path, { body, json = JSON.stringify(body), key } = {}) {
   const signal = AbortSignal.timeout(method === "GET" ? READ_MS : CHANGE_MS);
   const headers = {};
-  if (body !== undefined) headers["Content-Type"] = "application/json";
+  if (json !== undefined) headers["Content-Type"] = "application/json";
   if (key) headers.Authorization = `Bearer ${key}`;
   let response, text;
   try {
-    response = await fetch(path, { method, headers, signal, body: JSON.stringify(body) });
+    response = await fetch(path, { method, headers, signal, body: json });
     text = await response.text();
   } catch {
     throw new Problem(0, "The gateway does not answer.");

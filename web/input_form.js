@@ -2,28 +2,29 @@
 import { Problem, call } from "./api.js";
 import { h } from "./dom.js";
 import { examples } from "./input_examples.js";
-import { fieldsOf, parseNumbersAsTexts, textOf, valueOf } from "./inputs.js";
+import { readText } from "./input_file.js";
+import { allInputsField, fieldsOf, isJson, textOf, valueOf, valuesForFields } from "./inputs.js";
+import { lineViews, problemView } from "./problem_view.js";
 import { link } from "./route.js";
+import { keepWarnings } from "./warnings.js";
 
 const idOf = (name) => `input-${name}`;
 
 // The API names the place of an error: /inputs/path/3 belongs to the field `path`.
-function sortErrors(errors, fields) {
-  const byField = {};
-  const others = [];
-  for (const { pointer = "", detail } of errors) {
-    const [, top, name, ...rest] = pointer.split("/");
-    const field = top === "inputs" && fields.find((candidate) => candidate.name === name);
-    if (field)
-      byField[name] = [byField[name], rest.length ? `Value ${Number(rest[0]) + 1}: ${detail}` : detail]
-        .filter(Boolean)
-        .join(". ");
-    else others.push(pointer ? `${pointer}: ${detail}` : detail);
+function sortErrors(problem, fields) {
+  const byField = new Map(fields.map(({ name }) => [name, []]));
+  const errors = [];
+  for (const { pointer = "", detail } of problem?.errors ?? []) {
+    const [, top, name, index] = pointer.split("/");
+    const lines = top === "inputs" && fields[0]?.kind !== "json" && byField.get(name);
+    if (lines) lines.push(index === undefined ? detail : `Value ${Number(index) + 1}: ${detail}`);
+    else errors.push({ pointer, detail });
   }
-  return { byField, others };
+  const hasMarks = errors.length < problem?.errors.length;
+  return { byField, rest: problem && { message: hasMarks ? "Correct the marked inputs." : problem.message, errors } };
 }
 
-function fieldView(field, error) {
+function fieldView(field, errors) {
   const id = idOf(field.name);
   const settings = {
     id,
@@ -32,7 +33,7 @@ function fieldView(field, error) {
     spellcheck: "false",
     required: !field.isOptional,
     "aria-describedby": `${id}-help ${id}-error`,
-    "aria-invalid": error && "true",
+    "aria-invalid": errors.length > 0 && "true",
   };
   const isLong = field.kind !== "value";
   return h("div", { class: "field", "data-key": field.name }, [
@@ -45,28 +46,30 @@ function fieldView(field, error) {
     ),
     isLong ? h("textarea", { ...settings, rows: field.kind === "json" ? 8 : 3 }) : h("input", settings),
     h("p", { id: `${id}-help`, class: "quiet" }, field.help, field.kind === "texts" && ". One per line"),
-    h("p", { id: `${id}-error`, class: "problem" }, error),
+    h("div", { id: `${id}-error`, class: "problem" }, lineViews(errors)),
   ]);
 }
 
-function readInputs(form, fields) {
-  const inputs = {};
-  for (const { name, kind } of fields) {
-    try {
-      const value = valueOf(kind, form.elements[name].value);
-      if (kind === "json") return value;
-      if (value !== undefined) inputs[name] = value;
-    } catch (error) {
-      throw new Problem(422, "These inputs are not JSON.", [{ pointer: `/inputs/${name}`, detail: error.message }]);
-    }
-  }
-  return inputs;
+// Not form.elements[name], because a signal can be called `length` or `item`.
+const controlOf = ({ name }) => document.getElementById(idOf(name));
+
+// JSON goes to the gateway as it was written, with all its digits and repeated names. A text that is not JSON goes
+// alone, so that the gateway's answer has the right line and column.
+function requestOf(circuit, fields) {
+  const valueIn = (field) => [field.name, valueOf(field.kind, controlOf(field).value)];
+  const inputs =
+    fields[0]?.kind === "json" ? controlOf(fields[0]).value : JSON.stringify(Object.fromEntries(fields.map(valueIn)));
+  return isJson(inputs) ? `{"circuit_type": ${JSON.stringify(circuit)}, "inputs": ${inputs}}` : inputs;
 }
 
-function fill(form, fields, values) {
-  for (const { name, kind } of fields) {
-    form.elements[name].value =
-      kind === "json" ? JSON.stringify(values, null, 2) : name in values ? textOf(values[name]) : "";
+// Shows an input.json in the circuit's fields if it fits them, and otherwise as it is.
+function fill(json, { circuit, state, redraw }) {
+  const values = valuesForFields(json, fieldsOf(circuit));
+  state.fields = values ? fieldsOf(circuit) : [allInputsField()];
+  state.problem = null;
+  redraw();
+  for (const field of state.fields) {
+    controlOf(field).value = !values ? json : Object.hasOwn(values, field.name) ? textOf(values[field.name]) : "";
   }
 }
 
@@ -76,9 +79,8 @@ async function submit(form, { name, fields, state, redraw }) {
   state.problem = null;
   redraw();
   try {
-    const task = await call("POST", "/api/v1/proof", {
-      body: { circuit_type: name, inputs: readInputs(form, fields) },
-    });
+    const task = await call("POST", "/api/v1/proof", { json: requestOf(name, fields) });
+    keepWarnings(task);
     location.hash = link("tasks", task.task_id);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
@@ -90,22 +92,20 @@ async function submit(form, { name, fields, state, redraw }) {
   form.querySelector("[aria-invalid]")?.focus();
 }
 
-async function fillFromFile(event, fields, state, redraw) {
-  const input = event.currentTarget;
+async function fillFromFile({ currentTarget: input }, context) {
   try {
-    fill(input.form, fields, parseNumbersAsTexts(await input.files[0].text()));
-    state.problem = null;
+    fill(await readText(input.files[0]), context);
   } catch (error) {
-    state.problem = new Problem(422, `This file is not JSON: ${error.message}`);
+    context.state.problem = new Problem(422, error.message);
+    context.redraw();
   }
   input.value = "";
-  redraw();
 }
 
-export function inputForm({ name, circuit, state, redraw }) {
-  const fields = fieldsOf(circuit);
-  const { problem, isSending } = state;
-  const { byField, others } = sortErrors(problem?.errors ?? [], fields);
+export function inputForm(context) {
+  const { name, circuit, state, redraw } = context;
+  const { problem, isSending, fields = fieldsOf(circuit) } = state;
+  const { byField, rest } = sortErrors(problem, fields);
   const example = examples[circuit.circuit_type];
   const send = (event) => {
     event.preventDefault();
@@ -120,7 +120,7 @@ export function inputForm({ name, circuit, state, redraw }) {
             type: "button",
             class: "small",
             id: "example",
-            onclick: (event) => fill(event.currentTarget.form, fields, example),
+            onclick: () => fill(JSON.stringify(example), context),
           },
           "Fill in an example",
         ),
@@ -130,18 +130,18 @@ export function inputForm({ name, circuit, state, redraw }) {
         "Open input.json",
         h("input", {
           type: "file",
-          accept: "application/json,.json",
-          onchange: (event) => fillFromFile(event, fields, state, redraw),
+          accept: "application/json,.json,.gz",
+          onchange: (event) => fillFromFile(event, context),
         }),
       ),
     ]),
-    fields.map((field) => fieldView(field, byField[field.name])),
+    fields.map((field) => fieldView(field, byField.get(field.name))),
     h(
       "p",
       { class: "quiet", id: "privacy" },
       "Private inputs are encrypted, deleted when the task ends, and never shown.",
     ),
-    h("p", { class: "problem", role: "alert", id: "form-problem" }, problem && [problem.message, ...others].join(" ")),
+    problemView("form-problem", rest),
     h(
       "button",
       { class: "primary", id: "submit", "aria-disabled": isSending && "true" },

@@ -7,6 +7,7 @@ import { proofView } from "./proof.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
 import { timeline } from "./timeline.js";
+import { warningsView } from "./warnings.js";
 
 const TERMINAL = ["completed", "failed", "cancelled"];
 
@@ -81,6 +82,7 @@ export const taskPage = {
       ),
       h("p", { class: "hidden", role: "status", id: "announcement" }, `The task is ${task.status}`),
       !hasEnded && progressView(task),
+      warningsView(task.task_id),
       task.error && failureView(task.error),
       h("div", { class: "columns", id: "about" }, [
         card(

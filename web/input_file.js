@@ -1,0 +1,44 @@
+// Reads the text of an input.json that may be compressed, or saved by a Windows program.
+
+const MOST_BYTES = 64 << 20; // unpacked; far more than a gateway takes by default
+
+/** @type {[RegExp, string][]} */
+const OTHER_FILES = [
+  [/^$/, "empty"],
+  [/^(\x28\xb5\x2f\xfd|\xfd7zXZ|BZh)/, "compressed, but not with gzip: unpack it first"],
+  [/^PK\x03\x04/, "a zip archive: extract the file first"],
+  [/^(zkey|r1cs|wtns|ptau|\0asm)/, "another file of the circuit: choose its input.json"],
+];
+
+/** @type {(stream: ReadableStream<Uint8Array>) => Promise<Uint8Array>} */
+async function readAll(stream) {
+  const reader = stream.getReader();
+  const pieces = [];
+  for (let size = 0; size <= MOST_BYTES;) {
+    const { done, value } = await reader.read().catch(() => {
+      throw new Error("This file is damaged or incomplete.");
+    });
+    if (done) return new Uint8Array(await new Blob(pieces).arrayBuffer());
+    pieces.push(value);
+    size += value.length;
+  }
+  await reader.cancel();
+  throw new Error(`This file has more than ${MOST_BYTES >> 20} MiB.`);
+}
+
+/**
+ * Throws an Error whose message is for the user.
+ * @type {(file: Blob) => Promise<string>}
+ */
+export async function readText(file) {
+  const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 8).arrayBuffer()));
+  const other = OTHER_FILES.find(([pattern]) => pattern.test(head));
+  if (other) throw new Error(`This file is ${other[1]}.`);
+  const isGzip = head.startsWith("\x1f\x8b");
+  const bytes = await readAll(isGzip ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream());
+  const isLittle = bytes[0] === 0xff || bytes[1] === 0;
+  const isBig = bytes[0] === 0xfe || bytes[0] === 0;
+  const text = new TextDecoder(isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8").decode(bytes);
+  if (/[\0\ufffd]/.test(text)) throw new Error("This file is not text in UTF-8 or UTF-16: save it as UTF-8.");
+  return text;
+}
