@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "base/log.h"
@@ -8,7 +6,6 @@
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/circuit_files.h"
 #include "prover/iden3/formats.h"
-#include "prover/witness/circom/declared_inputs.h"
 #include "prover/witness/circom/input_names.h"
 #include "prover/witness/machine/image.h"
 
@@ -35,20 +32,14 @@ struct ProgramFacts {
   InputSignals inputs;
 };
 
-// Workers apply the same limits to a program unless their configuration says otherwise.
+// Workers can have a lower limit for the program's memory.
 Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& options) {
   const auto image = witness::read_image(wasm, {});
   if (options.forget) options.forget(wasm);
   if (!image.ok()) {
     return in_file("/wasm", {ErrorCode::invalid_argument, image.error().message});
   }
-  ProgramFacts facts{.witness_size = image->witness_size, .inputs = {}};
-  const auto table = std::ranges::find(image->data, witness::kInputTableAddress,
-                                       &witness::Image::Segment::address);
-  if (table != image->data.end()) {
-    facts.inputs = witness::declared_inputs(table->bytes, image->input_count);
-  }
-  return facts;
+  return ProgramFacts{.witness_size = image->witness_size, .inputs = image->inputs.signals()};
 }
 
 }  // namespace
@@ -64,7 +55,7 @@ Result<InputSignals> Groth16System::name_inputs(const CircuitFiles& files, Input
   if (!files.example) return inputs;
   auto named = check_inputs(*files.example, inputs);
   if (!named.ok()) return in_file("/input", std::move(named).error());
-  return named;
+  return std::move(named->signals);
 }
 
 Result<SetupKind> Groth16System::find_setup_kind(const CircuitFiles& files,

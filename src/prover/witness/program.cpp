@@ -1,7 +1,6 @@
 #include "prover/witness/program.h"
 
 #include <algorithm>
-#include <map>
 #include <mutex>
 #include <vector>
 
@@ -18,58 +17,65 @@ using base::Error;
 using base::ErrorCode;
 using field::Fr;
 
-Error invalid(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
-
-base::Status check_inputs(const Program& program, const Inputs& inputs) {
+base::Status check_inputs(const Inputs& inputs) {
   std::vector<std::string_view> names;
   for (const Input& input : inputs) {
     names.push_back(input.name);
-    // This also ensures that the sizes fit into the program's 32-bit numbers.
-    if (input.values.size() > program.input_count()) {
-      return invalid(fmt::format("input {} has {} values, the whole circuit takes {}", input.name,
-                                 input.values.size(), program.input_count()));
-    }
     for (const Limbs& value : input.values.reveal()) {
       ZKP_ASSERT(field::less_than(value, Fr::kModulus));
     }
   }
   std::ranges::sort(names);
   if (const auto twice = std::ranges::adjacent_find(names); twice != names.end()) {
-    return invalid(fmt::format("input {} is given twice", *twice));
+    return Error{ErrorCode::invalid_argument, fmt::format("input {} is given twice", *twice)};
   }
   return {};
 }
 
-// The program calculates all signals when it gets the last input.
-base::Status set_inputs(Machine& machine, const Image& image, const Inputs& inputs) {
-  std::size_t count = 0;
-  for (const Input& input : inputs) {
-    const std::uint64_t hash = hash_of_name(input.name);
-    const auto high = static_cast<std::uint32_t>(hash >> 32);
-    const auto low = static_cast<std::uint32_t>(hash);
-    if (image.input_size) {
-      ZKP_TRY(const std::uint32_t size, machine.call(*image.input_size, {high, low}));
-      if (size == 0 && !input.values.empty()) {
-        return invalid(fmt::format("the circuit has no input {}", input.name));
-      }
-      if (size != input.values.size()) {
-        return invalid(
-            fmt::format("input {} has {} values, want {}", input.name, input.values.size(), size));
-      }
-    }
-    std::uint32_t index = 0;
-    for (const Limbs& value : input.values.reveal()) {
-      ZKP_CHECK(machine.write_limbs(image.buffer_address, value));
-      ZKP_CHECK(machine.call(image.set_input, {high, low, index}));
-      ++index;
-    }
-    count += input.values.size();
+base::Status set_input_by_name(Machine& machine, const Image& image, const Input& input) {
+  const std::uint64_t hash = hash_of_name(input.name);
+  const auto high = static_cast<std::uint32_t>(hash >> 32);
+  const auto low = static_cast<std::uint32_t>(hash);
+  if (image.input_size && !image.inputs.are_known()) {
+    ZKP_TRY(const std::uint32_t size, machine.call(*image.input_size, {high, low}));
+    ZKP_CHECK(check_size(input, size));
   }
-  if (count < image.input_count) {
-    return invalid(
-        fmt::format("inputs are missing: got {} values, want {}", count, image.input_count));
+  std::uint32_t index = 0;
+  for (const Limbs& value : input.values.reveal()) {
+    ZKP_CHECK(machine.write(image.buffer_address, value));
+    ZKP_CHECK(machine.call(image.set_input, {high, low, index}));
+    ++index;
   }
   return {};
+}
+
+// REQUIRES: the input is declared.
+base::Status set_input_by_number(Machine& machine, const Image& image, const Input& input) {
+  std::uint32_t signal = image.inputs.find(hash_of_name(input.name))->signal;
+  for (const Limbs& value : input.values.reveal()) {
+    ZKP_CHECK(machine.write(image.buffer_address, Element::of_standard(value)));
+    ZKP_CHECK(machine.call(image.set_input, {0, 0, signal, image.buffer_address}));
+    ++signal;
+  }
+  return {};
+}
+
+base::Status set_inputs(Machine& machine, const Image& image, const Inputs& inputs) {
+  const auto set = image.compiler == Compiler::circom_2 ? set_input_by_name : set_input_by_number;
+  std::size_t count = 0;
+  for (const Input& input : inputs) {
+    if (!input.values.empty()) ZKP_CHECK(set(machine, image, input));
+    count += input.values.size();
+  }
+  if (count < image.input_count) return missing_inputs(count, image.input_count);
+  return {};
+}
+
+base::Result<Limbs> read_wire(Machine& machine, const Image& image, std::uint32_t wire) {
+  ZKP_TRY(const std::uint32_t address, machine.call(image.get_witness, {wire}));
+  if (image.compiler == Compiler::circom_2) return machine.read<Limbs>(image.buffer_address);
+  ZKP_TRY(const Element element, machine.read<Element>(address));
+  return element.standard();
 }
 
 // The program is not trusted, so its output is checked.
@@ -77,8 +83,7 @@ base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image
   circuit::Witness witness(image.witness_size);
   std::uint32_t wire = 0;
   for (Limbs& value : witness.reveal_mutable()) {
-    ZKP_CHECK(machine.call(image.get_witness, {wire}));
-    ZKP_TRY(value, machine.read_limbs(image.buffer_address));
+    ZKP_TRY(value, read_wire(machine, image, wire));
     if (!field::less_than(value, Fr::kModulus) || (wire == 0 && value != Limbs{1})) {
       return Error{ErrorCode::internal,
                    "the circuit's program returned an invalid witness: wire 0 is not 1, or a value "
@@ -89,40 +94,20 @@ base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image
   return witness;
 }
 
-base::Status check_prime(const Image& image, const Limits& limits) {
-  const MachineOptions options{.time = limits.time};
-  ZKP_TRY(Machine machine, Machine::start(image, options));
-  ZKP_CHECK(machine.call(image.get_prime, {}));
-  ZKP_TRY(const Limbs prime, machine.read_limbs(image.buffer_address));
-  if (prime != Fr::kModulus) return invalid("wasm: its prime is not that of BN254 (bn128)");
-  return {};
-}
-
-// The values in the order of the signals; nothing if there are other inputs.
-std::optional<base::SecretVector<Limbs>> in_order(const Inputs& inputs,
-                                                  std::span<const Signal> signals) {
-  std::map<std::uint64_t, std::span<const Limbs>> given;
-  for (const Input& input : inputs) {
-    if (input.values.empty()) continue;
-    if (!given.emplace(hash_of_name(input.name), input.values.reveal()).second) return std::nullopt;
+// The steps take the values in the order of the inputs that the program was unrolled with.
+std::optional<circuit::Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
+                                          std::span<const Limbs> arranged) {
+  base::SecretVector<Limbs> values(arranged.size());
+  std::span<Limbs> rest = values.reveal_mutable();
+  for (const Signal& signal : steps.inputs) {
+    const DeclaredInput* input = declared.find(signal.name_hash);
+    if (input == nullptr || input->size != signal.size || input->size > rest.size())
+      return std::nullopt;
+    std::ranges::copy(arranged.subspan(input->position, input->size), rest.begin());
+    rest = rest.subspan(input->size);
   }
-  if (given.size() != signals.size()) return std::nullopt;
-  std::size_t count = 0;
-  for (const Signal& signal : signals) count += signal.size;
-  base::SecretVector<Limbs> values(count);
-  auto next = values.reveal_mutable().begin();
-  for (const Signal& signal : signals) {
-    const auto found = given.find(signal.name_hash);
-    if (found == given.end() || found->second.size() != signal.size) return std::nullopt;
-    next = std::ranges::copy(found->second, next).out;
-  }
-  return values;
-}
-
-std::optional<circuit::Witness> run_steps(const Steps& steps, const Inputs& inputs) {
-  const auto values = in_order(inputs, steps.inputs);
-  if (!values) return std::nullopt;
-  return run(steps, values->reveal());
+  if (!rest.empty()) return std::nullopt;
+  return run(steps, values.reveal());
 }
 
 base::Result<circuit::Witness> interpret(const Image& image, const Inputs& inputs,
@@ -148,7 +133,6 @@ struct Program::State {
 base::Result<Program> Program::read(base::ByteView wasm, const Limits& limits) {
   ZKP_TRY(Image image, read_image(wasm, {.module_bytes = limits.module_bytes,
                                          .memory_bytes = limits.memory_bytes}));
-  ZKP_CHECK(check_prime(image, limits));
   return Program(std::make_shared<State>(std::move(image)));
 }
 
@@ -156,7 +140,7 @@ const Image& Program::image() const { return state_->image; }
 
 std::uint64_t Program::memory_bytes() const {
   std::uint64_t sum = image().code.instructions.size() * sizeof(Instruction);
-  for (const Image::Segment& segment : image().data) {
+  for (const DataSegment& segment : image().data) {
     sum += sizeof(segment) + segment.bytes.size();
   }
   const Unrolled current = unrolled();
@@ -195,10 +179,13 @@ void Program::judge(const std::shared_ptr<const Steps>& steps, Trust trust) cons
 
 base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
                                          const CalculateOptions& options) {
-  ZKP_CHECK(check_inputs(program, inputs));
+  ZKP_CHECK(check_inputs(inputs));
+  const DeclaredInputs& declared = program.image().inputs;
+  if (!declared.are_known()) return interpret(program.image(), inputs, options);
+  ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
   if (!steps || options.log) return interpret(program.image(), inputs, options);
-  auto fast = run_steps(*steps, inputs);
+  auto fast = run_steps(*steps, declared, arranged.reveal());
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   auto witness = interpret(program.image(), inputs, options);
   if (witness.ok() && fast && trust == Program::Trust::untested) {

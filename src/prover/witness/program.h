@@ -14,8 +14,8 @@
 #include "prover/witness/machine/image.h"
 #include "prover/witness/unrolled/steps.h"
 
-// Runs circom 2's witness programs (.wasm). Programs are not trusted: they can only access their
-// inputs, and their time and memory are limited.
+// Runs the witness programs (.wasm) of circom 0.5 and 2. Programs are not trusted: they can only
+// access their inputs, and their time and memory are limited.
 namespace zkp::prover::witness {
 
 // Limits for a program.
@@ -32,10 +32,10 @@ struct Limits {
 // steps are not enough, such as for inputs that the circuit rejects, the program is interpreted.
 class Program {
  public:
-  // Reads a .wasm, and checks that it is a witness program of circom 2 over BN254. The memory limit
+  // Reads a .wasm, and checks that it is a witness program of circom over BN254. The memory limit
   // applies to all later calculations.
   // Errors: invalid_argument if it is not such a program (see read_image()); too_large if it exceeds
-  // the limits; deadline_exceeded and internal as for calculate().
+  // the limits.
   static base::Result<Program> read(base::ByteView wasm, const Limits& limits = {});
 
   [[nodiscard]] std::uint32_t witness_size() const { return image().witness_size; }
@@ -85,7 +85,8 @@ struct CalculateOptions {
 
 // Calculates the witness for these inputs, with the same result as snarkjs. Does not check the
 // circuit's constraints (see circuit::check_satisfied).
-//   invalid_argument     an unknown name, a wrong number of values, or missing inputs
+//   invalid_argument     an unknown name, a wrong number of values, missing inputs, or a bus and
+//                        also its field
 //   failed_precondition  an assertion of the circuit failed; the message is circom's, such as
 //                        "Assert Failed. Error in template Range_3 line: 12"
 //   deadline_exceeded    the program exceeded limits.time

@@ -157,6 +157,75 @@ Error error_with(const std::string& function, const Code& code,
   return calculation_error(module.assemble(), "{}", options);
 }
 
+Code repeated(const Code& code, std::size_t count) {
+  Code all;
+  for (std::size_t i = 0; i < count; ++i) TestModule::append(all, code);
+  return all;
+}
+
+// Runs code that leaves a number, in a function whose local 0 is 1. Returns it as wire 1.
+base::Result<std::uint64_t> result_of(std::initializer_list<Code> parts) {
+  TestModule module;
+  module.function("getWitnessSize").code = {TestModule::kConst, 2};
+  Code& code = module.function("getWitness").code;
+  TestModule::append(code, {TestModule::kGetLocal, 0, TestModule::kIf, TestModule::kNoResult,
+                            TestModule::kConst, 0});
+  for (const Code& part : parts) TestModule::append(code, part);
+  TestModule::append(code, {TestModule::kStore, 2, 0x80, 0x08, TestModule::kEnd});
+  ZKP_TRY(const Program program, Program::read(module.assemble()));
+  ZKP_TRY(const auto witness, calculate(program, {}));
+  return witness.reveal()[1][0];
+}
+
+constexpr std::uint8_t kResult = 0x7f;  // of a block
+
+TEST(Limits, ASumKeepsAllItsTerms) {
+  const auto sum = [](std::size_t terms) {
+    return result_of({repeated({TestModule::kGetLocal, 0}, terms),
+                      {TestModule::kConst, 9, TestModule::kSetLocal, 0},
+                      repeated({TestModule::kAdd}, terms - 1)});
+  };
+  for (const std::size_t terms : {63U, 64U, 65U, 98U, 54'000U})
+    EXPECT_EQ(sum(terms).value(), terms);
+  EXPECT_THAT(sum(55'000).error().message,
+              HasSubstr("terms of a sum, is 55001, want at most 55000"));
+}
+
+TEST(Limits, BlocksCanBeNestedDeeply) {
+  EXPECT_EQ(result_of({repeated({TestModule::kBlock, kResult}, 20'000),
+                       {TestModule::kConst, 7},
+                       repeated({TestModule::kEnd}, 20'000)})
+                .value(),
+            7U);
+}
+
+// The translator joins an instruction with the one that uses its result, but not across a branch.
+TEST(Program, TheResultOfABlockCanComeFromEitherBranch) {
+  constexpr std::uint8_t kElse = 0x05, kIsZero = 0x45;
+  const Code five = {
+      TestModule::kGetLocal, 0, TestModule::kIf, kResult,         TestModule::kConst, 5, kElse,
+      TestModule::kGetLocal, 0, kIsZero,         TestModule::kEnd};
+  EXPECT_EQ(result_of({five, {TestModule::kSetLocal, 0, TestModule::kGetLocal, 0}}).value(), 5U);
+  EXPECT_EQ(result_of({five,
+                       {TestModule::kIf, kResult, TestModule::kConst, 7, kElse, TestModule::kConst,
+                        8, TestModule::kEnd}})
+                .value(),
+            7U);
+}
+
+TEST(Program, BranchesByATable) {
+  const auto branch = [](std::uint8_t index) {
+    return result_of({repeated({TestModule::kBlock, kResult}, 3),
+                      {TestModule::kConst, 5, TestModule::kConst, index},
+                      repeated({TestModule::kBranchTable, 2, 2, 0, 1}, 2),  // one is never reached
+                      repeated({TestModule::kEnd, TestModule::kConst, 10, TestModule::kAdd}, 3)})
+        .value();
+  };
+  EXPECT_EQ(branch(0), 15U);
+  EXPECT_EQ(branch(1), 35U);
+  EXPECT_EQ(branch(9), 25U);
+}
+
 class Hostile : public testing::Test {
  protected:
   void TearDown() override { expect_good_witness(); }
@@ -176,12 +245,6 @@ TEST_F(Hostile, AnEndlessLoopEndsInTime) {
   EXPECT_EQ(error.code, ErrorCode::deadline_exceeded);
   EXPECT_EQ(error.message, "the circuit's program did not finish within 200 ms");
   EXPECT_LT(std::chrono::steady_clock::now() - begin, 10s);
-}
-
-TEST_F(Hostile, AnEndlessLoopWhileItIsReadEndsInTime) {
-  TestModule module;
-  module.function("getRawPrime").code = endless();
-  EXPECT_EQ(read_error(module.assemble(), {.time = 200ms}).code, ErrorCode::deadline_exceeded);
 }
 
 // A program could otherwise take any time in calls that are short enough.
@@ -251,7 +314,6 @@ TEST_F(Hostile, ATrapIsTheProgramsFault) {
 }
 
 TEST_F(Hostile, AnInvalidWitnessIsRefused) {
-  // Without this function, the prime is read as the value of the wire.
   EXPECT_THAT(error_with("getWitness", {}).message, HasSubstr("returned an invalid witness"));
   Code two = TestModule().function("getWitness").code;
   ASSERT_EQ(two[3], 1);
@@ -316,13 +378,19 @@ TEST_F(Hostile, AnotherPrimeIsRefused) {
   module.prime[0] += 2;
   const Error error = read_error(module.assemble());
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
-  EXPECT_EQ(error.message, "wasm: its prime is not that of BN254 (bn128)");
+  EXPECT_EQ(error.message,
+            "wasm: it has an unknown prime of 254 bits, want that of BN254: compile the circuit "
+            "without --prime");
+  module.prime = {0, 0, 0, 0xffffffff00000001};
+  module.function("getFieldNumLen32").code = {TestModule::kConst, 2};
+  EXPECT_THAT(read_error(module.assemble()).message, HasSubstr("the prime of Goldilocks"));
 }
 
 TEST_F(Hostile, AnotherCircomVersionIsRefused) {
   TestModule module;
   module.function("getVersion").code = {TestModule::kConst, 1};
-  EXPECT_EQ(read_error(module.assemble()).message, "wasm: it is a program of circom 1, want 2");
+  EXPECT_EQ(read_error(module.assemble()).message,
+            "wasm: it is a program of circom 1, want 0.5 or 2");
 }
 
 // The witness is stored in this process, outside the program's memory, so its
@@ -330,7 +398,7 @@ TEST_F(Hostile, AnotherCircomVersionIsRefused) {
 TEST_F(Hostile, AWitnessLargerThanTheProgramsMemoryIsRefused) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x20};  // 2^26
-  const Error error = read_error(module.assemble());
+  const Error error = read_error(module.assemble(), {.memory_bytes = std::uint64_t{2} << 30});
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
   EXPECT_EQ(error.message,
             "wasm: it has 67108864 wires and 0 inputs, want 1 to 53687091 wires and at most "

@@ -2,79 +2,167 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 #include <optional>
+
+#include <fmt/format.h>
+
+#include "prover/witness/circom/name_hash.h"
 
 namespace zkp::prover::witness {
 namespace {
 
-using base::ByteView;
-using statement::InputSignals;
-
-// A slot has the hash of the name (u64), the number of the signal (u32), and from circom 2.0.6 on
+// A slot has the hash of the name (u64), the number of the signal (u32), and from circom 2.0.4 on
 // the number of its values (u32). Signals are numbered from 1, and the number of an empty slot is 0.
-// There are 256 slots, or the next power of two if there are more signals.
+// There are 256 slots, or the next power of two if there are more names.
 // Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 constexpr std::size_t kSlotBytes = 16, kOldSlotBytes = 12;
 constexpr std::size_t kLeastSlots = 256;
 // Far above real circuits. The network shows the signals to everybody who asks for the circuit.
-constexpr std::size_t kMostSlots = 1024;
+constexpr std::size_t kMostShownSignals = 1024;
 
 std::optional<std::size_t> slot_bytes(std::size_t table_bytes) {
   for (const std::size_t bytes : {kSlotBytes, kOldSlotBytes}) {
     const std::size_t slots = table_bytes / bytes;
-    const bool fits = slots >= kLeastSlots && slots <= kMostSlots && std::has_single_bit(slots);
-    if (fits && table_bytes % bytes == 0) return bytes;
+    if (slots >= kLeastSlots && std::has_single_bit(slots) && table_bytes % bytes == 0)
+      return bytes;
   }
   return std::nullopt;
 }
 
-struct Slot {
-  std::uint64_t hash;
-  std::uint32_t signal, value_count;
-};
+// A bus comes before its fields.
+void sort_by_position(std::vector<DeclaredInput>& inputs) {
+  std::ranges::sort(inputs, {}, [](const DeclaredInput& input) {
+    return std::pair(input.position, -std::int64_t{input.size});
+  });
+}
 
-// Returns the used slots in the order of their signals.
-std::vector<Slot> used_slots(ByteView table, std::size_t bytes_each) {
-  std::vector<Slot> used;
-  for (; !table.empty(); table = table.subspan(bytes_each)) {
-    const auto signal = base::load_le<std::uint32_t>(&table[8]);
-    if (signal == 0) continue;
-    const bool has_count = bytes_each == kSlotBytes;
-    used.push_back({.hash = base::load_le<std::uint64_t>(table.data()),
-                    .signal = signal,
-                    .value_count = has_count ? base::load_le<std::uint32_t>(&table[12]) : 0});
-  }
-  std::ranges::sort(used, {}, [](const Slot& s) { return std::pair(s.signal, s.value_count); });
-  return used;
+base::Error wrong_inputs(std::string message) {
+  return {base::ErrorCode::invalid_argument, std::move(message)};
 }
 
 }  // namespace
 
-InputSignals declared_inputs(ByteView table, std::uint32_t input_count) {
+DeclaredInputs::DeclaredInputs(std::vector<DeclaredInput> inputs, std::uint32_t value_count)
+    : value_count_(value_count) {
+  std::erase_if(inputs, [](const DeclaredInput& input) { return input.size == 0; });
+  sort_by_position(inputs);
+  std::uint64_t end = 0;
+  for (const DeclaredInput& input : inputs) {
+    if (input.position == end) end += input.size;
+    if (std::uint64_t{input.position} + input.size > end) return;
+  }
+  if (end != value_count) return;
+  std::ranges::sort(inputs, {}, &DeclaredInput::name_hash);
+  inputs_ = std::move(inputs);
+  are_known_ = true;
+}
+
+DeclaredInputs DeclaredInputs::of_table(base::ByteView table, std::uint32_t value_count) {
   const auto bytes = slot_bytes(table.size());
   if (!bytes) return {};
-  const std::vector<Slot> slots = used_slots(table, *bytes);
-  if (slots.empty()) return {};
-
-  // The input signals have consecutive numbers. This gives the sizes that old programs lack. It
-  // also excludes buses, whose slots overlap with those of their fields.
-  const std::uint64_t end = std::uint64_t{slots[0].signal} + input_count;
-  InputSignals signals;
-  for (std::size_t i = 0; i < slots.size(); ++i) {
-    const std::uint64_t next = i + 1 < slots.size() ? slots[i + 1].signal : end;
-    if (next < slots[i].signal || next > end) return {};
-    const auto value_count = static_cast<std::uint32_t>(next - slots[i].signal);
-    const bool is_as_expected =
-        *bytes == kSlotBytes ? slots[i].value_count == value_count : value_count > 0;
-    if (!is_as_expected) return {};
-    if (value_count == 0) continue;  // signal input a[0]
-    signals.push_back({.name_hash = slots[i].hash,
-                       .value_count = value_count,
-                       .name = {},
-                       .dimensions = {},
-                       .number = slots[i].signal});
+  const bool has_sizes = *bytes == kSlotBytes;
+  std::vector<DeclaredInput> inputs;
+  for (; !table.empty(); table = table.subspan(*bytes)) {
+    const auto signal = base::load_le<std::uint32_t>(&table[8]);
+    if (signal == 0) continue;
+    inputs.push_back({.name_hash = base::load_le<std::uint64_t>(table.data()),
+                      .size = has_sizes ? base::load_le<std::uint32_t>(&table[12]) : 0,
+                      .signal = signal,
+                      .number = signal});
   }
-  return signals;
+  // The input signals have consecutive numbers. This gives the sizes that old programs lack.
+  std::ranges::sort(inputs, {}, &DeclaredInput::signal);
+  std::uint32_t next = value_count;
+  for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
+    input->position = input->signal - inputs.front().signal;
+    if (has_sizes) continue;
+    if (input->position >= next) return {};  // one of two signals has no values
+    input->size = next - input->position;
+    next = input->position;
+  }
+  return {std::move(inputs), value_count};
+}
+
+const DeclaredInput* DeclaredInputs::find(std::uint64_t name_hash) const {
+  const auto found = std::ranges::lower_bound(inputs_, name_hash, {}, &DeclaredInput::name_hash);
+  return found != inputs_.end() && found->name_hash == name_hash ? &*found : nullptr;
+}
+
+base::Result<base::SecretVector<field::Limbs>> DeclaredInputs::arrange(const Inputs& inputs) const {
+  ZKP_ASSERT(are_known_);
+  std::multimap<std::uint32_t, const Input*> by_position;
+  for (const Input& input : inputs) {
+    const DeclaredInput* declared = find(hash_of_name(input.name));
+    ZKP_CHECK(check_size(input, declared != nullptr ? declared->size : 0));
+    if (declared != nullptr) by_position.emplace(declared->position, &input);
+  }
+  std::size_t end = 0, count = 0;
+  std::string_view previous;
+  for (const auto& [position, input] : by_position) {
+    if (position < end) {
+      return wrong_inputs(
+          fmt::format("inputs {} and {} overlap: give a bus as one list or by its fields", previous,
+                      input->name));
+    }
+    end = position + input->values.size();
+    count += input->values.size();
+    previous = input->name;
+  }
+  if (count < value_count_) return missing_from(inputs);
+  base::SecretVector<field::Limbs> values(count);
+  for (const auto& [position, input] : by_position) {
+    std::ranges::copy(input->values.reveal(), values.reveal_mutable().begin() + position);
+  }
+  return values;
+}
+
+// What is missing has no known name, but its bus has one if another field is given.
+base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
+  std::map<std::string_view, std::size_t> counts;
+  for (const Input& input : inputs) counts[outer_name(input.name)] += input.values.size();
+  std::size_t sum = 0;
+  for (const auto& [name, count] : counts) {
+    if (const DeclaredInput* bus = find(hash_of_name(name)); bus != nullptr && count < bus->size) {
+      return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {}",
+                                      name, count, bus->size));
+    }
+    sum += count;
+  }
+  return missing_inputs(sum, value_count_);
+}
+
+statement::InputSignals DeclaredInputs::signals() const {
+  std::vector<DeclaredInput> inputs = inputs_;
+  sort_by_position(inputs);
+  statement::InputSignals outer;
+  std::uint32_t end = 0;
+  for (const DeclaredInput& input : inputs) {
+    if (input.position < end) {
+      if (input.size == outer.back().value_count) return {};
+      continue;
+    }
+    if (outer.size() == kMostShownSignals) return {};
+    outer.push_back({.name_hash = input.name_hash,
+                     .value_count = input.size,
+                     .name = {},
+                     .dimensions = {},
+                     .number = input.number});
+    end += input.size;
+  }
+  return outer;
+}
+
+base::Status check_size(const Input& input, std::uint32_t size) {
+  if (size == input.values.size()) return {};
+  if (size == 0) return wrong_inputs(fmt::format("the circuit has no input {}", input.name));
+  return wrong_inputs(
+      fmt::format("input {} has {} values, want {}", input.name, input.values.size(), size));
+}
+
+base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values) {
+  return wrong_inputs(
+      fmt::format("inputs are missing: got {} values, want {}", given_values, wanted_values));
 }
 
 }  // namespace zkp::prover::witness

@@ -49,6 +49,10 @@ InputSignals signals(std::initializer_list<std::pair<std::uint64_t, std::uint32_
   return signals;
 }
 
+InputSignals declared_inputs(base::ByteView table, std::uint32_t value_count) {
+  return DeclaredInputs::of_table(table, value_count).signals();
+}
+
 TEST(DeclaredInputs, AreFoundInOldAndNewTables) {
   for (const bool has_sizes : {false, true}) {
     // The slots of 255, 511 and 256 collide, beyond the end of the table.
@@ -75,15 +79,28 @@ TEST(DeclaredInputs, WithoutValuesAreLeftOut) {
             signals({{1, 2}, {3, 1}}));
 }
 
+// A bus has a slot for itself, and one for each field.
+TEST(DeclaredInputs, AreShownWithoutFields) {
+  Table table(4096, true);
+  table.add(1, 4, 3000);
+  for (std::uint32_t i = 0; i < 3000; ++i) table.add(2 + i, 4 + i, 1);
+  const auto inputs = DeclaredInputs::of_table(table.bytes(), 3000);
+  EXPECT_EQ(inputs.signals(), signals({{1, 3000}}));
+  EXPECT_EQ(inputs.find(3001)->position, 2999U);
+
+  const auto single =
+      DeclaredInputs::of_table(Table(256, true).add(1, 4, 2).add(2, 4, 2).bytes(), 2);
+  EXPECT_TRUE(single.are_known());
+  EXPECT_EQ(single.signals(), InputSignals{});
+}
+
 TEST(DeclaredInputs, AreUnknownIfTheTableHasAnotherForm) {
   EXPECT_EQ(declared_inputs(Table(300, true).add(1, 2).bytes(), 2), InputSignals{});
   const base::Bytes table = Table(256, true).add(1, 2).add(2, 3).bytes();
   EXPECT_EQ(declared_inputs(table, 5).size(), 2U);
   EXPECT_EQ(declared_inputs(table, 4), InputSignals{});
   EXPECT_EQ(declared_inputs(table, 6), InputSignals{});
-  // A bus has a slot for itself, and one for each field.
-  EXPECT_EQ(declared_inputs(Table(256, true).add(1, 4, 3).add(2, 4, 1).add(3, 5, 2).bytes(), 3),
-            InputSignals{});
+  EXPECT_EQ(declared_inputs(Table(256, true).add(1, 4, 2).add(2, 5, 2).bytes(), 3), InputSignals{});
   for (const std::size_t size : {0U, 15U, 2048U, 4095U}) {
     const base::Bytes cut(table.begin(), table.begin() + static_cast<std::ptrdiff_t>(size));
     EXPECT_EQ(declared_inputs(cut, 5), InputSignals{}) << size;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/input_errors.h"
+#include "prover/witness/circom/declared_inputs.h"
 #include "prover/witness/circom/name_hash.h"
 
 namespace zkp::prover::witness {
@@ -18,7 +19,7 @@ using statement::Dimensions;
 using statement::InputSignal;
 using statement::InputSignals;
 
-constexpr std::size_t kMostNameBytes = 256;
+constexpr std::size_t kMostNameBytes = 1024;
 constexpr std::size_t kMostIndices = 32;  // of a line in a .sym file
 // An array with more dimensions is described as one list, so that descriptions stay short.
 constexpr std::size_t kMostDimensions = 8;
@@ -62,10 +63,11 @@ void report_missing(const InputSignal& signal, base::InputErrors& errors) {
   }
 }
 
-// A line of a .sym file is "NUMBER,WIRE,COMPONENT,main.NAME[2][0]".
+// A line of a .sym file is "NUMBER,WIRE,COMPONENT,main.NAME[2][0]", or "...,main.NAME[2].FIELD".
 struct Symbol {
   std::string_view name;
   Dimensions indices;
+  bool is_bus = false;  // then it has no indices
 };
 
 std::optional<Symbol> parse_symbol(std::string_view line) {
@@ -73,6 +75,8 @@ std::optional<Symbol> parse_symbol(std::string_view line) {
   Symbol symbol{.name = line.substr(std::min(line.rfind(',') + 1, line.size())), .indices = {}};
   if (!symbol.name.starts_with(kMain)) return std::nullopt;
   symbol.name.remove_prefix(kMain.size());
+  if (symbol.name.ends_with('\r')) symbol.name.remove_suffix(1);
+  if (is_field(symbol.name)) return Symbol{outer_name(symbol.name), {}, true};
   std::string_view rest = symbol.name.substr(std::min(symbol.name.find('['), symbol.name.size()));
   symbol.name.remove_suffix(rest.size());
   while (!rest.empty()) {
@@ -104,35 +108,63 @@ void describe(InputSignal& signal, std::string_view name, const Dimensions& dime
       dimensions.size() <= kMostDimensions ? dimensions : Dimensions{signal.value_count};
 }
 
+// What is given for a signal, or for all fields of a bus.
+struct Given {
+  std::string_view name;
+  std::size_t value_count;
+  Dimensions dimensions;
+  bool has_fields = false;
+};
+
+std::vector<Given> join_fields(const Inputs& inputs) {
+  std::vector<Given> joined;
+  std::unordered_map<std::string_view, std::size_t> buses;  // with their index in `joined`
+  for (const Input& input : inputs) {
+    if (!is_field(input.name)) {
+      joined.push_back({input.name, input.values.size(), input.dimensions});
+    } else if (!input.values.empty()) {
+      const auto [place, is_new] = buses.emplace(outer_name(input.name), joined.size());
+      if (is_new) joined.push_back({place->first, 0, {}, true});
+      Given& bus = joined[place->second];
+      bus.value_count += input.values.size();
+      bus.dimensions = {static_cast<std::uint32_t>(bus.value_count)};
+    }
+  }
+  return joined;
+}
+
 }  // namespace
 
 base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signals) {
   if (signals.empty()) return signals;
   const Directory directory(signals);
-  std::vector<bool> given(signals.size());
+  std::vector<std::string_view> given(signals.size());  // by which name
   base::InputErrors errors;
-  for (const Input& input : inputs) {
+  for (const Given& input : join_fields(inputs)) {
     const auto place = directory.find(input.name);
     if (!place) {
       // snarkjs ignores a name without values.
-      if (input.values.empty()) continue;
+      if (input.value_count == 0) continue;
       errors.add(base::pointer_to("", input.name), "the circuit has no input of this name");
       continue;
     }
     InputSignal& signal = signals[*place];
-    if (given[*place]) {
+    if (given[*place] == input.name) {
+      errors.add(base::pointer_to("", input.name), "is given twice: as a list and by its fields");
+    } else if (!given[*place].empty()) {
       errors.add(base::pointer_to("", input.name),
                  "this input is given twice: another name has the same hash");
-    } else if (input.values.size() != signal.value_count) {
+    } else if (input.value_count != signal.value_count) {
       errors.add(base::pointer_to("", input.name),
-                 fmt::format("has {}, want {}", values(input.values.size()), signal.value_count));
+                 fmt::format("{} {}, want {}", input.has_fields ? "its fields have" : "has",
+                             values(input.value_count), signal.value_count));
     } else if (signal.name.empty()) {
       describe(signal, input.name, input.dimensions);
     }
-    given[*place] = true;
+    given[*place] = input.name;
   }
   for (std::size_t i = 0; i < signals.size(); ++i) {
-    if (!given[i]) report_missing(signals[i], errors);
+    if (given[i].empty()) report_missing(signals[i], errors);
   }
   ZKP_CHECK(errors.status());
   return signals;
@@ -169,8 +201,13 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
     const auto place = symbol ? directory.find(symbol->name) : std::nullopt;
     if (!place) continue;
     --missing;
-    auto& [name, dimensions] = found[*place];
-    name = symbol->name;
+    found[*place].name = symbol->name;
+    Dimensions& dimensions = found[*place].indices;
+    if (symbol->is_bus) {
+      dimensions.resize(1);
+      ++dimensions[0];
+      continue;
+    }
     dimensions.resize(symbol->indices.size());
     for (std::size_t i = 0; i < symbol->indices.size(); ++i) {
       dimensions[i] = std::max(dimensions[i], symbol->indices[i] + 1);
@@ -178,9 +215,8 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
   }
   bool is_complete = missing == 0;
   for (std::size_t i = 0; i < signals.size(); ++i) {
-    const auto& [name, dimensions] = found[i];
-    is_complete &= !name.empty() && has_size(dimensions, signals[i].value_count);
-    describe(signals[i], name, dimensions);
+    is_complete &= !found[i].name.empty() && has_size(found[i].indices, signals[i].value_count);
+    describe(signals[i], found[i].name, found[i].indices);
   }
   if (is_complete) return signals;
   return Error{ErrorCode::invalid_argument,

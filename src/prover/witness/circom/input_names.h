@@ -11,14 +11,16 @@ namespace zkp::prover::witness {
 
 // Checks that the inputs are for a circuit with these signals, in the way of snarkjs: only the
 // number of a signal's values matters, not how their lists are nested. Returns the signals; those
-// without a name get it, and their dimensions, from the inputs.
+// without a name get it, and their dimensions, from the inputs. A bus counts as a list; of its
+// fields, only the number of all values is checked.
 // invalid_argument with the pointer of each name that is unknown or missing, has another number of
 // values, or the same hash as a name before it. Accepts everything if `signals` is empty.
 base::Result<statement::InputSignals> match_inputs(const Inputs& inputs,
                                                    statement::InputSignals signals);
 
 // The first `count` signals of the circuit, which are the public signals of its proofs. Only the
-// inputs among them are known. REQUIRES: match_inputs() accepts the inputs.
+// inputs among them are known, except for buses that are given by their fields.
+// REQUIRES: match_inputs() accepts the inputs.
 std::vector<std::optional<field::Fr>> known_public_signals(
     const Inputs& inputs, std::span<const statement::InputSignal> signals, std::size_t count);
 

@@ -61,6 +61,23 @@ TEST(InputNames, EachWrongInputIsReported) {
                                                 {"", "an input of 1 value is missing"}}));
 }
 
+TEST(InputNames, ABusCountsAsAList) {
+  InputSignals flat = kNamed;
+  flat[1].dimensions = Dimensions{6};
+  const char* const fields = R"({"a": [{"x": 1, "y": [2, 3]}, {"x": 4, "y": [5, 6]}], "b": 7})";
+  EXPECT_EQ(match(fields, kUnnamed).value(), flat);
+  EXPECT_EQ(errors_of(R"({"a": {"x": 1}, "b": 7})", flat),
+            (Details{{"/a", "its fields have 1 value, want 6"}}));
+  EXPECT_EQ(errors_of(R"({"a": [1, 2, 3, 4, 5, 6], "a.x": 1, "b": 7})", flat),
+            (Details{{"/a", "is given twice: as a list and by its fields"}}));
+  std::string sym;
+  for (const char* name :
+       {"b", "a[0].x", "a[0].y[0]", "a[0].y[1]", "a[1].x", "a[1].y[0]", "a[1].y[1]"}) {
+    sym += std::string("1,1,0,main.") + name + "\r\n";
+  }
+  EXPECT_EQ(match_symbols(sym, kUnnamed).value(), flat);
+}
+
 // Anybody can find a text with a given hash. It must not become a name that others see.
 TEST(InputNames, AreIdentifiers) {
   const InputSignals signals{{hash_of_name("<b>"), 1, "", {}}};

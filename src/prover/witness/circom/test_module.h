@@ -40,10 +40,11 @@ class TestModule {
   };
 
   // WebAssembly opcodes.
-  static constexpr std::uint8_t kUnreachable = 0x00, kLoop = 0x03, kIf = 0x04, kBranch = 0x0c,
-                                kEnd = 0x0b, kCall = 0x10, kDrop = 0x1a, kGetLocal = 0x20,
-                                kLoad = 0x28, kStore = 0x36, kConst = 0x41, kEqual = 0x46,
-                                kMultiply = 0x6c, kAdd = 0x6a, kGrow = 0x40, kNoResult = 0x40;
+  static constexpr std::uint8_t kUnreachable = 0x00, kBlock = 0x02, kLoop = 0x03, kIf = 0x04,
+                                kBranch = 0x0c, kBranchTable = 0x0e, kEnd = 0x0b, kCall = 0x10,
+                                kDrop = 0x1a, kGetLocal = 0x20, kSetLocal = 0x21, kLoad = 0x28,
+                                kStore = 0x36, kConst = 0x41, kEqual = 0x46, kMultiply = 0x6c,
+                                kAdd = 0x6a, kGrow = 0x40, kNoResult = 0x40;
 
   std::vector<Function> functions = {
       {"getVersion", 0, true, {kConst, 2}},
@@ -116,7 +117,7 @@ class TestModule {
     }
     if (export_memory) append(exported, text("memory"));
     if (export_memory) append(exported, {2, 0});
-    base::Bytes data = {1, 0, kConst, 0x80, 0x08, kEnd, sizeof(prime)};
+    base::Bytes data = {1, 0, kConst, 0xd8, 0x07, kEnd, sizeof(prime)};  // 40 before the buffer
     const auto* prime_bytes = reinterpret_cast<const std::uint8_t*>(prime.data());
     data.insert(data.end(), prime_bytes, prime_bytes + sizeof(prime));
 

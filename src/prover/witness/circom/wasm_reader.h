@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -18,6 +20,13 @@ inline base::Error module_over_limit(std::string_view what, std::uint64_t came,
                                      std::uint64_t most) {
   return {base::ErrorCode::too_large,
           fmt::format("wasm: {} is {}, want at most {}", what, came, most)};
+}
+
+// Makes a text from the file safe for an error message.
+inline std::string printable(base::ByteView bytes, std::size_t most_bytes) {
+  std::string text(base::as_text(bytes).substr(0, most_bytes));
+  std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return text;
 }
 
 // Reads values from front to back. After the first truncated value, all further values are zero or

@@ -181,9 +181,6 @@ bool apply(FieldOperator op, const Element& a, const Element& b, Element& result
     case FieldOperator::multiply:
       set_montgomery(result, a.montgomery() * b.montgomery());
       break;
-    case FieldOperator::square:
-      set_montgomery(result, a.montgomery().squared());
-      break;
     case FieldOperator::divide:
       set_montgomery(result, a.montgomery() * b.montgomery().inverse());
       break;

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "prover/witness/circom/wasm_reader.h"
+
 namespace zkp::prover::witness {
 namespace {
 
@@ -14,6 +16,21 @@ using base::ErrorCode;
 constexpr std::string_view kPrefix = "Error in ";
 constexpr std::size_t kMostLocationLength = 240;  // circom's limit
 constexpr std::size_t kMostLocations = 100'000;
+constexpr std::uint32_t kMostPathBytes = 1024;
+
+// Source: ports/wasm/errs.js in the npm package circom.
+enum Check : std::uint8_t {
+  stack_below_zero = 1,
+  stack_reaches_data = 2,
+  unassigned_signal = 5,
+  signal_assigned_twice = 6,
+  false_constraint = 7,
+  false_assertion = 9,
+};
+
+Error out_of_memory() {
+  return {ErrorCode::too_large, "the circuit's program exceeds its memory limit"};
+}
 
 }  // namespace
 
@@ -57,7 +74,7 @@ Error error_of_exception(std::uint32_t code, std::span<const std::string> messag
     case beyond_size:
       return {ErrorCode::invalid_argument, "an input has more values than the circuit takes"};
     case memory:
-      return {ErrorCode::too_large, "the circuit's program exceeds its memory limit"};
+      return out_of_memory();
     case assertion:
       break;
     default:
@@ -70,6 +87,44 @@ Error error_of_exception(std::uint32_t code, std::span<const std::string> messag
     text += fmt::format("{}{}", std::exchange(separator, "; "), message);
   }
   return {ErrorCode::failed_precondition, std::move(text)};
+}
+
+bool FailedChecks::is_fatal(std::uint32_t code) {
+  switch (code) {
+    case unassigned_signal:
+      has_read_unassigned_signal_ = true;
+      return false;
+    case signal_assigned_twice:
+      return false;
+    case false_constraint:
+    case false_assertion:
+      return !has_read_unassigned_signal_;
+    default:
+      return true;
+  }
+}
+
+Error error_of_check(const std::array<std::uint32_t, 3>& arguments,
+                     std::span<const DataSegment> data) {
+  const auto failed = [&](std::string_view what, std::uint32_t address) {
+    const base::Bytes text = initial_bytes(data, address, kMostPathBytes);
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("Assert Failed. {} at {}", what,
+                             printable(text, base::as_text(text).find('\0')))};
+  };
+  switch (arguments[0]) {
+    case stack_below_zero:
+    case stack_reaches_data:
+      return out_of_memory();
+    case false_constraint:
+      return failed("Constraint doesn't match", arguments[2]);
+    case false_assertion:
+      return failed("Assert not satisfied", arguments[1]);
+    default:
+      return {ErrorCode::internal,
+              "the circuit's program failed: it uses a signal or component that does not exist, or "
+              "sets an input of a component twice"};
+  }
 }
 
 }  // namespace zkp::prover::witness

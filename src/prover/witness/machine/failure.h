@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/result.h"
+#include "prover/witness/wasm/module.h"
 
 namespace zkp::prover::witness {
 
@@ -28,5 +30,22 @@ class AssertionLocations {
 // The error for a call of runtime.exceptionHandler, after the program has printed `messages`.
 base::Error error_of_exception(std::uint32_t code, std::span<const std::string> messages,
                                const AssertionLocations& locations);
+
+// A program of circom 0.5 calls runtime.error for each check that fails, and can go on afterwards.
+// snarkjs switches most checks off, so published circuits may fail some that do no harm.
+class FailedChecks {
+ public:
+  // Notes a call with this code, and returns whether the calculation ends.
+  bool is_fatal(std::uint32_t code);
+
+ private:
+  // Then a constraint can fail although the witness will satisfy it.
+  bool has_read_unassigned_signal_ = false;
+};
+
+// The error for a call of runtime.error. The source location comes from `data`, which is constant.
+// `arguments`: see Kind::call_import.
+base::Error error_of_check(const std::array<std::uint32_t, 3>& arguments,
+                           std::span<const DataSegment> data);
 
 }  // namespace zkp::prover::witness

@@ -6,6 +6,8 @@
 #include <limits>
 #include <optional>
 
+#include "base/bytes.h"
+
 // WebAssembly's operators on integers of 32 and 64 bits, by their opcodes. Integers of 32 bits are in
 // the lower half of a register; the upper half can have any value.
 // Source: WebAssembly Core Specification 2.0, sections 4.3.2 and 5.4.
@@ -38,6 +40,8 @@ constexpr std::size_t size_of_access(std::uint8_t opcode) {
 
 // REQUIRES: the memory has size_of_access(opcode) bytes.
 inline std::uint64_t load(std::uint8_t opcode, const std::uint8_t* memory) {
+  if (opcode == 0x28) return base::load_le<std::uint32_t>(memory);
+  if (opcode == 0x29) return base::load_le<std::uint64_t>(memory);
   std::uint64_t value = 0;
   std::memcpy(&value, memory, size_of_access(opcode));
   switch (opcode) {
@@ -51,6 +55,15 @@ inline std::uint64_t load(std::uint8_t opcode, const std::uint8_t* memory) {
       return static_cast<std::uint64_t>(std::int64_t{static_cast<std::int32_t>(value)});
     default:
       return value;
+  }
+}
+
+// REQUIRES: the memory has size_of_access(opcode) bytes.
+inline void store(std::uint8_t opcode, std::uint8_t* memory, std::uint64_t value) {
+  if (opcode == 0x36) {
+    std::memcpy(memory, &value, sizeof(std::uint32_t));  // a constant size needs no call
+  } else {
+    std::memcpy(memory, &value, size_of_access(opcode));
   }
 }
 
@@ -128,8 +141,8 @@ bool compare(unsigned op, Unsigned a, Unsigned b) {
 }
 
 // a `opcode` b, or nothing if the operator traps. b is ignored by operators with one operand.
-inline std::optional<std::uint64_t> calculate(std::uint8_t opcode, std::uint64_t a,
-                                              std::uint64_t b) {
+inline std::optional<std::uint64_t> calculate_any(std::uint8_t opcode, std::uint64_t a,
+                                                  std::uint64_t b) {
   const auto a32 = static_cast<std::uint32_t>(a);
   const auto b32 = static_cast<std::uint32_t>(b);
   const auto extended = [](auto value) {
@@ -176,6 +189,20 @@ inline std::optional<std::uint64_t> calculate(std::uint8_t opcode, std::uint64_t
     default:  // i32.wrap_i64, i64.extend_i32_u
       return a32;
   }
+}
+
+// The same, and quicker for the operators with which programs find their signals.
+[[gnu::always_inline]] inline std::optional<std::uint64_t> calculate(std::uint8_t opcode,
+                                                                     std::uint64_t a,
+                                                                     std::uint64_t b) {
+  const auto a32 = static_cast<std::uint32_t>(a);
+  const auto b32 = static_cast<std::uint32_t>(b);
+  if (opcode == 0x6c) return a32 * b32;
+  if (opcode == 0x6a) return a32 + b32;
+  if (opcode == 0x71) return a32 & b32;
+  if (opcode == 0x46) return a32 == b32 ? 1 : 0;
+  if (opcode == 0x45) return a32 == 0 ? 1 : 0;
+  return calculate_any(opcode, a, b);
 }
 
 }  // namespace zkp::prover::witness

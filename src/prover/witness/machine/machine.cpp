@@ -16,8 +16,8 @@ using base::ErrorCode;
 
 // circom's programs need 21 registers for each template, and calls as deep as their templates and
 // functions are nested.
-constexpr std::size_t kMostRegisters = 1 << 20;
-constexpr std::size_t kMostCalls = 20'000;
+constexpr std::size_t kMostRegisters = 1 << 22;
+constexpr std::size_t kMostCalls = 100'000;
 // Limits are checked after this many instructions, which take less than 10 ms.
 constexpr std::int64_t kInstructionsBetweenChecks = 1 << 18;
 constexpr std::int64_t kPowerCost = 500;  // of Fr_pow, in instructions
@@ -41,7 +41,7 @@ Machine::Machine(const Image& image, const MachineOptions& options, Pages memory
       memory_(std::move(memory)),
       registers_(std::move(registers)),
       memory_bytes_(image.memory_pages * Module::kPageBytes) {
-  for (const Image::Segment& segment : image.data) {
+  for (const DataSegment& segment : image.data) {
     std::ranges::copy(segment.bytes, memory_.data() + segment.address);
   }
 }
@@ -63,16 +63,8 @@ base::Result<std::uint32_t> Machine::call(std::uint32_t function,
   return static_cast<std::uint32_t>(result);
 }
 
-base::Result<Limbs> Machine::read_limbs(std::uint32_t address) const {
-  Limbs value{};
-  if (address + std::uint64_t{sizeof(value)} > memory_bytes_) return out_of_bounds();
-  std::memcpy(value.data(), memory_.data() + address, sizeof(value));
-  return value;
-}
-
-base::Status Machine::write_limbs(std::uint32_t address, const Limbs& value) {
-  if (address + std::uint64_t{sizeof(value)} > memory_bytes_) return out_of_bounds();
-  std::memcpy(memory_.data() + address, value.data(), sizeof(value));
+base::Status Machine::check_access(std::uint32_t address, std::size_t size) const {
+  if (address + std::uint64_t{size} > memory_bytes_) return out_of_bounds();
   return {};
 }
 
@@ -92,6 +84,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     std::uint64_t* registers;
   };
   std::vector<Caller> callers;
+  std::size_t depth = 0;  // how many of them wait
   std::int64_t budget = kInstructionsBetweenChecks;
   std::uint8_t* const memory = memory_.data();
   std::uint64_t* r = registers;
@@ -100,16 +93,20 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   const Instruction* next = nullptr;
 
   // Returns whether there is room for the function's registers.
-  const auto enter = [&](std::uint32_t entered) {
-    const Function& callee = code.functions[entered];
-    if (callers.size() > kMostCalls || callee.registers > registers_end - r) return false;
-    r[0] = 0;
-    std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
-    next = code.instructions.data() + callee.start;
-    return true;
-  };
-  callers.push_back({nullptr, registers});
-  if (!enter(function)) return too_deep();
+  const auto enter = [&](std::uint32_t entered, std::uint16_t first_register)
+                         __attribute__((always_inline)) {
+                           if (depth == callers.size()) callers.resize(2 * depth + 4);
+                           callers[depth++] = {next, r};
+                           r += first_register;
+                           const Function& callee = code.functions[entered];
+                           if (depth > kMostCalls || callee.registers > registers_end - r)
+                             return false;
+                           r[0] = 0;
+                           std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
+                           next = code.instructions.data() + callee.start;
+                           return true;
+                         };
+  if (!enter(function, 0)) return too_deep();
 
   while (true) {
     if (--budget < 0) {
@@ -158,10 +155,8 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
       case Kind::store: {
         const std::uint64_t at =
             std::uint64_t{address(0)} + static_cast<std::uint32_t>(i.offsets[2]);
-        const std::size_t size = size_of_access(i.detail);
-        if (at + size > memory_bytes_) return out_of_bounds();
-        const std::uint64_t stored = value(1);
-        std::memcpy(memory + at, &stored, size);
+        if (at + size_of_access(i.detail) > memory_bytes_) return out_of_bounds();
+        store(i.detail, memory + at, value(1));
         break;
       }
       case Kind::memory_size:
@@ -184,11 +179,16 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
       case Kind::jump_unless:
         if (address(0) == 0) jump();
         break;
-      case Kind::call:
-        callers.push_back({next, r});
-        r += i.to;
-        if (!enter(static_cast<std::uint32_t>(i.offsets[2]))) return too_deep();
+      case Kind::call: {
+        const auto callee = static_cast<std::uint32_t>(i.offsets[2]);
+        if (image_->lookups && Lookups::includes(callee) &&
+            image_->lookups->run(callee, std::span<const std::uint64_t, 3>(r + i.to + 1, 3),
+                                 {memory, memory_bytes_})) {
+          break;
+        }
+        if (!enter(callee, i.to)) return too_deep();
         break;
+      }
       case Kind::call_indirect: {
         const std::uint32_t position = address(0);
         const std::uint32_t callee =
@@ -197,21 +197,19 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
             code.functions[callee].type_index != static_cast<std::uint32_t>(i.offsets[2])) {
           return trap("it calls a function that does not exist");
         }
-        callers.push_back({next, r});
-        r += i.to;
-        if (!enter(callee)) return too_deep();
+        if (!enter(callee, i.to)) return too_deep();
         break;
       }
       case Kind::call_import: {
         // Functions that the import calls use the registers after those of this function.
         std::uint64_t* const free = r + i.to;
-        ZKP_CHECK(import(static_cast<Import>(i.detail), address(0), free));
+        ZKP_CHECK(
+            import(static_cast<Import>(i.detail), {address(0), address(1), address(2)}, free));
         break;
       }
       case Kind::leave: {
         r[0] = value(0);
-        const Caller caller = callers.back();
-        callers.pop_back();
+        const Caller caller = callers[--depth];
         if (caller.next == nullptr) return r[0];
         next = caller.next;
         r = caller.registers;
@@ -265,12 +263,16 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   }
 }
 
-base::Status Machine::import(Import import, std::uint32_t argument, std::uint64_t* registers) {
+base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& arguments,
+                             std::uint64_t* registers) {
   if (in_import_) return trap("it calls the runtime while it is asked for a message");
   in_import_ = true;
   switch (import) {
     case Import::exception_handler:
-      return error_of_exception(argument, messages_, image_->locations);
+      if (messages_.empty()) {  // before circom 2.0.7, the message is only in the buffer
+        ZKP_TRY(messages_.emplace_back(), read_message(registers));
+      }
+      return error_of_exception(arguments[0], messages_, image_->locations);
     case Import::print_error_message:
       if (messages_.size() < kMostMessages) {
         ZKP_TRY(messages_.emplace_back(), read_message(registers));
@@ -284,9 +286,20 @@ base::Status Machine::import(Import import, std::uint32_t argument, std::uint64_
       break;
     case Import::show_shared_memory:
       if (options_->log) {
-        ZKP_TRY(const Limbs value, read_limbs(image_->buffer_address));
-        log(field::Fr::from_standard(field::reduce_once(value, field::Fr::kModulus)).to_decimal());
+        ZKP_TRY(const Limbs value, read<Limbs>(image_->buffer_address));
+        log(field::reduce_once(value, field::Fr::kModulus));
       }
+      break;
+    case Import::error:
+      if (failed_checks_.is_fatal(arguments[0])) return error_of_check(arguments, image_->data);
+      break;
+    case Import::log:
+      if (options_->log) {
+        ZKP_TRY(const Element value, read<Element>(arguments[0]));
+        log(value.standard());
+      }
+      break;
+    case Import::ignored:
       break;
   }
   in_import_ = false;
@@ -316,6 +329,11 @@ void Machine::log(std::string_view text) {
     if (!line_.empty()) line_ += ' ';
     line_ += text;
   }
+}
+
+void Machine::log(const Limbs& number) {
+  log(field::Fr::from_standard(number).to_decimal());
+  if (!image_->logs_texts) log("\n");
 }
 
 }  // namespace zkp::prover::witness

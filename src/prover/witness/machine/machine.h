@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstring>
 #include <functional>
 #include <initializer_list>
 #include <span>
@@ -41,18 +42,30 @@ class Machine {
   base::Result<std::uint32_t> call(std::uint32_t function,
                                    std::initializer_list<std::uint32_t> arguments);
 
-  // The program's buffer for the exchange of a field element, in standard form.
-  base::Result<Limbs> read_limbs(std::uint32_t address) const;
-  base::Status write_limbs(std::uint32_t address, const Limbs& value);
+  // Access to the program's memory. T is Limbs or Element.
+  template <class T>
+  base::Result<T> read(std::uint32_t address) const {
+    ZKP_CHECK(check_access(address, sizeof(T)));
+    return base::load_le<T>(memory_.data() + address);
+  }
+  template <class T>
+  base::Status write(std::uint32_t address, const T& value) {
+    ZKP_CHECK(check_access(address, sizeof(T)));
+    std::memcpy(memory_.data() + address, &value, sizeof(T));
+    return {};
+  }
 
  private:
   Machine(const Image& image, const MachineOptions& options, Pages memory, Pages registers);
 
   base::Result<std::uint64_t> run(std::uint32_t function, std::uint64_t* registers);
   base::Status check_limits() const;
-  base::Status import(Import import, std::uint32_t argument, std::uint64_t* registers);
+  base::Status check_access(std::uint32_t address, std::size_t size) const;
+  base::Status import(Import import, const std::array<std::uint32_t, 3>& arguments,
+                      std::uint64_t* registers);
   base::Result<std::string> read_message(std::uint64_t* registers);
   void log(std::string_view text);
+  void log(const Limbs& number);
 
   const Image* image_;
   const MachineOptions* options_;
@@ -62,6 +75,7 @@ class Machine {
   std::uint64_t memory_bytes_;
   std::vector<std::string> messages_;  // that the program printed before it failed
   std::string line_;                   // what it has logged of the current line
+  FailedChecks failed_checks_;
   bool in_import_ = false;
 };
 

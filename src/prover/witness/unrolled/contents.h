@@ -20,12 +20,21 @@ struct Integer {
     known,
     truth,      // whether a node is not 0
     falsehood,  // whether a node is 0
+    choice,     // see Choice
     unknown,
   };
   Kind kind = Kind::known;
-  std::uint64_t value = 0;  // or the node
+  std::uint64_t value = 0;  // or the node, or the number of the choice
 
   friend bool operator==(const Integer&, const Integer&) = default;
+};
+
+// An integer that is `a` on a path, and `b` on the rest of `within`. For `c ? x : y`, circom 0.5
+// chooses between the addresses of x and y.
+struct Choice {
+  PathId path, within;
+  Integer a, b;        // known, or choices
+  std::uint32_t size;  // number of known integers in both
 };
 
 // What a place contains on some path, and what it contains on others.

@@ -208,8 +208,6 @@ std::optional<NodeId> Graph::simplify(FieldOperator op, NodeId a, NodeId b) {
       if (excludes(a, b) || excludes(b, a)) return constant(0);
       break;
     }
-    case FieldOperator::square:
-      return operation(FieldOperator::multiply, a, a);
     case FieldOperator::divide:
       if (const auto divisor = constant_of(b)) {
         const field::Fr inverse = field::Fr::from_standard(*divisor).inverse();

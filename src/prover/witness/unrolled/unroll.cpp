@@ -17,12 +17,14 @@ constexpr std::size_t kMostRegisters = 1 << 20;
 constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
 constexpr std::uint64_t kMostMemoryBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMostVersions = 10'000'000;  // of 24 or 32 bytes
+constexpr std::uint32_t kMostAlternatives = 256;   // of a choice
 constexpr std::size_t kWordBytes = 4;
 
 Error not_possible(std::string_view reason) {
   return {ErrorCode::failed_precondition, std::string(reason)};
 }
 Error out_of_bounds() { return not_possible("a memory access is out of bounds"); }
+Error unknown_index() { return not_possible("an index or a size depends on an input"); }
 
 // A field element that a program reads: known, or a node.
 struct Operand {
@@ -41,7 +43,7 @@ class Unroller {
         memory_bytes_(image.memory_pages * Module::kPageBytes),
         registers_(kMostRegisters),
         register_marks_(kMostRegisters) {
-    for (const Image::Segment& segment : image.data) {
+    for (const DataSegment& segment : image.data) {
       std::ranges::copy(segment.bytes, memory_.data() + segment.address);
     }
   }
@@ -50,17 +52,18 @@ class Unroller {
     ZKP_CHECK(call(image_.init, {1}));
     std::uint32_t value = 0;
     for (const Signal& signal : inputs) {
+      const DeclaredInput* declared = image_.inputs.find(signal.name_hash);
+      if (declared == nullptr)
+        return not_possible("the program declares its inputs in another way");
       for (std::uint32_t i = 0; i < signal.size; ++i) {
-        ZKP_CHECK(set_input(signal, i, value));
+        ZKP_CHECK(set_input(*declared, i, value));
         ++value;
       }
     }
     setting_input_.reset();
     Unrolled unrolled;
     for (std::uint32_t wire = 0; wire < image_.witness_size; ++wire) {
-      reading_wire_ = true;
-      ZKP_CHECK(call(image_.get_witness, {wire}));
-      if (reading_wire_) return not_possible("the program returns its witness in another way");
+      ZKP_CHECK(read_wire(wire));
       unrolled.wires.push_back(wire_);
     }
     ZKP_CHECK(check_limits());
@@ -84,22 +87,39 @@ class Unroller {
 
   // --- the program's interface --------------------------------------------------------------------
 
-  // A program copies each input from its buffer to the signal, if it is not a small number. The node
-  // of the input then takes the place of the copy.
-  base::Status set_input(const Signal& signal, std::uint32_t index, std::uint32_t value) {
+  base::Status set_input(const DeclaredInput& input, std::uint32_t index, std::uint32_t value) {
+    if (image_.compiler == Compiler::circom_05) {
+      path_ = Paths::kAlways;
+      ZKP_CHECK(write_element(image_.buffer_address, operand_of(graph_.input(value))));
+      return call(image_.set_input, {0, 0, input.signal + index, image_.buffer_address});
+    }
+    // A program copies each input from its buffer to the signal, if it is not a small number. The
+    // node of the input then takes the place of the copy.
     constexpr Limbs kLong = {0, 1, 0, 0};
     const std::uint64_t address = image_.buffer_address;
     if (address + sizeof(kLong) > memory_bytes_) return out_of_bounds();
     std::memcpy(memory_.data() + address, kLong.data(), sizeof(kLong));
     setting_input_ = value;
-    ZKP_CHECK(call(image_.set_input, {static_cast<std::uint32_t>(signal.name_hash >> 32),
-                                      static_cast<std::uint32_t>(signal.name_hash), index}));
+    ZKP_CHECK(call(image_.set_input, {static_cast<std::uint32_t>(input.name_hash >> 32),
+                                      static_cast<std::uint32_t>(input.name_hash), index}));
     if (setting_input_) return not_possible("the program takes its inputs in another way");
     return {};
   }
 
-  [[nodiscard]] bool is_buffer(std::uint32_t address) const {
-    return address + offsetof(Element, limbs) == image_.buffer_address;
+  // Sets wire_.
+  base::Status read_wire(std::uint32_t wire) {
+    reading_wire_ = image_.compiler == Compiler::circom_2;
+    ZKP_CHECK(call(image_.get_witness, {wire}));
+    if (reading_wire_) return not_possible("the program returns its witness in another way");
+    if (image_.compiler == Compiler::circom_2) return {};
+    ZKP_TRY(const Operand operand, read_element(result_));
+    return finish_wire(operand);
+  }
+
+  [[nodiscard]] bool is_buffer(const Integer& address) const {
+    return address.kind == Integer::Kind::known &&
+           static_cast<std::uint32_t>(address.value) + offsetof(Element, limbs) ==
+               image_.buffer_address;
   }
 
   // --- execution ----------------------------------------------------------------------------------
@@ -123,7 +143,8 @@ class Unroller {
     instructions_ += budget_;
     if (limits_.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
     if (instructions_ > limits_.instructions || graph_.nodes().size() > limits_.nodes ||
-        paths_.is_exhausted() || integers_.count() + elements_.count() > kMostVersions ||
+        paths_.is_exhausted() ||
+        integers_.count() + elements_.count() + choices_.size() > kMostVersions ||
         memory_bytes_ > kMostMemoryBytes) {
       return Error{ErrorCode::too_large, "it does too much to be unrolled"};
     }
@@ -284,9 +305,7 @@ class Unroller {
   [[nodiscard]] base::Result<std::uint32_t> number(const Instruction& i,
                                                    std::size_t operand) const {
     const Integer integer = value(i, operand);
-    if (integer.kind != Integer::Kind::known) {
-      return not_possible("an index or a size depends on an input");
-    }
+    if (integer.kind != Integer::Kind::known) return unknown_index();
     return static_cast<std::uint32_t>(integer.value);
   }
 
@@ -329,6 +348,19 @@ class Unroller {
     return Operand{.node = node};
   }
 
+  // The element at an address that is known or a choice, plus `offset`.
+  base::Result<Operand> read_element(const Integer& address, std::uint32_t offset = 0) {
+    if (address.kind == Integer::Kind::known) {
+      return read_element(static_cast<std::uint32_t>(address.value) + offset);
+    }
+    if (address.kind != Integer::Kind::choice) return unknown_index();
+    const Choice& choice = choices_[address.value];
+    ZKP_TRY(const Operand a, read_element(choice.a, offset));
+    ZKP_TRY(const Operand b, read_element(choice.b, offset));
+    const NodeId condition = paths_.condition(choice.path, choice.within);
+    return operand_of(graph_.select(condition, node_of(a), node_of(b)));
+  }
+
   base::Status write_element(std::uint32_t address, const Operand& value) {
     ZKP_CHECK(check_element(address));
     std::uint32_t& mark = mark_at(address);
@@ -351,6 +383,23 @@ class Unroller {
     return operand.known ? graph_.constant(operand.known->standard()) : operand.node;
   }
 
+  [[nodiscard]] Operand operand_of(NodeId node) const {
+    if (const auto known = graph_.constant_of(node)) return {.known = Element::of_standard(*known)};
+    return {.known = std::nullopt, .node = node};
+  }
+
+  // a on `path`, otherwise b.
+  Integer choose(PathId path, const Integer& a, const Integer& b) {
+    const auto size_of = [&](const Integer& integer) {
+      if (integer.kind == Integer::Kind::choice) return choices_[integer.value].size;
+      return integer.kind == Integer::Kind::known ? 1 : kMostAlternatives;
+    };
+    const std::uint32_t size = size_of(a) + size_of(b);
+    if (a == b || size > kMostAlternatives) return either(path, a, b);
+    choices_.push_back({.path = path, .within = path_, .a = a, .b = b, .size = size});
+    return {.kind = Integer::Kind::choice, .value = choices_.size() - 1};
+  }
+
   // Accesses of whole words can have different values on different paths.
   base::Result<Integer> read_integer(std::uint8_t opcode, std::uint64_t address) {
     const std::size_t size = size_of_access(opcode);
@@ -360,7 +409,7 @@ class Unroller {
       if (mark != 0 && (mark & (kNode | kElements)) == 0) {
         return integers_.read(
             mark, path_, [&] { return Integer{.value = load(opcode, memory_.data() + address)}; },
-            either);
+            [&](PathId path, const Integer& a, const Integer& b) { return choose(path, a, b); });
       }
     }
     for (std::uint64_t at = address / kWordBytes * kWordBytes; at < address + size;
@@ -383,6 +432,8 @@ class Unroller {
       return {};
     }
     if (size != kWordBytes || address % kWordBytes != 0) {
+      // In a program without names, this is how the message of a failed assertion begins.
+      if (known && size == 1) return abandon();
       return not_possible("it stores a part of a number that depends on an input");
     }
     const Integer whole{.kind = value.kind,
@@ -448,25 +499,39 @@ class Unroller {
         return enter(callee, frames_.back().registers + i.to, next_);
       }
       case Kind::call_import:
-        if (i.detail == static_cast<std::uint8_t>(Import::exception_handler) ||
-            i.detail == static_cast<std::uint8_t>(Import::print_error_message)) {
-          return abandon();
-        }
-        return {};  // a log
+        return step_import(i);
       case Kind::leave: {
-        const Integer result = value(i, 0);
+        result_ = value(i, 0);
         const Frame frame = std::move(frames_.back());
         frames_.pop_back();
         if (frames_.empty()) return {};
         next_ = frame.return_position;
         write_register(static_cast<std::uint16_t>(frame.registers - frames_.back().registers),
-                       result);
+                       result_);
         return {};
       }
       case Kind::unreachable:
         return abandon();
       default:
         return step_field(i);
+    }
+  }
+
+  base::Status step_import(const Instruction& i) {
+    switch (static_cast<Import>(i.detail)) {
+      case Import::exception_handler:
+      case Import::print_error_message:
+        return abandon();
+      case Import::error: {
+        ZKP_TRY(const std::uint32_t code, number(i, 0));
+        // What happens for some inputs must not switch off the checks for the others.
+        FailedChecks after = failed_checks_;
+        if (after.is_fatal(code)) return abandon();
+        if (path_ == Paths::kAlways) failed_checks_ = after;
+        return {};
+      }
+      default:
+        return {};  // a log
     }
   }
 
@@ -500,6 +565,7 @@ class Unroller {
         return branch(node, if_true, target);
       case Integer::Kind::falsehood:
         return branch(node, !if_true, target);
+      case Integer::Kind::choice:
       case Integer::Kind::unknown:
         break;
     }
@@ -516,12 +582,17 @@ class Unroller {
   }
 
   base::Status step_field(const Instruction& i) {
+    if (i.kind == Kind::field_is_true || i.kind == Kind::field_to_integer) {
+      ZKP_TRY(const Operand operand, read_element(value(i, 0)));
+      write_register(i.to, integer_of(operand, i.kind));
+      return {};
+    }
     ZKP_TRY(const std::uint32_t first, number(i, 0));
     switch (i.kind) {
       case Kind::field:
         return step_operator(i, first);
       case Kind::field_copy: {
-        ZKP_TRY(const std::uint32_t from, number(i, 1));
+        const Integer from = value(i, 1);
         ZKP_TRY(const Operand operand, read_element(from));
         if (frames_.size() == 1) {
           if (reading_wire_) return finish_wire(operand);
@@ -533,25 +604,20 @@ class Unroller {
         return write_element(first, operand);
       }
       case Kind::field_copy_many: {
-        ZKP_TRY(const std::uint32_t from, number(i, 1));
+        const Integer from = value(i, 1);
         ZKP_TRY(const std::uint32_t count, number(i, 2));
         for (std::uint32_t k = 0; k < count; ++k) {
           if (--budget_ == 0) ZKP_CHECK(check_limits());
           const auto offset = static_cast<std::uint32_t>(k * Element::kBytes);
-          ZKP_TRY(const Operand operand, read_element(from + offset));
+          ZKP_TRY(const Operand operand, read_element(from, offset));
           ZKP_CHECK(write_element(first + offset, operand));
         }
         return {};
       }
-      case Kind::field_to_limbs: {
+      default: {                                               // field_to_limbs
         if (!reading_wire_ || frames_.size() != 1) return {};  // the value stays the same
         ZKP_TRY(const Operand operand, read_element(first));
         return finish_wire(operand);
-      }
-      default: {
-        ZKP_TRY(const Operand operand, read_element(first));
-        write_register(i.to, integer_of(operand, i.kind));
-        return {};
       }
     }
   }
@@ -576,12 +642,10 @@ class Unroller {
 
   base::Status step_operator(const Instruction& i, std::uint32_t to) {
     const auto op = static_cast<FieldOperator>(i.detail);
-    ZKP_TRY(const std::uint32_t address_a, number(i, 1));
-    ZKP_TRY(const Operand a, read_element(address_a));
+    ZKP_TRY(const Operand a, read_element(value(i, 1)));
     Operand b = a;
     if (!is_unary(op)) {
-      ZKP_TRY(const std::uint32_t address_b, number(i, 2));
-      ZKP_TRY(b, read_element(address_b));
+      ZKP_TRY(b, read_element(value(i, 2)));
     }
     if (a.known && b.known) {
       Element result;
@@ -592,11 +656,7 @@ class Unroller {
     if (op == FieldOperator::integer_divide || op == FieldOperator::modulo) {
       ZKP_CHECK(check_divisor(node_b));
     }
-    const NodeId node = graph_.operation(op, node_of(a), node_b);
-    if (const auto known = graph_.constant_of(node)) {
-      return write_element(to, {.known = Element::of_standard(*known)});
-    }
-    return write_element(to, {.known = std::nullopt, .node = node});
+    return write_element(to, operand_of(graph_.operation(op, node_of(a), node_b)));
   }
 
   // Programs fail if they divide an integer by zero.
@@ -626,10 +686,13 @@ class Unroller {
   std::vector<std::uint32_t> register_marks_;  // numbers in integers_; 0 if the register is known
   Versions<Integer> integers_{paths_};
   Versions<NodeId> elements_{paths_};
+  std::vector<Choice> choices_;
+  FailedChecks failed_checks_;
 
   std::vector<Frame> frames_;
   PathId path_ = Paths::kAlways;
   std::uint32_t next_ = 0;  // position of the next instruction
+  Integer result_;          // of the last function that returned
   std::uint64_t budget_ = kInstructionsBetweenChecks;
   std::uint64_t instructions_ = 0;
 

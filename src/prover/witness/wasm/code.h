@@ -38,7 +38,6 @@ enum class FieldOperator : std::uint8_t {
   // With one operand:
   negate,
   invert,
-  square,
   bit_not,
   logical_not,
 };
@@ -62,8 +61,9 @@ enum class Kind : std::uint8_t {
   // arguments. The result replaces the 0.
   call,           // detail unused; the offset of c is the function
   call_indirect,  // a is the position in the table; the offset of c is the type
-  call_import,    // detail is the Import; a is the argument; registers from `to` on are free
-  leave,          // returns a
+  // detail is the Import; a, b and c are its arguments 0, 4 and 5; registers from `to` on are free
+  call_import,
+  leave,  // returns a
   unreachable,
   // On field elements. a, b and c are their addresses.
   field,             // a = b `detail` c, where detail is a FieldOperator

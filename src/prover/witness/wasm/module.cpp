@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -14,9 +15,13 @@ using base::ByteView;
 
 constexpr std::array<std::uint8_t, 8> kStart = {0, 'a', 's', 'm', 1, 0, 0, 0};
 constexpr std::uint32_t kMostPages = 65536;
-// Far above circom's programs, whose table has one element for each instance of a template.
-constexpr std::uint32_t kMostTableElements = 1'000'000;
+// circom 0.5 has its stack at the end of the memory that it gets. Only used pages take space.
+constexpr std::uint32_t kStackPages = 4096;
+// The limits of browsers (WebAssembly JavaScript Interface, "Implementation-defined Limits").
+constexpr std::uint32_t kMostTableElements = 10'000'000;  // circom 0.5 has one for each component
 constexpr std::uint32_t kMostFunctions = 1'000'000;
+// Far above circom's programs.
+constexpr std::uint32_t kMostImports = 1000;
 constexpr std::uint32_t kMostExports = 1000;
 constexpr std::uint32_t kMostTypes = 10'000;
 constexpr std::uint32_t kMostSegments = 1'000'000;  // of data
@@ -39,20 +44,24 @@ enum Section : std::uint8_t {
 
 enum class ExternalKind : std::uint8_t { function = 0, table = 1, memory = 2, global = 3 };
 
-constexpr std::string_view kImportedModule = "runtime";
-constexpr std::array<std::string_view, 4> kImports = {"exceptionHandler", "printErrorMessage",
-                                                      "writeBufferMessage", "showSharedRWMemory"};
-constexpr std::array<std::string_view, 9> kExports = {
-    "getVersion", "getFieldNumLen32", "getRawPrime",  "getSharedRWMemoryStart",
-    "init",       "setInputSignal",   "getInputSize", "getWitnessSize",
-    "getWitness"};
-
-// Makes a name from the file safe for an error message: printable characters only, at most 64.
-std::string printable(ByteView name) {
-  std::string text(base::as_text(name.first(std::min<std::size_t>(name.size(), 64))));
-  std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
-  return text;
-}
+struct ImportedFunction {
+  std::string_view name;
+  Import import;
+};
+constexpr auto kImports = std::to_array<ImportedFunction>({
+    {"runtime.exceptionHandler", Import::exception_handler},
+    {"runtime.printErrorMessage", Import::print_error_message},
+    {"runtime.writeBufferMessage", Import::write_buffer_message},
+    {"runtime.showSharedRWMemory", Import::show_shared_memory},
+    {"runtime.printDebug", Import::ignored},
+    {"runtime.error", Import::error},
+    {"runtime.log", Import::log},
+    {"runtime.logGetSignal", Import::ignored},
+    {"runtime.logSetSignal", Import::ignored},
+    {"runtime.logStartComponent", Import::ignored},
+    {"runtime.logFinishComponent", Import::ignored},
+});
+constexpr std::size_t kMostShownNameBytes = 64;
 
 struct SizeLimits {
   std::uint32_t least;
@@ -66,9 +75,7 @@ base::Result<SizeLimits> read_limits(WasmReader& reader, std::string_view what) 
   if (flags > 1) return invalid_module(fmt::format("the {} is shared or 64-bit", what));
   SizeLimits limits{.least = reader.u32(), .most = std::nullopt};
   if (flags == 1) limits.most = reader.u32();
-  if (reader.failed() || !reader.at_end()) {
-    return invalid_module(fmt::format("the {} is damaged", what));
-  }
+  if (reader.failed()) return invalid_module(fmt::format("the {} is damaged", what));
   if (limits.most && *limits.most < limits.least) {
     return invalid_module(fmt::format("the {} has a maximum below its minimum", what));
   }
@@ -109,6 +116,11 @@ class ModuleReader {
       }
     }
     ZKP_CHECK(check());
+    if (module_.compiler == Compiler::circom_05) {
+      module_.memory_pages =
+          std::min(module_.memory_pages + kStackPages, module_.most_memory_pages);
+      module_.most_memory_pages = module_.memory_pages;
+    }
     read_names(names);
     return {};
   }
@@ -131,9 +143,10 @@ class ModuleReader {
       case Section::functions:
         return done(reader, read_functions(reader), "functions");
       case Section::tables:
-        return read_table(reader);
+        return done(reader, read_table(reader), "table");
       case Section::memories:
-        return read_memory(reader);
+        if (reader.u32() != 1) return invalid_module("want one memory");
+        return done(reader, read_memory(reader), "memory");
       case Section::globals:
         if (reader.u32() != 0) return invalid_module("it has globals, unlike circom's programs");
         return {};
@@ -177,27 +190,29 @@ class ModuleReader {
 
   base::Status read_imports(WasmReader& reader) {
     const std::uint32_t count = reader.u32();
-    if (count > kImports.size()) {
-      return module_over_limit("the number of imports", count, kImports.size());
-    }
+    if (count > kMostImports)
+      return module_over_limit("the number of imports", count, kMostImports);
     for (std::uint32_t i = 0; i < count; ++i) {
-      const ByteView from = reader.block();
-      const ByteView name = reader.block();
-      const std::uint8_t kind = reader.byte();
+      std::string name = printable(reader.block(), kMostShownNameBytes);
+      name += "." + printable(reader.block(), kMostShownNameBytes);
+      const auto kind = static_cast<ExternalKind>(reader.byte());
       if (reader.failed()) break;
-      const auto* known = std::ranges::find(kImports, base::as_text(name));
-      if (base::as_text(from) != kImportedModule || known == kImports.end() ||
-          kind != static_cast<std::uint8_t>(ExternalKind::function)) {
+      if (kind == ExternalKind::memory && name == "env.memory") {
+        module_.compiler = Compiler::circom_05;
+        ZKP_CHECK(read_memory(reader));
+        continue;
+      }
+      const auto* known = std::ranges::find(kImports, name, &ImportedFunction::name);
+      if (known == kImports.end() || kind != ExternalKind::function) {
         return invalid_module(
-            fmt::format("it imports {}.{}, which is not one of circom's functions", printable(from),
-                        printable(name)));
+            fmt::format("it imports {}, which is not one of circom's functions", name));
       }
       ZKP_CHECK(add_function(reader.u32()));
       if (const FunctionType& type = module_.types[module_.type_of.back()];
-          type.parameters > 1 || type.has_result) {
-        return invalid_module(fmt::format("it imports {} with other parameters", *known));
+          type.parameters > kMostImportParameters || type.has_result) {
+        return invalid_module(fmt::format("it imports {} with other parameters", name));
       }
-      module_.imports.push_back(static_cast<Import>(known - kImports.begin()));
+      module_.imports.push_back(known->import);
     }
     return {};
   }
@@ -235,18 +250,20 @@ class ModuleReader {
   }
 
   base::Status read_memory(WasmReader& reader) {
-    if (reader.u32() != 1) return invalid_module("want one memory");
+    if (std::exchange(has_memory_, true)) return invalid_module("want one memory");
     ZKP_TRY(const SizeLimits limits, read_limits(reader, "memory"));
-    const std::uint64_t most =
-        std::min<std::uint64_t>(limits_.memory_bytes / Module::kPageBytes, kMostPages);
-    if (limits.least > most) {
-      return module_over_limit("the memory's minimum in bytes", limits.least * Module::kPageBytes,
-                               limits_.memory_bytes);
-    }
-    module_.memory_pages = limits.least;
-    module_.most_memory_pages =
-        static_cast<std::uint32_t>(std::min<std::uint64_t>(limits.most.value_or(kMostPages), most));
-    has_memory_ = true;
+    module_.most_memory_pages = static_cast<std::uint32_t>(std::min<std::uint64_t>(
+        {limits_.memory_bytes / Module::kPageBytes, kMostPages, limits.most.value_or(kMostPages)}));
+    // circom 0.5 asks for 2000 pages, whatever it needs.
+    if (module_.compiler == Compiler::circom_05) return {};
+    return need_memory(limits.least * Module::kPageBytes);
+  }
+
+  base::Status need_memory(std::uint64_t bytes) {
+    const std::uint64_t most = module_.most_memory_pages * Module::kPageBytes;
+    if (bytes > most) return module_over_limit("the memory's minimum in bytes", bytes, most);
+    const std::uint64_t pages = (bytes + Module::kPageBytes - 1) / Module::kPageBytes;
+    module_.memory_pages = std::max(module_.memory_pages, static_cast<std::uint32_t>(pages));
     return {};
   }
 
@@ -306,11 +323,12 @@ class ModuleReader {
       if (reader.u32() != 0) return invalid_module("it has another kind of data segment");
       const auto address = read_offset(reader);
       const ByteView bytes = reader.block();
-      if (!address ||
-          *address + std::uint64_t{bytes.size()} > module_.memory_pages * Module::kPageBytes) {
+      const std::uint64_t end = address.value_or(0) + std::uint64_t{bytes.size()};
+      if (module_.compiler == Compiler::circom_05) ZKP_CHECK(need_memory(end));
+      if (!address || end > module_.memory_pages * Module::kPageBytes) {
         return invalid_module("it has data outside of its memory");
       }
-      module_.data.push_back({*address, bytes});
+      module_.data.push_back({*address, {bytes.begin(), bytes.end()}});
     }
     return {};
   }
@@ -320,17 +338,11 @@ class ModuleReader {
     if (module_.bodies.size() != module_.type_of.size() - module_.imports.size()) {
       return invalid_module("it has no code");
     }
-    for (const std::string_view name : kExports) {
-      if (!module_.exports.contains(name)) {
-        return invalid_module(
-            fmt::format("it does not export {} as a witness program of circom 2 does", name));
-      }
-    }
     return {};
   }
 
   // Source: WebAssembly Core Specification 2.0, appendix "Custom Sections". Names only make
-  // programs faster (see translate.h), so damaged ones are ignored.
+  // programs faster (see field_functions.h), so damaged ones are ignored.
   void read_names(ByteView section) {
     constexpr std::uint8_t kFunctionNames = 1;
     WasmReader reader(section);
@@ -355,6 +367,19 @@ class ModuleReader {
 };
 
 }  // namespace
+
+base::Bytes initial_bytes(std::span<const DataSegment> data, std::uint32_t address,
+                          std::uint32_t size) {
+  base::Bytes bytes(size);
+  for (const DataSegment& segment : data) {
+    const std::uint64_t begin = std::max(address, segment.address);
+    const std::uint64_t end = std::min<std::uint64_t>(std::uint64_t{address} + size,
+                                                      segment.address + segment.bytes.size());
+    if (begin >= end) continue;
+    std::copy_n(&segment.bytes[begin - segment.address], end - begin, &bytes[begin - address]);
+  }
+  return bytes;
+}
 
 std::optional<std::uint32_t> Module::constant_result(std::string_view name) const {
   const auto found = exports.find(name);

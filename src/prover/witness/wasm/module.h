@@ -10,14 +10,17 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// Reads a witness program of circom 2: a WebAssembly module with certain imports and exports.
+// Reads a witness program of circom: a WebAssembly module with certain imports.
 // Source: WebAssembly Core Specification 2.0, section 5.5.
 namespace zkp::prover::witness {
 
 struct ModuleLimits {
-  std::uint64_t module_bytes = std::uint64_t{128} << 20;
-  std::uint64_t memory_bytes = std::uint64_t{2} << 30;
+  std::uint64_t module_bytes = std::uint64_t{256} << 20;
+  std::uint64_t memory_bytes = std::uint64_t{4} << 30;  // all that WebAssembly can address
 };
+
+// circom 0.5 is written in JavaScript. Its programs import their memory, and have other functions.
+enum class Compiler : std::uint8_t { circom_05, circom_2 };
 
 // The functions of "runtime" that circom's programs import.
 enum class Import : std::uint8_t {
@@ -25,7 +28,11 @@ enum class Import : std::uint8_t {
   print_error_message,
   write_buffer_message,
   show_shared_memory,
+  error,    // of circom 0.5
+  log,      // the same
+  ignored,  // for debuggers
 };
+inline constexpr std::size_t kMostImportParameters = 6;
 
 struct FunctionType {
   std::uint32_t parameters = 0;
@@ -36,13 +43,18 @@ struct FunctionType {
 
 struct DataSegment {
   std::uint32_t address;
-  base::ByteView bytes;
+  base::Bytes bytes;
 };
+
+// A part of the memory before the program runs.
+base::Bytes initial_bytes(std::span<const DataSegment> data, std::uint32_t address,
+                          std::uint32_t size);
 
 // Views refer to the bytes of the .wasm.
 struct Module {
   static constexpr std::uint32_t kNoFunction = UINT32_MAX;
 
+  Compiler compiler = Compiler::circom_2;
   std::vector<FunctionType> types;
   std::vector<Import> imports;
   std::vector<std::uint32_t> type_of;   // index of each function's type; imported functions first
@@ -63,8 +75,8 @@ struct Module {
 };
 
 // Errors:
-//   invalid_argument  not a module; or, unlike circom's programs: other imports, missing exports, a
-//                     start function, globals, several memories or tables, shared memory
+//   invalid_argument  not a module; or, unlike circom's programs: other imports, a start function,
+//                     globals, several memories or tables, shared memory
 //   too_large         the module, or the memory that it requests, exceeds the limits
 // Does not read the code; see translate.h.
 base::Result<Module> read_module(base::ByteView wasm, const ModuleLimits& limits);

@@ -6,15 +6,20 @@
 #include <fmt/format.h>
 
 #include "prover/witness/circom/wasm_reader.h"
+#include "prover/witness/wasm/field_functions.h"
 
 namespace zkp::prover::witness {
 namespace {
 
-// For comparison, the largest values in programs that circom makes from circomlib: 17 locals, an
-// operand stack of 11 values, and 10 nested blocks.
+// circom's functions have about 20 locals. They need a value on the operand stack for each term of a
+// sum, and a block for each `else if`.
 constexpr std::uint32_t kMostLocals = 10'000;
-constexpr std::uint32_t kMostStack = 100;
-constexpr std::size_t kMostBlocks = 10'000;
+constexpr std::uint32_t kMostStack = 55'000;
+static_assert(kMostLocals + kMostStack + 2 < UINT16_MAX, "each of them has a register");
+constexpr std::size_t kMostBlocks = 1'000'000;
+// Values further down on the operand stack are in their own registers, so that the work for an
+// instruction does not grow with the stack.
+constexpr std::size_t kMostUnsettled = 64;
 // A program of 6 MB has 142,000 instructions.
 constexpr std::size_t kMostInstructions = 16'000'000;
 
@@ -28,6 +33,7 @@ enum Opcode : std::uint8_t {
   end = 0x0b,
   branch = 0x0c,
   branch_if = 0x0d,
+  branch_table = 0x0e,
   return_ = 0x0f,
   call = 0x10,
   call_indirect = 0x11,
@@ -40,6 +46,8 @@ enum Opcode : std::uint8_t {
   memory_grow = 0x40,
   constant_32 = 0x41,
   constant_64 = 0x42,
+  is_zero_32 = 0x45,
+  equal_32 = 0x46,
   add_32 = 0x6a,
   subtract_32 = 0x6b,
   multiply_32 = 0x6c,
@@ -60,70 +68,6 @@ constexpr bool is_unary_integer(std::uint8_t code) {
 constexpr bool is_binary_integer(std::uint8_t code) {
   return (code >= 0x46 && code <= 0x4f) || (code >= 0x51 && code <= 0x5a) ||
          (code >= 0x6a && code <= 0x78) || (code >= 0x7c && code <= 0x8a);
-}
-
-// The instruction for a call of one of circom's functions on field elements.
-struct FieldFunction {
-  std::string_view name;
-  Kind kind;
-  FieldOperator op = FieldOperator::add;
-};
-constexpr auto kFieldFunctions = std::to_array<FieldFunction>({
-    {"Fr_add", Kind::field, FieldOperator::add},
-    {"Fr_sub", Kind::field, FieldOperator::subtract},
-    {"Fr_mul", Kind::field, FieldOperator::multiply},
-    {"Fr_div", Kind::field, FieldOperator::divide},
-    {"Fr_idiv", Kind::field, FieldOperator::integer_divide},
-    {"Fr_mod", Kind::field, FieldOperator::modulo},
-    {"Fr_pow", Kind::field, FieldOperator::power},
-    {"Fr_shl", Kind::field, FieldOperator::shift_left},
-    {"Fr_shr", Kind::field, FieldOperator::shift_right},
-    {"Fr_band", Kind::field, FieldOperator::bit_and},
-    {"Fr_bor", Kind::field, FieldOperator::bit_or},
-    {"Fr_bxor", Kind::field, FieldOperator::bit_xor},
-    {"Fr_land", Kind::field, FieldOperator::logical_and},
-    {"Fr_lor", Kind::field, FieldOperator::logical_or},
-    {"Fr_eq", Kind::field, FieldOperator::equal},
-    {"Fr_neq", Kind::field, FieldOperator::not_equal},
-    {"Fr_lt", Kind::field, FieldOperator::less},
-    {"Fr_gt", Kind::field, FieldOperator::greater},
-    {"Fr_leq", Kind::field, FieldOperator::less_or_equal},
-    {"Fr_geq", Kind::field, FieldOperator::greater_or_equal},
-    {"Fr_neg", Kind::field, FieldOperator::negate},
-    {"Fr_inv", Kind::field, FieldOperator::invert},
-    {"Fr_square", Kind::field, FieldOperator::square},
-    {"Fr_bnot", Kind::field, FieldOperator::bit_not},
-    {"Fr_lnot", Kind::field, FieldOperator::logical_not},
-    {"Fr_copy", Kind::field_copy},
-    {"Fr_copyn", Kind::field_copy_many},
-    {"Fr_isTrue", Kind::field_is_true},
-    {"Fr_toInt", Kind::field_to_integer},
-    {"Fr_toLongNormal", Kind::field_to_limbs},
-});
-
-FunctionType type_of(const FieldFunction& function) {
-  switch (function.kind) {
-    case Kind::field:
-      return {is_unary(function.op) ? 2U : 3U, false};
-    case Kind::field_copy:
-      return {2, false};
-    case Kind::field_copy_many:
-      return {3, false};
-    case Kind::field_to_limbs:
-      return {1, false};
-    default:
-      return {1, true};
-  }
-}
-
-// The field function that each function is, or null.
-std::vector<const FieldFunction*> find_field_functions(const Module& module) {
-  std::vector<const FieldFunction*> found(module.type_of.size());
-  for (std::uint32_t i = 0; i < module.names.size(); ++i) {
-    const auto* known = std::ranges::find(kFieldFunctions, module.names[i], &FieldFunction::name);
-    if (known != kFieldFunctions.end() && module.type(i) == type_of(*known)) found[i] = known;
-  }
-  return found;
 }
 
 // A value on WebAssembly's operand stack: the sum of a register and an offset. So constants, copies
@@ -159,6 +103,7 @@ class FunctionTranslator {
     locals_ = static_cast<std::uint16_t>(locals);
     Function function{
         .start = position(), .type = type, .type_index = module_.type_of[index], .locals = locals_};
+    last_target_ = position();
     blocks_.push_back({.kind = Opcode::block, .has_result = type.has_result});
     while (!blocks_.empty()) {
       const std::uint8_t opcode = code_.byte();
@@ -168,8 +113,10 @@ class FunctionTranslator {
         return invalid_module("a function takes a value from its empty operand stack");
       }
       if (stack_.size() > kMostStack) {
-        return module_over_limit("a function's operand stack", stack_.size(), kMostStack);
+        return module_over_limit("the depth of an expression, or the number of terms of a sum,",
+                                 stack_.size(), kMostStack);
       }
+      if (first_unsettled() > 0) settle(first_unsettled() - 1);
       if (out_.size() > kMostInstructions) {
         return module_over_limit("its number of instructions", out_.size(), kMostInstructions);
       }
@@ -234,14 +181,47 @@ class FunctionTranslator {
     if (value.reg == to && value.offset == 0) return;
     emit({.kind = Kind::move, .to = to, .registers = {value.reg}, .offsets = {value.offset}});
   }
+  // The last instruction, if it has calculated this value that was popped. Otherwise null.
+  Instruction* source_of(const Value& value) {
+    if (position() == last_target_ || value.reg <= locals_ || value.offset != 0) return nullptr;
+    Instruction& last = out_.back();
+    const bool calculates =
+        last.kind == Kind::integer || last.kind == Kind::load || last.kind == Kind::constant;
+    return calculates && last.to == value.reg ? &last : nullptr;
+  }
+  // Moves a value that is not needed again.
+  void hand_over(std::uint16_t to, const Value& value) {
+    if (Instruction* source = source_of(value)) {
+      source->to = to;
+    } else {
+      move(to, value);
+    }
+  }
+  // Takes a condition, and returns a jump without a target.
+  Instruction pop_jump(bool if_true) {
+    Value condition = pop();
+    if (const Instruction* source = source_of(condition); source != nullptr &&
+                                                          source->kind == Kind::integer &&
+                                                          source->detail == Opcode::is_zero_32) {
+      condition = {source->registers[0], source->offsets[0]};
+      if_true = !if_true;
+      out_.pop_back();
+    }
+    return {.kind = if_true ? Kind::jump_if : Kind::jump_unless,
+            .registers = {condition.reg},
+            .offsets = {condition.offset}};
+  }
   // Moves a value into its own register.
   void settle(std::size_t stack_position) {
     const std::uint16_t own = register_of(stack_position);
     move(own, stack_[stack_position]);
     stack_[stack_position] = {own, 0};
   }
+  [[nodiscard]] std::size_t first_unsettled() const {
+    return stack_.size() - std::min(stack_.size(), kMostUnsettled);
+  }
   void settle_all() {
-    for (std::size_t i = 0; i < stack_.size(); ++i) settle(i);
+    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) settle(i);
   }
 
   // Code after an unconditional branch never runs.
@@ -269,6 +249,11 @@ class FunctionTranslator {
       case Opcode::memory_grow:
       case Opcode::constant_32:
       case Opcode::constant_64:
+        code_.skip_number();
+        return {};
+      case Opcode::branch_table:
+        for (std::uint32_t left = code_.u32(); left > 0 && !code_.failed(); --left)
+          code_.skip_number();
         code_.skip_number();
         return {};
       case Opcode::call_indirect:
@@ -314,6 +299,8 @@ class FunctionTranslator {
         return jump_out(code_.u32());
       case Opcode::branch_if:
         return jump_out_if(code_.u32());
+      case Opcode::branch_table:
+        return jump_by_table();
       case Opcode::return_:
         return jump_out(static_cast<std::uint32_t>(blocks_.size() - 1));
       case Opcode::call:
@@ -380,13 +367,11 @@ class FunctionTranslator {
     if (blocks_.size() == kMostBlocks) {
       return module_over_limit("the depth of blocks", kMostBlocks + 1, kMostBlocks);
     }
-    Value condition;
-    if (opcode == Opcode::if_) condition = pop();
+    std::optional<Instruction> jump;
+    if (opcode == Opcode::if_) jump = pop_jump(false);
     settle_all();  // so that the registers are the same on all paths to the end
-    if (opcode == Opcode::if_) {
-      emit(
-          {.kind = Kind::jump_unless, .registers = {condition.reg}, .offsets = {condition.offset}});
-    }
+    if (jump) emit(*jump);
+    last_target_ = position();
     blocks_.push_back({.kind = opcode,
                        .has_result = has_result,
                        .height = stack_.size(),
@@ -397,6 +382,7 @@ class FunctionTranslator {
 
   void aim(std::uint32_t jump, std::uint32_t target) {
     out_[jump].offsets[2] = static_cast<std::int32_t>(target);
+    last_target_ = target;
   }
 
   base::Status start_else() {
@@ -461,23 +447,37 @@ class FunctionTranslator {
 
   base::Status jump_out_if(std::uint32_t depth) {
     ZKP_TRY(Block* const block, enclosing(depth));
-    const Value condition = pop();
-    Instruction jump{
-        .kind = Kind::jump_if, .registers = {condition.reg}, .offsets = {condition.offset}};
     if (!block->has_result || block->kind == Opcode::loop) {
-      jump_to(*block, jump);
+      jump_to(*block, pop_jump(true));
       return {};
     }
     // The result is moved only if the branch is taken, and stays on the stack.
-    const std::uint32_t around = position();
-    jump.kind = Kind::jump_unless;
-    emit(jump);
-    const std::vector<Value> stack = stack_;
-    settle_result(depth);
-    stack_ = stack;
+    emit(pop_jump(false));
+    const std::uint32_t around = position() - 1;
+    const Value result = pop();
+    move(register_of(block->height), result);
+    stack_.push_back(result);
     jump_to(*block, {.kind = Kind::jump});
     aim(around, position());
     return {};
+  }
+
+  // Optimisers make such tables from chains of conditions. This makes a chain again.
+  base::Status jump_by_table() {
+    const std::uint32_t count = code_.u32();
+    if (count > kMostBlocks) return module_over_limit("a table of branches", count, kMostBlocks);
+    const Value index = pop();
+    const std::uint16_t kept = register_of(stack_.size() + 1);
+    move(kept, index);
+    for (std::uint32_t i = 0; i < count && !code_.failed(); ++i) {
+      emit({.kind = Kind::integer,
+            .detail = Opcode::equal_32,
+            .to = push(),
+            .registers = {kept},
+            .offsets = {0, wrapped(i)}});
+      ZKP_CHECK(jump_out_if(code_.u32()));
+    }
+    return jump_out(code_.u32());
   }
 
   base::Status access_local(std::uint8_t opcode, std::uint32_t index) {
@@ -488,10 +488,10 @@ class FunctionTranslator {
       return {};
     }
     const Value value = pop();
-    for (std::size_t i = 0; i < stack_.size(); ++i) {
+    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) {
       if (stack_[i].reg == local) settle(i);  // the old value is still needed
     }
-    move(local, value);
+    hand_over(local, value);
     if (opcode == Opcode::local_tee) stack_.push_back({local, 0});
     return {};
   }
@@ -561,18 +561,21 @@ class FunctionTranslator {
     }
     if (const FieldFunction* function = field_functions_[index]) return call_field(*function);
     const FunctionType& type = module_.type(index);
-    if (index < module_.imports.size()) {
-      Value argument;
-      if (type.parameters != 0) argument = pop();
-      emit({.kind = Kind::call_import,
-            .detail = static_cast<std::uint8_t>(module_.imports[index]),
-            .to = register_of(stack_.size()),
-            .registers = {argument.reg},
-            .offsets = {argument.offset}});
-      return {};
-    }
+    if (index < module_.imports.size()) return call_import(module_.imports[index], type);
     const auto function = static_cast<std::int32_t>(index - module_.imports.size());
     return call_with(type, {.kind = Kind::call, .offsets = {0, 0, function}});
+  }
+
+  base::Status call_import(Import import, const FunctionType& type) {
+    std::array<Value, kMostImportParameters> arguments{};
+    for (std::size_t i = type.parameters; i-- > 0;) arguments[i] = pop();
+    if (import == Import::ignored) return {};
+    emit({.kind = Kind::call_import,
+          .detail = static_cast<std::uint8_t>(import),
+          .to = register_of(stack_.size()),
+          .registers = {arguments[0].reg, arguments[4].reg, arguments[5].reg},
+          .offsets = {arguments[0].offset, arguments[4].offset, arguments[5].offset}});
+    return {};
   }
 
   base::Status call_from_table() {
@@ -597,7 +600,7 @@ class FunctionTranslator {
     std::size_t argument = type.parameters;
     while (argument > 0 && !no_value_) {
       const Value value = pop();
-      move(register_of(height + argument), value);
+      hand_over(register_of(height + argument), value);
       --argument;
     }
     instruction.to = register_of(height);
@@ -607,7 +610,7 @@ class FunctionTranslator {
   }
 
   base::Status call_field(const FieldFunction& function) {
-    const FunctionType type = type_of(function);
+    const FunctionType type = function.type();
     Instruction instruction{.kind = function.kind,
                             .detail = static_cast<std::uint8_t>(function.op)};
     for (std::size_t i = type.parameters; i-- > 0;) {
@@ -629,6 +632,7 @@ class FunctionTranslator {
   bool no_value_ = false;  // a value was taken from the empty stack
   std::size_t most_stack_ = 0;
   std::vector<Block> blocks_;
+  std::uint32_t last_target_ = 0;  // the last position that a jump or a call can lead to
   bool dead_ = false;
   std::size_t dead_blocks_ = 0;  // that begin in dead code
 };

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::witness {
 
-// Translates a module's functions. circom's field functions become single instructions; they are
-// recognised by their names. In a module without names, they are translated like the others.
+// Translates a module's functions. circom's field functions become single instructions, if they
+// are recognised (see field_functions.h). Otherwise they are translated like the others.
 // Errors: invalid_argument for damaged code and for instructions that circom does not use;
 // too_large for functions with too many values.
 //

@@ -1,0 +1,227 @@
+#include "prover/witness/machine/interface.h"
+
+#include <algorithm>
+#include <cstddef>
+
+#include <fmt/format.h>
+
+#include "prover/field/prime_name.h"
+#include "prover/witness/circom/wasm_reader.h"
+#include "prover/witness/machine/element.h"
+
+namespace zkp::prover::witness {
+namespace {
+
+constexpr std::uint32_t kElementHeadBytes = offsetof(Element, limbs);
+constexpr std::uint32_t kMostPrimeBytes = 128;
+constexpr std::uint32_t kMostTableBytes = 64 << 20;
+
+base::Error not_exported(std::string_view name) {
+  return invalid_module(
+      fmt::format("it does not export {} as a witness program of circom does", name));
+}
+
+base::Result<std::uint32_t> constant_of(const Module& module, std::string_view name) {
+  if (!module.exports.contains(name)) return not_exported(name);
+  const auto value = module.constant_result(name);
+  if (!value) return invalid_module(fmt::format("{} does not return a constant", name));
+  return *value;
+}
+
+// The position of an exported function in the code.
+base::Result<std::uint32_t> function_of(const Module& module, std::string_view name,
+                                        const FunctionType& type) {
+  if (!module.exports.contains(name)) return not_exported(name);
+  const std::uint32_t function = module.exports.at(name);
+  if (function < module.imports.size() || module.type(function) != type) {
+    return invalid_module(fmt::format("its function {} has other parameters", name));
+  }
+  return function - static_cast<std::uint32_t>(module.imports.size());
+}
+
+// An item of the array at this address, before the program runs.
+template <class T = std::uint32_t>
+T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
+  constexpr std::uint32_t kBytes = sizeof(T);
+  return base::load_le<T>(initial_bytes(module.data, address + kBytes * index, kBytes).data());
+}
+
+base::Status check_prime(const Module& module, std::uint32_t address, std::uint32_t size_bytes) {
+  const base::Bytes prime =
+      initial_bytes(module.data, address, std::min(size_bytes, kMostPrimeBytes));
+  if (prime.size() == sizeof(Limbs)) {
+    // A stand-in, for a circuit whose clients send witnesses, need not have a prime.
+    const auto limbs = base::load_le<Limbs>(prime.data());
+    if (limbs == field::Fr::kModulus || limbs == Limbs{}) return {};
+  }
+  return invalid_module(
+      fmt::format("it has {}, want that of BN254: compile the circuit without --prime",
+                  field::describe_prime(prime)));
+}
+
+// --- circom 2 -----------------------------------------------------------------------------------
+// The memory has, one after the other: the prime, the buffer, the hash table of the inputs, and a
+// counter of missing values. Source: code_producers/src/wasm_elements in github.com/iden3/circom.
+
+constexpr std::uint32_t kOldTableBytes = 3072;  // before circom 2.0.4; a gap follows
+
+struct Counter {
+  std::uint32_t address, value;
+};
+
+// Setting the counter is the first thing that `init` does.
+std::optional<Counter> find_counter(const Code& code, const Function& init) {
+  const auto body = std::span(code.instructions).subspan(init.start, init.end - init.start);
+  const auto store = std::ranges::find(body, Kind::store, &Instruction::kind);
+  if (store == body.end() || store->registers[0] != 0 || store->registers[1] != 0) {
+    return std::nullopt;
+  }
+  return Counter{static_cast<std::uint32_t>(store->offsets[0]),
+                 static_cast<std::uint32_t>(store->offsets[1])};
+}
+
+base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
+  ZKP_TRY(const std::uint32_t version, constant_of(module, "getVersion"));
+  if (version != 2) {
+    return invalid_module(fmt::format("it is a program of circom {}, want 0.5 or 2", version));
+  }
+  Interface found;
+  ZKP_TRY(found.buffer_address, constant_of(module, "getSharedRWMemoryStart"));
+  ZKP_TRY(const std::uint32_t words, constant_of(module, "getFieldNumLen32"));
+  ZKP_CHECK(check_prime(module, found.buffer_address - kElementHeadBytes - 4 * words, 4 * words));
+  ZKP_TRY(found.witness_size, constant_of(module, "getWitnessSize"));
+  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, function_of(module, "setInputSignal", {3, false}));
+  ZKP_TRY(found.get_witness, function_of(module, "getWitness", {1, false}));
+  if (module.exports.contains("getInputSignalSize")) {
+    ZKP_TRY(found.input_size, function_of(module, "getInputSignalSize", {2, true}));
+  }
+  if (module.exports.contains("getMessageChar")) {
+    ZKP_TRY(found.message_character, function_of(module, "getMessageChar", {0, true}));
+  }
+  found.logs_texts = std::ranges::count(module.imports, Import::write_buffer_message) != 0;
+
+  const auto counter = find_counter(code, code.functions[found.init]);
+  if (counter && !module.exports.contains("getInputSize")) {  // before circom 2.0.2
+    found.input_count = counter->value;
+  } else {
+    ZKP_TRY(found.input_count, constant_of(module, "getInputSize"));
+  }
+  const auto table = static_cast<std::uint32_t>(found.buffer_address + Element::kBytes);
+  if (counter && counter->address - table <= kMostTableBytes) {
+    const std::uint32_t size = found.input_size ? counter->address - table : kOldTableBytes;
+    found.inputs =
+        DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
+  }
+  return found;
+}
+
+// --- circom 0.5 ---------------------------------------------------------------------------------
+// Source: ports/wasm/builder.js in the npm package circom.
+
+// The words at the beginning of the memory.
+struct Header {
+  explicit Header(const Module& module)
+      : free_address(initial(module, 0)),
+        input_count(initial(module, 16)),
+        output_count(initial(module, 20)) {
+    const std::uint32_t addresses = module.exports.contains("getNPublic") ? 32 : 28;
+    signals_of_wires = initial(module, addresses, 0);
+    components = initial(module, addresses, 1);
+    input_bits = initial(module, addresses, 2);
+  }
+
+  std::uint32_t free_address, input_count, output_count;
+  std::uint32_t signals_of_wires, components, input_bits;  // addresses
+};
+
+std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {
+  using Slots = std::array<Component::Slot, Component::kSlots>;
+  const auto component = initial<Component>(module, header.components);
+  std::vector<DeclaredInput> inputs;
+  for (const Component::Slot& slot : initial<Slots>(module, component.slots_address)) {
+    if (slot.name_hash == 0) continue;
+    const auto entry = initial<Component::Entry>(module, component.entries_address, slot.entry);
+    const std::uint32_t bits = initial(module, header.input_bits, entry.first / 32);
+    if (entry.type != Component::kSignal || (bits >> (entry.first % 32) & 1) == 0) continue;
+    inputs.push_back({.name_hash = slot.name_hash,
+                      .size = initial(module, entry.sizes_address),
+                      .signal = entry.first});
+  }
+  return inputs;
+}
+
+// The exported getSignalOffset32 stands between them.
+bool has_lookups_in_place(const Module& module, const Code& code) {
+  const auto between = function_of(module, "getSignalOffset32", {4, false});
+  if (!between.ok() || *between != Lookups::kSignal + 1) return false;
+  for (std::uint32_t i = 0; i < code.functions.size(); ++i) {
+    if (Lookups::includes(i) && code.functions[i].type != FunctionType{3, false}) return false;
+  }
+  return true;
+}
+
+// Signals are numbered as they are declared. Wires begin with 1, the outputs, and the inputs.
+void order_by_wires(const Module& module, const Header& header,
+                    std::vector<DeclaredInput>& inputs) {
+  const base::Bytes wires =
+      initial_bytes(module.data, header.signals_of_wires,
+                    std::min(4 * (1 + header.output_count + header.input_count), kMostTableBytes));
+  std::ranges::sort(inputs, {}, &DeclaredInput::signal);
+  std::uint32_t run = 0, next = 0;  // of wires with consecutive signals, from the end
+  for (auto wire = static_cast<std::uint32_t>(wires.size() / 4); wire-- > 0;) {
+    const auto signal = base::load_le<std::uint32_t>(&wires[4 * wire]);
+    run = signal + 1 == next ? run + 1 : 1;
+    next = signal;
+    for (DeclaredInput& input :
+         std::ranges::equal_range(inputs, signal, {}, &DeclaredInput::signal)) {
+      if (run >= input.size) input.number = wire;
+    }
+  }
+  std::ranges::sort(inputs, {},
+                    [](const DeclaredInput& i) { return std::pair(i.number, i.signal); });
+  std::uint32_t position = 0;
+  for (DeclaredInput& input : inputs) {
+    input.position = position;
+    position += input.size;
+  }
+}
+
+base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
+  ZKP_TRY(const std::uint32_t element_bytes, constant_of(module, "getFrLen"));
+  ZKP_TRY(const std::uint32_t prime_address, constant_of(module, "getPRawPrime"));
+  ZKP_CHECK(check_prime(module, prime_address, element_bytes - kElementHeadBytes));
+  Interface found;
+  found.compiler = Compiler::circom_05;
+  ZKP_TRY(found.witness_size, constant_of(module, "getNVars"));
+  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, function_of(module, "setSignal", {4, false}));
+  ZKP_TRY(found.get_witness, function_of(module, "getPWitness", {1, true}));
+  const Header header(module);
+  found.buffer_address = header.free_address;
+  found.input_count = header.input_count;
+  if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
+  std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
+  order_by_wires(module, header, inputs);
+  found.inputs = DeclaredInputs(std::move(inputs), found.input_count);
+  if (!found.inputs.are_known()) return invalid_module("its table of input signals is damaged");
+  return found;
+}
+
+}  // namespace
+
+base::Result<Interface> read_interface(const Module& module, const Code& code,
+                                       const ModuleLimits& limits) {
+  ZKP_TRY(Interface found, module.compiler == Compiler::circom_05 ? read_circom_05(module, code)
+                                                                  : read_circom_2(module, code));
+  // The witness is stored outside of the program's memory, so its size must be limited separately.
+  const std::uint64_t most = limits.memory_bytes / Element::kBytes;
+  if (found.witness_size == 0 || found.witness_size > most || found.input_count > most) {
+    return invalid_module(
+        fmt::format("it has {} wires and {} inputs, want 1 to {} wires and at most {} inputs",
+                    found.witness_size, found.input_count, most, most));
+  }
+  return found;
+}
+
+}  // namespace zkp::prover::witness

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "base/result.h"
+#include "prover/witness/circom/declared_inputs.h"
+#include "prover/witness/machine/component.h"
+#include "prover/witness/wasm/code.h"
+#include "prover/witness/wasm/module.h"
+
+namespace zkp::prover::witness {
+
+// How a program takes its inputs and returns its witness. The caller puts a value into the buffer,
+// and calls set_input. The program calculates all signals when it gets the last value.
+//
+//                circom 2                                  circom 0.5
+//   set_input    (high and low half of the hash, index)    (0, 0, signal, address of an Element)
+//   get_witness  (wire) puts the value into the buffer     (wire) returns the address of an Element
+struct Interface {
+  Compiler compiler = Compiler::circom_2;
+  // Positions in Code::functions.
+  std::uint32_t init = 0, set_input = 0, get_witness = 0;
+  std::optional<std::uint32_t> input_size;         // from circom 2.0.4 on
+  std::optional<std::uint32_t> message_character;  // from circom 2 on
+  bool logs_texts = false;           // from circom 2.0.7 on; before, each number is a line
+  std::uint32_t buffer_address = 0;  // of four limbs; for circom 0.5, of an Element
+  std::uint32_t witness_size = 0;    // number of wires, including the constant 1
+  std::uint32_t input_count = 0;     // number of values of all input signals
+  DeclaredInputs inputs;             // always known for circom 0.5
+  std::optional<Lookups> lookups;    // of circom 0.5, unless its functions were rearranged
+};
+
+// Does not run the program. invalid_argument if it is not from circom, or for another field.
+base::Result<Interface> read_interface(const Module& module, const Code& code,
+                                       const ModuleLimits& limits);
+
+}  // namespace zkp::prover::witness
