@@ -5,22 +5,28 @@
 // Prints a line for each check; ends with status 1 at the first that fails.
 import { runChecks } from "./tools.mjs";
 import { checkCeremony, makeCeremony } from "./ceremony.mjs";
+import { checkCommands } from "./commands.mjs";
 import { checkFiles } from "./files.mjs";
 import { checkWitnesses } from "./witness.mjs";
+import { checkVersions } from "./versions.mjs";
 import { checkSolidity } from "./solidity.mjs";
 import { checkNetwork } from "./network.mjs";
 import { checkClient } from "./client.mjs";
 import { checkPrivateProving } from "./private.mjs";
 import { checkReceipts } from "./receipts.mjs";
+import { checkSpellings } from "./spellings.mjs";
 
 await runChecks("interop", async () => {
   const ceremony = await makeCeremony();
   await checkCeremony();
   await checkFiles(ceremony);
+  await checkCommands();
   await checkWitnesses();
+  await checkVersions();
   await checkSolidity(ceremony);
   await checkNetwork(ceremony);
   await checkClient();
   await checkPrivateProving();
   await checkReceipts();
+  await checkSpellings();
 });

@@ -29,7 +29,7 @@ async function measureNode(wasm, input) {
   for (let run = 0; run <= Number(runs); run += 1) {
     const begin = performance.now();
     calculator ??= await buildCalculator(wasm);
-    await calculator.calculateWTNSBin(input, 0);
+    await (calculator.calculateWTNSBin ?? calculator.calculateBinWitness).call(calculator, input, 0); // circom 2, or 0.5
     times.push(performance.now() - begin);
   }
   return { first: times[0], warm: median(times.slice(1)) };

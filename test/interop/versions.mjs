@@ -1,0 +1,131 @@
+// Witness programs of several versions of circom, buses, and a circuit near the compiler's limits: zkp, the JavaScript
+// client and the network against snarkjs.
+import { strict as assert } from "node:assert";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import * as snarkjs from "snarkjs";
+import { startDev } from "./network.mjs";
+import { check, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
+
+const fixture = (name) => join(here, "../../src/prover/witness/testdata", name);
+const client = () => import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
+
+const a = ["-2", `${2n ** 200n}`, "-2147483649", "2147483648", "5", "2147483647"];
+const chosen = [0, 7, 200].map((b) => ({ a, b }));
+const flat = { path: [1, 2, 3, 4, 5, 6], stops: [7, 8, 9, 0], k: 2 };
+const point = (x, y) => ({ y, x });
+const mixed = { ...flat, stops: [point(7, 8), point(9, 0)] };
+const fields = { k: 2, stops: mixed.stops, path: { marks: [5, 6], ends: [point(1, 2), point(3, 4)] } };
+
+async function witnessOf(library, wasm, inputs) {
+  const witness = { type: "mem" };
+  await library.wtns.calculate(inputs, wasm, witness);
+  return Buffer.from(witness.data);
+}
+
+function calculate(wasm, inputs) {
+  writeFileSync(file("version.json"), JSON.stringify(inputs));
+  return zkp("wtns", "calculate", wasm, file("version.json"), file("version.wtns"));
+}
+
+async function assertWitness(wasm, inputs, expected = witnessOf(snarkjs, wasm, inputs)) {
+  const result = calculate(wasm, inputs);
+  assert.equal(result.status, 0, result.stderr);
+  assert.deepEqual(readFileSync(file("version.wtns")), await expected);
+  assert.deepEqual(await witnessOf(await client(), wasm, inputs), await expected);
+}
+
+async function assertRefused(wasm, inputs, says) {
+  const { status, stderr } = calculate(wasm, inputs);
+  assert.equal(status, 1);
+  assert.match(stderr, says);
+  await assert.rejects(witnessOf(await client(), wasm, inputs), says);
+}
+
+async function checkOldPrograms() {
+  for (const name of ["choose-0.5.46.wasm", "weigh-2.0.3.wasm"]) {
+    const wasm = fixture(name);
+    await check(`${name}: the witnesses of snarkjs, and errors that name the cause`, async () => {
+      for (const inputs of chosen) await assertWitness(wasm, inputs);
+      await assertRefused(wasm, { a, b: 256 }, /(choose.circom:16:2|Range_0 line: 7)$/m);
+      await assertRefused(wasm, { a: a.slice(1), b: [1, 2] }, /a'? has 5 values, want 6/);
+      await assertRefused(wasm, { a, product: 1 }, /has no input '?product/);
+      await assertRefused(wasm, { a }, /inputs are missing/);
+    });
+  }
+  await check("circom 0.5.9: the wires are in order, which they are not with snarkjs", async () => {
+    const expected = witnessOf(snarkjs, fixture("choose-0.5.46.wasm"), chosen[1]);
+    await assertWitness(fixture("choose-0.5.9.wasm"), chosen[1], expected);
+  });
+  await check("circom 0.5: a constraint can come before the value of its signal", async () => {
+    await assertWitness(fixture("early-0.5.46.wasm"), { a: 3 });
+    await assertRefused(fixture("early-0.5.46.wasm"), { a: 13 }, /early.circom:5:2$/m);
+  });
+}
+
+async function checkNewPrograms() {
+  await check("a bus is a list or an object", async () => {
+    const wasm = fixture("buses.wasm");
+    for (const inputs of [flat, mixed, fields]) await assertWitness(wasm, inputs, witnessOf(snarkjs, wasm, flat));
+    await assertRefused(wasm, { path: flat.path, stops: flat.stops, "stops[0].x": 1 }, /stops\[0\]\.x'? overlap/);
+    await assertRefused(wasm, { ...flat, stops: [point(7, 8)] }, /stops'? are missing: got 2 values, want 4/);
+  });
+  await check("1100 input signals, and a sum of 200 terms", async () => {
+    const names = Array.from({ length: 1100 }, (_, i) => `v${i}`);
+    const body = `signal input ${names}; signal output sum <== ${names.slice(-200).join(" + ")};`;
+    writeFileSync(file("many.circom"), `pragma circom 2.2.0; template Many() { ${body} } component main = Many();`);
+    compileCircuit(file("many.circom"));
+    await assertWitness(file("many_js/many.wasm"), Object.fromEntries(names.map((name, i) => [name, i])));
+  });
+}
+
+async function checkRegistered(url, name, { r1cs, wasm, options = [], tasks, wrong }) {
+  const zkey = file(`${name}.zkey`);
+  zkpOk("groth16", "setup", r1cs, zkey);
+  zkpOk("circuit", "add", name, "--wasm", wasm, "--zkey", zkey, ...options, "--url", url);
+  const key = await snarkjs.zKey.exportVerificationKey(zkey);
+  const submit = (inputs) =>
+    fetch(`${url}/api/v1/proof`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({ circuit_type: name, inputs }),
+    });
+  await check(`${name}: the network checks the inputs, and snarkjs accepts its proofs`, async () => {
+    for (const inputs of tasks) {
+      const { task_id: id } = await (await submit(inputs)).json();
+      const task = await (await fetch(`${url}/api/v1/proof/${id}?wait=60s`)).json();
+      assert.equal(task.status, "completed", JSON.stringify(task));
+      assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
+    }
+    const refused = await submit(wrong);
+    assert.equal(refused.status, 422, await refused.text());
+  });
+}
+
+export async function checkVersions() {
+  await checkOldPrograms();
+  await checkNewPrograms();
+  writeFileSync(file("buses.circom"), readFileSync(fixture("buses.circom")));
+  compileCircuit(file("buses.circom"));
+  const { child, url } = await startDev(file("versions"));
+  try {
+    await checkRegistered(url, "choose", {
+      r1cs: fixture("choose.r1cs"),
+      wasm: fixture("choose-0.5.46.wasm"),
+      tasks: chosen,
+      wrong: { a },
+    });
+    await checkRegistered(url, "buses", {
+      r1cs: file("buses.r1cs"),
+      wasm: file("buses_js/buses.wasm"),
+      options: ["--sym", file("buses.sym")],
+      tasks: [fields, flat, mixed],
+      wrong: { ...flat, stops: [point(7, 8)] },
+    });
+  } finally {
+    child.kill();
+    await once(child, "exit");
+  }
+}
