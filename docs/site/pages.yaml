@@ -1,10 +1,11 @@
-# The pages of the site, by their names there, in the order of the navigation. Links to other files lead to GitHub.
-repository: https://github.com/Saiweb3dev/distributed-zkp-network
+# The pages of the site, by their names there, in the order of the navigation.
 navigation:
   Start:
     index: docs/README.md
     quick-start: docs/guides/quick-start.md
+    install: docs/guides/install.md
     circom: docs/guides/circom.md
+    witness-programs: docs/guides/witness-programs.md
     troubleshooting: docs/guides/troubleshooting.md
   Your application:
     javascript: clients/js/README.md
@@ -13,6 +14,7 @@ navigation:
     private-proving: docs/guides/private-proving.md
     from-snarkjs: docs/guides/from-snarkjs.md
     from-rapidsnark: docs/guides/from-rapidsnark.md
+    files: docs/guides/files.md
     commands: docs/guides/commands.md
     api: api/openapi.yaml
   Your cluster:
