@@ -1,6 +1,8 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <span>
 
 #include "base/bytes.h"
 #include "base/descriptor.h"
@@ -20,6 +22,12 @@ inline constexpr unsigned kPublicFileMode = 0644;
 Status write_file(const std::filesystem::path& path, ByteView bytes,
                   unsigned mode = kPublicFileMode);
 
+// Takes the next piece of a file.
+using Append = std::function<Status(ByteView)>;
+
+// Writes to an open file, pipe or device. `path` is for errors.
+Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::path& path);
+
 // Removes a file durably.
 Status remove_file(const std::filesystem::path& path);
 
@@ -34,6 +42,9 @@ class NewFile {
   // The file is removed by the destructor if it was not saved. What a killed process leaves behind,
   // remove_unfinished_files() (folder.h) removes.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
+  // The same for folders that nobody tidies. The file has no name at all until it is saved, so a
+  // killed process leaves nothing. Without O_TMPFILE or /proc, this is create().
+  static Result<NewFile> create_unlisted(const std::filesystem::path& path, unsigned mode);
   // Appends to the file `part`, which may exist already. Without save_as() it remains, so that the
   // next process can continue.
   static Result<NewFile> resume(const std::filesystem::path& part);
@@ -56,10 +67,15 @@ class NewFile {
   Status save(Existing existing = Existing::replace) { return save_as(path_, existing); }
   // The same with another name. REQUIRES: `path` is in the same folder.
   Status save_as(const std::filesystem::path& path, Existing existing = Existing::replace);
+  // Saves files that belong together: all are on disk before the first replaces an old one.
+  static Status save_together(std::span<NewFile* const> files);
 
  private:
   NewFile(Descriptor file, std::filesystem::path path, std::filesystem::path temporary)
       : file_(std::move(file)), path_(std::move(path)), temporary_(std::move(temporary)) {}
+
+  Status ensure_temporary_name();
+  Status rename_to(const std::filesystem::path& path);
 
   Descriptor file_;
   std::filesystem::path path_;       // for errors, and for save()
