@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/new_file.h"
 #include "base/secret.h"
 #include "prover/curve/scale.h"
 #include "prover/groth16/progress_meter.h"
@@ -67,7 +66,7 @@ KeyContribution make_contribution(const KeyContributions& past, const Delta& del
 // Writes the sections of a key in the order of snarkjs.
 class KeyWriter {
  public:
-  KeyWriter(const iden3::ZkeyLayout& layout, base::NewFile& out,
+  KeyWriter(const iden3::ZkeyLayout& layout, const base::Append& out,
             const groth16::SetupOptions& options)
       : layout_(layout),
         out_(out),
@@ -79,12 +78,12 @@ class KeyWriter {
     std::memcpy(head.data(), iden3::kZkeyFile.magic.data(), 4);
     base::store_le(&head[4], iden3::kZkeyFile.version);
     base::store_le(&head[8], zkey_section::kCount);
-    return out_.append(head);
+    return out_(head);
   }
 
   base::Status section(std::uint32_t id, ByteView bytes) {
     ZKP_CHECK(section_head(id, bytes.size()));
-    return out_.append(bytes);
+    return out_(bytes);
   }
 
   base::Status same_section(std::uint32_t id) {
@@ -102,7 +101,7 @@ class KeyWriter {
       ZKP_TRY(std::vector<G1Affine> chunk,
               iden3::read_points<G1Affine>(layout_.file, bytes, PointChecks::curve, name));
       ZKP_CHECK(curve::scale(chunk, factor, options_.kernels, options_.stop));
-      ZKP_CHECK(out_.append(iden3::bytes_of(std::span<const G1Affine>(chunk))));
+      ZKP_CHECK(out_(iden3::bytes_of(std::span<const G1Affine>(chunk))));
       points = points.subspan(bytes.size());
       meter_.add(static_cast<double>(bytes.size()), name);
     }
@@ -114,11 +113,11 @@ class KeyWriter {
     std::array<std::uint8_t, 12> head;
     base::store_le(head.data(), id);
     base::store_le(&head[4], size);
-    return out_.append(head);
+    return out_(head);
   }
 
   const iden3::ZkeyLayout& layout_;
-  base::NewFile& out_;
+  const base::Append& out_;
   const groth16::SetupOptions& options_;
   groth16::ProgressMeter meter_;
 };
@@ -146,8 +145,7 @@ base::Bytes contributions_with(const iden3::ZkeyLayout& layout, const KeyContrib
 }  // namespace
 
 base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
-                                            const Parameters& parameters,
-                                            const std::filesystem::path& out,
+                                            const Parameters& parameters, const base::Append& out,
                                             const groth16::SetupOptions& options) {
   ZKP_CHECK(check_parameters(parameters));
   ZKP_TRY(const iden3::ZkeyLayout layout, iden3::ZkeyLayout::parse(zkey));
@@ -160,8 +158,7 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
       make_contribution(past, delta, generator, secret.reveal(), parameters);
   const Delta after = {made.delta_after, times(delta.g2, secret.reveal())};
 
-  ZKP_TRY(base::NewFile file, base::NewFile::create(out));
-  KeyWriter writer(layout, file, options);
+  KeyWriter writer(layout, out, options);
   ZKP_CHECK(writer.begin());
   ZKP_CHECK(writer.same_section(zkey_section::kProtocol));
   ZKP_CHECK(writer.section(zkey_section::kHeader, header_with(layout, after)));
@@ -172,8 +169,18 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
   ZKP_CHECK(writer.scaled_section(zkey_section::kC, layout.c, inverse.reveal(), "points of C"));
   ZKP_CHECK(writer.scaled_section(zkey_section::kH, layout.h, inverse.reveal(), "points of H"));
   ZKP_CHECK(writer.section(zkey_section::kContributions, contributions_with(layout, past, made)));
-  ZKP_CHECK(file.save());
   return ContributionHashes{past.circuit_hash, hash_of(made)};
+}
+
+base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
+                                            const Parameters& parameters,
+                                            const std::filesystem::path& out,
+                                            const groth16::SetupOptions& options) {
+  ZKP_TRY(base::NewFile file, base::NewFile::create(out));
+  const base::Append append = [&](ByteView bytes) { return file.append(bytes); };
+  ZKP_TRY(ContributionHashes made, contribute(zkey, generator, parameters, append, options));
+  ZKP_CHECK(file.save());
+  return made;
 }
 
 }  // namespace zkp::prover::ceremony

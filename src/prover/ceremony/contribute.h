@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "base/new_file.h"
 #include "prover/ceremony/key_contributions.h"
 #include "prover/groth16/setup.h"
 
@@ -19,6 +20,10 @@ struct ContributionHashes {
 // points would leak information about the secret.
 // failed_precondition if delta is not that of the last contribution. Uses the threads of the
 // calling tbb arena.
+base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
+                                            const Parameters& parameters, const base::Append& out,
+                                            const groth16::SetupOptions& options);
+// The same into a file, which is replaced when the key is complete.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters,
                                             const std::filesystem::path& out,

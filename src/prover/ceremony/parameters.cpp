@@ -1,8 +1,10 @@
 #include "prover/ceremony/parameters.h"
 
 #include <algorithm>
+#include <memory>
 
 #include <fmt/format.h>
+#include <openssl/evp.h>
 
 #include "base/secret.h"
 #include "base/sha256.h"
@@ -149,15 +151,24 @@ void append_parameters(base::Bytes& out, const Parameters& parameters) {
   out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
-base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop) {
+base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
+                                  const groth16::Progress& progress) {
   ZKP_CHECK(check_beacon(beacon));
   base::Sha256Digest digest = base::sha256(beacon.value);
   const std::uint64_t iterations = std::uint64_t{1} << beacon.iterations_log;
+  // One context for all: to make one takes longer than to hash 32 bytes.
+  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
+                                                                        EVP_MD_CTX_free);
+  ZKP_ASSERT(context && EVP_DigestInit_ex2(context.get(), EVP_sha256(), nullptr) == 1);
+  constexpr std::uint64_t kPerStep = std::uint64_t{1} << 16;
   for (std::uint64_t i = 1; i < iterations; ++i) {
-    if (i % 1024 == 0 && stop.stop_requested()) {
-      return Error{ErrorCode::cancelled, "the beacon was cancelled"};
+    if (i % kPerStep == 0) {
+      if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the beacon was cancelled"};
+      if (progress) progress(static_cast<double>(i) / static_cast<double>(iterations), "beacon");
     }
-    digest = base::sha256(digest);
+    ZKP_ASSERT(EVP_DigestInit_ex2(context.get(), nullptr, nullptr) == 1);
+    ZKP_ASSERT(EVP_DigestUpdate(context.get(), digest.data(), digest.size()) == 1);
+    ZKP_ASSERT(EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1);
   }
   return ChaCha(digest);
 }

@@ -6,6 +6,7 @@
 
 #include "base/random.h"
 #include "prover/ceremony/chacha.h"
+#include "prover/groth16/setup.h"
 #include "prover/iden3/container.h"
 
 // The parameters of a contribution, and the generator that its secret is drawn from. The same for
@@ -38,8 +39,10 @@ base::Result<Parameters> take_parameters(const iden3::Container& file, base::Byt
 void append_parameters(base::Bytes& out, const Parameters& parameters);
 
 // Hashes the beacon's value 2^iterations_log times with SHA-256. 2^30 hashes take minutes. Returns
-// `cancelled` soon after a stop request.
-base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop);
+// `cancelled` soon after a stop request. `progress` gets the fraction of these hashes, if they are
+// more than 2^16.
+base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
+                                  const groth16::Progress& progress = {});
 
 // Seeds a generator with the hash of system randomness and of text that the contributor typed. The
 // seed is secret if at least one of them is.

@@ -85,6 +85,13 @@ TEST(Generator, StopsHashingABeaconOnRequest) {
   EXPECT_EQ(generator.error().code, base::ErrorCode::cancelled);
 }
 
+TEST(Generator, ReportsTheProgressOfALongBeacon) {
+  std::vector<double> fractions;
+  const auto listen = [&](double fraction, const char*) { fractions.push_back(fraction); };
+  ASSERT_TRUE(generator_of(Beacon{{1}, 18}, {}, listen).ok());
+  EXPECT_EQ(fractions, (std::vector{0.25, 0.5, 0.75}));
+}
+
 TEST(Generator, MixesRandomnessAndText) {
   const auto draw = [](std::uint64_t seed, std::string_view text) {
     base::SeededRandom random(seed);

@@ -1,6 +1,6 @@
 #include "prover/ceremony/powers_chain.h"
 
-#include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -12,26 +12,6 @@ using base::ErrorCode;
 using curve::Fr;
 using curve::G1;
 using curve::G2;
-
-// Adds the same point `count` times.
-template <class Point>
-base::Status add_repeated(iden3::Transcript& transcript, const Point& point, std::uint64_t count,
-                          const std::stop_token& stop) {
-  constexpr std::uint64_t kPerStep = std::uint64_t{1} << 14;
-  base::Bytes one;
-  iden3::append_uncompressed(one, point);
-  base::Bytes many;
-  for (std::uint64_t i = 0; i < std::min(count, kPerStep); ++i) {
-    many.insert(many.end(), one.begin(), one.end());
-  }
-  while (count > 0) {
-    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the verification was cancelled"};
-    const std::uint64_t now = std::min(count, kPerStep);
-    transcript.add(base::ByteView(many).first(now * one.size()));
-    count -= now;
-  }
-  return {};
-}
 
 // tau, alpha or beta of a contribution.
 struct Secret {
@@ -66,8 +46,9 @@ base::Status check_g2(const Multiplication<G2Affine>& g2, const KnowledgeProof& 
 // Recomputes the proofs of a beacon contribution. The generator first yields all three secrets,
 // then a point s for each.
 base::Status check_beacon(const PowersContribution& contribution, const TranscriptHash& challenge,
-                          const std::string& who, const std::stop_token& stop) {
-  ZKP_TRY(ChaCha generator, generator_of(*contribution.parameters.beacon, stop));
+                          const std::string& who, const groth16::SetupOptions& options) {
+  ZKP_TRY(ChaCha generator,
+          generator_of(*contribution.parameters.beacon, options.stop, options.progress));
   std::array<Fr, 3> secrets;
   for (Fr& secret : secrets) secret = generator.draw_scalar();
   const KnowledgeProof* const proofs[] = {&contribution.tau, &contribution.alpha,
@@ -85,9 +66,9 @@ base::Status check_beacon(const PowersContribution& contribution, const Transcri
 }
 
 base::Status check_contribution(const PowersContribution& now, const PowersContribution& before,
-                                const std::string& who, const std::stop_token& stop) {
+                                const std::string& who, const groth16::SetupOptions& options) {
   const TranscriptHash& challenge = before.next_challenge;
-  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, stop));
+  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, options));
   ZKP_CHECK(check_secret({"tau", 0, now.tau, before.tau_g1, now.tau_g1}, challenge, who));
   ZKP_CHECK(check_secret({"alpha", 1, now.alpha, before.alpha_g1, now.alpha_g1}, challenge, who));
   ZKP_CHECK(check_secret({"beta", 2, now.beta, before.beta_g1, now.beta_g1}, challenge, who));
@@ -101,21 +82,9 @@ Error invalid_powers(std::string_view message) {
   return {ErrorCode::failed_precondition, fmt::format("ptau: {}", message)};
 }
 
-base::Result<TranscriptHash> first_challenge(std::uint32_t power, std::stop_token stop) {
-  ZKP_ASSERT(power <= 28);
-  const std::uint64_t n = std::uint64_t{1} << power;
-  iden3::Transcript transcript;
-  transcript.add(iden3::Transcript().finish());  // instead of a previous response
-  ZKP_CHECK(add_repeated(transcript, curve::g1_generator(), 2 * n - 1, stop));
-  ZKP_CHECK(add_repeated(transcript, curve::g2_generator(), n, stop));
-  ZKP_CHECK(add_repeated(transcript, curve::g1_generator(), 2 * n, stop));
-  transcript.add_point(curve::g2_generator());
-  return transcript.finish();
-}
-
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
                                  const TranscriptHash& first_challenge,
-                                 const std::stop_token& stop) {
+                                 const groth16::SetupOptions& options) {
   if (contributions.empty()) {
     return invalid_powers(
         "there is no contribution, so everybody knows the secret of these powers");
@@ -126,9 +95,10 @@ base::Status verify_powers_chain(std::span<const PowersContribution> contributio
   first.next_challenge = first_challenge;
   const PowersContribution* before = &first;
   for (std::size_t i = 0; i < contributions.size(); ++i) {
-    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the verification was cancelled"};
-    ZKP_CHECK(
-        check_contribution(contributions[i], *before, fmt::format("contribution {}", i + 1), stop));
+    if (options.stop.stop_requested())
+      return Error{ErrorCode::cancelled, "the verification was cancelled"};
+    ZKP_CHECK(check_contribution(contributions[i], *before, fmt::format("contribution {}", i + 1),
+                                 options));
     before = &contributions[i];
   }
   return {};

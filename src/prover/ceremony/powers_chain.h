@@ -6,10 +6,6 @@
 
 namespace zkp::prover::ceremony {
 
-// The hash of the initial powers, which are all generators. Returns `cancelled` soon after a stop
-// request. REQUIRES: power <= 28.
-base::Result<TranscriptHash> first_challenge(std::uint32_t power, std::stop_token stop);
-
 // The error for powers that must not be used: failed_precondition.
 base::Error invalid_powers(std::string_view message);
 
@@ -18,6 +14,6 @@ base::Error invalid_powers(std::string_view message);
 // there are no contributions.
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
                                  const TranscriptHash& first_challenge,
-                                 const std::stop_token& stop);
+                                 const groth16::SetupOptions& options);
 
 }  // namespace zkp::prover::ceremony

@@ -11,8 +11,8 @@ using iden3::PointChecks;
 
 // Recomputes the key pair of a beacon contribution.
 base::Status check_beacon(const KeyContribution& contribution, const std::string& who,
-                          const std::stop_token& stop) {
-  ZKP_TRY(ChaCha generator, generator_of(*contribution.parameters.beacon, stop));
+                          const std::stop_token& stop, const groth16::Progress& progress) {
+  ZKP_TRY(ChaCha generator, generator_of(*contribution.parameters.beacon, stop, progress));
   const curve::Fr secret = generator.draw_scalar();
   const G1Affine from = generator.draw_g1();
   if (contribution.proof_g1.from != from ||
@@ -24,7 +24,7 @@ base::Status check_beacon(const KeyContribution& contribution, const std::string
 
 base::Status check_contribution(const KeyContribution& contribution, const G1Affine& delta_before,
                                 const KeyTranscript& transcript, const std::string& who,
-                                const std::stop_token& stop) {
+                                const std::stop_token& stop, const groth16::Progress& progress) {
   if (transcript.next(contribution.proof_g1) != contribution.transcript) {
     return invalid_key(who + ": its transcript does not match the previous contributions");
   }
@@ -36,7 +36,7 @@ base::Status check_contribution(const KeyContribution& contribution, const G1Aff
   if (!same_ratio({delta_before, contribution.delta_after}, proof_g2)) {
     return invalid_key(who + ": delta was not multiplied by the secret of the proof");
   }
-  if (contribution.parameters.beacon) return check_beacon(contribution, who, stop);
+  if (contribution.parameters.beacon) return check_beacon(contribution, who, stop, progress);
   return {};
 }
 
@@ -62,7 +62,8 @@ base::Status check_delta(const iden3::ZkeyLayout& layout, const G1Affine& delta)
 
 }  // namespace
 
-base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop) {
+base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop,
+                                                    const groth16::Progress& progress) {
   ZKP_TRY(const iden3::ZkeyLayout layout, iden3::ZkeyLayout::parse(zkey));
   ZKP_TRY(KeyContributions contributions, read_key_contributions(layout));
   if (contributions.list.empty()) {
@@ -74,7 +75,7 @@ base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::st
     if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the verification was cancelled"};
     const KeyContribution& contribution = contributions.list[i];
     ZKP_CHECK(check_contribution(contribution, delta, transcript,
-                                 fmt::format("contribution {}", i + 1), stop));
+                                 fmt::format("contribution {}", i + 1), stop, progress));
     transcript.add(contribution);
     delta = contribution.delta_after;
   }

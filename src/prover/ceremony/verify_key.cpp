@@ -158,12 +158,28 @@ base::Status check_h(const ZkeyLayout& key, const iden3::PtauLayout& ptau, const
   return {};
 }
 
+base::Status check_first_delta(const ZkeyLayout& key) {
+  ByteView rest = key.header_points.last(sizeof(G1Affine) + sizeof(G2Affine));
+  ZKP_TRY(const auto g1, iden3::take_point<G1Affine>(key.file, rest, PointChecks::curve, "delta1"));
+  ZKP_TRY(const auto g2, iden3::take_point<G2Affine>(key.file, rest, PointChecks::curve, "delta2"));
+  if (g1 == curve::g1_generator() && g2 == curve::g2_generator()) return {};
+  return invalid_key(
+      "there is no contribution, but delta is not the generator: this is a development key, or "
+      "damaged");
+}
+
 }  // namespace
 
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system, ByteView ptau,
-                                          ByteView zkey, const groth16::SetupOptions& options) {
-  ZKP_TRY(KeyContributions contributions, verify_contributions(zkey, options.stop));
+                                          ByteView zkey, const groth16::SetupOptions& options,
+                                          FirstKey first_key) {
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
+  ZKP_TRY(KeyContributions contributions, read_key_contributions(key));
+  if (contributions.list.empty() && first_key == FirstKey::accept) {
+    ZKP_CHECK(check_first_delta(key));
+  } else {
+    ZKP_CHECK(verify_contributions(zkey, options.stop, options.progress));
+  }
   ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, options));
   ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
   ZKP_CHECK(check_unchanged(key, initial));

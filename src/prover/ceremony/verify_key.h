@@ -6,6 +6,9 @@
 
 namespace zkp::prover::ceremony {
 
+// The first key of a ceremony has no contributions, so anyone can forge proofs with it.
+enum class FirstKey { refuse, accept };
+
 // Checks that a key is the result of a ceremony for this circuit and these powers of tau:
 //   - Each contribution continues from the previous one and has a valid proof of
 //     knowledge. Beacons are recomputed.
@@ -18,9 +21,11 @@ namespace zkp::prover::ceremony {
 // key that must not be used, cancelled. Uses the threads of the calling tbb arena.
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system,
                                           base::ByteView ptau, base::ByteView zkey,
-                                          const groth16::SetupOptions& options);
+                                          const groth16::SetupOptions& options,
+                                          FirstKey first_key = FirstKey::refuse);
 
 // The checks that need neither the circuit nor the powers: the chain of contributions, and delta.
-base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop);
+base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop,
+                                                    const groth16::Progress& progress = {});
 
 }  // namespace zkp::prover::ceremony

@@ -47,6 +47,21 @@ TEST(VerifyKey, AcceptsOurContributions) {
   EXPECT_EQ(verdict(contributed(test_file("product.zkey"), {.name = "x"})), "valid");
 }
 
+TEST(VerifyKey, AcceptsAnUnchangedFirstKeyOnRequest) {
+  const auto accepts = [](const groth16::ProvingKey& key) {
+    return verify_key(product(), test_file("product.ptau"), iden3::write_zkey(key), test_options(),
+                      FirstKey::accept)
+        .ok();
+  };
+  auto key = iden3::read_zkey(test_file("product_0000.zkey"), iden3::PointChecks::none).value();
+  EXPECT_TRUE(accepts(key));
+  for (G1Affine* point : {&key.delta1, &key.c.back(), &key.h.front()}) {
+    const G1Affine right = std::exchange(*point, key.verifying.alpha1);
+    EXPECT_FALSE(accepts(key));
+    *point = right;
+  }
+}
+
 TEST(VerifyKey, RefusesAKeyWithoutContributions) {
   EXPECT_EQ(verdict(test_file("product_0000.zkey")),
             "zkey: there is no contribution, so anyone can forge proofs with this key");

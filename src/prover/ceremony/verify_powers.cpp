@@ -4,6 +4,7 @@
 #include <tbb/parallel_invoke.h>
 
 #include "prover/ceremony/combination.h"
+#include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers_chain.h"
 #include "prover/groth16/progress_meter.h"
 #include "prover/iden3/points.h"
@@ -178,7 +179,6 @@ TranscriptHash next_challenge(const PtauLayout& layout, const TranscriptHash& re
 }
 
 base::Result<PtauLayout> parse(ByteView ptau) {
-  constexpr std::uint32_t kMostPower = 28;
   ZKP_TRY(PtauLayout layout, PtauLayout::parse_whole(ptau));
   if (layout.power < 1 || layout.power > layout.ceremony_power ||
       layout.ceremony_power > kMostPower) {
@@ -202,14 +202,14 @@ base::Result<PowersReport> verify_powers(ByteView ptau, const groth16::SetupOpti
         "there is no contribution, so everybody knows the secret of these powers");
   }
   const PowersContribution& last = report.contributions.back();
-  base::Result<TranscriptHash> first = TranscriptHash{};
+  report.first_challenge = first_challenge(layout.ceremony_power);
+  ZKP_CHECK(verify_powers_chain(report.contributions, report.first_challenge, options));
   base::Status points;
   tbb::parallel_invoke(
       [&] { points = Verifier(layout, last, options).run(); },
-      [&] { report.next_challenge = next_challenge(layout, last.response, options.stop); },
-      [&] { first = first_challenge(layout.ceremony_power, options.stop); });
-  ZKP_TRY(report.first_challenge, std::move(first));
-  ZKP_CHECK(verify_powers_chain(report.contributions, report.first_challenge, options.stop));
+      [&] { report.next_challenge = next_challenge(layout, last.response, options.stop); });
+  if (options.stop.stop_requested())
+    return Error{ErrorCode::cancelled, "the verification was cancelled"};
   ZKP_CHECK(points);
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {
     return invalid_powers("the next challenge of the last contribution does not match the points");
