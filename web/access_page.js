@@ -3,9 +3,13 @@ import { call, get } from "./api.js";
 import { h } from "./dom.js";
 import { time } from "./format.js";
 import { badge, card, confirm, copyable, empty, head, pages, row, say, table } from "./parts.js";
+import { problemView } from "./problem_view.js";
 import { roles } from "./session.js";
+import { tokenCard } from "./token_card.js";
 
 const CHANGES_PER_PAGE = 25;
+const WITHOUT_KEYS =
+  "This network runs without API keys, so programs need none. Only pages of other websites need a token.";
 
 const keyColumns = [
   { name: "Label" },
@@ -51,7 +55,9 @@ const keyRow = (session, refresh) => (key) =>
       ? badge("revoked")
       : key.id === session.key_id
         ? badge("active", "yours")
-        : revokeButton(key, refresh),
+        : session.key_id
+          ? revokeButton(key, refresh)
+          : badge("unused"),
   ]);
 
 const logRow = (entry) => row(`${entry.at} ${entry.change}`, logColumns, [time(entry.at), entry.author, entry.change]);
@@ -68,7 +74,7 @@ function createForm({ state, refresh }) {
       state.created = await call("POST", "/api/v1/api-keys", { body });
       form.reset();
     } catch (problem) {
-      state.problem = [problem.message, ...problem.errors.map(({ detail }) => detail)].join(" ");
+      state.problem = problem;
     }
     refresh();
   };
@@ -121,8 +127,8 @@ export const accessPage = {
     return [
       head("Access", h("p", { class: "quiet" }, `Project ${session.project}`)),
       card("API keys", { id: "api-keys" }, [
-        createForm({ state, refresh }),
-        h("p", { class: "problem", role: "alert", id: "create-problem" }, problem),
+        session.key_id ? createForm({ state, refresh }) : h("p", {}, WITHOUT_KEYS),
+        problemView("create-problem", problem),
         h(
           "div",
           { role: "status", id: "created" },
@@ -134,8 +140,9 @@ export const accessPage = {
         ),
         keys.length
           ? table("Table of API keys", keyColumns, inUseFirst.map(keyRow(session, refresh)))
-          : empty("No keys yet."),
+          : session.key_id && empty("No keys yet."),
       ]),
+      tokenCard({ state, refresh }),
       card(
         "Audit log",
         { id: "audit-log" },

@@ -7,7 +7,9 @@ import { writeFileSync } from "node:fs";
 import { check, file, runChecks } from "../interop/tools.mjs";
 import { inspect, logIn, openBrowser, shows, tabTo } from "./browser.mjs";
 import { api, cluster, registerVote, submit, url } from "./cluster.mjs";
+import { useDevelopmentNetwork } from "./development.mjs";
 import { readDocumentation } from "./documentation.mjs";
+import { openSpelledFiles } from "./spellings.mjs";
 
 const TASKS = 30; // more than a page has
 const CHANGES = 25; // a page of the audit log
@@ -211,10 +213,12 @@ await runChecks("dashboard", async () => {
     await begin(opened);
     await prove(opened);
     await useCircuit(opened);
+    await openSpelledFiles(opened);
     await findTasks(opened);
     await manageKeys(opened);
     await readDocumentation(opened);
     await seeFailures(opened);
+    await useDevelopmentNetwork(opened);
   } catch (error) {
     await opened.page.screenshot({ path: "build/ci/dashboard.png" });
     console.log(`${opened.page.url()} is in build/ci/dashboard.png`, opened.errors);

@@ -164,6 +164,14 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   fmt::print("zkp dev: API and dashboard at http://{}/\n", gateway->address());
   fmt::print("zkp dev: data in {}, {} slots, kernels {}; stop with Ctrl-C\n", folder.string(),
              options.slots, environment.kernels.name);
+  if (needs_keys) {
+    fmt::print("zkp dev: clients need an API key: zkp keys create --role admin --data-dir {}\n",
+               folder.string());
+  } else if (!options.cors_origins.empty()) {
+    fmt::print(
+        "zkp dev: pages of other websites need a token, from the dashboard's page Access or from "
+        "POST /api/v1/tokens\n");
+  }
   std::fflush(stdout);
   serve_until(environment.stop);
 

@@ -23,12 +23,24 @@ std::string_view cookie_of(std::string_view cookies, const char* cookie_name) {
   return {};
 }
 
+const char* what_is_missing(const http::Request& request, bool has_credentials, bool has_keys) {
+  if (!has_keys) {
+    return "pages of other websites need a token that has not expired, in the header "
+           "`Authorization: Bearer ...`. This gateway runs without API keys: get the token on the "
+           "dashboard's page Access, or let your server call POST /api/v1/tokens without a key";
+  }
+  if (has_credentials)
+    return "the API key is malformed, unknown or revoked, or the token or session has ended";
+  if (request.is_cross_origin) {
+    return "pages of other websites need a token, in the header `Authorization: Bearer ...`. Your "
+           "server gets it from POST /api/v1/tokens with its API key";
+  }
+  return "this operation needs an API key, in the header `Authorization: Bearer zkp_...`";
+}
+
 // RFC 6750, section 3.
-http::Response unauthenticated(const http::Request& request, bool has_credentials) {
-  const char* const detail =
-      has_credentials
-          ? "the API key is malformed, unknown or revoked, or the session has ended"
-          : "this operation needs an API key, in the header `Authorization: Bearer zkp_...`";
+http::Response unauthenticated(const http::Request& request, bool has_credentials, bool has_keys) {
+  const char* const detail = what_is_missing(request, has_credentials, has_keys);
   auto response = http::problem(401, "unauthenticated", detail, request.request_id);
   response.headers.emplace_back("WWW-Authenticate",
                                 has_credentials ? R"(Bearer error="invalid_token")" : "Bearer");
@@ -111,11 +123,11 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
     co_return std::nullopt;
   }
   const std::optional<std::string> id = credentials.key_id();
-  if (!id) co_return unauthenticated(request, credentials.are_sent);
+  if (!id) co_return unauthenticated(request, credentials.are_sent, keys_ != nullptr);
   const auto known = co_await find_key(*id);
   if (!known.ok()) co_return http::problem_of(known.error(), request.request_id);
   if (*known == nullptr || (credentials.key && !credentials.key->matches((*known)->key))) {
-    co_return unauthenticated(request, true);
+    co_return unauthenticated(request, true, keys_ != nullptr);
   }
   if (auto refused = refusal(request, operation, credentials, **known)) co_return refused;
 

@@ -413,6 +413,10 @@ TEST_F(AccessTest, WithoutApiKeysPagesOfOtherWebsitesNeedAToken) {
   const Headers from_shop{{"Origin", kShop}};
   EXPECT_EQ(send("", "GET", "/api/v1/proof", "", from_shop).status, 401U);
   EXPECT_EQ(send("", "POST", "/api/v1/proof", kAddition, from_shop).status, 401U);
+  for (const char* sent : {"", "expired"}) {
+    EXPECT_THAT(send(sent, "POST", "/api/v1/proof", kAddition, from_shop).body,
+                testing::HasSubstr("POST /api/v1/tokens without a key"));
+  }
   const std::string token = issue_token("");
   EXPECT_EQ(send(token, "POST", "/api/v1/proof", kAddition, from_shop).status, 202U);
   EXPECT_EQ(send(token, "GET", "/api/v1/proof", "", from_shop).status, 403U);

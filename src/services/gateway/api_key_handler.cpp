@@ -77,7 +77,8 @@ base::Result<std::vector<ApiKey>> ApiKeyHandler::keys_to_change(const Caller& ca
   if (caller.key_id.empty()) {
     return Error{ErrorCode::conflict,
                  "this gateway runs without API keys, so a key would change nothing. To prepare "
-                 "keys for a gateway that needs them, use `zkp keys`"};
+                 "keys for a gateway that needs them, use `zkp keys`. Pages of other websites need "
+                 "a token from POST /api/v1/tokens"};
   }
   ZKP_TRY(auto keys, store_.api_keys(caller.project));
   const auto own = std::ranges::find(keys, caller.key_id, &ApiKey::id);

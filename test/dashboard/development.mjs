@@ -1,0 +1,51 @@
+// The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
+import { strict as assert } from "node:assert";
+import { once } from "node:events";
+import { startDev } from "../interop/network.mjs";
+import { check, file } from "../interop/tools.mjs";
+import { inspect, shows } from "./browser.mjs";
+
+const origin = "https://shop.example";
+
+// Runs in the page: how many pixels have the colour of the series.
+function drawnPixels(values) {
+  document.documentElement.style.setProperty("--test", "#ff00ff");
+  const chart = document.querySelector("main").appendChild(document.createElement("time-chart"));
+  const series = [{ name: "test", colour: "test", values }];
+  chart.data = { label: "test", times: values.map(() => new Date()), series, format: String };
+  const canvas = chart.firstChild;
+  const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+  chart.remove();
+  return new Uint32Array(data.buffer).filter((pixel) => pixel === 0xffff00ff).length;
+}
+
+export async function useDevelopmentNetwork({ page }) {
+  const { child, url } = await startDev(file("development"), { options: ["--cors-origin", origin] });
+  try {
+    await check("without API keys, the dashboard makes the token that a website needs", async () => {
+      await page.goto(`${url}/#/access`);
+      await shows(page, "#api-keys", "runs without API keys");
+      assert.equal(await page.$("#create"), null);
+      await page.type("#origin", `${origin}/`);
+      await page.type("#circuits", "vote, test\n");
+      const box = await page.waitForSelector("#tokens .copyable > :first-child");
+      const token = await box.evaluate((element) => element.textContent);
+      await inspect(page);
+      const answer = await fetch(`${url}/api/v1/proof`, {
+        method: "POST",
+        headers: { Origin: origin, Authorization: `Bearer ${token}`, "Content-Type": "application/json" },
+        body: JSON.stringify({ circuit_type: "test", public_inputs: ["1"] }),
+      });
+      assert.equal(answer.status, 202);
+    });
+    await check("a chart shows a single value, also at its edges", async () => {
+      for (const values of [[1], [null, 0.5, null], [null, null, 1], [0, null]]) {
+        assert.ok((await page.evaluate(drawnPixels, values)) > 20, JSON.stringify(values));
+      }
+      assert.equal(await page.evaluate(drawnPixels, [null, null]), 0);
+    });
+  } finally {
+    child.kill();
+    await once(child, "exit");
+  }
+}
