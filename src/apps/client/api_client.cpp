@@ -194,11 +194,13 @@ class Exchange {
     std::uint64_t sent = 0;
     while (!error && !finished_) {
       const auto piece = body_.next();
-      if (!piece.ok()) co_return end(piece.error());
-      if (piece->empty()) break;
-      is_sent_ = sent + piece->size() >= body_.size();
+      if (piece.empty()) break;
+      is_sent_ = sent + piece.size() >= body_.size();
       std::tie(error, size) =
-          co_await asio::async_write(stream_, asio::buffer(piece->data(), piece->size()), kNoThrow);
+          co_await asio::async_write(stream_, asio::buffer(piece.data(), piece.size()), kNoThrow);
+      if (error == asio::error::fault) {  // the piece is in a mapped file
+        co_return end(Error{ErrorCode::conflict, "a file became shorter while it was sent"});
+      }
       if (error) break;
       touch();
       sent += size;
@@ -354,10 +356,8 @@ base::Result<ApiClient> ApiClient::parse(const std::string& url) {
 
 base::Result<Json> ApiClient::call_once(const Request& request) const {
   base::SystemRandom random;
-  auto content = RequestBody::of_text(request.body);
-  if (!request.parts.empty()) {
-    ZKP_TRY(content, RequestBody::of_parts(request.parts, random));
-  }
+  auto content = request.parts.empty() ? RequestBody::of_text(request.body)
+                                       : RequestBody::of_parts(request.parts, random);
   HttpResponse response;
   try {
     ZKP_TRY(response, Exchange(request, std::move(content), server_).run());
@@ -400,6 +400,9 @@ base::Result<Json> ApiClient::submit_task(Request request, base::Random& random)
   request.method = "POST";
   request.target = "/api/v1/proof";
   request.needs_answer = true;
+  if (request.idempotency_key.find_first_of("\r\n") != std::string::npos) {
+    return Error{ErrorCode::invalid_argument, "idempotency key: want a text without line breaks"};
+  }
   if (request.idempotency_key.empty()) request.idempotency_key = base::random_id(random);
   auto task = call(request);
   if (task.ok() || task.error().code != ErrorCode::unavailable || !request.stop.stop_requested()) {
@@ -444,10 +447,19 @@ std::string encode_path(const std::string& text) {
   std::string encoded;
   for (const char c : text) {
     const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-                       std::string_view("-._~/,:").find(c) != std::string_view::npos;
+                       std::string_view("-._~,:").find(c) != std::string_view::npos;
     encoded += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
   }
   return encoded;
+}
+
+std::string circuit_path(const std::string& name) {
+  // Some proxies refuse an encoded slash.
+  const std::size_t slash = name.find('/');
+  const bool has_sizes = slash != std::string::npos && slash > 0 && slash + 1 < name.size() &&
+                         name.find_first_not_of("0123456789,", slash + 1) == std::string::npos;
+  return "/api/v1/circuits/" +
+         (has_sizes ? encode_path(name.substr(0, slash)) + name.substr(slash) : encode_path(name));
 }
 
 std::string page_query(const PageOptions& options) {

@@ -92,8 +92,10 @@ class ApiClient {
   Server server_;
 };
 
-// Percent-encodes a segment of a path.
+// Percent-encodes a segment of a path, or a value in a query.
 std::string encode_path(const std::string& text);
+// Where to GET a circuit, such as "vote@2" or "merkle_tree/3,2".
+std::string circuit_path(const std::string& name);
 // The parameters that ask for this page of a list.
 std::string page_query(const PageOptions& options);
 

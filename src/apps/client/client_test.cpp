@@ -111,13 +111,16 @@ class ClientTest : public testing::Test {
 
   void make_file(std::size_t size) {
     std::ofstream(file_, std::ios::binary) << std::string(size, '\r');
+    mapped_ = base::MappedFile::open(file_).value();
   }
   ApiClient client() const { return *ApiClient::open({.url = "http://" + server_->address()}); }
   ApiClient::Request upload(const std::string& target) const {
-    return {.method = "PUT",
-            .target = target,
-            .parts = {{.name = "text", .content_type = "application/json", .text = "{}"},
-                      {.name = "file", .content_type = "x/y", .file = file_}}};
+    return {
+        .method = "PUT",
+        .target = target,
+        .parts = {
+            {.name = "text", .content_type = "application/json", .content = "{}"},
+            {.name = "file", .content_type = "x/y", .content = base::as_text(mapped_.bytes())}}};
   }
 
   base::SystemRandom random_;
@@ -128,6 +131,7 @@ class ClientTest : public testing::Test {
   std::atomic<int> failures_ = 0;
   std::unique_ptr<http::Server> server_;
   std::filesystem::path file_;
+  base::MappedFile mapped_ = base::mapped_file({});
 };
 
 TEST_F(ClientTest, SendsTextsAndFilesAsParts) {
@@ -209,23 +213,18 @@ TEST_F(ClientTest, LearnsTheTaskIfItIsStoppedDuringTheSubmission) {
   EXPECT_THAT(ended.error().message, HasSubstr("`zkp proof wait t`"));
 }
 
-TEST_F(ClientTest, ReportsFilesThatItCannotRead) {
-  const auto missing = client().call(upload("/parts"));
-  ASSERT_FALSE(missing.ok());
-  EXPECT_EQ(missing.error().code, base::ErrorCode::not_found);
-  EXPECT_THAT(missing.error().message, HasSubstr(file_.string()));
-  auto folder = upload("/parts");
-  folder.parts[1].file = "/tmp";
-  EXPECT_EQ(client().call(folder).error().code, base::ErrorCode::invalid_argument);
-
+TEST_F(ClientTest, ReportsAFileThatBecomesShorter) {
   make_file(600'000);
-  auto body = RequestBody::of_parts(upload("/parts").parts, random_);
-  ASSERT_TRUE(body.ok());
-  std::filesystem::resize_file(file_, 599'999);
-  auto piece = body->next();
-  while (piece.ok() && !piece->empty()) piece = body->next();
-  ASSERT_FALSE(piece.ok());
-  EXPECT_THAT(piece.error().message, HasSubstr("1 bytes shorter"));
+  std::filesystem::resize_file(file_, 1000);
+  EXPECT_THAT(client().call(upload("/parts")).error().message, HasSubstr("became shorter"));
+}
+
+TEST_F(ClientTest, TextsOfUsersStayInTheirPlaces) {
+  EXPECT_EQ(encode_path("a/b?c#d&e %+"), "a%2Fb%3Fc%23d%26e%20%25%2B");
+  EXPECT_EQ(circuit_path("vote/current"), "/api/v1/circuits/vote%2Fcurrent");
+  EXPECT_EQ(circuit_path("merkle_tree/3,2"), "/api/v1/circuits/merkle_tree/3,2");
+  EXPECT_THAT(client().submit_task({.idempotency_key = "a\r\nb: c"}, random_).error().message,
+              HasSubstr("line breaks"));
 }
 
 TEST_F(ClientTest, SendsTheApiKey) {

@@ -16,7 +16,11 @@ base::Result<std::string> write_task_request(const TaskRequest& request) {
           base::ErrorCode::invalid_argument,
           std::string("want a JSON object with the inputs, got ") + inputs.type_name()};
     }
+    bool are_signals = true;
     if (inputs.contains("public_inputs") || inputs.contains("private_inputs")) {
+      ZKP_TRY(are_signals, request.is_registered());
+    }
+    if (!are_signals) {
       body.update(inputs);
     } else {
       body["inputs"] = std::move(inputs);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,8 @@ struct TaskRequest {
   // A JSON object: named inputs, or the members public_inputs and private_inputs.
   std::optional<std::string> inputs_json = {};
   std::optional<int> priority = {}, deadline_s = {}, max_attempts = {};
+  // Asked only if the inputs have these members. For a registered circuit, they are signals.
+  std::function<base::Result<bool>()> is_registered = [] { return false; };
 };
 
 // Returns the JSON body for POST /api/v1/proof. Numbers in the inputs keep their original digits,

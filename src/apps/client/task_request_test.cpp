@@ -51,6 +51,13 @@ TEST(TaskRequest, ContainsOnlyGivenOptions) {
                             {"options", {{"priority", 0}, {"max_attempts", 3}}}}));
 }
 
+TEST(TaskRequest, SignalsOfARegisteredCircuitCanHaveAnyName) {
+  const auto body = write_task_request({.circuit_type = "vote",
+                                        .inputs_json = R"({"public_inputs": [1]})",
+                                        .is_registered = [] { return true; }});
+  EXPECT_EQ(body.value(), R"({"circuit_type":"vote","inputs":{"public_inputs":[1]}})");
+}
+
 TEST(TaskRequest, ReportsErrorsInTheInputs) {
   const auto broken = write_task_request({.circuit_type = "vote", .inputs_json = "{\n\"a\" 1}"});
   ASSERT_FALSE(broken.ok());

@@ -49,6 +49,16 @@ void add_command(CLI::App& parent, Chosen& chosen, const std::string& name,
   });
 }
 
+// Adds an argument that may be missing or empty. `path` then keeps its value.
+void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
+                       const std::string& description);
+
+// For CLI::Option::check(). An empty part of a URL's path would lead to another operation.
+std::string refuse_empty(const std::string& argument);
+
+// Writes "warning: POINTER: DETAIL" to standard error.
+void warn(const base::ErrorDetail& warning);
+
 // The main() of both programs: `declare` adds the commands, and the one that `argv` selects runs.
 // Returns the exit status: 0, 1 after an error, or 2 for an invalid command line.
 // `names_of` is for the completion of command lines.

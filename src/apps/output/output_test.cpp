@@ -1,8 +1,11 @@
+#include <unistd.h>
+
 #include <gtest/gtest.h>
 
 #include "apps/output/answer.h"
 #include "apps/output/progress_line.h"
 #include "apps/output/table.h"
+#include "base/descriptor.h"
 
 namespace zkp::apps {
 namespace {
@@ -72,6 +75,24 @@ TEST(Progress, EstimatesFromTheFirstReportOn) {
   EXPECT_FALSE(remaining.after(0.2, start + 100s));
   EXPECT_EQ(remaining.after(0.4, start + 110s), 30s);
   EXPECT_EQ(remaining.after(1, start + 140s), 0s);
+  EXPECT_FALSE(remaining.after(0.25, start + 150s)) << "the next stage";
+  EXPECT_EQ(remaining.after(0.5, start + 151s), 2s);
+}
+
+TEST(Progress, WritesPlainLinesToALog) {
+  int ends[2] = {};
+  ASSERT_EQ(::pipe(ends), 0);
+  const base::Descriptor from(ends[0]), to(ends[1]), original(::dup(STDERR_FILENO));
+  ::dup2(to.get(), STDERR_FILENO);
+  std::string log;
+  {
+    ProgressLine line("setup", 20ms);
+    line.show(0.25, "points");
+    for (char c = 0; !log.ends_with("points\n") && ::read(from.get(), &c, 1) == 1;) log += c;
+  }
+  ::dup2(original.get(), STDERR_FILENO);
+  EXPECT_TRUE(log.ends_with(progress_text("setup", 0.25, {}, "points") + "\n")) << log;
+  EXPECT_EQ(log.find_first_of("\r\x1b"), std::string::npos);
 }
 
 TEST(Progress, HasABar) {

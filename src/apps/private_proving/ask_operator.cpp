@@ -63,15 +63,12 @@ base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256
   ZKP_TRY(const services::SealedShare sealed_share,
           op.seal.close_share(new_header(options), zkey, share, options.random));
   const std::string key = base::digest_name(zkey);
+  const std::string request = ordered_json{{"circuit_type", key}}.dump();
+  const std::vector<Part> parts = {
+      {"task", "application/json", request},
+      {"share", "application/octet-stream", base::as_text(sealed_share.bytes)}};
   ZKP_TRY(const ordered_json submitted,
-          op.api.submit_task({.parts = {{.name = "task",
-                                         .content_type = "application/json",
-                                         .text = ordered_json{{"circuit_type", key}}.dump()},
-                                        {.name = "share",
-                                         .content_type = "application/octet-stream",
-                                         .text = base::to_string(sealed_share.bytes)}},
-                              .stop = options.stop},
-                             options.random));
+          op.api.submit_task({.parts = parts, .stop = options.stop}, options.random));
   const std::string id = text_at(submitted, "task_id");
   ZKP_TRY(const ordered_json task, finish_task(op.api, id, options));
   if (text_at(task, "status") != "completed") {

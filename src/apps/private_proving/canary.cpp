@@ -14,7 +14,7 @@ namespace private_proving = prover::private_proving;
 using base::SecretBytes;
 
 base::Result<KnownKey> KnownKey::open(const std::string& path, const std::string& digest) {
-  ZKP_TRY(base::MappedFile file, base::MappedFile::open(path));
+  ZKP_TRY(auto file, files::UserFile::open(path, files::Kind::zkey));
   const std::string found = base::digest_name(base::sha256(file.bytes()));
   if (found != digest) {
     return base::Error{base::ErrorCode::invalid_argument,

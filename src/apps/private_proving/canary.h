@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/private_proving/ask_operator.h"
+#include "files/user_file.h"
 #include "prover/backend/kernels.h"
 #include "prover/groth16/keys.h"
 
@@ -13,7 +14,7 @@ namespace zkp::apps {
 struct KnownKey {
   static base::Result<KnownKey> open(const std::string& path, const std::string& digest);
 
-  base::MappedFile file;
+  files::UserFile file;
   prover::groth16::ProvingKeyView key;
 };
 

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "base/base64.h"
-#include "base/file.h"
 #include "base/json/json_text.h"
+#include "files/user_file.h"
 
 namespace zkp::apps {
 namespace {
@@ -83,8 +83,8 @@ struct Reader {
 }  // namespace
 
 base::Result<Operators> read_operators(const std::string& path, const std::string& circuit) {
-  ZKP_TRY(const std::string text, base::read_file(path));
-  ZKP_TRY(const json file, base::parse_json(text));
+  ZKP_TRY(const auto source, files::UserFile::open(path, files::Kind::json));
+  ZKP_TRY(const json file, base::parse_json(source.text()));
   const Reader reader{std::filesystem::path(path).parent_path()};
   const json entries = file.is_object() ? file.value("operators", json()) : json();
   if (!entries.is_array() || entries.size() != kOperators) {

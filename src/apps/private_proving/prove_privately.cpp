@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "base/file.h"
+#include "files/user_file.h"
 #include "prover/iden3/formats.h"
 
 namespace zkp::apps {
@@ -59,10 +59,10 @@ base::Result<PrivateProof> prove_privately(const Operators& operators,
                                            const prover::circuit::Witness& w,
                                            const AskOptions& options) {
   const PrivateCircuit& circuit = operators.circuit;
-  ZKP_TRY(const base::MappedFile r1cs, base::MappedFile::open(circuit.r1cs));
+  ZKP_TRY(const auto r1cs, files::UserFile::open(circuit.r1cs, files::Kind::r1cs));
   ZKP_TRY(const auto system, prover::iden3::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const std::string key_text, base::read_file(circuit.verification_key));
-  ZKP_TRY(const auto key, prover::iden3::read_verification_key_json(key_text));
+  ZKP_TRY(const auto key_file, files::UserFile::open(circuit.verification_key, files::Kind::json));
+  ZKP_TRY(const auto key, prover::iden3::read_verification_key_json(key_file.text()));
   ZKP_TRY(const private_proving::Attempt attempt,
           private_proving::split(system, w, options.random));
 

@@ -12,14 +12,6 @@
 namespace zkp::apps {
 namespace {
 
-constexpr int kWrongCommandLine = 2;
-
-// "-1" is a value.
-bool is_option(const std::string& word) {
-  return word.size() > 1 && word[0] == '-' &&
-         std::isdigit(static_cast<unsigned char>(word[1])) == 0;
-}
-
 const CLI::Option* find_option(const CLI::App& command, const std::string& name) {
   const auto options = command.get_options();
   const auto found = std::ranges::find_if(
@@ -116,6 +108,11 @@ class Help final : public CLI::Formatter {
 };
 
 }  // namespace
+
+bool is_option(const std::string& word) {
+  return word.size() > 1 && word[0] == '-' &&
+         std::isdigit(static_cast<unsigned char>(word[1])) == 0;
+}
 
 Place find_place(const CLI::App& program, std::span<const std::string> words) {
   Place place{.command = &program};

@@ -10,6 +10,11 @@
 // What the words of a command line mean. CLI11 knows this only for complete and correct ones.
 namespace zkp::apps {
 
+inline constexpr int kWrongCommandLine = 2;  // an exit status
+
+// "-1" and "-" are values.
+bool is_option(const std::string& word);
+
 // Where some words lead in the tree of commands.
 struct Place {
   const CLI::App* command;              // the innermost command

@@ -8,6 +8,7 @@
 #include "apps/program/version.h"
 #include "base/file.h"
 #include "base/log.h"
+#include "files/user_file.h"
 #include "network/http/server.h"
 #include "network/rpc/channel.h"
 #include "network/store/postgres/postgres_artifacts.h"
@@ -149,9 +150,9 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
   ZKP_TRY(const auto artifacts,
           network::store::open_postgres_artifacts({.connection = settings.database}));
-  std::optional<base::MappedFile> powers;
+  std::optional<files::UserFile> powers;
   if (!settings.trusted_powers.empty()) {
-    ZKP_TRY(powers, base::MappedFile::open(settings.trusted_powers));
+    ZKP_TRY(powers, files::UserFile::open(settings.trusted_powers, files::Kind::ptau));
   }
   const prover::Groth16System proofs(
       {.kernels = *kernels,

@@ -151,9 +151,9 @@ base::Status bench_msm(const BenchOptions& options, const Environment& environme
 
 base::Status bench_witness(const BenchOptions& options, const Environment& environment) {
   namespace witness = prover::witness;
-  ZKP_TRY(const std::string text, base::read_file(options.input));
-  ZKP_TRY_FILE(const auto inputs, options.input, witness::read_inputs_json(text));
-  ZKP_TRY(const auto wasm, base::MappedFile::open(options.wasm));
+  ZKP_TRY(const auto source, UserFile::open(options.input, Kind::json));
+  ZKP_TRY_FILE(const auto inputs, options.input, witness::read_inputs_json(source.text()));
+  ZKP_TRY(const auto wasm, UserFile::open(options.wasm, Kind::wasm));
   base::Status status;
   std::optional<witness::Program> program;
   const auto reading = measure(options.runs, [&] {

@@ -26,16 +26,18 @@ namespace groth16 = prover::groth16;
 namespace iden3 = prover::iden3;
 
 struct ProvingWork {
-  std::optional<base::MappedFile> file;
+  // `key` points into one of these.
+  std::optional<UserFile> file;
+  std::optional<base::MappedFile> made;
   groth16::ProvingKeyView key;
   prover::circuit::Witness witness;
 };
 
 base::Status open_files(const std::string& zkey, const std::string& witness, ProvingWork& work) {
-  ZKP_TRY(work.file, base::MappedFile::open(zkey));
+  ZKP_TRY(work.file, UserFile::open(zkey, Kind::zkey));
   ZKP_TRY_FILE(work.key, zkey, iden3::view_zkey(work.file->bytes(), iden3::PointChecks::none));
   if (witness.empty()) return {};
-  ZKP_TRY(const auto wtns, base::MappedFile::open(witness));
+  ZKP_TRY(const auto wtns, UserFile::open(witness, Kind::wtns));
   ZKP_TRY_FILE(work.witness, witness, iden3::read_wtns(wtns.bytes()));
   return {};
 }
@@ -47,8 +49,8 @@ base::Result<prover::circuit::ConstraintSystem> make_circuit(const BenchOptions&
     witness = std::move(made.witness);
     return std::move(made.system);
   }
-  ZKP_TRY(const std::string text, base::read_file(options.request));
-  ZKP_TRY_FILE(const auto request, options.request, base::parse_json(text));
+  ZKP_TRY(const auto source, UserFile::open(options.request, Kind::json));
+  ZKP_TRY_FILE(const auto request, options.request, base::parse_json(source.text()));
   ZKP_TRY_FILE(const auto inputs, options.request, prover::circuit::read_inputs(request));
   ZKP_TRY_FILE(const auto shape, options.request,
                prover::circuit::shape_of(request.value("circuit_type", ""), inputs));
@@ -58,6 +60,12 @@ base::Result<prover::circuit::ConstraintSystem> make_circuit(const BenchOptions&
 
 // Makes a key, and saves it and the witness if the options ask for it.
 base::Result<ProvingWork> make_key(const BenchOptions& options, const Environment& environment) {
+  std::vector<Output> outputs;
+  if (!options.save.empty()) {
+    outputs = {{options.save + ".zkey", Kind::zkey},
+               {options.save + ".wtns", Kind::wtns, base::kPrivateFileMode}};
+  }
+  ZKP_TRY(auto out, OutputFiles::open(outputs, {options.request}, environment.stop));
   ProvingWork work;
   ZKP_TRY(const auto system, make_circuit(options, work.witness));
   ProgressLine progress("setup");
@@ -66,16 +74,14 @@ base::Result<ProvingWork> make_key(const BenchOptions& options, const Environmen
                                                   .stop = environment.stop,
                                                   .progress = progress.listener()}));
   if (!options.save.empty()) {
-    ZKP_CHECK(base::write_file(options.save + ".zkey", iden3::write_zkey(key)));
-    ZKP_CHECK(base::write_file(options.save + ".wtns", iden3::write_wtns(work.witness).reveal(),
-                               base::kPrivateFileMode));
+    ZKP_CHECK(out.save({iden3::write_zkey(key), iden3::write_wtns(work.witness).reveal()}));
     ZKP_CHECK(open_files(options.save + ".zkey", "", work));
     return work;
   }
   ZKP_TRY(auto file, base::NewFile::create_unnamed(std::filesystem::temp_directory_path()));
   ZKP_CHECK(file.append(iden3::write_zkey(key)));
-  ZKP_TRY(work.file, file.map());
-  ZKP_TRY(work.key, iden3::view_zkey(work.file->bytes(), iden3::PointChecks::none));
+  ZKP_TRY(work.made, file.map());
+  ZKP_TRY(work.key, iden3::view_zkey(work.made->bytes(), iden3::PointChecks::none));
   return work;
 }
 

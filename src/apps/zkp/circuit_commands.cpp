@@ -1,4 +1,6 @@
 // zkp circuit list | show | add | use: a client of the HTTP API.
+#include <map>
+
 #include <fmt/format.h>
 
 #include "apps/output/progress_line.h"
@@ -7,6 +9,7 @@
 #include "apps/zkp/files.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
+#include "apps/zkp/witness_files.h"
 #include "prover/ceremony/verify_key.h"
 #include "prover/iden3/formats.h"
 #include "statement/statement.h"
@@ -37,8 +40,8 @@ base::Status list_circuits(const CircuitOptions& options, const Environment& env
 
 base::Status show_circuit(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
-  ZKP_TRY(const Json answer, api.call({.target = "/api/v1/circuits/" + encode_path(options.name),
-                                       .stop = environment.stop}));
+  ZKP_TRY(const Json answer,
+          api.call({.target = circuit_path(options.name), .stop = environment.stop}));
   print_answer(options.format, answer, describe_circuit);
   return {};
 }
@@ -49,28 +52,40 @@ void declare_server(CLI::App& command, CircuitOptions& options) {
 }
 
 void declare_name(CLI::App& command, CircuitOptions& options, const char* description) {
-  command.add_option("name", options.name, description)->type_name(kCircuitType)->required();
+  command.add_option("name", options.name, description)
+      ->type_name(kCircuitType)
+      ->check(refuse_empty)
+      ->required();
+}
+
+// By the names of their parts in the request.
+using Uploads = std::map<std::string, UserFile>;
+
+base::Result<Uploads> open_uploads(const CircuitOptions& options) {
+  Uploads uploads;
+  for (const auto& [name, path, kind] : {std::tuple{"wasm", options.wasm, Kind::wasm},
+                                         {"zkey", options.zkey, Kind::zkey},
+                                         {"r1cs", options.r1cs, Kind::r1cs},
+                                         {"sym", options.sym, Kind::sym},
+                                         {"input", options.input, Kind::json}}) {
+    const bool is_needed =
+        kind == Kind::wasm || kind == Kind::zkey || (kind == Kind::r1cs && !options.ptau.empty());
+    if (path.empty() && !is_needed) continue;
+    ZKP_TRY(UserFile file, UserFile::open(path, kind));
+    uploads.emplace(name, std::move(file));
+  }
+  return uploads;
 }
 
 base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& options,
-                              const Environment& environment) {
+                              const Uploads& uploads, const Environment& environment) {
   ApiClient::Request request{.method = "PUT",
                              .target = "/api/v1/circuits/" + encode_path(options.name),
                              .timeout_s = options.timeout_s,
                              .stop = environment.stop};
   if (options.allow_insecure_setup) request.target += "?allow_insecure_setup=true";
-  const char* const kBytes = "application/octet-stream";
-  request.parts = {{.name = "wasm", .content_type = "application/wasm", .file = options.wasm},
-                   {.name = "zkey", .content_type = kBytes, .file = options.zkey}};
-  if (!options.r1cs.empty()) {
-    request.parts.push_back({.name = "r1cs", .content_type = kBytes, .file = options.r1cs});
-  }
-  if (!options.sym.empty()) {
-    request.parts.push_back({.name = "sym", .content_type = "text/plain", .file = options.sym});
-  }
-  if (!options.input.empty()) {
-    request.parts.push_back(
-        {.name = "input", .content_type = "application/json", .file = options.input});
+  for (const auto& [name, file] : uploads) {
+    request.parts.push_back({name, "application/octet-stream", file.text()});
   }
   ProgressLine line(options.name);
   request.progress = line.fractions("sent");
@@ -79,12 +94,11 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
 // which powers of tau the user trusts.
-base::Status check_ceremony(const CircuitOptions& options, const Environment& environment) {
-  using base::MappedFile;
-  ZKP_TRY(const auto r1cs, MappedFile::open(options.r1cs));
+base::Status check_ceremony(const CircuitOptions& options, const Uploads& uploads,
+                            const Environment& environment) {
+  const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY_FILE(const auto system, options.r1cs, prover::iden3::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto ptau, MappedFile::open(options.ptau));
-  ZKP_TRY(const auto zkey, MappedFile::open(options.zkey));
+  ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
   ProgressLine progress("verify");
   ZKP_TRY_FILE(const auto contributions, options.zkey,
                prover::ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
@@ -92,6 +106,7 @@ base::Status check_ceremony(const CircuitOptions& options, const Environment& en
                                              .random = environment.random,
                                              .stop = environment.stop,
                                              .progress = progress.listener()}));
+  progress.end();
   fmt::print(stderr, "{}: valid key of this circuit and these powers of tau, {} contributions\n",
              options.zkey, contributions.list.size());
   return {};
@@ -100,8 +115,10 @@ base::Status check_ceremony(const CircuitOptions& options, const Environment& en
 // Uploads the files. With an example input, also waits for the trial proof.
 base::Status add(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
-  if (!options.ptau.empty()) ZKP_CHECK(check_ceremony(options, environment));
-  ZKP_TRY(const Json answer, send_files(api, options, environment));
+  ZKP_TRY(const Uploads uploads, open_uploads(options));
+  if (!options.input.empty()) ZKP_CHECK(read_input_file(uploads.at("input"), options.input));
+  if (!options.ptau.empty()) ZKP_CHECK(check_ceremony(options, uploads, environment));
+  ZKP_TRY(const Json answer, send_files(api, options, uploads, environment));
   print_answer(options.format, answer, describe_circuit);
   const std::string circuit = text_at(answer, "circuit");
   if (text_at(answer, "status") == "rejected") {
@@ -146,7 +163,8 @@ base::Status use(const CircuitOptions& options, const Environment& environment) 
 void declare_add(CLI::App& command, CircuitOptions& options) {
   command.footer(
       "Example:\n  zkp circuit add vote --wasm vote.wasm --zkey vote.zkey --input example.json");
-  declare_name(command, options, "The circuit's name");
+  declare_name(command, options,
+               "The circuit's name: a letter, then letters, digits, '_', '-' or '.'");
   auto* r1cs = command.add_option(
       "--r1cs", options.r1cs,
       "Constraint system (.r1cs). The network then checks that the key was made for it");

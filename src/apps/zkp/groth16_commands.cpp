@@ -15,18 +15,29 @@
 namespace zkp::apps {
 namespace {
 
-using base::MappedFile;
 namespace groth16 = prover::groth16;
 namespace iden3 = prover::iden3;
 
 struct SetupArguments {
-  std::vector<std::string> files;
+  std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey;
 };
+
+// Whether the last of two arguments is a development key to write, and not the powers of tau. What
+// is named like powers is never written, even if it is missing or something else.
+bool names_new_key(const std::string& path) {
+  const Kind named = kind_by_name(path);
+  if (named == Kind::ptau || path == "-") return false;
+  if (named == Kind::zkey || path == "/dev/stdout") return true;
+  std::error_code missing;
+  if (std::filesystem::is_fifo(path, missing)) return false;
+  const auto found = files::kind_of_file(path);
+  return !found.ok() || *found == Kind::zkey || *found == Kind::empty || *found == Kind::unknown;
+}
 
 base::Result<groth16::ProvingKey> key_from_ceremony(const prover::circuit::ConstraintSystem& system,
                                                     const std::string& ptau_path,
                                                     const groth16::SetupOptions& options) {
-  ZKP_TRY(const MappedFile ptau, MappedFile::open(ptau_path));
+  ZKP_TRY(const auto ptau, UserFile::open(ptau_path, Kind::ptau));
   ZKP_TRY(const std::uint32_t domain_log, groth16::domain_log_of(system));
   ZKP_TRY_FILE(const auto powers, ptau_path, iden3::read_ptau(ptau.bytes(), domain_log));
   ZKP_TRY(auto key, groth16::setup_from_ptau(system, powers, options));
@@ -35,19 +46,22 @@ base::Result<groth16::ProvingKey> key_from_ceremony(const prover::circuit::Const
 }
 
 base::Status setup(const SetupArguments& arguments, const Environment& environment) {
-  const auto& files = arguments.files;
-  ZKP_TRY(const MappedFile r1cs, MappedFile::open(files.front()));
-  ZKP_TRY_FILE(const auto system, files.front(), iden3::read_r1cs(r1cs.bytes()));
+  const bool ceremony = !arguments.zkey.empty() || !names_new_key(arguments.ptau);
+  std::string zkey = ceremony ? arguments.zkey : arguments.ptau;
+  if (zkey.empty()) zkey = "circuit_0000.zkey";
+  ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
   ProgressLine progress("setup");
   const groth16::SetupOptions options{.kernels = environment.kernels,
                                       .random = environment.random,
                                       .stop = environment.stop,
                                       .progress = progress.listener()};
-  const bool ceremony = files.size() == 3;
-  ZKP_TRY(const auto key, ceremony ? key_from_ceremony(system, files[1], options)
+  ZKP_TRY(const auto key, ceremony ? key_from_ceremony(system, arguments.ptau, options)
                                    : groth16::setup(system, options));
-  ZKP_CHECK(base::write_file(files.back(), iden3::write_zkey(key)));
-  fmt::print("{}: {} constraints, {} wires, {} public signals\n", files.back(),
+  ZKP_CHECK(out.save({iden3::write_zkey(key)}));
+  progress.end();
+  fmt::print(out.messages(), "{}: {} constraints, {} wires, {} public signals\n", zkey,
              system.constraint_count(), system.wire_count, system.public_count());
   if (ceremony) {
     fmt::print(
@@ -65,14 +79,18 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
 
 // The files of a proof, except for the witness.
 struct ProofArguments {
-  std::string zkey, proof, public_signals;
+  std::string zkey = "circuit_final.zkey", proof = "proof.json", public_signals = "public.json";
   int threads = tbb::task_arena::automatic;
+
+  [[nodiscard]] std::vector<Output> outputs() const {
+    return {{proof, Kind::json}, {public_signals, Kind::json}};
+  }
 };
 
 // `origin` is the file that the witness was read or calculated from. Errors name it.
 base::Status prove_witness(const ProofArguments& arguments, const groth16::ProvingKeyView& key,
                            const prover::circuit::Witness& witness, const std::string& origin,
-                           const Environment& environment) {
+                           OutputFiles& out, const Environment& environment) {
   ZKP_TRY_FILE(const auto signals, origin, groth16::public_signals_of(key, witness));
   ProgressLine progress("prove");
   tbb::task_arena arena(arguments.threads);
@@ -90,23 +108,25 @@ base::Status prove_witness(const ProofArguments& arguments, const groth16::Provi
                        fmt::format("the witness of {} does not satisfy the circuit of {}", origin,
                                    arguments.zkey)};
   }
-  ZKP_CHECK(base::write_file(arguments.proof, base::as_bytes(iden3::write_proof_json(*proof))));
-  return base::write_file(arguments.public_signals,
-                          base::as_bytes(iden3::write_public_json(signals)));
+  progress.end();
+  return out.save({base::as_bytes(iden3::write_proof_json(*proof)),
+                   base::as_bytes(iden3::write_public_json(signals))});
 }
 
 struct ProveArguments : ProofArguments {
-  std::string witness;
+  std::string witness = "witness.wtns";
 };
 
 base::Status prove(const ProveArguments& arguments, const Environment& environment) {
-  ZKP_TRY(auto wtns, InputFile::open(arguments.witness));
+  ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
+                                      environment.stop));
+  ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
   wtns.close();
-  ZKP_TRY(const MappedFile zkey, MappedFile::open(arguments.zkey));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                iden3::view_zkey(zkey.bytes(), iden3::PointChecks::curve));
-  return prove_witness(arguments, key, witness, arguments.witness, environment);
+  return prove_witness(arguments, key, witness, arguments.witness, out, environment);
 }
 
 struct FullProveArguments : ProofArguments {
@@ -114,36 +134,40 @@ struct FullProveArguments : ProofArguments {
 };
 
 base::Status full_prove(const FullProveArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const MappedFile zkey, MappedFile::open(arguments.zkey));
+  ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(),
+                                      {arguments.zkey, arguments.files.wasm, arguments.files.input},
+                                      environment.stop));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   // The key is checked while this thread calculates the witness.
   auto checked_key = std::async(std::launch::async, [&] {
     return iden3::view_zkey(zkey.bytes(), iden3::PointChecks::curve);
   });
   ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
   ZKP_TRY_FILE(const auto key, arguments.zkey, checked_key.get());
-  return prove_witness(arguments, key, witness, arguments.files.wasm, environment);
+  return prove_witness(arguments, key, witness, arguments.files.wasm, out, environment);
 }
 
 void declare_proof(CLI::App& command, ProofArguments& arguments) {
-  command.add_option("proof", arguments.proof, "Proof to write (JSON)")->required();
-  command.add_option("public", arguments.public_signals, "Public signals to write (JSON)")
-      ->required();
+  add_file_argument(command, "proof", arguments.proof, "Proof to write (JSON)");
+  add_file_argument(command, "public", arguments.public_signals, "Public signals to write (JSON)");
   command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
 }
 
 struct VerifyArguments {
-  std::string verification_key, public_signals, proof;
+  std::string verification_key = "verification_key.json";
+  std::string public_signals = "public.json", proof = "proof.json";
 };
 
 base::Status verify(const VerifyArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const std::string key_text, base::read_file(arguments.verification_key));
+  ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
   ZKP_TRY_FILE(const auto key, arguments.verification_key,
-               iden3::read_verification_key_json(key_text));
-  ZKP_TRY(const std::string signals_text, base::read_file(arguments.public_signals));
-  ZKP_TRY_FILE(const auto signals, arguments.public_signals, iden3::read_public_json(signals_text));
-  ZKP_TRY(const std::string proof_text, base::read_file(arguments.proof));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, iden3::read_proof_json(proof_text));
+               iden3::read_verification_key_json(key_file.text()));
+  ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
+  ZKP_TRY_FILE(const auto signals, arguments.public_signals,
+               iden3::read_public_json(signals_file.text()));
+  ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
+  ZKP_TRY_FILE(const auto proof, arguments.proof, iden3::read_proof_json(proof_file.text()));
   const groth16::Verdict verdict = groth16::verify(key, signals, proof);
   if (!verdict.valid) {
     return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + verdict.reason};
@@ -159,22 +183,21 @@ void add_groth16_commands(CLI::App& app, Chosen& chosen) {
       add_command_group(app, "groth16", "Make keys, make proofs and verify proofs, using files");
   add_command<SetupArguments>(
       *group, chosen, "setup",
-      "Make a proving key: zkp groth16 setup CIRCUIT.r1cs [POWERS.ptau] CIRCUIT.zkey\n"
-      "With powers of tau (prepared for phase 2): the first key of a ceremony, as snarkjs makes "
-      "it.\n"
-      "Without: a development key.",
+      "Make the first proving key of a ceremony, as snarkjs does.\n"
+      "`zkp groth16 setup CIRCUIT.r1cs KEY.zkey` makes a development key.",
       [](CLI::App& command, SetupArguments& arguments) {
-        command.add_option("files", arguments.files, "CIRCUIT.r1cs [POWERS.ptau] CIRCUIT.zkey")
-            ->expected(2, 3)
-            ->required();
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
+        add_file_argument(command, "zkey", arguments.zkey,
+                          "Key to write (default: circuit_0000.zkey)");
       },
       setup);
   add_command<ProveArguments>(
       *group, chosen, "prove", "Make a proof from a key and a witness, and verify it",
       [](CLI::App& command, ProveArguments& arguments) {
-        command.add_option("zkey", arguments.zkey, "Proving key (.zkey)")->required();
-        command.add_option("witness", arguments.witness, "Witness (.wtns), - for standard input")
-            ->required();
+        add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+        add_file_argument(command, "witness", arguments.witness,
+                          "Witness (.wtns), - for standard input");
         declare_proof(command, arguments);
       },
       prove);
@@ -182,21 +205,20 @@ void add_groth16_commands(CLI::App& app, Chosen& chosen) {
       *group, chosen, "fullprove",
       "Calculate a witness with circom's program, make a proof and verify it",
       [](CLI::App& command, FullProveArguments& arguments) {
-        command.add_option("input", arguments.files.input, "Inputs (JSON), - for standard input")
-            ->required();
-        command.add_option("wasm", arguments.files.wasm, "Witness program (.wasm)")->required();
-        command.add_option("zkey", arguments.zkey, "Proving key (.zkey)")->required();
+        add_file_argument(command, "input", arguments.files.input,
+                          "Inputs (JSON), - for standard input");
+        add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
+        add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         declare_proof(command, arguments);
       },
       full_prove);
   add_command<VerifyArguments>(
       *group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
       [](CLI::App& command, VerifyArguments& arguments) {
-        command
-            .add_option("verification_key", arguments.verification_key, "Verification key (JSON)")
-            ->required();
-        command.add_option("public", arguments.public_signals, "Public signals (JSON)")->required();
-        command.add_option("proof", arguments.proof, "Proof (JSON)")->required();
+        add_file_argument(command, "verification_key", arguments.verification_key,
+                          "Verification key (JSON)");
+        add_file_argument(command, "public", arguments.public_signals, "Public signals (JSON)");
+        add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
       },
       verify);
 }

@@ -24,58 +24,78 @@ prover::groth16::SetupOptions options_of(const Environment& environment, Progres
           .progress = progress.listener()};
 }
 
-base::Status contribute(const std::string& in, const std::string& out, ceremony::ChaCha& generator,
-                        const ceremony::Parameters& parameters, const Environment& environment) {
-  ZKP_TRY(const auto zkey, base::MappedFile::open(in));
-  ceremony::ContributionHashes made;
-  {
-    ProgressLine progress("contribute");
-    ZKP_TRY_FILE(made, in,
-                 ceremony::contribute(zkey.bytes(), generator, parameters, out,
-                                      options_of(environment, progress)));
-  }
-  fmt::print("{}\n{}\n", hash_text("Circuit Hash: ", made.circuit_hash),
-             hash_text("Contribution Hash: ", made.contribution_hash));
-  return {};
-}
-
 struct ContributeArguments {
   std::string in, out, name, entropy;
 };
 
-base::Status contribute_randomness(const ContributeArguments& arguments,
-                                   const Environment& environment) {
-  ceremony::ChaCha generator = ceremony::generator_of(environment.random, arguments.entropy);
-  return contribute(arguments.in, arguments.out, generator, {.name = arguments.name}, environment);
+base::Status contribute(const ContributeArguments& arguments,
+                        const std::optional<ceremony::Beacon>& beacon,
+                        const Environment& environment) {
+  const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
+  ZKP_CHECK(ceremony::check_parameters(parameters));
+  // The new key may replace the old one: it has all its contributions.
+  ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {}, environment.stop));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.in, Kind::zkey));
+  ProgressLine progress("contribute");
+  const auto options = options_of(environment, progress);
+  ZKP_TRY(ceremony::ChaCha generator,
+          beacon ? ceremony::generator_of(*beacon, options.stop, options.progress)
+                 : ceremony::generator_of(environment.random, arguments.entropy));
+  ceremony::ContributionHashes made;
+  const auto write_key = [&](std::size_t, const base::Append& append) -> base::Status {
+    ZKP_TRY_FILE(made, arguments.in,
+                 ceremony::contribute(zkey.bytes(), generator, parameters, append, options));
+    return {};
+  };
+  ZKP_CHECK(out.save_pieces(write_key));
+  progress.end();
+  fmt::print(out.messages(), "{}\n{}\n", hash_text("Circuit Hash: ", made.circuit_hash),
+             hash_text("Contribution Hash: ", made.contribution_hash));
+  return {};
 }
 
-struct BeaconArguments {
-  std::string in, out, value, name;
+base::Status contribute_randomness(const ContributeArguments& arguments,
+                                   const Environment& environment) {
+  return contribute(arguments, {}, environment);
+}
+
+struct BeaconArguments : ContributeArguments {
+  std::string value;
   unsigned iterations_log = 0;
 };
 
 base::Status contribute_beacon(const BeaconArguments& arguments, const Environment& environment) {
   ZKP_TRY(base::Bytes value, base::from_hex(arguments.value));
-  ceremony::Beacon beacon = {std::move(value), static_cast<std::uint8_t>(arguments.iterations_log)};
-  ZKP_TRY(ceremony::ChaCha generator, ceremony::generator_of(beacon, environment.stop));
-  return contribute(arguments.in, arguments.out, generator,
-                    {.name = arguments.name, .beacon = std::move(beacon)}, environment);
+  const ceremony::Beacon beacon = {std::move(value),
+                                   static_cast<std::uint8_t>(arguments.iterations_log)};
+  return contribute(arguments, beacon, environment);
 }
 
 struct VerifyKeyArguments {
-  std::string r1cs, ptau, zkey;
+  std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
+  bool allow_insecure_setup = false;
 };
 
 base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const auto r1cs, base::MappedFile::open(arguments.r1cs));
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto ptau, base::MappedFile::open(arguments.ptau));
-  ZKP_TRY(const auto zkey, base::MappedFile::open(arguments.zkey));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ceremony::KeyContributions contributions;
   {
     ProgressLine progress("verify");
-    ZKP_TRY(contributions, ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
-                                                options_of(environment, progress)));
+    ZKP_TRY(contributions,
+            ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
+                                 options_of(environment, progress), ceremony::FirstKey::accept));
+  }
+  if (contributions.list.empty()) {
+    const std::string danger = "there is no contribution, so anyone can forge proofs with this key";
+    if (!arguments.allow_insecure_setup) {
+      return ceremony::invalid_key(
+          danger +
+          ". Add one with `zkp zkey contribute`, or accept it with --allow-insecure-setup");
+    }
+    warn({arguments.zkey, danger});
   }
   fmt::print("{}\n", hash_text("Circuit Hash: ", contributions.circuit_hash));
   for (std::size_t i = contributions.list.size(); i-- > 0;) {
@@ -123,9 +143,12 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       zkey, chosen, "verify",
       "Verify that a key is the result of a ceremony for a circuit; exit status 0 if it is valid",
       [](CLI::App& command, VerifyKeyArguments& arguments) {
-        command.add_option("r1cs", arguments.r1cs, "Constraint system (.r1cs)")->required();
-        command.add_option("ptau", arguments.ptau, "Powers of tau, prepared (.ptau)")->required();
-        command.add_option("zkey", arguments.zkey, "Proving key (.zkey)")->required();
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
+        add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+        command.add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
+                         "Only warn if the key has no contribution yet. The aliases zkv, zkvr and "
+                         "`zkey verify r1cs` imply this");
       },
       verify_key);
 }

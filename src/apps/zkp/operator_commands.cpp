@@ -2,13 +2,13 @@
 #include <fmt/format.h>
 
 #include "apps/certificates/key_file.h"
+#include "apps/command/output_files.h"
 #include "apps/output/table.h"
 #include "apps/private_proving/canary.h"
 #include "apps/zkp/commands.h"
 #include "base/base64.h"
 #include "base/folder.h"
 #include "base/hpke_pem.h"
-#include "base/new_file.h"
 #include "base/secret_file.h"
 #include "network/certificates/authority.h"
 
@@ -72,8 +72,8 @@ base::Status report(const std::string& name, const Canary& canary, const path& f
   const path receipt_file = folder / receipt_file_of(name);
   const path share_file = folder / fmt::format("share_{}.bin", encode_path(name));
   ZKP_CHECK(base::make_folder(folder));
-  ZKP_CHECK(base::write_file(receipt_file, base::as_bytes(*receipt)));
-  ZKP_CHECK(base::write_file(share_file, canary.share.reveal()));
+  ZKP_TRY(auto out, OutputFiles::open({{.path = receipt_file}, {.path = share_file}}, {}, {}));
+  ZKP_CHECK(out.save({base::as_bytes(*receipt), canary.share.reveal()}));
   fmt::print("  evidence: {} and {}\n", receipt_file.native(), share_file.native());
   return {};
 }

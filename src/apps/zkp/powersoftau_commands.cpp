@@ -39,7 +39,7 @@ void print(const ceremony::PowersReport& report) {
 }
 
 base::Status verify_powers(const VerifyPowersArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const auto ptau, base::MappedFile::open(arguments.ptau));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ceremony::PowersReport report;
   {
     ProgressLine progress("verify");

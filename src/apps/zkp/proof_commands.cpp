@@ -26,6 +26,7 @@ base::Status show_status(const TaskOptions& options, const Environment& environm
 
 base::Status wait_for_task(const TaskOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_CHECK(check_proof_folder(options.result.folder, {}));
   return take_result(api, options.task_id, options.result, environment);
 }
 
@@ -74,7 +75,10 @@ void declare_list(CLI::App& command, ListOptions& options) {
 }
 
 void declare_task_id(CLI::App& command, TaskOptions& options) {
-  command.add_option("task_id", options.task_id, "The task's id")->type_name(kTaskType)->required();
+  command.add_option("task_id", options.task_id, "The task's id")
+      ->type_name(kTaskType)
+      ->check(refuse_empty)
+      ->required();
   declare_api(command, options.api);
 }
 

@@ -9,11 +9,11 @@ namespace zkp::apps {
 namespace {
 
 struct InfoArguments {
-  std::string r1cs;
+  std::string r1cs = "circuit.r1cs";
 };
 
 base::Status info(const InfoArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto file, base::MappedFile::open(arguments.r1cs));
+  ZKP_TRY(const auto file, UserFile::open(arguments.r1cs, Kind::r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, prover::iden3::read_r1cs(file.bytes()));
   fmt::print(
       "Curve: bn-128\n"
@@ -35,7 +35,7 @@ void add_r1cs_commands(CLI::App& app, Chosen& chosen) {
   add_command<InfoArguments>(
       *group, chosen, "info", "Print the number of wires, constraints and signals",
       [](CLI::App& command, InfoArguments& arguments) {
-        command.add_option("r1cs", arguments.r1cs, "Constraint system (.r1cs)")->required();
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
       },
       info);
 }

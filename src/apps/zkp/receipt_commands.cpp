@@ -7,12 +7,13 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "base/base64.h"
-#include "base/json/json_text.h"
+#include "prover/iden3/formats.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {
 namespace {
 
+namespace iden3 = prover::iden3;
 using base::Error;
 using base::ErrorCode;
 using nlohmann::json;
@@ -32,12 +33,15 @@ void print(const Receipt& receipt) {
       base::to_rfc3339(receipt.started_at), base::to_rfc3339(receipt.finished_at));
 }
 
-// Whether the file has the same JSON as this member of the receipt.
-base::Status compare(const Receipt& receipt, const char* member, const std::string& path) {
+// Whether the file has the same value as this member of the receipt, in any spelling.
+template <class Read, class Write>
+base::Status compare(const Receipt& receipt, const char* member, const std::string& path,
+                     Read parse, Write spell) {
   if (path.empty()) return {};
-  ZKP_TRY(const std::string text, base::read_file(path));
-  ZKP_TRY_FILE(const json value, path, base::parse_json(text));
-  if (receipt.result.value(member, json()) == value) {
+  ZKP_TRY(const auto source, UserFile::open(path, Kind::json));
+  ZKP_TRY_FILE(const auto value, path, parse(source.text()));
+  const auto stated = parse(receipt.result.value(member, json()).dump());
+  if (stated.ok() && spell(*stated) == spell(value)) {
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
   }
@@ -67,13 +71,16 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
 }
 
 base::Status check_receipt(const ReceiptArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const std::string ca, base::read_file(arguments.ca));
-  ZKP_TRY(std::string text, base::read_file(arguments.receipt));
-  while (text.ends_with('\n')) text.pop_back();
-  ZKP_TRY_FILE(const Receipt receipt, arguments.receipt, services::verify_receipt(text, ca));
+  ZKP_TRY(const auto ca, UserFile::open(arguments.ca, Kind::pem));
+  ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));  // signed JSON
+  const std::string text = CLI::detail::trim_copy(std::string(file.text()));
+  ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
+               services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
-  ZKP_CHECK(compare(receipt, "proof", arguments.proof));
-  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals));
+  ZKP_CHECK(
+      compare(receipt, "proof", arguments.proof, iden3::read_proof_json, iden3::write_proof_json));
+  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, iden3::read_public_json,
+                    iden3::write_public_json));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

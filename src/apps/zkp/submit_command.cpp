@@ -23,18 +23,27 @@ struct SubmitOptions {
   ResultOptions result;
 };
 
-base::Result<std::string> request_body(const SubmitOptions& options) {
+base::Result<std::string> request_body(const SubmitOptions& options, const ApiClient& api,
+                                       const std::stop_token& stop) {
   TaskRequest request{.circuit_type = options.circuit,
                       .public_inputs = options.public_inputs,
                       .priority = options.priority,
                       .deadline_s = options.deadline_s,
                       .max_attempts = options.max_attempts};
+  request.is_registered = [&]() -> base::Result<bool> {
+    const auto circuit = api.call({.target = circuit_path(options.circuit), .stop = stop});
+    if (circuit.ok()) return circuit->contains("program_digest");
+    // Sizes of a built-in circuit are unknown before their first task.
+    if (circuit.error().code == base::ErrorCode::not_found) return false;
+    return circuit.error();
+  };
   if (!options.inputs_file.empty()) {
-    ZKP_TRY(const InputFile file, InputFile::open(options.inputs_file));
-    request.inputs_json = std::string(base::as_text(file.bytes()));
+    ZKP_TRY(const auto file, UserFile::open(options.inputs_file, Kind::json));
+    request.inputs_json = std::string(file.text());
   }
-  ZKP_TRY_FILE(std::string body, options.inputs_file, write_task_request(request));
-  return body;
+  auto body = write_task_request(request);
+  if (body.ok() || body.error().code != base::ErrorCode::invalid_argument) return body;
+  return about_file(options.inputs_file, body.error());
 }
 
 // The private way: three operators prove together (docs/PRIVATE_PROVING.md).
@@ -50,20 +59,20 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
                                                     .stop = environment.stop}));
   const Json result{{"proof", Json::parse(made.proof.proof_json)},
                     {"public_signals", Json::parse(made.proof.public_signals_json)}};
-  if (!folder.empty()) {
-    ZKP_TRY(const std::string key, base::read_file(operators.circuit.verification_key));
-    ZKP_CHECK(save_proof(result, Json::parse(key), folder));
-  }
+  std::vector<ReceiptFile> receipts;
   for (std::size_t i = 0; i < made.receipts.size(); ++i) {
     const std::string& name = operators.operators[i].name;
     const base::Result<std::string>& receipt = made.receipts[i];
     if (!receipt.ok()) {  // the proof is valid all the same
       fmt::print(stderr, "zkp: there is no receipt of operator {}: {}\n", name,
                  receipt.error().message);
-    } else if (!folder.empty()) {
-      ZKP_CHECK(base::write_file(std::filesystem::path(folder) / receipt_file_of(name),
-                                 base::as_bytes(*receipt), base::kPrivateFileMode));
+    } else {
+      receipts.push_back({receipt_file_of(name), *receipt, base::kPrivateFileMode});
     }
+  }
+  if (!folder.empty()) {
+    ZKP_TRY(const auto key, UserFile::open(operators.circuit.verification_key, Kind::json));
+    ZKP_CHECK(save_proof(result, key.text(), receipts, folder));
   }
   if (options.result.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(result));
@@ -75,18 +84,20 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
 }
 
 base::Status submit(const SubmitOptions& options, const Environment& environment) {
+  ZKP_CHECK(
+      check_proof_folder(options.result.folder, {options.inputs_file, options.operators_file}));
   if (!options.operators_file.empty()) return submit_privately(options, environment);
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
-  ZKP_TRY(std::string body, request_body(options));
+  ZKP_TRY(std::string body, request_body(options, api, environment.stop));
   ApiClient::Request request{.idempotency_key = options.idempotency_key, .stop = environment.stop};
+  std::optional<UserFile> witness;
   std::optional<ProgressLine> line;
   if (options.witness_file.empty()) {
     request.body = std::move(body);
   } else {
-    request.parts = {{.name = "task", .content_type = "application/json", .text = std::move(body)},
-                     {.name = "witness",
-                      .content_type = "application/octet-stream",
-                      .file = options.witness_file}};
+    ZKP_TRY(witness, UserFile::open(options.witness_file, Kind::wtns));
+    request.parts = {{"task", "application/json", body},
+                     {"witness", "application/octet-stream", witness->text()}};
     request.progress = line.emplace(options.witness_file).fractions("sent");
   }
   auto answer = api.submit_task(std::move(request), environment.random);
@@ -100,6 +111,9 @@ base::Status submit(const SubmitOptions& options, const Environment& environment
     return error;
   }
   ZKP_TRY(const Json task, std::move(answer));
+  for (const Json& warning : list_at(task, "warnings")) {
+    warn({text_at(warning, "pointer"), text_at(warning, "detail")});
+  }
   const std::string id = text_at(task, "task_id");
   if (options.wait || options.result.calldata || !options.result.folder.empty()) {
     return take_result(api, id, options.result, environment);
@@ -123,7 +137,7 @@ void declare_submit(CLI::App& command, SubmitOptions& options) {
   CLI::Option* inputs = command.add_option(
       "--inputs", options.inputs_file,
       "JSON file with the inputs, or - for standard input. An object with named inputs, like "
-      "circom's input.json, or with public_inputs and private_inputs");
+      "circom's input.json, or for built-in circuits with public_inputs and private_inputs");
   CLI::Option* publics =
       command.add_option("--public", options.public_inputs, "Public inputs, in order");
   command

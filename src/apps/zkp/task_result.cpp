@@ -9,6 +9,16 @@
 #include "prover/iden3/formats.h"
 
 namespace zkp::apps {
+namespace {
+
+std::vector<Output> proof_files_in(const std::filesystem::path& folder) {
+  return {
+      {folder / "proof.json", Kind::json},
+      {folder / "public.json", Kind::json},
+      {.path = folder / "verification_key.json", .kind = Kind::json, .is_verification_key = true}};
+}
+
+}  // namespace
 
 void declare_result(CLI::App& command, ResultOptions& options) {
   command.add_option("--timeout", options.timeout_s, "Maximum time to wait, in seconds")
@@ -28,8 +38,8 @@ void declare_result(CLI::App& command, ResultOptions& options) {
 
 base::Result<Json> wait_visibly(const ApiClient& api, const std::string& task_id, int timeout_s,
                                 const std::stop_token& stop) {
+  if (!ProgressLine::has_terminal()) return api.wait_for_task(task_id, timeout_s, stop);
   ProgressLine line("task " + task_id);
-  if (!line.is_shown()) return api.wait_for_task(task_id, timeout_s, stop);
   line.show(0, "submitted");
   return api.wait_for_task(task_id, timeout_s, stop, [&](const Json& task) {
     line.show(number_at(task, "progress").value_or(0), text_at(task, "status"));
@@ -55,12 +65,10 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
   if (!options.folder.empty() && !member_at(result, "proof").is_null()) {
     ZKP_TRY(const Json key,
             api.call({.target = text_at(task, "verification_key"), .stop = environment.stop}));
-    ZKP_CHECK(save_proof(result, key, options.folder));
+    std::vector<ReceiptFile> receipts;
     const std::string receipt = text_at(result, "receipt");
-    if (!receipt.empty()) {
-      ZKP_CHECK(base::write_file(std::filesystem::path(options.folder) / "receipt.jws",
-                                 base::as_bytes(receipt)));
-    }
+    if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
+    ZKP_CHECK(save_proof(result, key.dump(1) + "\n", receipts, options.folder));
   }
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));
@@ -71,17 +79,28 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
   return completed ? base::Status() : why_failed(task);
 }
 
-base::Status save_proof(const Json& result, const Json& verification_key,
-                        const std::string& folder) {
-  ZKP_CHECK(base::make_folder(folder));
-  const std::array files = {std::pair{"proof.json", &member_at(result, "proof")},
-                            std::pair{"public.json", &member_at(result, "public_signals")},
-                            std::pair{"verification_key.json", &verification_key}};
-  for (const auto& [name, json] : files) {
-    const std::string text = json->dump(1) + "\n";
-    ZKP_CHECK(base::write_file(std::filesystem::path(folder) / name, base::as_bytes(text)));
+base::Status check_proof_folder(const std::string& folder, const std::vector<std::string>& inputs) {
+  std::error_code unknown;
+  if (std::filesystem::exists(folder, unknown)) {
+    ZKP_CHECK(OutputFiles::open(proof_files_in(folder), inputs, {}));
   }
   return {};
+}
+
+base::Status save_proof(const Json& result, std::string_view verification_key,
+                        const std::vector<ReceiptFile>& receipts, const std::string& folder) {
+  const std::string proof = member_at(result, "proof").dump(1) + "\n";
+  const std::string signals = member_at(result, "public_signals").dump(1) + "\n";
+  std::vector<Output> outputs = proof_files_in(folder);
+  std::vector contents = {base::as_bytes(proof), base::as_bytes(signals),
+                          base::as_bytes(verification_key)};
+  for (const ReceiptFile& receipt : receipts) {
+    outputs.push_back({.path = std::filesystem::path(folder) / receipt.name, .mode = receipt.mode});
+    contents.push_back(base::as_bytes(receipt.text));
+  }
+  ZKP_CHECK(base::make_folder(folder));
+  ZKP_TRY(auto out, OutputFiles::open(outputs, {}, {}));
+  return out.save(contents);
 }
 
 base::Result<std::string> calldata_of(const Json& answer) {

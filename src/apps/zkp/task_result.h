@@ -5,6 +5,7 @@
 #include "apps/client/api_client.h"
 #include "apps/command/command.h"
 #include "apps/output/answer.h"
+#include "base/new_file.h"
 
 namespace zkp::apps {
 
@@ -28,9 +29,16 @@ base::Error why_failed(const Json& task);
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment);
 
-// Writes what `zkp groth16 verify` and snarkjs verify a proof with.
-base::Status save_proof(const Json& result, const Json& verification_key,
-                        const std::string& folder);
+// Finds out early whether save_proof() would refuse a folder that exists.
+base::Status check_proof_folder(const std::string& folder, const std::vector<std::string>& inputs);
+
+struct ReceiptFile {
+  std::string name, text;
+  unsigned mode = base::kPublicFileMode;
+};
+// Writes what `zkp groth16 verify` and snarkjs verify a proof with, and the receipts.
+base::Status save_proof(const Json& result, std::string_view verification_key,
+                        const std::vector<ReceiptFile>& receipts, const std::string& folder);
 
 // The arguments of the Solidity verifier for a proof, as snarkjs prints them. `answer` is a task or its result:
 // an object with `proof` and `public_signals`. invalid_argument if it has none.

@@ -3,17 +3,23 @@
 #include <string>
 
 #include "apps/command/command.h"
+#include "files/user_file.h"
 #include "prover/circuit/constraint_system.h"
+#include "prover/witness/circom/inputs.h"
 
 namespace zkp::apps {
 
 struct WitnessFiles {
-  std::string wasm;   // circom's witness program
-  std::string input;  // its inputs, JSON
+  std::string wasm = "circuit.wasm";  // circom's witness program
+  std::string input = "input.json";   // its inputs, JSON
 };
 
-// Compiles the program and runs it on the inputs. Output of the circuit's
-// log() goes to standard error.
+// Warnings go to standard error. `path` is for errors.
+base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
+                                                      const std::string& path);
+
+// Compiles the program and runs it on the inputs. The output of the
+// circuit's log() goes to standard error.
 base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,
                                                          const Environment& environment);
 

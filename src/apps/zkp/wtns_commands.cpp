@@ -1,4 +1,4 @@
-// zkp wtns calculate | check. Arguments are in the order of snarkjs.
+// zkp wtns calculate | check | export json. Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
@@ -9,28 +9,62 @@
 namespace zkp::apps {
 namespace {
 
-using base::MappedFile;
 namespace iden3 = prover::iden3;
 
 struct CalculateArguments {
   WitnessFiles files;
-  std::string witness;
+  std::string witness = "witness.wtns";
 };
 
 base::Status calculate(const CalculateArguments& arguments, const Environment& environment) {
+  ZKP_TRY(auto out,
+          OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
+                            {arguments.files.wasm, arguments.files.input}, environment.stop));
   ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
-  return base::write_file(arguments.witness, iden3::write_wtns(witness).reveal(),
-                          base::kPrivateFileMode);
+  return out.save({iden3::write_wtns(witness).reveal()});
+}
+
+struct ExportWitnessArguments {
+  std::string witness = "witness.wtns", json = "witness.json";
+};
+
+// The bytes that snarkjs writes, in pieces: the text can be several times as large as the witness.
+base::Status write_witness_json(const prover::circuit::Witness& witness,
+                                const base::Append& append) {
+  constexpr std::size_t kPieceBytes = 64 << 10;
+  base::GrowingSecret<std::uint8_t> piece;
+  const auto add = [&](std::string_view text) { piece.append(base::as_bytes(text)); };
+  add("[");
+  for (std::size_t i = 0; i < witness.size(); ++i) {
+    std::string digits = prover::field::Fr::from_standard(witness.reveal()[i]).to_decimal();
+    add(i == 0 ? "\n \"" : ",\n \"");
+    add(digits);
+    add("\"");
+    base::wipe(digits.data(), digits.size());
+    if (piece.size() >= kPieceBytes) ZKP_CHECK(append(piece.take().reveal()));
+  }
+  add("\n]");
+  return append(piece.reveal());
+}
+
+base::Status export_witness(const ExportWitnessArguments& arguments,
+                            const Environment& environment) {
+  ZKP_TRY(auto out, OutputFiles::open({{arguments.json, Kind::json, base::kPrivateFileMode}},
+                                      {arguments.witness}, environment.stop));
+  ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
+  ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
+  return out.save_pieces(
+      [&](std::size_t, const base::Append& append) { return write_witness_json(witness, append); });
 }
 
 struct CheckArguments {
-  std::string r1cs, witness;
+  std::string r1cs = "circuit.r1cs", witness = "witness.wtns";
 };
 
 base::Status check(const CheckArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto r1cs, MappedFile::open(arguments.r1cs));
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto wtns, MappedFile::open(arguments.witness));
+  ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
   if (auto status = prover::circuit::check_satisfied(system, witness); !status.ok()) {
     return about_file(arguments.witness, std::move(status).error());
@@ -48,20 +82,28 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       "Calculate a witness with circom's program; the circuit's log() output goes to standard "
       "error",
       [](CLI::App& command, CalculateArguments& arguments) {
-        command.add_option("wasm", arguments.files.wasm, "Witness program (.wasm)")->required();
-        command.add_option("input", arguments.files.input, "Inputs (JSON), - for standard input")
-            ->required();
-        command.add_option("witness", arguments.witness, "Witness to write (.wtns)")->required();
+        add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
+        add_file_argument(command, "input", arguments.files.input,
+                          "Inputs (JSON), - for standard input");
+        add_file_argument(command, "witness", arguments.witness, "Witness to write (.wtns)");
       },
       calculate);
   add_command<CheckArguments>(
       *group, chosen, "check",
       "Check that a witness satisfies a constraint system; exit status 0 if it does",
       [](CLI::App& command, CheckArguments& arguments) {
-        command.add_option("r1cs", arguments.r1cs, "Constraint system (.r1cs)")->required();
-        command.add_option("witness", arguments.witness, "Witness (.wtns)")->required();
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        add_file_argument(command, "witness", arguments.witness, "Witness (.wtns)");
       },
       check);
+  add_command<ExportWitnessArguments>(
+      *add_command_group(*group, "export", "Export a witness"), chosen, "json",
+      "All values, also the private ones, as a list of decimal numbers",
+      [](CLI::App& command, ExportWitnessArguments& arguments) {
+        add_file_argument(command, "witness", arguments.witness, "Witness (.wtns)");
+        add_file_argument(command, "out", arguments.json, "JSON file to write");
+      },
+      export_witness);
 }
 
 }  // namespace zkp::apps
