@@ -39,14 +39,15 @@ base::Status compare(const Receipt& receipt, const char* member, const std::stri
                      Read parse, Write spell) {
   if (path.empty()) return {};
   ZKP_TRY(const auto source, UserFile::open(path, Kind::json));
-  ZKP_TRY_FILE(const auto value, path, parse(source.text()));
+  const auto value = parse(source.text());
   const auto stated = parse(receipt.result.value(member, json()).dump());
-  if (stated.ok() && spell(*stated) == spell(value)) {
+  if (value.ok() && stated.ok() && spell(*stated) == spell(*value)) {
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
   }
   return Error{ErrorCode::failed_precondition,
-               fmt::format("{}: the receipt is not for this file", path)};
+               fmt::format("{}: the receipt is not for this file{}", path,
+                           value.ok() ? "" : ": " + value.error().message)};
 }
 
 // Computes the right answer to the share, and compares it with the signed one.
