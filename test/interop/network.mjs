@@ -111,7 +111,7 @@ async function checkPublishedCircuit(url, { verificationKey }) {
       zkpOk("circuit", "add", name, ...published(), "--sym", file("circuit.sym"), "--url", url);
       const { properties } = schemaOf(name);
       assert.deepEqual(Object.keys(properties).sort(), Object.keys(commitmentInputs).sort());
-      assert.deepEqual(properties.salt.type, ["string", "integer"]);
+      assert.deepEqual(properties.salt.type, ["string", "integer", "boolean"]);
     }
   });
 }
