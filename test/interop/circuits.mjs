@@ -36,7 +36,7 @@ export const circuits = {
   poseidon: { inputs: { inputs: [1, "2", "0x3"] }, wrong: { inputs: [1, 2] }, says: /inputs:? has 2 values, want 3/ },
   mimc: { inputs: { in: [5, 6], k: "7" }, wrong: { key: 1 }, says: /the circuit has no input (key|of this name)/ },
   eddsa: { inputs: eddsaInputs, wrong: { M: 1 }, says: /Assert Failed\. Error in template ForceEqualIfEnabled_\d+ line: \d+/ },
-  sha256: { inputs: { in: bitsOf("zkpproof") }, wrong: { in: bitsOf("zkpproof").with(9, -1) }, says: /\/in\/9: want a number/ },
+  sha256: { inputs: { in: bitsOf("zkpproof") }, wrong: { in: Object.assign(bitsOf("zkpproof"), { 9: "one" }) }, says: /\/in\/9: want an integer/ },
   smt: { inputs: smtInputs, wrong: { value: 2301 }, says: /Assert Failed\. Error in template ForceEqualIfEnabled_\d+ line: \d+/ },
   comparators: {
     inputs: { value: 21, low: 18, high: 99 }, wrong: { low: 100 }, says: /Assert Failed\. Error in template Between_\d+ line: 17/,
