@@ -10,6 +10,7 @@ namespace zkp::prover::ceremony {
 // smallest file that was cut from a ceremony of power 28. first_challenge_test.cpp has the formula.
 iden3::TranscriptHash first_challenge(std::uint32_t power) {
   static constexpr std::string_view kHashes[kMostPower] = {
+      // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash takes two lines
       "e809c07e01ec4d01624089c1f4009ec9ba62964e9056113d2fa6f3bfdf29ff2c"
       "c4ebcda749cd53327598cb0caac7dbe3b50cda3f75c64f87845ce6345fd964e4",  // 1
       "cbe18de1dbb2c768cc2516accddf9c75fd5e082e6e57a6a1e3d10371ec9584c2"

@@ -281,13 +281,13 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
     case Import::write_buffer_message:
       if (options_->log) {
         ZKP_TRY(const std::string text, read_message(registers));
-        log(text);
+        add_to_log(text);
       }
       break;
     case Import::show_shared_memory:
       if (options_->log) {
         ZKP_TRY(const Limbs value, read<Limbs>(image_->buffer_address));
-        log(field::reduce_once(value, field::Fr::kModulus));
+        add_to_log(field::reduce_once(value, field::Fr::kModulus));
       }
       break;
     case Import::error:
@@ -296,7 +296,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
     case Import::log:
       if (options_->log) {
         ZKP_TRY(const Element value, read<Element>(arguments[0]));
-        log(value.standard());
+        add_to_log(value.standard());
       }
       break;
     case Import::ignored:
@@ -321,7 +321,7 @@ base::Result<std::string> Machine::read_message(std::uint64_t* registers) {
 }
 
 // Texts and numbers of one call of log() are separated by spaces. A line feed ends the line.
-void Machine::log(std::string_view text) {
+void Machine::add_to_log(std::string_view text) {
   if (text == "\n") {
     options_->log(line_);
     line_.clear();
@@ -331,9 +331,9 @@ void Machine::log(std::string_view text) {
   }
 }
 
-void Machine::log(const Limbs& number) {
-  log(field::Fr::from_standard(number).to_decimal());
-  if (!image_->logs_texts) log("\n");
+void Machine::add_to_log(const Limbs& number) {
+  add_to_log(field::Fr::from_standard(number).to_decimal());
+  if (!image_->logs_texts) add_to_log("\n");
 }
 
 }  // namespace zkp::prover::witness

@@ -64,8 +64,8 @@ class Machine {
   base::Status import(Import import, const std::array<std::uint32_t, 3>& arguments,
                       std::uint64_t* registers);
   base::Result<std::string> read_message(std::uint64_t* registers);
-  void log(std::string_view text);
-  void log(const Limbs& number);
+  void add_to_log(std::string_view text);
+  void add_to_log(const Limbs& number);
 
   const Image* image_;
   const MachineOptions* options_;
