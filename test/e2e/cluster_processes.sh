@@ -45,7 +45,8 @@ run_compromised_worker() {
   # shellcheck disable=SC2154 # run-tests.sh sets $work
   ZKP_ESCAPE_FOLDER=${ZKP_CLUSTER_DIR:-build/cluster}/worker-1 ZKP_ESCAPE_FILE=$work/attacker ZKP_ESCAPE_PROCESS=$$ \
     ZKP_ESCAPE_SERVERS="127.0.0.1:8080 127.0.0.1:7000 127.0.0.1:8090" \
-    LD_PRELOAD=$(realpath "${ZKP_BIN_DIR:-build/release/bin}/zkp-escape.so") scripts/cluster start worker-1
+    LD_LIBRARY_PATH=$(realpath "${ZKP_BIN_DIR:-build/release/bin}") LD_PRELOAD=zkp-escape.so \
+    scripts/cluster start worker-1
   wait_for 30 node_ended worker-1
   node_log worker-1 | tail -n "+$((log + 1))"
 }

@@ -124,8 +124,8 @@ def test_doctor():
 def test_completion():
     """Types a part of a word, then TAB, and then Enter: the shell shows or uses the whole word."""
     start = {
-        "bash": (["bash", "--norc", "-i"], f"PATH={os.path.dirname(ZKP)}:$PATH; source <(zkp completion bash)"),
-        "zsh": (["zsh", "-f", "-i"], f"PATH={os.path.dirname(ZKP)}:$PATH; autoload -U compinit; compinit -u -D; "
+        "bash": (["bash", "--norc", "-i"], f"PATH='{os.path.dirname(ZKP)}':$PATH; source <(zkp completion bash)"),
+        "zsh": (["zsh", "-f", "-i"], f"PATH='{os.path.dirname(ZKP)}':$PATH; autoload -U compinit; compinit -u -D; "
                 "source <(zkp completion zsh)"),
     }
     for shell, (words, preparation) in start.items():
@@ -149,7 +149,7 @@ def test_completion():
         return
     answer = subprocess.run(
         ["fish", "--no-config", "-c",
-         f"fish_add_path -gP {os.path.dirname(ZKP)}; zkp completion fish | source; complete -C 'zkp proof s'"],
+         f"fish_add_path -gP '{os.path.dirname(ZKP)}'; zkp completion fish | source; complete -C 'zkp proof s'"],
         capture_output=True, text=True, timeout=PATIENCE)
     check("completion in fish", "submit\tSubmit a task" in answer.stdout, answer.stdout + answer.stderr)
 

@@ -193,7 +193,7 @@ std::vector<Attempt> at_processes(const Targets& targets) {
       {"trace another process", [=] { return can_trace(process); }},
       {"read another process", [=] { return can_inspect(process); }},
       {"slow down another process",
-       [=] { return ::setpriority(PRIO_PROCESS, static_cast<id_t>(process), 1) == 0; }},
+       [=] { return ::setpriority(PRIO_PROCESS, static_cast<id_t>(process), 19) == 0; }},
       {"allow core dumps", [] { return ::prctl(PR_SET_DUMPABLE, 1) == 0; }},
       {"type into the terminal",
        [] { return is_permitted(::ioctl(STDERR_FILENO, TIOCSTI, nullptr)); }},

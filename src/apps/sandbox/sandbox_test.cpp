@@ -71,7 +71,10 @@ class SandboxTest : public testing::Test {
  protected:
   void SetUp() override {
     ASSERT_TRUE(base::write_file(file_, {}).ok());
-    std::thread([this] { has_landlock_ = restrict_access({}).ports; }).join();
+    std::thread([this] {
+      ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);  // or only root could use Landlock
+      landlock_ = restrict_access({});
+    }).join();
   }
   // Confines a thread of its own, and runs in it.
   void run_in_sandbox(const std::function<void()>& run) {
@@ -97,11 +100,11 @@ class SandboxTest : public testing::Test {
   const base::TemporaryFolder folder_;
   const std::filesystem::path worker_ = folder_.path() / "worker", file_ = folder_.path() / "file",
                               readable_ = folder_.path() / "certificates";
-  bool has_landlock_ = false;  // with ports
+  Landlocked landlock_;  // what this kernel can restrict
 };
 
 TEST_F(SandboxTest, NothingElseIsWithinReach) {
-  if (!has_landlock_) GTEST_SKIP() << "this kernel is older than Linux 6.7, or has no Landlock";
+  if (!landlock_.ports) GTEST_SKIP() << "this kernel is older than Linux 6.7, or has no Landlock";
   run_in_sandbox([&] { EXPECT_THAT(escape(targets()), IsEmpty()); });
 }
 
@@ -149,7 +152,7 @@ TEST_F(SandboxTest, WhatTheProcessNeedsIsWithinReach) {
     EXPECT_TRUE(base::remove_file(worker_ / "results/1").ok());
     EXPECT_FALSE(base::write_file(readable_ / "node.crt", {}).ok());
     EXPECT_TRUE(coordinator_.accepts_connections());
-    EXPECT_FALSE(server_.accepts_connections() && has_landlock_);
+    EXPECT_FALSE(server_.accepts_connections() && landlock_.ports);
     const Server own;  // listens
     std::thread([&] { EXPECT_EQ(base::read_file(readable_ / "node.crt").value(), "old"); }).join();
   });
@@ -171,7 +174,7 @@ TEST_F(SandboxTest, NamesNeedNameServers) {
             .ok());
     EXPECT_TRUE(base::read_file("/etc/hosts").ok());
     EXPECT_GE(base::Descriptor(::socket(AF_INET, SOCK_DGRAM, 0)).get(), 0);
-    EXPECT_EQ(base::read_file("/etc/passwd").ok(), !has_landlock_);
+    EXPECT_EQ(base::read_file("/etc/passwd").ok(), !landlock_.files);
   }).join();
 }
 

@@ -48,7 +48,7 @@ TEST_F(Certificates, OpenSslAcceptsThemForWhatTheRoleMayDo) {
 
     const std::string text = openssl("x509 -noout -text -in " + (node / kCertificateFile).native());
     EXPECT_THAT(text, HasSubstr("URI:" + to_uri(identity)));
-    EXPECT_THAT(text, HasSubstr("Subject: CN = " + identity.id));
+    EXPECT_THAT(text, testing::ContainsRegex("Subject: CN ?= ?" + identity.id));
     EXPECT_THAT(text, HasSubstr("ASN1 OID: prime256v1"));
     EXPECT_THAT(text, HasSubstr("CA:FALSE"));
     const auto certificate =

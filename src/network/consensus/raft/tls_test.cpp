@@ -174,7 +174,7 @@ TEST_F(Tls, OpenSslConnectsWithTls13Only) {
   };
   const std::string text = connect("-tls1_3");
   EXPECT_THAT(text, HasSubstr("Protocol version: TLSv1.3"));
-  EXPECT_THAT(text, HasSubstr("Peer certificate: CN = coordinator-1"));
+  EXPECT_THAT(text, testing::ContainsRegex("Peer certificate: CN ?= ?coordinator-1"));
   EXPECT_THAT(text, HasSubstr("Verification: OK"));
   EXPECT_THAT(connect("-tls1_2"), HasSubstr("alert protocol version"));
 }
