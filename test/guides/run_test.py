@@ -30,6 +30,9 @@ class RunTest(unittest.TestCase):
     def test_fails_with_the_first_command_that_fails(self):
         self.assert_fails("```sh\nfalse\necho later\n```\n", "+ false")
 
+    def test_fails_if_readers_would_install_what_is_not_published(self):
+        self.assert_fails("```sh\nnpm install zkp-network\n```\n", "+ npm install zkp-network")
+
     def test_fails_at_wrong_snippets(self):
         self.assert_fails("```json\n{]\n```\n", "Expecting property name")
         self.assert_fails("```\nls\n```\n", "expected a block in a language")
