@@ -12,6 +12,9 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds kPingEvery{1'000}, kPingTimeout{2'000};
 constexpr milliseconds kLeastReconnect{50}, kMostReconnect{1'000};
+// A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
+// This leaves time to ask a second server, which resolvers do after 5 s.
+constexpr std::chrono::milliseconds kLookupTimeout{6000};
 
 int count(milliseconds duration) { return static_cast<int>(duration.count()); }
 
@@ -26,6 +29,7 @@ ChannelFactory open_channels(const Certificates& certificates) {
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, count(kLeastReconnect));
   arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, count(kMostReconnect));
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, count(kMostReconnect));
+  arguments.SetInt(GRPC_ARG_DNS_ARES_QUERY_TIMEOUT_MS, count(kLookupTimeout));
   arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // channels do not share connections
   if (certificates != nullptr) arguments.SetSslTargetNameOverride(certificates::kCoordinatorName);
   return [certificates, arguments](const std::string& address) {
