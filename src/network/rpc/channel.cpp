@@ -14,7 +14,7 @@ constexpr milliseconds kPingEvery{1'000}, kPingTimeout{2'000};
 constexpr milliseconds kLeastReconnect{50}, kMostReconnect{1'000};
 // A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
 // This leaves time to ask a second server, which resolvers do after 5 s.
-constexpr std::chrono::milliseconds kLookupTimeout{6000};
+constexpr milliseconds kLookupTimeout{6'000};
 
 int count(milliseconds duration) { return static_cast<int>(duration.count()); }
 
