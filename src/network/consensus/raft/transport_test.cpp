@@ -1,11 +1,11 @@
 #include "network/consensus/raft/transport.h"
 
 #include <list>
-#include <optional>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/descriptor.h"
 #include "base/random.h"
 #include "network/consensus/raft/test_connection.h"
 
@@ -139,26 +139,35 @@ TEST(Transport, RefusesAPortThatIsTaken) {
   cluster.put("worker-1", kDraining);
 }
 
-// A free port for IPv4 or IPv6. nullopt if the machine does not support that.
-std::optional<std::string> free_port_of(int family) {
-  const int socket = ::socket(family, SOCK_STREAM, 0);
-  if (socket < 0) return std::nullopt;
-  sockaddr_storage address{};
-  address.ss_family = static_cast<sa_family_t>(family);
-  if (family == AF_INET6) {
-    reinterpret_cast<sockaddr_in6*>(&address)->sin6_addr = in6addr_loopback;
-  } else {
-    reinterpret_cast<sockaddr_in*>(&address)->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+// A port of the loopback address that the kernel gives to no other socket while this lives.
+// A node can still listen there, since both sockets have SO_REUSEADDR.
+class ReservedPort {
+ public:
+  explicit ReservedPort(sa_family_t family) : socket_(::socket(family, SOCK_STREAM, 0)) {
+    sockaddr_storage address{.ss_family = family};
+    if (family == AF_INET6) {
+      reinterpret_cast<sockaddr_in6*>(&address)->sin6_addr = in6addr_loopback;
+    } else {
+      reinterpret_cast<sockaddr_in*>(&address)->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    }
+    socklen_t size = family == AF_INET6 ? sizeof(sockaddr_in6) : sizeof(sockaddr_in);
+    const int reuse = 1;
+    if (::setsockopt(socket_.get(), SOL_SOCKET, SO_REUSEADDR, &reuse, sizeof reuse) == 0 &&
+        ::bind(socket_.get(), reinterpret_cast<sockaddr*>(&address), size) == 0 &&
+        ::getsockname(socket_.get(), reinterpret_cast<sockaddr*>(&address), &size) == 0) {
+      number_ = ntohs(reinterpret_cast<sockaddr_in*>(&address)->sin_port);
+    }
   }
-  socklen_t size = family == AF_INET6 ? sizeof(sockaddr_in6) : sizeof(sockaddr_in);
-  std::optional<std::string> port;
-  if (::bind(socket, reinterpret_cast<sockaddr*>(&address), size) == 0 &&
-      ::getsockname(socket, reinterpret_cast<sockaddr*>(&address), &size) == 0) {
-    port = std::to_string(ntohs(reinterpret_cast<sockaddr_in*>(&address)->sin_port));
+  // False if the machine does not support the family.
+  explicit operator bool() const { return number_ != 0; }
+  [[nodiscard]] std::string at(const std::string& host) const {
+    return host + ":" + std::to_string(number_);
   }
-  ::close(socket);
-  return port;
-}
+
+ private:
+  base::Descriptor socket_;
+  int number_ = 0;
+};
 
 // Two nodes can agree only if each reaches the other.
 void expect_agreement_of(const std::string& first, const std::string& second) {
@@ -167,22 +176,22 @@ void expect_agreement_of(const std::string& first, const std::string& second) {
   cluster.options(2).self.raft_address = second;
   const std::vector<Member> members{cluster.member(1), cluster.member(2)};
   for (const int node : {1, 2}) cluster.options(node).bootstrap_members = members;
-  cluster.start_all();
+  ASSERT_NO_FATAL_FAILURE(cluster.start_all());
   cluster.put("worker-1", kDraining);
   EXPECT_TRUE(cluster.eventually_agree(
       [](const Agreement& agreement) { return agreement.workers.contains("worker-1"); }));
 }
 
 TEST(Transport, ReachesMembersByName) {
-  const auto first = free_port_of(AF_INET), second = free_port_of(AF_INET);
+  const ReservedPort first(AF_INET), second(AF_INET);
   ASSERT_TRUE(first && second);
-  expect_agreement_of("localhost:" + *first, "localhost:" + *second);
+  expect_agreement_of(first.at("localhost"), second.at("localhost"));
 }
 
 TEST(Transport, ReachesMembersOverIPv6) {
-  const auto first = free_port_of(AF_INET6), second = free_port_of(AF_INET6);
+  const ReservedPort first(AF_INET6), second(AF_INET6);
   if (!first || !second) GTEST_SKIP() << "this machine has no IPv6 loopback";
-  expect_agreement_of("[::1]:" + *first, "[::1]:" + *second);
+  expect_agreement_of(first.at("[::1]"), second.at("[::1]"));
 }
 
 }  // namespace
