@@ -46,7 +46,7 @@ const application = (artifacts) => `
   }
 `;
 
-// npm's `overrides` replace a package everywhere below: the one changed line.
+// npm's `overrides` replace a package everywhere below: the one changed line. Debian's npm 9.2 refuses a file there.
 function install(folder, dependencies, overrides = {}) {
   const semaphore = Object.fromEntries(
     ["identity", "group", "proof"].map((name) => [`@semaphore-protocol/${name}`, "4.14.3"]),
@@ -56,7 +56,7 @@ function install(folder, dependencies, overrides = {}) {
     file(`${folder}/package.json`),
     JSON.stringify({ dependencies: { ...semaphore, ...dependencies }, overrides }),
   );
-  execFileSync("npm", ["install", "--no-audit", "--no-fund", "--loglevel=error"], {
+  execFileSync("npx", ["--yes", "npm@10", "install", "--no-audit", "--no-fund", "--loglevel=error"], {
     cwd: file(folder),
     stdio: "inherit",
   });
