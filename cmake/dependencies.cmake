@@ -30,7 +30,8 @@ endif()
 
 if(ZKP_CCACHE)
   set(CMAKE_C_COMPILER_LAUNCHER ${ZKP_CCACHE})
-  # As its manual wants it for precompiled headers.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
+  # As its manual wants it for precompiled headers. In its depend mode, a miss does not also run the preprocessor.
+  # The compiler is faster with large pages.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${ZKP_CCACHE})
 endif()

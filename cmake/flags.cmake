@@ -6,6 +6,7 @@ set(ZKP_QUICK -O1)
 if(CMAKE_BUILD_TYPE STREQUAL Debug)
   set(ZKP_QUICK -O0)
 endif()
+set(ZKP_TEST_LINES $<$<CONFIG:Release>:-g0>)  # tests need line tables only for the reports of sanitizers
 
 add_compile_options(
   -Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual

@@ -27,32 +27,42 @@ function(zkp_target_name module out)
   set(${out} "${name}" PARENT_SCOPE)
 endfunction()
 
-# zkp_precompile(TARGET LIBRARIES ... HEADERS ...): precompiled headers, shared by all targets that have the same ones and
-# the same options. A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
+# zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
+# A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
 function(zkp_precompile target)
-  cmake_parse_arguments(ARG "" "" "LIBRARIES;HEADERS" ${ARGN})
+  # What most files include, directly or not.
+  set(headers
+    <algorithm> <array> <atomic> <chrono> <condition_variable> <filesystem> <fstream> <functional> <future> <map> <memory>
+    <mutex> <optional> <ranges> <set> <span> <stop_token> <string> <string_view> <thread> <unordered_map> <variant> <vector>
+    <fmt/format.h> ${CMAKE_SOURCE_DIR}/cmake/instances.h)
+  set(libraries fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json)
+  # These headers have static objects, so they are only for targets that use their libraries.
+  if(target MATCHES "^(services_(worker|coordinator|gateway|second_system|simulation)|zkp-(network|coord|worker|api))")
+    list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
+    list(APPEND libraries asio gRPC::grpc++)
+  elseif(target MATCHES "^(apps_|zkp$|zkp-load)" AND NOT target MATCHES "^apps_sandbox")
+    list(APPEND headers <CLI/CLI.hpp>)
+    list(APPEND libraries CLI11::CLI11)
+  endif()
+  if("${ARGN}" STREQUAL "TEST")
+    list(APPEND headers <gmock/gmock.h> <gtest/gtest.h> <rapidcheck.h>)
+    list(APPEND libraries GTest::gmock)
+  endif()
   get_target_property(options ${target} COMPILE_OPTIONS)
   if(NOT options)
     set(options)
   endif()
-  string(MD5 key "${ARG_HEADERS} ${options}")
+  string(MD5 key "${headers} ${options}")
   string(SUBSTRING "precompiled_${key}" 0 20 shared)
   if(NOT TARGET ${shared})
     file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
     add_library(${shared} OBJECT ${CMAKE_BINARY_DIR}/precompiled/${shared}.cpp)
     target_compile_options(${shared} PRIVATE ${options})
-    target_link_libraries(${shared} PRIVATE fmt::fmt spdlog::spdlog ${ARG_LIBRARIES})
-    target_precompile_headers(${shared} PRIVATE ${ARG_HEADERS})
+    target_link_libraries(${shared} PRIVATE ${libraries})
+    target_precompile_headers(${shared} PRIVATE ${headers})
   endif()
   target_precompile_headers(${target} REUSE_FROM ${shared})
 endfunction()
-
-# What most files include, directly or not.
-set(ZKP_HEADERS
-  <algorithm> <array> <atomic> <chrono> <condition_variable> <filesystem> <functional> <future> <map> <memory> <mutex>
-  <optional> <ranges> <set> <span> <stop_token> <string> <string_view> <thread> <unordered_map> <variant> <vector>
-  <fmt/format.h>)
-set(ZKP_TEST_HEADERS ${ZKP_HEADERS} <gmock/gmock.h> <gtest/gtest.h> <rapidcheck.h>)
 
 function(zkp_module module)
   cmake_parse_arguments(ARG "" "" "DEPS;TEST_DEPS" ${ARGN})
@@ -99,15 +109,15 @@ function(zkp_module module)
       target_link_options(${name} PUBLIC --coverage)
     endif()
     target_compile_options(${name} PRIVATE ${level})
-    zkp_precompile(${name} HEADERS ${ZKP_HEADERS})
+    zkp_precompile(${name})
   endif()
 
   if(tests)
     add_executable(${name}_test ${tests})
     target_link_libraries(${name}_test PRIVATE ${name} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${ARG_TEST_DEPS})
     target_compile_definitions(${name}_test PRIVATE ZKP_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_compile_options(${name}_test PRIVATE ${test_level})
-    zkp_precompile(${name}_test HEADERS ${ZKP_TEST_HEADERS} LIBRARIES GTest::gmock)
+    target_compile_options(${name}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
+    zkp_precompile(${name}_test TEST)
     zkp_register_tests(${name}_test ${module})
   endif()
 
@@ -144,7 +154,7 @@ function(zkp_program program)
   endforeach()
   target_include_directories(${program} PRIVATE ${CMAKE_SOURCE_DIR}/src)
   target_compile_options(${program} PRIVATE ${ZKP_QUICK})
-  zkp_precompile(${program} HEADERS ${ZKP_HEADERS})
+  zkp_precompile(${program})
 endfunction()
 
 # zkp_protocol(NAME ROOT files ...): the C++ of .proto files below ROOT, messages and gRPC services, as a library.
@@ -167,7 +177,7 @@ function(zkp_protocol name root)
   add_library(${name} STATIC ${generated})
   set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)  # protoc uses the same names in each file
   target_include_directories(${name} SYSTEM PUBLIC ${folder})
-  target_compile_options(${name} PRIVATE -w)
+  target_compile_options(${name} PRIVATE -w ${ZKP_QUICK})
   target_link_libraries(${name} PUBLIC gRPC::grpc++ protobuf::libprotobuf)
 endfunction()
 

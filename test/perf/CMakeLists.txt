@@ -3,11 +3,15 @@ add_library(perf STATIC bodies.cpp client.cpp load.cpp percentiles.cpp report.cp
 target_include_directories(perf PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(perf PUBLIC base asio nlohmann_json::nlohmann_json)
 target_compile_options(perf PRIVATE ${ZKP_QUICK})
+zkp_precompile(perf)
 
 add_executable(zkp-load main.cpp)
 target_link_libraries(zkp-load PRIVATE perf CLI11::CLI11)
+target_compile_options(zkp-load PRIVATE ${ZKP_QUICK})
+zkp_precompile(zkp-load)
 
 add_executable(perf_test percentiles_test.cpp bodies_test.cpp load_test.cpp)
 target_link_libraries(perf_test PRIVATE perf GTest::gmock GTest::gtest_main)
-target_compile_options(perf_test PRIVATE -O0)
+target_compile_options(perf_test PRIVATE -O0 ${ZKP_TEST_LINES})
+zkp_precompile(perf_test TEST)
 zkp_register_tests(perf_test perf)
