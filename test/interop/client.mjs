@@ -109,6 +109,7 @@ async function checkReceipts(url, ca) {
       [{ ...made, circuit: "other@1" }, ca, /another circuit/],
       [{ ...made, taskId: randomUUID() }, ca, /another task/],
       [{ ...made, receipt: changed }, ca, /signature/],
+      [{ ...made, receipt: `${Buffer.from('{"format": 3}').toString("base64url")}..` }, ca, /has format 3/],
       [{ ...made, receipt: "a.b.c" }, ca, /no receipt/],
       [{ ...made, receipt: `${made.receipt}.more` }, ca, /no receipt/],
       [{ ...made, receipt: `${made.receipt}!` }, ca, /no receipt/],

@@ -6,7 +6,9 @@
 #include <mutex>
 #include <thread>
 
+#include "network/rpc/protocol.h"
 #include "network/rpc/status.h"
+#include "zkp/v1/administration.grpc.pb.h"
 #include "zkp/v1/worker.grpc.pb.h"
 
 namespace zkp::network::rpc {
@@ -120,6 +122,15 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
   grpc::Status status_;
 };
 
+// If the coordinator does not answer, its stream fails, too, and with a better reason.
+base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
+  grpc::ClientContext context;
+  context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(1));
+  v1::ClusterDescription description;
+  const bool answers = v1::Administration::Stub(channel).Describe(&context, {}, &description).ok();
+  return answers ? check_protocol(description) : base::Status();
+}
+
 class GrpcLink final : public CoordinatorLink {
  public:
   GrpcLink(Options options, LinkHandler& handler)
@@ -218,7 +229,9 @@ class GrpcLink final : public CoordinatorLink {
 
   // Connects, and returns when the stream has ended.
   void run_stream(const std::string& address, const std::stop_token& stop) {
-    const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(options_.make_channel(address));
+    const auto channel = options_.make_channel(address);
+    if (options_.asks_for_protocol && !understands(ask_for_protocol(channel))) return;
+    const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(channel);
     ClientStream stream(
         [this](v1::Instruction instruction) { return on_instruction(std::move(instruction)); });
     {
@@ -240,7 +253,21 @@ class GrpcLink final : public CoordinatorLink {
     handler_.on_disconnected(reason);
   }
 
+  // Another protocol counts as a refusal.
+  bool understands(const base::Status& protocol) {
+    if (protocol.ok()) return true;
+    v1::Instruction refusal;
+    refusal.mutable_refused()->set_reason(protocol.error().message);
+    handler_.on_instruction(std::move(refusal));
+    const std::lock_guard lock(mutex_);
+    refused_ = true;
+    return false;
+  }
+
   bool on_instruction(v1::Instruction instruction) {
+    if (instruction.has_welcome() && !understands(check_protocol(instruction.welcome()))) {
+      return false;
+    }
     {
       const std::lock_guard lock(mutex_);
       if (instruction.has_welcome()) welcomed_ = true;

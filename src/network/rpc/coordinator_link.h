@@ -32,6 +32,8 @@ class CoordinatorLink {
   struct Options {
     std::vector<std::string> coordinators;  // addresses, tried in turn. A Redirect has priority
     ChannelFactory make_channel;
+    // Before each stream, find out whether the coordinator speaks protocol 1. With TLS, none does.
+    bool asks_for_protocol = false;
     std::chrono::milliseconds least_back_off{50}, most_back_off{2000};
     // The pause before the next attempt: an eighth of the time without a leader, within the two
     // limits. With exponential back-off, a worker that just missed the new leader would wait again

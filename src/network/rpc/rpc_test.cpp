@@ -4,6 +4,7 @@
 
 #include "base/sha256.h"
 #include "network/rpc/administration_client.h"
+#include "network/rpc/protocol.h"
 #include "network/rpc/status.h"
 #include "network/rpc/test_peers.h"
 #include "zkp/v1/worker.grpc.pb.h"
@@ -105,6 +106,31 @@ TEST_F(Rpc, ARefusedWorkerHearsWhyAndTriesAgain) {
   const auto link = connect(worker);
   ASSERT_TRUE(worker.wait_for_instructions(2));
   EXPECT_EQ(worker.seen.copy().instructions[1].refused().reason(), "another one is there");
+}
+
+TEST_F(Rpc, AWorkerLeavesALeaderOfAnotherProtocol) {
+  leader.answer = [](Session& session) {
+    v1::Instruction welcome, assign;
+    welcome.mutable_welcome()->set_protocol(3);
+    assign.mutable_assign();
+    session.send(std::move(welcome));
+    session.send(std::move(assign));
+  };
+  Worker worker;
+  const auto link = connect(worker);
+  ASSERT_TRUE(worker.wait_for_instructions(2));
+  const Worker::Seen seen = worker.seen.copy();
+  for (const v1::Instruction& instruction : seen.instructions) {
+    EXPECT_THAT(instruction.refused().reason(), testing::HasSubstr("the coordinator protocol 3"));
+  }
+}
+
+TEST(Protocol, ACoordinatorThatDoesNotTellItsTimeSpeaksTheFirst) {
+  v1::ClusterDescription description;
+  EXPECT_THAT(check_protocol(description).error().message,
+              testing::HasSubstr("the coordinator protocol 1"));
+  description.set_unix_time_ms(1);
+  EXPECT_TRUE(check_protocol(description).ok());
 }
 
 TEST(Link, WaitsTwiceAsLongAfterEachRefusal) {

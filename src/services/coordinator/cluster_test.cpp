@@ -1,3 +1,4 @@
+#include "network/rpc/protocol.h"
 #include "network/store/random_faults.h"
 #include "prover/circuit/inputs_json.h"
 #include "prover/groth16/prove.h"
@@ -159,6 +160,7 @@ network::task::Task CoordinatorTest::wait_for(const TaskId& id, network::task::S
 
 v1::Hello CoordinatorTest::hello(const std::string& worker, std::uint32_t slots) {
   v1::Hello hello;
+  hello.set_protocol(network::rpc::kProtocol);
   hello.set_worker_id(worker);
   hello.set_slots(slots);
   hello.set_memory_bytes(std::uint64_t{1} << 40);

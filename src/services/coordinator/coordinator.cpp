@@ -9,6 +9,7 @@
 
 #include "base/log.h"
 #include "network/certificates/rejection_log.h"
+#include "network/rpc/protocol.h"
 #include "services/coordinator/cluster_state.h"
 #include "services/coordinator/leader_work.h"
 #include "services/coordinator/messages.h"
@@ -259,6 +260,11 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       redirect(session);
       return;
     }
+    if (const base::Status understood = rpc::check_protocol(hello); !understood.ok()) {
+      session->send(write_refused(understood.error().message));
+      reject(session, understood.error());
+      return;
+    }
     auto joined = read_hello(hello);
     if (!joined.ok()) {
       reject(session, joined.error());
@@ -446,6 +452,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   v1::Instruction write_welcome() const {
     v1::Instruction instruction;
     v1::Welcome& welcome = *instruction.mutable_welcome();
+    welcome.set_protocol(rpc::kProtocol);
     welcome.set_term(term_.value);
     welcome.set_heartbeat_ms(static_cast<std::uint32_t>(options_.scheduler.heartbeat.count()));
     welcome.set_lease_ms(static_cast<std::uint32_t>(options_.scheduler.lease().count()));

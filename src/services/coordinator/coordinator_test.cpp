@@ -66,6 +66,24 @@ TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
   there->wait_until_closed();
 }
 
+TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
+  const auto coordinator = lead(1);
+  v1::WorkerEvent event;
+  v1::Hello& said = *event.mutable_hello() = hello("worker-1");
+  for (const auto& [protocol, reason] :
+       {std::pair{3U, "protocol 3, and the coordinator protocol 2. Upgrade the coordinator"},
+        {0U, "protocol 1, and the coordinator protocol 2. Upgrade the worker"}}) {
+    const auto refused = std::make_shared<TestWorker>();
+    said.set_protocol(protocol);
+    say(*coordinator, refused, event);
+    EXPECT_THAT(refused->next(v1::Instruction::kRefused).refused().reason(),
+                testing::EndsWith(reason));
+    refused->wait_until_closed();
+  }
+  said.set_process_id("of release 2");
+  (void)join(*coordinator, said);
+}
+
 TEST_F(CoordinatorTest, AProcessThatFellSilentGivesWayToAnotherOne) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);

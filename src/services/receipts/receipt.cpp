@@ -7,6 +7,7 @@
 
 #include "base/base64.h"
 #include "base/file.h"
+#include "base/format_version.h"
 #include "base/json/json_text.h"
 #include "base/secret_file.h"
 #include "network/certificates/authority.h"
@@ -39,8 +40,12 @@ Error no_receipt(const std::string& why) {
   return {ErrorCode::invalid_argument, "this is no receipt: " + why};
 }
 
-// The certificate in the header {"alg": "EdDSA", "x5c": [BASE64]}.
+// The certificate in the header {"alg": "EdDSA", "x5c": [BASE64]}. Formats after 2, which is the
+// first, have their number in the member "format".
 base::Result<certificates::Certificate> read_header(const json& header) {
+  if (header.contains("format") && header["format"].is_number_unsigned() && header["format"] > 2) {
+    return base::unknown_format("the receipt", header["format"].get<std::uint64_t>(), 2);
+  }
   const json x5c = header.is_object() ? header.value("x5c", json()) : json();
   if (header.size() != 2 || header.value("alg", json()) != kAlgorithm || !x5c.is_array() ||
       x5c.size() != 1 || !x5c[0].is_string()) {

@@ -135,6 +135,11 @@ TEST_F(ReceiptTest, ARenewedCertificateIsForTheSameKey) {
   EXPECT_TRUE(verify(before).ok());
 }
 
+TEST_F(ReceiptTest, ALaterFormatIsNamed) {
+  const std::string header = base::to_base64url(base::as_bytes(R"({"format": 3})"));
+  EXPECT_THAT(verify_receipt(header + "..", "").error().message, HasSubstr("has format 3"));
+}
+
 TEST_F(ReceiptTest, ErrorsSayWhichFileIsWrong) {
   const auto folder = worker();
   const auto code_of = [](const auto& result) { return result.error().code; };

@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "network/rpc/protocol.h"
+
 namespace zkp::services::worker {
 namespace {
 
@@ -77,6 +79,7 @@ v1::WorkerEvent write_message(const machine::Message& message) {
 
 v1::Hello write_hello(const scheduler::WorkerJoined& hello) {
   v1::Hello message;
+  message.set_protocol(network::rpc::kProtocol);
   message.set_worker_id(hello.worker.value);
   message.set_version(hello.version);
   message.set_kernels(hello.kernels);

@@ -38,8 +38,8 @@ std::map<AttemptRef, AttemptResult> Outbox::read() const {
     if (result.ok()) {
       results.insert(*std::move(result));
     } else {
-      base::log_warning("removing {}: {}", entry.path().string(), result.error().message);
-      std::filesystem::remove(entry.path(), error);
+      base::log_warning("{} is not sent, and stays: {}", entry.path().string(),
+                        result.error().message);
     }
   }
   return results;

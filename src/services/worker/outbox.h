@@ -15,7 +15,7 @@ class Outbox {
   // Makes the folder.
   static base::Result<Outbox> open(const std::filesystem::path& folder);
 
-  // What earlier processes left. Removes a file that cannot be read, with a warning.
+  // What earlier processes left. A file that cannot be read stays, with a warning.
   [[nodiscard]] std::map<AttemptRef, AttemptResult> read() const;
 
   // The result is on disk when it returns without an error.

@@ -38,13 +38,13 @@ TEST(Outbox, ADiskThatFailsChangesNothing) {
       folder.path(), [&] { return outbox.write(ref, network::task::Proof{"another", "[]"}); });
 }
 
-TEST(Outbox, RemovesAFileThatCannotBeRead) {
+TEST(Outbox, KeepsAFileThatCannotBeRead) {
   const base::TemporaryFolder folder;
   const Outbox outbox = Outbox::open(folder.path()).value();
   const auto broken = folder.path() / "broken.result";
   std::ofstream(broken) << "\xff";
   EXPECT_TRUE(outbox.read().empty());
-  EXPECT_FALSE(std::filesystem::exists(broken));
+  EXPECT_TRUE(std::filesystem::exists(broken));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "base/base64.h"
+#include "base/format_version.h"
 #include "base/log.h"
 #include "network/rpc/statement_message.h"
 #include "services/worker/circuit_cache.h"
@@ -417,6 +418,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 base::Result<std::unique_ptr<Worker>> Worker::start(WorkerOptions options,
                                                     const WorkerPorts& ports) {
   ZKP_ASSERT(options.slots > 0 && options.threads > 0);
+  constexpr std::uint64_t kFolderFormat = 2;
+  ZKP_CHECK(base::claim_folder_format(options.data_dir, "worker", kFolderFormat));
   ZKP_TRY(Outbox outbox, Outbox::open(options.data_dir / "results"));
   auto worker = std::make_unique<GrpcWorker>(std::move(options), ports, std::move(outbox));
   ZKP_CHECK(worker->open());

@@ -26,7 +26,8 @@ function read(receipt: string) {
   try {
     const parts = receipt.split(".");
     const [header, payload, signature] = parts.map(decode);
-    const { alg, x5c } = JSON.parse(header.toString());
+    const { alg, x5c, format = 2 } = JSON.parse(header.toString());
+    if (format > 2) throw wrong(`the receipt has format ${format}, and this package knows formats up to 2`);
     const stated = JSON.parse(payload.toString());
     if (parts.length !== 3 || typeof stated.worker !== "string") throw new Error("parts are missing");
     const certificate = new X509Certificate(Buffer.from(x5c[0], "base64"));
@@ -36,7 +37,7 @@ function read(receipt: string) {
       verify(null, Buffer.from(parts.slice(0, 2).join(".")), certificate.publicKey, signature);
     return { isSigned, certificate, stated };
   } catch (cause) {
-    throw wrong("this is no receipt", cause);
+    throw cause instanceof ZkpError ? cause : wrong("this is no receipt", cause);
   }
 }
 

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "base/random.h"
+#include "base/sha256.h"
 #include "network/consensus/raft/address.h"
 #include "network/consensus/raft/hello.h"
 #include "network/consensus/raft/raft.h"
@@ -111,6 +112,17 @@ TEST(Records, NameCommandsOfAnotherVersion) {
   const auto command = decode_command(encode_snapshot({}));
   ASSERT_FALSE(command.ok());
   EXPECT_EQ(command.error().code, ErrorCode::failed_precondition);
+}
+
+TEST(Records, NameALaterFormat) {
+  const base::Bytes payload{15 << 3, 3};  // format = 3
+  base::Bytes record(16);
+  record[0] = 2;
+  std::copy_n(base::sha256(payload).begin(), 8, record.begin() + 4);
+  std::ranges::copy(payload, record.begin() + 12);
+  ASSERT_FALSE(decode_snapshot(record).ok());
+  EXPECT_NE(decode_snapshot(record).error().message.find("has format 3"), std::string::npos);
+  EXPECT_NE(decode_command(record).error().message.find("has format 3"), std::string::npos);
 }
 
 TEST(Hello, ComesBackAsItWent) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/file.h"
+#include "base/format_version.h"
 #include "base/new_file.h"
 
 namespace zkp::network::consensus::raft {
@@ -17,6 +18,7 @@ using base::ErrorCode;
 
 constexpr std::string_view kOwner = "owner", kBootstrapping = "bootstrapping";
 constexpr std::size_t kMetadataBytes = 32;
+constexpr std::uint64_t kFolderFormat = 2;
 
 bool is_metadata(std::string_view name) { return name == "metadata1" || name == "metadata2"; }
 
@@ -58,6 +60,7 @@ std::string how_to_heal(const fs::path& folder, const std::string& node_id) {
 
 base::Result<DataFolder> DataFolder::open(fs::path path, const Owner& owner) {
   ZKP_TRY(base::FolderLock lock, base::FolderLock::take(path));
+  ZKP_CHECK(base::claim_folder_format(path, "raft", kFolderFormat));
   ZKP_CHECK(base::remove_unfinished_files(path));
   DataFolder folder(std::move(path), std::move(lock));
   ZKP_CHECK(folder.claim(owner));

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "base/format_version.h"
 #include "base/sha256.h"
 #include "zkp/v1/cluster.pb.h"
 
@@ -12,6 +13,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kHeaderBytes = 4 + 8;
+constexpr std::uint32_t kRecordFormat = 2;
 
 base::Bytes seal(const google::protobuf::MessageLite& message) {
   const std::size_t size = message.ByteSizeLong();
@@ -36,7 +38,8 @@ base::Result<Message> unseal(base::ByteView bytes) {
   if (!std::equal(digest.begin(), digest.begin() + 8, bytes.begin() + 4)) return damaged;
   Message message;
   if (!message.ParseFromArray(payload.data(), static_cast<int>(payload.size()))) return damaged;
-  return message;
+  if (message.format() <= kRecordFormat) return message;
+  return base::unknown_format("a record of the cluster's log", message.format(), kRecordFormat);
 }
 
 WorkerRecord from_message(const v1::WorkerRecord& message) {
