@@ -220,7 +220,8 @@ paths:
         "200":
           description: >-
             One version of each registered circuit, by name: the current one or, if there is none, the latest. Before
-            them, the first page has all built-in families, which do not count for the limit
+            them, the first page has all built-in families, which do not count for the limit. A gateway with
+            `--compatibility 1` has no default limit
           content:
             application/json:
               schema:
@@ -1120,7 +1121,7 @@ components:
             constraint_count: {type: integer}
         circuits:
           description: >-
-            Its circuits with other sizes, or at most the latest 100 of them, oldest first. Missing in lists of circuits
+            Its circuits with other sizes, or at most the latest 100 of them, oldest first
           type: array
           items: {$ref: "#/components/schemas/Circuit"}
     Circuit:
@@ -1139,7 +1140,7 @@ components:
             Only for registered circuits. trial: no proof with its key has been verified yet. available: a proof has
             been verified. rejected: no proof has been verified, and a task failed after three or more attempts
         versions:
-          description: Only for registered circuits. At most the latest 100, oldest first. Missing in lists of circuits
+          description: Only for registered circuits. At most the latest 100, oldest first.
           type: array
           items: {type: string}
         input_schema:
@@ -1168,14 +1169,15 @@ components:
           type: string
           description: What was not checked, because the circuit was registered without its constraint system
         setup:
-          enum: [verified, contributed, development, insecure]
+          enum: [verified, contributed, development, insecure, ceremony]
           description: >-
             Who could forge proofs with this key.
             verified: nobody, if at least one contributor to the ceremony has deleted their secret; the ceremony was
             verified against powers of tau that the operator trusts.
             contributed: the same, but only the file itself shows that there were contributors.
             development: whoever made the key.
-            insecure: everybody
+            insecure: everybody.
+            ceremony: verified or contributed, only from a gateway with `--compatibility 1`
         verification_key: {type: string}
         verifier: {type: string}
     Role:

@@ -66,9 +66,13 @@ zkp_module(network/store/memory DEPS network/store)
 zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS network_store_memory)
 file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/*.sql)
 zkp_texts(network/store/sqlite migrations.h migrations ${migrations})
+file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/format_1/*.sql)
+zkp_texts(network/store/sqlite migrations.h format_1_conversion ${conversion})
 zkp_module(network/store/postgres DEPS network/store PostgreSQL::PostgreSQL)
 file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/*.sql)
 zkp_texts(network/store/postgres migrations.h migrations ${migrations})
+file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
+zkp_texts(network/store/postgres migrations.h format_1_conversion ${conversion})
 zkp_module(network/certificates DEPS base OpenSSL::SSL)
 zkp_module(network/consensus DEPS base)
 zkp_module(network/consensus/solo DEPS network/consensus)
@@ -93,6 +97,7 @@ set_source_files_properties(network/http/transport.cpp PROPERTIES SKIP_UNITY_BUI
 
 # The two wings meet here.
 zkp_module(services/input_seal DEPS network/task TEST_DEPS prover_private_proving prover_iden3)
+zkp_module(services/format_1 DEPS prover services/input_seal network/store)
 zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
 zkp_module(services/worker
@@ -146,7 +151,7 @@ add_dependencies(apps_program revision)
 # Alone, so that a new commit compiles nothing else.
 set_source_files_properties(apps/program/version.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${CMAKE_BINARY_DIR}/revision)
-zkp_module(apps/certificates DEPS apps/program network/certificates)
+zkp_module(apps/certificates DEPS apps/program network/certificates services/input_seal)
 zkp_module(apps/sandbox DEPS base TEST_DEPS escape)
 target_link_libraries(apps_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(apps/cluster DEPS apps/program network/consensus network/store/postgres)
@@ -162,9 +167,9 @@ zkp_program(zkp
   DEPS apps/command apps/certificates apps/doctor apps/private_proving apps/views prover/ceremony prover/witness)
 zkp_program(zkp-network
   DEPS apps/command apps/certificates apps/cluster apps/views prover/groth16_system prover/groth16_prover services/gateway services/coordinator
-       services/worker network/store/sqlite network/consensus/solo)
+       services/worker services/format_1 network/store/sqlite network/consensus/solo)
 add_dependencies(zkp zkp-network)
 zkp_program(zkp-coordinator
   DEPS apps/certificates apps/cluster prover/groth16_system services/coordinator network/consensus/raft)
 zkp_program(zkp-worker DEPS apps/certificates apps/sandbox prover/groth16_prover services/worker)
-zkp_program(zkp-api-gateway DEPS apps/certificates apps/cluster prover/groth16_system services/gateway)
+zkp_program(zkp-api-gateway DEPS apps/certificates apps/cluster prover/groth16_system services/format_1 services/gateway)

@@ -12,6 +12,7 @@ const MOST_VERSIONS = 10; // the latest ones
 const setups = {
   verified: "Safe if one contributor to its ceremony deleted their secret. The ceremony was verified.",
   contributed: "Safe if one contributor to its ceremony deleted their secret. Only the file says who contributed.",
+  ceremony: "Safe if one contributor to its ceremony deleted their secret.",
   development: "Whoever made this key can forge proofs. Do not use it in production.",
   insecure: "Everybody can forge proofs with this key.",
 };

@@ -4,7 +4,7 @@ import { link } from "./route.js";
 
 const words = { running: "proving" };
 const tones = {
-  good: ["completed", "active", "leader", "available", "verified", "contributed"],
+  good: ["completed", "active", "leader", "available", "verified", "contributed", "ceremony"],
   bad: ["failed", "dead", "quarantined", "unreachable", "rejected", "insecure", "revoked"],
   busy: ["assigned", "running", "suspect", "draining", "candidate", "trial", "development"],
 };

@@ -240,6 +240,8 @@ services:
       ZKP_DATABASE: *database
       PGPASSFILE: /run/zkp/pgpass
       ZKP_CERTIFICATES: /run/keys
+      # For volumes of release 1: /run/zkp/inputs.key. See docs/guides/upgrade.md.
+      ZKP_INPUTS_KEY: ${ZKP_INPUTS_KEY:-}
       ZKP_UPLOAD_DIR: /var/lib/zkp
       # The name that other containers use. Other clients use localhost.
       ZKP_PUBLIC_URL: http://zkp-api-gateway:8080

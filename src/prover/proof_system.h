@@ -120,6 +120,8 @@ class ProofSystem {
   // pointer for each error that can be found without computing the witness.
   virtual base::Result<FamilyRequest> read_request(std::string_view family,
                                                    const nlohmann::json& body) const = 0;
+  // The inputs of a witness program, without their names. invalid_argument if it is none.
+  virtual base::Result<statement::InputSignals> inputs_of(base::ByteView program) const = 0;
   // Checks inputs for a registered circuit, as far as possible without running its program.
   // `signals` are the circuit's inputs (see CheckedKey). invalid_argument, with pointers into the
   // inputs.

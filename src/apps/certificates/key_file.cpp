@@ -18,8 +18,20 @@ base::Result<std::filesystem::path> file_of(const KeySetting& key,
   if (!certificates.empty()) return std::filesystem::path(certificates) / key.default_file;
   return base::Error{
       base::ErrorCode::invalid_argument,
-      fmt::format("want --{}, or --certificates with a folder that has {}; got neither", key.name,
-                  key.default_file)};
+      fmt::format("want --{}, or --certificates with a folder that has {}; got neither. In a "
+                  "cluster of release 1, give its --inputs-key to all gateways and workers",
+                  key.name, key.default_file)};
+}
+
+void add_shared_key_setting(CLI::App& app, std::string& file, const std::string& use) {
+  add_setting(app, "inputs-key", file, "The key file of a cluster of release 1, mode 0600. " + use);
+}
+
+base::Result<std::optional<services::SharedKey>> read_shared_key(const std::string& file) {
+  std::optional<services::SharedKey> key;
+  if (file.empty()) return key;
+  ZKP_TRY(key, services::SharedKey::read_file(file));
+  return key;
 }
 
 }  // namespace zkp::apps

@@ -47,12 +47,12 @@ base::Result<std::unique_ptr<network::store::Store>> open_database(const std::st
                                                                    std::stop_token stop) {
   std::mutex mutex;
   std::condition_variable_any changed;
-  bool warned = false;
+  std::string last_problem;
   while (true) {
     auto store = network::store::open_postgres_store({.connection = connection});
     if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
-    if (!std::exchange(warned, true)) {
-      base::log_warning("PostgreSQL is unreachable, retrying every second: {}",
+    if (std::exchange(last_problem, store.error().message) != store.error().message) {
+      base::log_warning("PostgreSQL is unreachable or not ready, retrying every second: {}",
                         store.error().message);
     }
     std::unique_lock lock(mutex);

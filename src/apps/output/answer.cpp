@@ -4,12 +4,19 @@
 
 #include <fmt/format.h>
 
+#include "apps/output/compatibility.h"
 #include "apps/output/table.h"
 
 namespace zkp::apps {
 
 void add_answer_format(CLI::App& command, AnswerFormat& format) {
   command.add_flag("--json", format.json, "Print JSON, for programs");
+}
+
+void add_api_answer_format(CLI::App& command, AnswerFormat& format) {
+  add_answer_format(command, format);
+  add_compatibility_setting(command, "print JSON",
+                            [&format] { format = {.json = true, .as_release_1 = true}; });
 }
 
 void print_answer(const AnswerFormat& format, const Json& answer, Describe* describe) {

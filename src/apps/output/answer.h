@@ -14,9 +14,12 @@ using Json = nlohmann::ordered_json;
 
 struct AnswerFormat {
   bool json = false;
+  bool as_release_1 = false;
 };
 // Declares --json.
 void add_answer_format(CLI::App& command, AnswerFormat& format);
+// Also declares --compatibility, for a command that always printed JSON in release 1.
+void add_api_answer_format(CLI::App& command, AnswerFormat& format);
 
 // The text for people, with lines of at most `width` letters, or of any length (kAnyWidth).
 using Describe = std::string(const Json& answer, std::size_t width);

@@ -14,6 +14,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 
+#include "apps/output/compatibility.h"
 #include "apps/output/table.h"
 #include "apps/program/command_line.h"
 #include "apps/program/version.h"
@@ -172,6 +173,18 @@ void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed) {
 void add_insecure_switch(CLI::App& app, bool& insecure) {
   add_switch(app, "insecure", insecure,
              "Allow addresses that other machines can reach, without authentication and TLS");
+}
+
+void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1) {
+  add_compatibility_setting(app,
+                            "list all circuits at once, and call each `setup` with contributions "
+                            "`ceremony`",
+                            std::move(as_release_1));
+}
+
+void add_retention_setting(CLI::App& app, unsigned& days) {
+  add_setting(app, "retention-days", days, "Days until finished tasks are deleted")
+      ->check(CLI::Range(1, 36'500));
 }
 
 void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls) {

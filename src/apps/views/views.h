@@ -19,6 +19,9 @@ std::string describe_circuits(const Json& list, std::size_t width);
 std::string describe_cluster(const Json& cluster, std::size_t width);
 std::string describe_workers(const Json& cluster, std::size_t width);
 std::string describe_problems(const Json& cluster, std::size_t width);
+// The first two in the lines of release 1, which programs read.
+std::string cluster_lines(const Json& cluster, std::size_t width);
+std::string worker_lines(const Json& cluster, std::size_t width);
 
 std::string describe_keys(const Json& list, std::size_t width);
 std::string describe_audit_log(const Json& log, std::size_t width);

@@ -12,7 +12,9 @@
 #include "network/http/server.h"
 #include "network/rpc/channel.h"
 #include "network/store/postgres/postgres_artifacts.h"
+#include "network/store/postgres/unconverted.h"
 #include "prover/groth16_system/groth16_system.h"
+#include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
 #include "services/gateway/remote_cluster.h"
 #include "services/status/process_metrics.h"
@@ -20,19 +22,24 @@
 namespace zkp::apps {
 namespace {
 
+using services::gateway::Compatibility;
+using services::gateway::Fingerprints;
+
 struct Settings {
   std::string listen = "127.0.0.1:8080";
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string database;
   KeySetting inputs_public_key{.name = "inputs-public-key", .default_file = kInputsPublicFile};
   KeySetting fingerprint_key{.name = "fingerprint-key", .default_file = kFingerprintFile};
+  std::string inputs_key;
+  Compatibility compatibility = Compatibility::release_2;
   std::size_t most_pending = 10'000;
   std::uint64_t most_body_kib = 5 << 10;
   unsigned idle_grace_ms = 4000;
   std::uint64_t most_witness_mib = 32;
   std::uint64_t most_circuit_mib = 16 << 10;
   std::uint64_t most_project_mib = 256 << 10;
-  std::uint64_t most_memory_mib = 384;
+  std::uint64_t most_memory_mib = 0;
   std::string upload_dir = "/tmp";
   std::string trusted_powers;
   std::string certificates;
@@ -59,6 +66,11 @@ void declare(CLI::App& app, Settings& settings) {
       "hashes that compare requests with the same Idempotency-Key, and of the signatures "
       "of sessions and tokens. Whoever has it can use the API like any key, so replace it "
       "if somebody else may have it");
+  add_shared_key_setting(
+      app, settings.inputs_key,
+      "Opens the inputs that this release has stored, and replaces the two other "
+      "keys if they are not set");
+  add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
   add_setting(app, "most-pending", settings.most_pending,
               "Maximum number of waiting tasks; further ones get status 429");
   add_setting(app, "most-body-kib", settings.most_body_kib,
@@ -76,8 +88,8 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(
       app, "most-memory-mib", settings.most_memory_mib,
       "Maximum memory for all requests in MiB, estimated as 64 times the size of their JSON; "
-      "further requests get status 503")
-      ->check(CLI::Range(1, 1 << 20));
+      "further requests get status 503. 0: 384, or more if --most-body-kib needs it")
+      ->check(CLI::Range(0, 1 << 20));
   add_setting(app, "upload-dir", settings.upload_dir,
               "Folder for uploaded circuit files during their check")
       ->check(CLI::ExistingDirectory);
@@ -131,6 +143,25 @@ base::Result<std::optional<network::http::CertificateFiles>> https_files(const S
   return files;
 }
 
+base::Result<services::InputSeal> read_seal(const Settings& settings,
+                                            const std::optional<services::SharedKey>& shared) {
+  const auto file = file_of(settings.inputs_public_key, settings.certificates);
+  if (file.ok()) return services::InputSeal::read_file(*file);
+  if (!shared) return file.error();
+  base::log_warning(
+      "Inputs are encrypted with --inputs-key, so all workers need it. Whoever has it can also use "
+      "the API. With --certificates, gateways and workers have keys of their own");
+  return shared->input_keys().seal();
+}
+
+base::Result<Fingerprints> read_fingerprints(const Settings& settings,
+                                             const std::optional<services::SharedKey>& shared) {
+  const auto file = file_of(settings.fingerprint_key, settings.certificates);
+  if (file.ok()) return Fingerprints::read_file(*file);
+  if (!shared) return file.error();
+  return Fingerprints(shared->fingerprint_key());
+}
+
 base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto socket, find_socket(settings));
   ZKP_CHECK(check_database(settings.database, settings.exposure.insecure));
@@ -143,10 +174,9 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto* kernels, choose_kernels());
   base::SystemRandom random;
   base::SystemClock clock;
-  ZKP_TRY(const auto seal_file, file_of(settings.inputs_public_key, settings.certificates));
-  ZKP_TRY(const auto seal, services::InputSeal::read_file(seal_file));
-  ZKP_TRY(const auto fingerprint_file, file_of(settings.fingerprint_key, settings.certificates));
-  ZKP_TRY(const auto fingerprints, services::gateway::Fingerprints::read_file(fingerprint_file));
+  ZKP_TRY(auto shared, read_shared_key(settings.inputs_key));
+  ZKP_TRY(const auto seal, read_seal(settings, shared));
+  ZKP_TRY(auto fingerprints, read_fingerprints(settings, shared));
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
   ZKP_TRY(const auto artifacts,
           network::store::open_postgres_artifacts({.connection = settings.database}));
@@ -158,6 +188,11 @@ base::Status run(const Settings& settings, SignalStop& signals) {
       {.kernels = *kernels,
        .random = random,
        .trusted_powers = powers ? powers->bytes() : base::ByteView()});
+  ZKP_TRY(auto unconverted,
+          network::store::open_postgres_unconverted({.connection = settings.database}));
+  ZKP_CHECK(services::format_1::finish_conversion(
+      {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random}, signals.token()));
+  fingerprints.also_recognise(std::move(shared));
   const services::gateway::RemoteCluster cluster(
       {.coordinators = settings.coordinators,
        .make_channel = network::rpc::open_channels(certificates)},
@@ -174,6 +209,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                                    .public_urls = settings.public_urls,
                                    .cors_origins = settings.cors_origins,
                                    .version = version(),
+                                   .compatibility = settings.compatibility,
                                    .most_pending = settings.most_pending,
                                    .most_body_bytes = settings.most_body_kib << 10,
                                    .most_witness_bytes = settings.most_witness_mib << 20,

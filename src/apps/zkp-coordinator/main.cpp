@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "apps/certificates/certificate_settings.h"
+#include "apps/certificates/key_file.h"
 #include "apps/cluster/database.h"
 #include "apps/cluster/members.h"
 #include "apps/program/machine.h"
@@ -31,6 +32,7 @@ struct Settings {
   std::string raft_listen, worker_listen, http_listen;
   std::string data_dir = "/var/lib/zkp/coordinator";
   std::string database;
+  std::string inputs_key;
   unsigned election_ms = 500, raft_heartbeat_ms = 100, connect_retry_ms = 250;
   unsigned heartbeat_ms = 2000, heartbeats_missed = 3, poll_ms = 2000;
   unsigned retention_days = 30;
@@ -60,6 +62,7 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(app, "data-dir", settings.data_dir,
               "Folder of the Raft log; never copy it or restore it from a backup");
   add_database_setting(app, settings.database);
+  add_shared_key_setting(app, settings.inputs_key, "Not read: coordinators decrypt nothing");
   const CLI::Range any_ms(10, 600'000);
   add_setting(app, "election-ms", settings.election_ms,
               "Election timeout in ms: a follower starts an election after 1 to 2 times this time "
@@ -77,9 +80,7 @@ void declare(CLI::App& app, Settings& settings) {
               "Number of missed heartbeats after which a worker's lease expires")
       ->check(CLI::Range(1, 100));
   add_setting(app, "poll-ms", settings.poll_ms, "Interval of database polls in ms")->check(any_ms);
-  add_setting(app, "retention-days", settings.retention_days,
-              "Days until finished tasks are deleted")
-      ->check(CLI::Range(1, 36'500));
+  add_retention_setting(app, settings.retention_days);
   add_setting(app, "most-workers", settings.most_workers, "Maximum number of connected workers")
       ->check(CLI::Range(1, 100'000));
   add_certificate_settings(app, settings.certificates);
@@ -153,6 +154,10 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const Addresses addresses, read_addresses(settings));
   ZKP_CHECK(check_database(settings.database, settings.certificates.insecure));
   ZKP_CHECK(start_logging(settings.log, settings.id));
+  if (!settings.inputs_key.empty()) {
+    base::log_warning(
+        "Coordinators do not need --inputs-key. Workers do, if they have no other key");
+  }
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates.folder, network::certificates::Role::coordinator,
                             settings.id));

@@ -5,6 +5,7 @@
 #include "apps/cluster/members.h"
 #include "apps/command/network_commands.h"
 #include "apps/output/answer.h"
+#include "apps/output/compatibility.h"
 #include "apps/program/program.h"
 #include "apps/views/views.h"
 #include "apps/zkp-network/commands.h"
@@ -43,6 +44,8 @@ void declare_coordinators(CLI::App& command, ClusterOptions& options) {
 void declare_question(CLI::App& command, ClusterOptions& options) {
   declare_coordinators(command, options);
   add_answer_format(command, options.format);
+  add_compatibility_setting(command, "print lines, not tables",
+                            [&options] { options.format.as_release_1 = true; });
 }
 
 // What each coordinator says of itself.
@@ -80,7 +83,8 @@ base::Status show_status(const ClusterOptions& options, const Environment& /*env
                                    {"voter", member.voter()}});
     }
   }
-  print_answer(options.format, answer, describe_cluster);
+  print_answer(options.format, answer,
+               options.format.as_release_1 ? cluster_lines : describe_cluster);
   if (leader != nullptr) return {};
   return base::Error{base::ErrorCode::unavailable, "no coordinator that was asked leads"};
 }
@@ -123,7 +127,8 @@ base::Status list_workers(const ClusterOptions& options, const Environment& /*en
   }
   const auto cluster = services::gateway::merge_descriptions({std::move(description)});
   const Json answer{{"workers", services::gateway::workers_json(cluster)}};
-  print_answer(options.format, answer, describe_workers);
+  print_answer(options.format, answer,
+               options.format.as_release_1 ? worker_lines : describe_workers);
   return {};
 }
 

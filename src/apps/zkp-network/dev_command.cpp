@@ -17,10 +17,12 @@
 #include "network/rpc/coordinator_server.h"
 #include "network/store/sqlite/file_artifacts.h"
 #include "network/store/sqlite/sqlite_store.h"
+#include "network/store/sqlite/unconverted.h"
 #include "prover/groth16_prover/groth16_prover.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
+#include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
 #include "services/gateway/remote_cluster.h"
 #include "services/worker/status_pages.h"
@@ -29,6 +31,8 @@
 namespace zkp::apps {
 
 namespace {
+
+using services::gateway::Compatibility;
 
 constexpr const char* kCoordinatorId = "coordinator-1";
 constexpr const char* kInProcess = "in-process";
@@ -39,6 +43,8 @@ struct DevOptions {
   std::string listen = "127.0.0.1:8080";
   unsigned slots = core_count();
   std::size_t most_pending = 10'000;
+  unsigned retention_days = 30;
+  Compatibility compatibility = Compatibility::release_2;
   WitnessSettings witness;
   ApiExposure exposure;
   std::vector<std::string> public_urls, cors_origins;
@@ -80,6 +86,13 @@ base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
   return services::ReceiptSigner::open(folder, kWorkerId);
 }
 
+base::Result<std::optional<services::SharedKey>> find_shared_key(
+    const std::filesystem::path& folder) {
+  const std::filesystem::path file = folder / kSharedKeyFile;
+  std::error_code unknown;
+  return read_shared_key(std::filesystem::exists(file, unknown) ? file.string() : "");
+}
+
 // Asks the coordinator without gRPC, whose calls in one process leave memory behind (gRPC 1.51).
 class OwnCluster final : public services::gateway::ClusterView {
  public:
@@ -116,18 +129,26 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_TRY(const auto keys, services::InputKeys::from_file(folder / kInputsPrivateFile, random));
   const services::InputSeal seal = keys.seal();
   ZKP_TRY(const auto receipts, open_receipts(folder));
-  ZKP_TRY(const auto fingerprints,
+  ZKP_TRY(auto fingerprints,
           services::gateway::Fingerprints::from_file(folder / kFingerprintFile, random));
+  ZKP_TRY(auto shared, find_shared_key(folder));
+  ZKP_TRY(auto unconverted, network::store::open_sqlite_unconverted(folder));
+  ZKP_CHECK(services::format_1::finish_conversion(
+      {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
+      environment.stop));
+  fingerprints.also_recognise(std::move(shared));
   ZKP_TRY(const auto last_term, store->last_term());
   network::consensus::Solo consensus(
       {.node_id = kCoordinatorId, .address = kInProcess, .term = last_term.next().value});
 
   ZKP_TRY(const auto coordinator,
-          services::coordinator::Coordinator::start({}, {.store = *store,
-                                                         .artifacts = *artifacts,
-                                                         .consensus = consensus,
-                                                         .proofs = proofs,
-                                                         .random = random}));
+          services::coordinator::Coordinator::start(
+              {.scheduler = {.retention = std::chrono::days(options.retention_days)}},
+              {.store = *store,
+               .artifacts = *artifacts,
+               .consensus = consensus,
+               .proofs = proofs,
+               .random = random}));
   ZKP_TRY(const auto server,
           network::rpc::CoordinatorServer::start(
               {}, {coordinator->sessions(), coordinator->administration(), *artifacts}));
@@ -148,6 +169,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .public_urls = options.public_urls,
                                              .cors_origins = options.cors_origins,
                                              .version = version(),
+                                             .compatibility = options.compatibility,
                                              .most_pending = options.most_pending,
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
@@ -195,6 +217,9 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
             ->check(CLI::Range(1, 256));
         add_setting(command, "most-pending", options.most_pending,
                     "Maximum number of waiting tasks; further ones get status 429");
+        add_retention_setting(command, options.retention_days);
+        add_api_compatibility_setting(command,
+                                      [&] { options.compatibility = Compatibility::release_1; });
         add_witness_settings(command, options.witness);
         add_api_exposure_switches(command, options.exposure);
         add_public_url_setting(command, options.public_urls);

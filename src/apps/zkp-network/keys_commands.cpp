@@ -35,6 +35,7 @@ struct KeysOptions {
 
 base::Result<std::unique_ptr<Store>> open_store(const KeysOptions& options,
                                                 const Environment& environment) {
+  ZKP_CHECK(start_logging({}, "keys"));  // to standard error
   if (!options.database.empty()) {
     ZKP_CHECK(check_database(options.database, options.insecure));
     return open_database(options.database, environment.stop);

@@ -33,6 +33,7 @@ struct Settings {
   std::string http_listen = "127.0.0.1:8100";
   std::string data_dir = "/var/lib/zkp/worker";
   KeySetting inputs_private_keys{.name = "inputs-private-keys", .default_file = kInputsPrivateFile};
+  std::string inputs_key;
   unsigned slots = core_count();
   unsigned threads = core_count();
   std::uint64_t memory_mib = physical_memory_bytes() >> 20;
@@ -57,6 +58,8 @@ void declare(CLI::App& app, Settings& settings) {
   add_key_setting(app, settings.inputs_private_keys,
                   "PEM file with the X25519 private keys that decrypt private inputs, mode 0600, "
                   "the same for all workers; one key, or two while it is being replaced");
+  add_shared_key_setting(app, settings.inputs_key,
+                         "Decrypts the inputs from gateways that have no other key");
   add_setting(app, "slots", settings.slots, "Number of concurrent proofs")
       ->check(CLI::Range(1, 256));
   add_setting(app, "threads", settings.threads, "Maximum number of threads per proof")
@@ -81,7 +84,7 @@ Needs needs_of(const Settings& settings) {
   Needs needs{
       .folder = settings.data_dir, .peers = settings.coordinators, .listen = settings.http_listen};
   for (const std::string& read :
-       {settings.certificates.folder, settings.inputs_private_keys.file}) {
+       {settings.certificates.folder, settings.inputs_private_keys.file, settings.inputs_key}) {
     if (!read.empty()) needs.readable.emplace_back(read);
   }
   return needs;
@@ -121,15 +124,25 @@ base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(const Setti
   return none;
 }
 
+base::Result<services::InputKeys> read_input_keys(const Settings& settings) {
+  ZKP_TRY(const auto shared, read_shared_key(settings.inputs_key));
+  const auto file = file_of(settings.inputs_private_keys, settings.certificates.folder);
+  if (file.ok()) {
+    ZKP_TRY(auto keys, services::InputKeys::read_file(*file));
+    if (shared) keys.add(shared->input_keys());
+    return keys;
+  }
+  if (!shared) return file.error();
+  return shared->input_keys();
+}
+
 base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop& signals) {
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates.folder, network::certificates::Role::worker,
                             settings.id));
   ZKP_TRY(const auto* kernels, choose_kernels());
   base::SystemRandom random;
-  ZKP_TRY(const auto inputs_file,
-          file_of(settings.inputs_private_keys, settings.certificates.folder));
-  ZKP_TRY(const auto inputs, services::InputKeys::read_file(inputs_file));
+  ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
   const prover::Groth16Prover prover(
       {.kernels = *kernels,
@@ -148,7 +161,8 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
                .key_memory_bytes = settings.key_memory_mib << 20,
                .key_disk_bytes = settings.key_disk_mib << 20,
                .coordinators = {.coordinators = settings.coordinators,
-                                .make_channel = open_channels(settings, certificates)},
+                                .make_channel = open_channels(settings, certificates),
+                                .asks_for_protocol = certificates == nullptr},
                .on_drain = [&signals] { signals.request_stop(); }},
               {.prover = prover, .inputs = inputs, .random = random, .receipts = receipts.get()}));
   ZKP_TRY(const auto status_server,

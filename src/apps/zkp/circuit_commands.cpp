@@ -32,8 +32,16 @@ struct CircuitOptions {
 
 base::Status list_circuits(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
-  ZKP_TRY(const Json answer, api.call({.target = "/api/v1/circuits?" + page_query(options.page),
-                                       .stop = environment.stop}));
+  const auto get = [&](const PageOptions& page) {
+    return api.call({.target = "/api/v1/circuits?" + page_query(page), .stop = environment.stop});
+  };
+  ZKP_TRY(Json answer, get(options.page));
+  while (options.format.as_release_1 && !text_at(answer, "next_cursor").empty()) {  // all pages
+    Json circuits = list_at(answer, "circuits");
+    ZKP_TRY(answer, get({options.page.limit, text_at(answer, "next_cursor")}));
+    for (const Json& circuit : list_at(answer, "circuits")) circuits.push_back(circuit);
+    if (answer.is_object()) answer["circuits"] = std::move(circuits);
+  }
   print_page(options.format, answer, describe_circuits);
   return {};
 }
@@ -47,7 +55,7 @@ base::Status show_circuit(const CircuitOptions& options, const Environment& envi
 }
 
 void declare_server(CLI::App& command, CircuitOptions& options) {
-  add_answer_format(command, options.format);
+  add_api_answer_format(command, options.format);
   declare_api(command, options.api);
 }
 

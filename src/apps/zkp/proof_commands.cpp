@@ -70,7 +70,7 @@ void declare_list(CLI::App& command, ListOptions& options) {
   command.add_option("--circuit", options.circuit, "Only tasks of this circuit")
       ->type_name(kCircuitType);
   declare_page(command, options.page);
-  add_answer_format(command, options.format);
+  add_api_answer_format(command, options.format);
   declare_api(command, options.api);
 }
 
@@ -84,7 +84,7 @@ void declare_task_id(CLI::App& command, TaskOptions& options) {
 
 void declare_task(CLI::App& command, TaskOptions& options) {
   declare_task_id(command, options);
-  add_answer_format(command, options.result.format);
+  add_api_answer_format(command, options.result.format);
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ void declare_result(CLI::App& command, ResultOptions& options) {
   command.add_flag(
       "--calldata", options.calldata,
       "Wait, and print the arguments of verifyProof, the function of the Solidity verifier");
-  add_answer_format(command, options.format);
+  add_api_answer_format(command, options.format);
 }
 
 base::Result<Json> wait_visibly(const ApiClient& api, const std::string& task_id, int timeout_s,

@@ -3,6 +3,8 @@
 #include <span>
 #include <string_view>
 
+#include <fmt/format.h>
+
 #include "base/sha256.h"
 
 namespace zkp::network::store {
@@ -15,7 +17,12 @@ inline base::Sha256Digest digest_of_migrations(std::span<const char* const> migr
   return stream.finish();
 }
 
-inline constexpr const char* kOtherMigrations =
-    "database: it was made by a version of this program that is not compatible; create it anew";
+// If a database has another digest.
+inline base::Error other_migrations(std::size_t version) {
+  return {base::ErrorCode::failed_precondition,
+          fmt::format("database: the schema has version {}, but not from the migrations of any "
+                      "release. Nothing was changed; use the program that made it",
+                      version)};
+}
 
 }  // namespace zkp::network::store

@@ -44,6 +44,11 @@ Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& opti
 
 }  // namespace
 
+Result<InputSignals> Groth16System::inputs_of(base::ByteView program) const {
+  ZKP_TRY(ProgramFacts facts, check_program(program, {}));
+  return std::move(facts.inputs);
+}
+
 Result<InputSignals> Groth16System::name_inputs(const CircuitFiles& files, InputSignals inputs,
                                                 const CheckOptions& options) const {
   if (files.symbols) {

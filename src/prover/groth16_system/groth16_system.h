@@ -27,6 +27,7 @@ class Groth16System final : public ProofSystem {
 
   base::Result<FamilyRequest> read_request(std::string_view family,
                                            const nlohmann::json& body) const override;
+  base::Result<statement::InputSignals> inputs_of(base::ByteView program) const override;
   base::Result<CheckedInputs> check_inputs(base::ByteView inputs,
                                            const statement::InputSignals& signals) const override;
   base::Result<statement::ExpectedSignals> expected_signals(

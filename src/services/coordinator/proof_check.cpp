@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/base64.h"
+#include "network/store/format_1.h"
 
 namespace zkp::services::coordinator {
 namespace {
@@ -45,6 +46,8 @@ base::Result<ProofOpinion> check_proof(const network::task::TaskId& task,
   if (!found.ok() && found.error().code == ErrorCode::not_found) return settled;
   if (!found.ok()) return found.error();
   if (network::task::is_terminal(found->status)) return settled;
+  // Its signals are not known yet. It is proved again when it has been resumed.
+  if (found->not_before == network::store::kHeldUntil) return settled;
   if (found->statement.inputs == statement::InputKind::share) {
     if (is_answer(proof)) return ProofOpinion{Verdict::valid, "", proof};
     return rejected("want an encrypted answer");

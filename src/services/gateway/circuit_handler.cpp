@@ -17,6 +17,7 @@ using network::store::Circuit;
 using nlohmann::ordered_json;
 
 constexpr std::size_t kMostVersions = 100;  // of a name, and keys of a family
+constexpr std::size_t kWholeList = std::numeric_limits<std::int32_t>::max();
 
 // The name of the family or circuit in the request.
 std::string name_of(const http::Request& request) {
@@ -68,8 +69,38 @@ base::Status add_failed_task(const Circuit& circuit, network::store::Store& stor
 
 }  // namespace
 
+base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::CircuitName& name) {
+  return store_.circuits_of(
+      name, compatibility_ == Compatibility::release_1 ? kWholeList : kMostVersions);
+}
+
+base::Result<ordered_json> CircuitHandler::family_with_circuits(const prover::Family& family) {
+  ZKP_TRY(const auto circuits,
+          circuits_of({.project = {}, .name = std::string(family.entry.name)}));
+  ordered_json json = family_json(family);
+  json["circuits"] = ordered_json::array();
+  for (const Circuit& circuit : circuits) {
+    json["circuits"].push_back(circuit_json(circuit, compatibility_));
+  }
+  return json;
+}
+
+// In release 1, a family with only one key stands for that key's circuit.
+base::Result<Circuit> CircuitHandler::find_ready(const Request& request) {
+  std::string name = name_of(request);
+  if (compatibility_ == Compatibility::release_1) {
+    ZKP_TRY(auto circuits, circuits_of({.project = {}, .name = name}));
+    std::erase_if(circuits, [](const Circuit& circuit) { return !circuit.ready; });
+    if (circuits.size() == 1) name = circuits.front().id.id_in_project();
+  }
+  return directory_.find_ready(project_of(request), name);
+}
+
 CircuitHandler::Reply CircuitHandler::list(const Request& request) {
-  ZKP_TRY(const std::size_t limit, limit_of(request));
+  ZKP_TRY(std::size_t limit, limit_of(request));
+  if (compatibility_ == Compatibility::release_1 && !request.query_value("limit")) {
+    limit = kWholeList;
+  }
   const std::string last = cursor_of(request);
   ZKP_TRY(auto circuits, store_.registered_circuits({project_of(request), last}, limit + 1));
   ordered_json body{{"circuits", ordered_json::array()}};
@@ -77,10 +108,12 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
     body["next_cursor"] = circuits.back().id.name().name;
   if (last.empty()) {
     for (const prover::Family& family : proofs_.families()) {
-      body["circuits"].push_back(family_json(family));
+      ZKP_TRY(body["circuits"].emplace_back(), family_with_circuits(family));
     }
   }
-  for (const Circuit& circuit : circuits) body["circuits"].push_back(circuit_json(circuit));
+  for (const Circuit& circuit : circuits) {
+    body["circuits"].push_back(circuit_json(circuit, compatibility_));
+  }
   return json_reply(200, body);
 }
 
@@ -89,22 +122,19 @@ CircuitHandler::Reply CircuitHandler::get(const Request& request) {
   const prover::Family* family = directory_.find_family(name);
   if (family == nullptr) return registered(request, name);
   if (family->entry.name == name) {
-    ZKP_TRY(const auto circuits, store_.circuits_of({.project = {}, .name = name}, kMostVersions));
-    ordered_json json = family_json(*family);
-    json["circuits"] = ordered_json::array();
-    for (const Circuit& circuit : circuits) json["circuits"].push_back(circuit_json(circuit));
+    ZKP_TRY(const ordered_json json, family_with_circuits(*family));
     return json_reply(200, json);
   }
   ZKP_TRY(const auto shape, directory_.find_shape(name));
   ZKP_TRY(const auto circuit, store_.find_circuit(shape));
-  return json_reply(200, circuit_json(circuit));
+  return json_reply(200, circuit_json(circuit, compatibility_));
 }
 
 // Returns one version, and the names of the latest ones.
 CircuitHandler::Reply CircuitHandler::registered(const Request& request, const std::string& name) {
   ZKP_TRY(const auto circuit, directory_.find_registered(project_of(request), name));
-  ZKP_TRY(const auto versions, store_.circuits_of(circuit.id.name(), kMostVersions));
-  ordered_json json = circuit_json(circuit);
+  ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
+  ordered_json json = circuit_json(circuit, compatibility_);
   json["input_schema"] = input_schema(circuit.inputs);
   json["versions"] = ordered_json::array();
   for (const Circuit& version : versions) json["versions"].push_back(version.id.id_in_project());
@@ -113,12 +143,12 @@ CircuitHandler::Reply CircuitHandler::registered(const Request& request, const s
 }
 
 CircuitHandler::Reply CircuitHandler::verification_key(const Request& request) {
-  ZKP_TRY(const auto circuit, directory_.find_ready(project_of(request), name_of(request)));
+  ZKP_TRY(const auto circuit, find_ready(request));
   return http::Response{.body = circuit.verification_key_json};
 }
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) {
-  ZKP_TRY(const auto circuit, directory_.find_ready(project_of(request), name_of(request)));
+  ZKP_TRY(const auto circuit, find_ready(request));
   return solidity_of(circuit);
 }
 

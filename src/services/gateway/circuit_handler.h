@@ -1,7 +1,10 @@
 #pragma once
 
+#include <nlohmann/json.hpp>
+
 #include "network/http/message.h"
 #include "services/gateway/circuit_directory.h"
+#include "services/gateway/compatibility.h"
 
 namespace zkp::services::gateway {
 
@@ -11,8 +14,8 @@ class CircuitHandler {
  public:
   // REQUIRES: the arguments outlive the handler.
   CircuitHandler(const CircuitDirectory& directory, network::store::Store& store,
-                 const prover::ProofSystem& proofs)
-      : directory_(directory), store_(store), proofs_(proofs) {}
+                 const prover::ProofSystem& proofs, Compatibility compatibility)
+      : directory_(directory), store_(store), proofs_(proofs), compatibility_(compatibility) {}
 
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
@@ -28,12 +31,18 @@ class CircuitHandler {
   Reply solidity_verifier_of_digest(const Request& request);
 
  private:
+  // The latest versions of a name, or keys of a family.
+  base::Result<std::vector<network::store::Circuit>> circuits_of(
+      const statement::CircuitName& name);
+  base::Result<nlohmann::ordered_json> family_with_circuits(const prover::Family& family);
+  base::Result<network::store::Circuit> find_ready(const Request& request);
   Reply registered(const Request& request, const std::string& name);
   Reply solidity_of(const network::store::Circuit& circuit) const;
 
   const CircuitDirectory& directory_;
   network::store::Store& store_;
   const prover::ProofSystem& proofs_;
+  const Compatibility compatibility_;
 };
 
 }  // namespace zkp::services::gateway

@@ -5,7 +5,8 @@
 
 namespace zkp::services::gateway {
 
-nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit) {
+nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
+                                    Compatibility compatibility) {
   nlohmann::ordered_json json{{"circuit", circuit.id.id_in_project()}, {"ready", circuit.ready}};
   if (const auto* registered = circuit.id.registered()) {
     json["circuit_type"] = registered->name.name;
@@ -24,7 +25,9 @@ nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit) {
     json["circuit_digest"] = circuit.circuit_digest;
   }
   json["key_digest"] = circuit.key_digest;
-  json["setup"] = name_of(circuit.setup_kind);
+  const bool is_ceremony = compatibility == Compatibility::release_1 &&
+                           circuit.setup_kind >= statement::SetupKind::contributed;
+  json["setup"] = is_ceremony ? "ceremony" : name_of(circuit.setup_kind);
   json["verification_key"] = verification_key_path(circuit.key_digest);
   json["verifier"] = "/api/v1/keys/" + circuit.key_digest + "/verifier.sol";
   return json;

@@ -3,10 +3,12 @@
 #include <nlohmann/json.hpp>
 
 #include "network/store/store.h"
+#include "services/gateway/compatibility.h"
 
 namespace zkp::services::gateway {
 
 // The JSON of a circuit in the API.
-nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit);
+nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
+                                    Compatibility compatibility);
 
 }  // namespace zkp::services::gateway

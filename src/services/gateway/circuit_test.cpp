@@ -32,9 +32,8 @@ TEST_F(CircuitTest, ShowsTheCatalogue) {
     EXPECT_FALSE(family["public_signals"].empty()) << type;
     EXPECT_FALSE(family["inputs"].empty()) << type;
     EXPECT_GT(family["example"]["constraint_count"], 0) << type;
-    json single = client().get("/api/v1/circuits/" + type).json();
+    const json single = client().get("/api/v1/circuits/" + type).json();
     EXPECT_EQ(single["circuits"].size(), type == "addition" ? 1U : 0U);
-    single.erase("circuits");  // clients can ask for any number of sizes
     EXPECT_EQ(single, family) << type;
   }
 }

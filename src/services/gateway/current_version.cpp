@@ -72,7 +72,8 @@ std::string notice(const Circuit& previous, const Circuit& current) {
 
 base::Result<http::Response> change_current_version(const http::Request& request,
                                                     const CircuitDirectory& directory,
-                                                    network::store::Store& store) {
+                                                    network::store::Store& store,
+                                                    Compatibility compatibility) {
   if (!has_json_body(request)) return unsupported_media_type(request);
   ZKP_TRY(const Change change, read_change(request.body));
   const std::string& name = request.parameter("type");
@@ -104,7 +105,7 @@ base::Result<http::Response> change_current_version(const http::Request& request
   base::log_info("Changed the current version of {} to {} (before: {})", name, next.id.to_string(),
                  previous.id.to_string());
   next.current = true;
-  nlohmann::ordered_json json = circuit_json(next);
+  nlohmann::ordered_json json = circuit_json(next, compatibility);
   json["previous"] = previous.id.id_in_project();
   json["notice"] = notice(previous, next);
   return json_reply(200, json);

@@ -2,6 +2,7 @@
 
 #include "network/http/message.h"
 #include "services/gateway/circuit_directory.h"
+#include "services/gateway/compatibility.h"
 
 namespace zkp::services::gateway {
 
@@ -9,6 +10,7 @@ namespace zkp::services::gateway {
 // response describes the consequences for clients that verify proofs. Blocks. Thread-safe.
 base::Result<network::http::Response> change_current_version(const network::http::Request& request,
                                                              const CircuitDirectory& directory,
-                                                             network::store::Store& store);
+                                                             network::store::Store& store,
+                                                             Compatibility compatibility);
 
 }  // namespace zkp::services::gateway

@@ -46,4 +46,17 @@ std::string Fingerprints::of(base::ByteView request) const {
   return base::to_hex(code);
 }
 
+std::vector<std::string> Fingerprints::of_parts(std::initializer_list<base::ByteView> parts) const {
+  const auto with = [&](const auto& hash) {
+    std::string joined;
+    for (const base::ByteView part : parts) joined += hash(part);
+    return parts.size() == 1 ? joined : hash(base::as_bytes(joined));
+  };
+  std::vector all{with([&](base::ByteView bytes) { return of(bytes); })};
+  if (format_1_) {
+    all.push_back(with([&](base::ByteView bytes) { return format_1_->fingerprint(bytes); }));
+  }
+  return all;
+}
+
 }  // namespace zkp::services::gateway

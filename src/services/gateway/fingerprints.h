@@ -1,17 +1,20 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "base/random.h"
 #include "base/result.h"
 #include "base/secret.h"
+#include "services/input_seal/shared_key.h"
 
 namespace zkp::services::gateway {
 
 // Keyed hashes of requests (HMAC-SHA256). The store keeps them to compare requests with the same
 // idempotency key. Without the key, which all gateways of a cluster share, nobody can find a short
-// request by trying all possibilities. Immutable; any thread.
+// request by trying all possibilities. Any thread may call the const functions.
 class Fingerprints {
  public:
   static constexpr std::size_t kKeyBytes = 32;
@@ -28,8 +31,15 @@ class Fingerprints {
   // 64 hexadecimal digits.
   [[nodiscard]] std::string of(base::ByteView request) const;
 
+  // Tasks of release 1 have fingerprints that were made with this key.
+  void also_recognise(std::optional<SharedKey> format_1) { format_1_ = std::move(format_1); }
+  // The fingerprint of a request with these parts, and then the one that it has in format 1.
+  [[nodiscard]] std::vector<std::string> of_parts(
+      std::initializer_list<base::ByteView> parts) const;
+
  private:
   base::SecretBytes key_;
+  std::optional<SharedKey> format_1_;
 };
 
 }  // namespace zkp::services::gateway

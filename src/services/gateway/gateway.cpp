@@ -45,6 +45,19 @@ void add_counts(const network::store::Counts& counts, status::Metrics& metrics) 
   metrics.value(counts.cancelled, {{"status", "cancelled"}});
 }
 
+base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options) {
+  constexpr std::uint64_t kUsualMib = 384;
+  const std::uint64_t largest = std::max(options.most_body_bytes * http::kMemoryPerJsonByte,
+                                         options.most_witness_bytes * kMemoryPerWitnessByte);
+  const std::uint64_t least_mib = (largest / 7 * 8 >> 20) + 1;  // see http::MemoryBudget
+  if (options.most_memory_bytes == 0) return std::max(kUsualMib, least_mib) << 20;
+  if (options.most_memory_bytes / 8 * 7 >= largest) return options.most_memory_bytes;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("memory for requests: want at least {} MiB, for the largest body or "
+                           "witness",
+                           least_mib)};
+}
+
 class HttpGateway final : public Gateway {
  public:
   HttpGateway(const Options& options, const Ports& ports)
@@ -66,12 +79,13 @@ class HttpGateway final : public Gateway {
                  options.heartbeat, options.longest_stream},
                 {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock,
                  submissions_, pool_, watch_}),
-        circuits_(directory_, ports.store, ports.proofs),
+        circuits_(directory_, ports.store, ports.proofs, options.compatibility),
         cluster_({options.most_pending, options.version,
                   options.certificate ? options.certificate->certificate : ""},
                  {ports.store, ports.cluster, submissions_, ports.clock}),
         statistics_(options.reuse_statistics, ports.store, ports.clock),
-        registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes},
+        registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes,
+                        options.compatibility},
                        {access_, directory_, registry_, pool_}) {}
 
   ~HttpGateway() override { stop(); }
@@ -82,14 +96,7 @@ class HttpGateway final : public Gateway {
     add_service(router);
     for (const auto& route : router.routes()) (void)operation_of(route.method, route.pattern);
     ZKP_ASSERT(router.routes().size() == operations().size());
-    const std::uint64_t largest = std::max(options_.most_body_bytes * http::kMemoryPerJsonByte,
-                                           options_.most_witness_bytes * kMemoryPerWitnessByte);
-    if (options_.most_memory_bytes / 8 * 7 < largest) {  // see http::MemoryBudget
-      return Error{ErrorCode::invalid_argument,
-                   fmt::format("memory for requests: want at least {} MiB, for the largest body or "
-                               "witness",
-                               (largest / 7 * 8 >> 20) + 1)};
-    }
+    ZKP_TRY(const std::uint64_t memory_bytes, memory_for_requests(options_));
     ZKP_TRY(auto sites, http::Sites::of_urls(options_.public_urls, options_.cors_origins,
                                              options_.certificate.has_value()));
     http::Server::Options options{.listen = options_.listen,
@@ -97,7 +104,7 @@ class HttpGateway final : public Gateway {
                                   .certificate = options_.certificate,
                                   .sites = std::move(sites),
                                   .most_body_bytes = options_.most_body_bytes,
-                                  .most_memory_bytes = options_.most_memory_bytes,
+                                  .most_memory_bytes = memory_bytes,
                                   .idle_grace = options_.idle_grace};
     options.admit = [this](http::Request& request, const http::Router::Route& route) {
       return access_.admit(request, operation_of(route.method, route.pattern));
@@ -173,7 +180,7 @@ class HttpGateway final : public Gateway {
         [this](const Request& request, http::BodySource& body) { return verify(request, body); });
 
     add_blocking(router, "PUT", "/api/v1/circuits/{type}/current", [this](const Request& request) {
-      return change_current_version(request, directory_, ports_.store);
+      return change_current_version(request, directory_, ports_.store, options_.compatibility);
     });
     add_blocking(router, "GET", "/api/v1/circuits", circuits(&CircuitHandler::list));
     for (const std::string name : {"/api/v1/circuits/{type}", "/api/v1/circuits/{type}/{sizes}"}) {

@@ -17,6 +17,7 @@
 #include "prover/proof_system.h"
 #include "services/gateway/access.h"
 #include "services/gateway/cluster_view.h"
+#include "services/gateway/compatibility.h"
 #include "services/gateway/fingerprints.h"
 #include "services/input_seal/input_seal.h"
 #include "services/status/metrics.h"
@@ -39,10 +40,12 @@ class Gateway {
     // Other websites whose pages may use the API with a token, such as https://shop.example.
     std::vector<std::string> cors_origins;
     std::string version;
+    Compatibility compatibility = Compatibility::release_2;
     std::size_t most_pending = 10'000;  // pending tasks; further submissions get status 429
     std::uint64_t most_body_bytes = 5 << 20;
-    std::uint64_t most_witness_bytes = 32 << 20;                  // of a .wtns file
-    std::uint64_t most_memory_bytes = 384 << 20;                  // for all concurrent requests
+    std::uint64_t most_witness_bytes = 32 << 20;  // of a .wtns file
+    // For all concurrent requests. 0: 384 MiB, or what the largest request needs if that is more.
+    std::uint64_t most_memory_bytes = 0;
     std::uint64_t most_circuit_bytes = std::uint64_t{16} << 30;   // of all files of a registration
     std::uint64_t most_project_bytes = std::uint64_t{256} << 30;  // of all files of a project
     std::filesystem::path upload_folder = "/tmp";                 // for the files of a registration

@@ -72,7 +72,7 @@ http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_inputs(
     ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
     ZKP_TRY(const auto proof,
             parse_proof_request(base::as_text(whole->reveal()), circuits_for(request)));
-    return submit(request, proof, ports_.fingerprints.of(whole->reveal()));
+    return submit(request, proof, ports_.fingerprints.of_parts({whole->reveal()}));
   });
 }
 
@@ -89,24 +89,29 @@ http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_witness(
       plain = make_plain(upload->witness, {files::Kind::wtns, most_bytes}, body);
       if (!plain.ok()) return below("/witness", plain.error());
     }
-    const Fingerprints& fingerprints = ports_.fingerprints;
-    const auto digest = fingerprints.of(base::as_bytes(fingerprints.of(upload->task.reveal()) +
-                                                       fingerprints.of(upload->witness.reveal())));
+    const auto fingerprints =
+        ports_.fingerprints.of_parts({upload->task.reveal(), upload->witness.reveal()});
     ZKP_TRY(const auto proof,
             parse_witness_request(base::as_text(upload->task.reveal()), upload->kind,
                                   upload->witness.take(), circuits_for(request)));
-    return submit(request, proof, digest);
+    return submit(request, proof, fingerprints);
   });
 }
 
-base::Result<ProofHandler::Accepted> ProofHandler::submit(const Request& request,
-                                                          const ProofRequest& proof,
-                                                          const std::string& request_digest) {
+base::Result<ProofHandler::Accepted> ProofHandler::submit(
+    const Request& request, const ProofRequest& proof,
+    const std::vector<std::string>& fingerprints) {
   ZKP_TRY(auto key, idempotency_key(request));
-  const std::string& digest = key.empty() ? key : request_digest;
-  ZKP_TRY(auto task,
-          ports_.submissions.submit(caller_of(request), request.trace, proof, {key, digest}));
-  return Accepted{std::move(task), proof.warnings};
+  const auto submit_with = [&](const std::string& fingerprint) {
+    return ports_.submissions.submit(caller_of(request), request.trace, proof,
+                                     {key, key.empty() ? "" : fingerprint});
+  };
+  auto task = submit_with(fingerprints.front());
+  if (!task.ok() && task.error().code == ErrorCode::conflict && fingerprints.size() > 1) {
+    task = submit_with(fingerprints.back());
+  }
+  if (!task.ok()) return std::move(task).error();
+  return Accepted{*std::move(task), proof.warnings};
 }
 
 KnownCircuits ProofHandler::circuits_for(const Request& request) const {

@@ -67,7 +67,7 @@ class ProofHandler {
                                                              network::http::BodySource& body,
                                                              network::http::MultipartReader& parts);
   base::Result<Accepted> submit(const Request& request, const ProofRequest& proof,
-                                const std::string& request_digest);
+                                const std::vector<std::string>& fingerprints);
   // Returns the task when it has ended, or when the time is over.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
                                               std::chrono::milliseconds wait);

@@ -171,7 +171,7 @@ RegistrationHandler::Reply RegistrationHandler::registered(const CircuitUpload& 
     return ports_.registry.add(upload, stop_.get_token());
   };
   ZKP_TRY(const Registration registration, add());
-  auto json = circuit_json(registration.circuit);
+  auto json = circuit_json(registration.circuit, options_.compatibility);
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {
     json["trial_task"] = registration.trial->value().id.to_string();

@@ -9,6 +9,7 @@
 #include "network/http/multipart_reader.h"
 #include "services/gateway/access.h"
 #include "services/gateway/circuit_directory.h"
+#include "services/gateway/compatibility.h"
 #include "services/gateway/permits.h"
 #include "services/gateway/registration.h"
 
@@ -23,6 +24,7 @@ class RegistrationHandler {
     std::filesystem::path upload_folder;
     std::size_t most_example_bytes;
     std::uint64_t most_circuit_bytes;  // of all files together, unpacked
+    Compatibility compatibility;
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/file.h"
+#include "base/format_version.h"
 #include "base/hex.h"
 #include "base/hpke_pem.h"
 #include "base/new_file.h"
@@ -86,6 +87,8 @@ InputKeys::InputKeys(std::vector<SecretBytes> private_keys) {
   }
 }
 
+void InputKeys::add(InputKeys more) { std::ranges::move(more.keys_, std::back_inserter(keys_)); }
+
 base::Result<InputKeys> InputKeys::read_file(const path& file) {
   ZKP_TRY(const SecretBytes pem, base::read_secret_file(file));
   return read_keys(file, pem);
@@ -113,6 +116,9 @@ base::Result<const SecretBytes*> InputKeys::key_for(ByteView sealed) const {
     return Error{ErrorCode::data_loss, "the encrypted inputs are damaged: they have no key id"};
   }
   const ByteView id = sealed.first(kKeyIdBytes);
+  if (base::as_text(id).starts_with("zkpseal")) {
+    return base::unknown_format("the encryption of the inputs", id.back(), 2);
+  }
   const auto key = std::ranges::find_if(
       keys_, [&](const Key& candidate) { return std::ranges::equal(candidate.id, id); });
   if (key == keys_.end()) {

@@ -15,7 +15,8 @@
 // keys, because the worker of a task is chosen later, and can change.
 //
 // Encrypted inputs begin with the id of their key, so that keys can be replaced while tasks wait
-// (docs/decisions/0019).
+// (docs/decisions/0019). This is format 2. In place of the id, later formats have "zkpseal" and a byte
+// with their number. Format 1: shared_key.h.
 namespace zkp::services {
 
 inline constexpr std::size_t kKeyIdBytes = 8;
@@ -75,7 +76,7 @@ class InputSeal {
   base::Bytes key_id_;
 };
 
-// The private keys. Immutable; any thread.
+// The private keys. Any thread may call the const functions.
 class InputKeys {
  public:
   // REQUIRES: there is at least one key, and each has base::kHpkeKeyBytes bytes.
@@ -85,13 +86,14 @@ class InputKeys {
   static base::Result<InputKeys> read_file(const std::filesystem::path& file);
   // The same, but creates a missing file with a new key and mode 0600.
   static base::Result<InputKeys> from_file(const std::filesystem::path& file, base::Random& random);
+  void add(InputKeys more);
 
   // The ids of all keys, for logs: see InputSeal::key_id().
   [[nodiscard]] std::vector<std::string> key_ids() const;
   // The public key of the first private key.
   [[nodiscard]] InputSeal seal() const;
   // Decrypts inputs. not_found if they were encrypted with another key; data_loss if they were
-  // changed, or encrypted for another owner.
+  // changed, or encrypted for another owner; failed_precondition if they have a later format.
   [[nodiscard]] base::Result<base::SecretBytes> open(const InputOwner& owner,
                                                      base::ByteView sealed) const;
   // Decrypts a share. `zkey` is the digest of the file that the worker proves with. Errors: as open();

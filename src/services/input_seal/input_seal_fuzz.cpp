@@ -16,6 +16,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     base::SeededRandom random(1);
     return keys.seal().close_share({.expires_s = 1}, {}, base::as_bytes("secret"), random)->bytes;
   }();
+  ZKP_ASSERT(!services::test_shared_key().open({}, {data, size}).ok());
   if (size == 0) return 0;
   const auto change = [&](const base::Bytes& sealed) {
     base::Bytes changed = sealed;

@@ -48,6 +48,11 @@ class InputSealTest : public testing::Test {
   const base::Bytes inputs_ = base::to_bytes("secret1");
 };
 
+TEST_F(InputSealTest, ALaterFormatIsNamed) {
+  const auto opened = new_key().open(owner_, base::as_bytes("zkpseal\3 and the inputs"));
+  EXPECT_NE(opened.error().message.find("has format 3"), std::string::npos);
+}
+
 TEST_F(InputSealTest, OnlyTheWorkersKeyOpensInputs) {
   const InputKeys keys = new_key();
   const InputSeal seal = keys.seal();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "services/input_seal/input_seal.h"
+#include "services/input_seal/shared_key.h"
 
 namespace zkp::services {
 
@@ -9,6 +10,10 @@ inline InputKeys test_input_keys() {
   std::vector<base::SecretBytes> keys;
   keys.emplace_back(base::Bytes(base::kHpkeKeyBytes, 7));
   return InputKeys(std::move(keys));
+}
+
+inline SharedKey test_shared_key() {
+  return SharedKey(base::SecretBytes(base::Bytes(SharedKey::kBytes, 7)));
 }
 
 }  // namespace zkp::services

@@ -59,6 +59,9 @@ class SquareSystem final : public prover::ProofSystem {
     return prover::FamilyRequest{{"square", {}},
                                  base::SecretBytes::copy_of(base::as_bytes(inputs))};
   }
+  base::Result<statement::InputSignals> inputs_of(base::ByteView /*program*/) const override {
+    return statement::InputSignals{};
+  }
   base::Result<prover::CheckedInputs> check_inputs(
       base::ByteView inputs, const statement::InputSignals& signals) const override {
     ZKP_CHECK(read_number(base::as_text(inputs), "root"));

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
+#include "base/log.h"
 #include "network/store/migrations_digest.h"
 
 namespace zkp::network::store::postgres {
@@ -12,6 +13,11 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::chrono::seconds kTimeout{60};
+constexpr std::chrono::hours kConversionTimeout{24};  // it copies all tasks
+
+// The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
+constexpr std::size_t kFormat1Version = 4, kFormat2Version = 5;
+constexpr std::size_t kArtifactsMigration = 2;  // the index of 0003_artifacts.sql
 
 // 0002_transitions.sql lists the advisory locks.
 constexpr const char* kBeginMigration =
@@ -29,11 +35,19 @@ constexpr Statement kVersion{"version",
                              "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
 constexpr Statement kSetVersion{"set_version",
                                 "UPDATE schema_version SET version = $1, digest = $2"};
+// Programs that wait for the conversion have another name.
+constexpr const char* kAnnounceConversion = "SET application_name = 'zkp conversion'";
+constexpr Statement kOtherSessions{
+    "other_sessions",
+    "SELECT count(*) FROM pg_stat_activity "
+    "WHERE datname = current_database() AND application_name = 'zkp'"};
 
 struct Schema {
   std::size_t version = 0;      // the number of migrations that were applied
   std::size_t least_known = 0;  // the number of migrations that a program must know to use it
   std::string digest;           // of the texts of the migrations
+
+  [[nodiscard]] bool is_format_1() const { return version == kFormat1Version && digest.empty(); }
 };
 
 // The digest of the first `count` migrations.
@@ -52,8 +66,8 @@ base::Result<Schema> schema_of(Connection& connection) {
 
 base::Status refuse_incompatible(const Schema& schema) {
   const bool is_comparable = schema.version > 0 && schema.version <= migrations().size();
-  if (is_comparable && schema.digest != digest_of_first(schema.version)) {
-    return Error{ErrorCode::failed_precondition, kOtherMigrations};
+  if (is_comparable && !schema.is_format_1() && schema.digest != digest_of_first(schema.version)) {
+    return other_migrations(schema.version);
   }
   if (schema.least_known <= migrations().size()) return {};
   return Error{ErrorCode::failed_precondition,
@@ -62,14 +76,35 @@ base::Status refuse_incompatible(const Schema& schema) {
                            schema.version, schema.least_known, migrations().size())};
 }
 
+base::Status convert_format_1(Connection& connection) {
+  ZKP_TRY(const Rows others, connection.query(kOtherSessions));
+  if (others.number(0, 0) > 0) {
+    return Error{ErrorCode::unavailable,
+                 fmt::format("database: it has format 1, and programs of release 1 still have {} "
+                             "connections to it. Stop them, so that it can be converted",
+                             others.number(0, 0))};
+  }
+  base::log_info("Converting the database from format 1");
+  std::string script = "SET LOCAL statement_timeout = 0;";
+  script += format_1_conversion().front();
+  for (std::size_t i = 0; i < kFormat2Version; ++i) {
+    if (i != kArtifactsMigration) script += migrations()[i];
+  }
+  script += format_1_conversion().back();
+  return connection.script(script.c_str(), kConversionTimeout);
+}
+
 // Applies the missing migrations. REQUIRES: a transaction that holds the lock for migrations.
-// Creates the table first, because the session can have a cached result that the table is missing.
-base::Status run_missing(Connection& connection) {
-  ZKP_CHECK(connection.script(kCreateVersion, kTimeout));
+// If the database was new, creates the table first:
+// the session can have a cached result that the table is missing.
+base::Status run_missing(Connection& connection, bool is_new) {
+  if (is_new) ZKP_CHECK(connection.script(kCreateVersion, kTimeout));
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
   if (schema.version >= migrations().size()) return {};
-  for (const char* migration : migrations().subspan(schema.version)) {
+  if (schema.is_format_1()) ZKP_CHECK(convert_format_1(connection));
+  const std::size_t applied = schema.is_format_1() ? kFormat2Version : schema.version;
+  for (const char* migration : migrations().subspan(applied)) {
     ZKP_CHECK(connection.script(migration, kTimeout));
   }
   const std::size_t count = migrations().size();
@@ -84,8 +119,9 @@ base::Status migrate(Connection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
   if (schema.version >= migrations().size()) return {};
+  if (schema.is_format_1()) ZKP_CHECK(connection.script(kAnnounceConversion, kTimeout));
   base::Status status = connection.script(kBeginMigration, kTimeout);
-  if (status) status = run_missing(connection);
+  if (status) status = run_missing(connection, schema.version == 0);
   if (status) {
     status = connection.script("COMMIT", kTimeout);
   } else {

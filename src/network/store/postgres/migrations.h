@@ -15,15 +15,18 @@
 // therefore only add: a table, a column with a default, an index, or a new version of a function
 // that accepts the old calls. A later migration can remove what programs no longer use. It sets
 // schema_version.least_known to the number of migrations that these programs know. Programs that
-// know fewer migrations then reject the database.
+// know fewer migrations then reject the database. So far, only converted databases have that column.
 namespace zkp::network::store::postgres {
 
 // The SQL texts of the migrations, in order.
 std::span<const char* const> migrations();
+// What runs before and after those of format 2, to convert a database of format 1 (../format_1.h).
+std::span<const char* const> format_1_conversion();
 
 // Applies the missing migrations in one transaction. If several services start at the same time,
 // one of them does it and the others wait. Does not change a newer schema. failed_precondition if
-// this program is too old for the schema, or if the schema was made with other texts.
+// this program is too old for the schema, or if the schema was made with other texts. unavailable
+// while programs of release 1 use the database.
 base::Status migrate(Connection& connection);
 
 // failed_precondition if the schema is older than this program, and in the cases of migrate().

@@ -451,7 +451,7 @@ TEST_F(PostgresTest, ADatabaseWithOtherTablesIsRejected) {
   run(*outsider_, "ALTER TABLE schema_version DROP COLUMN digest");
   const auto refused = open_postgres_store(options_);
   EXPECT_EQ(code_of(refused), ErrorCode::failed_precondition);
-  EXPECT_THAT(refused.error().message, HasSubstr("create it anew"));
+  EXPECT_THAT(refused.error().message, HasSubstr("version 5, but not from"));
 }
 
 TEST_F(PostgresTest, FailedMigrationsAreRolledBack) {

@@ -57,6 +57,14 @@ base::Result<std::unique_ptr<Connection>> Connection::open(const std::filesystem
   return connection;
 }
 
+base::Status Connection::transact(const std::function<base::Status()>& change) {
+  ZKP_CHECK(execute("BEGIN IMMEDIATE"));
+  base::Status status = change();
+  if (status) status = execute("COMMIT");
+  if (!status && in_transaction()) (void)execute("ROLLBACK");
+  return status;
+}
+
 base::Status Connection::execute(const char* sql) {
   if (sqlite3_exec(handle(), sql, nullptr, nullptr, nullptr) == SQLITE_OK) return {};
   return last_error();

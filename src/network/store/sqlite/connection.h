@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <sqlite3.h>
@@ -26,6 +27,8 @@ class Connection {
 
   // Runs one or more statements without parameters, separated by ';'.
   base::Status execute(const char* sql);
+  // Commits what `change` does if it succeeds, and else nothing.
+  base::Status transact(const std::function<base::Status()>& change);
   // False also if an error made SQLite roll back the whole transaction.
   [[nodiscard]] bool in_transaction() const { return sqlite3_get_autocommit(handle()) == 0; }
   // Whether the last INSERT, UPDATE or DELETE changed any rows. Changes by triggers do not count.

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/log.h"
 #include "network/store/migrations_digest.h"
 
 namespace zkp::network::store::sqlite {
@@ -9,6 +10,9 @@ namespace {
 
 using base::Error;
 using base::ErrorCode;
+
+// The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
+constexpr std::size_t kFormat1Version = 2, kFormat2Version = 3;
 
 base::Result<std::size_t> version_of(Connection& connection) {
   Query query(connection, "PRAGMA user_version");
@@ -24,21 +28,38 @@ std::int64_t id_of_first(std::size_t count) {
   return id;
 }
 
-// REQUIRES: the version is known.
-base::Status refuse_other_texts(Connection& connection, std::size_t version) {
-  if (version == 0) return {};
+base::Result<std::int64_t> id_of(Connection& connection) {
   Query query(connection, "PRAGMA application_id");
   ZKP_CHECK(query.next());
-  if (query.number(0) == id_of_first(version)) return {};
-  return Error{ErrorCode::failed_precondition, kOtherMigrations};
+  return query.number(0);
 }
 
-base::Status run_from(Connection& connection, std::size_t version) {
-  ZKP_CHECK(refuse_other_texts(connection, version));
-  if (version == migrations().size()) return {};
-  for (const char* migration : migrations().subspan(version)) {
-    ZKP_CHECK(connection.execute(migration));
+base::Status run_all(Connection& connection, std::span<const char* const> scripts) {
+  for (const char* script : scripts) ZKP_CHECK(connection.execute(script));
+  return {};
+}
+
+base::Status run_missing(Connection& connection) {
+  ZKP_TRY(std::size_t version, version_of(connection));
+  ZKP_TRY(const std::int64_t id, id_of(connection));
+  if (version > migrations().size()) {
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("database: the schema has version {}, expected at most {}; use a "
+                             "newer program",
+                             version, migrations().size())};
   }
+  if (version == kFormat1Version && id == 0) {
+    base::log_info("Converting the database from format 1");
+    ZKP_CHECK(connection.execute(format_1_conversion().front()));
+    ZKP_CHECK(run_all(connection, migrations().first(kFormat2Version)));
+    ZKP_CHECK(connection.execute(format_1_conversion().back()));
+    version = kFormat2Version;
+  } else if (version > 0 && id != id_of_first(version)) {
+    return other_migrations(version);
+  } else if (version == migrations().size()) {
+    return {};
+  }
+  ZKP_CHECK(run_all(connection, migrations().subspan(version)));
   return connection.execute(fmt::format("PRAGMA user_version = {}; PRAGMA application_id = {}",
                                         migrations().size(), id_of_first(migrations().size()))
                                 .c_str());
@@ -47,22 +68,7 @@ base::Status run_from(Connection& connection, std::size_t version) {
 }  // namespace
 
 base::Status migrate(Connection& connection) {
-  ZKP_CHECK(connection.execute("BEGIN IMMEDIATE"));
-  const auto version = version_of(connection);
-  base::Status status;
-  if (!version) {
-    status = version.error();
-  } else if (*version > migrations().size()) {
-    status = Error{ErrorCode::failed_precondition,
-                   fmt::format("database: the schema has version {}, expected at most {}; use a "
-                               "newer program",
-                               *version, migrations().size())};
-  } else {
-    status = run_from(connection, *version);
-  }
-  if (status) status = connection.execute("COMMIT");
-  if (!status && connection.in_transaction()) (void)connection.execute("ROLLBACK");
-  return status;
+  return connection.transact([&] { return run_missing(connection); });
 }
 
 base::Status check_version(Connection& connection) {

@@ -11,6 +11,8 @@ namespace zkp::network::store::sqlite {
 
 // The SQL texts of the migrations, in order.
 std::span<const char* const> migrations();
+// What runs before and after those of format 2, to convert a database of format 1 (../format_1.h).
+std::span<const char* const> format_1_conversion();
 
 // Applies the missing migrations in one transaction. failed_precondition if the schema is newer
 // than this program, or was made with other texts.

@@ -20,8 +20,6 @@ using sqlite::Connection;
 using sqlite::Notifications;
 using task::Task;
 
-constexpr const char* kFileName = "zkp.db";
-
 // Connections for queries: one for each concurrent query. Keeps up to 8 idle connections.
 // Thread-safe.
 class Readers {
@@ -283,7 +281,7 @@ class SqliteStore final : public Store {
 
 base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::path& folder) {
   ZKP_TRY(base::FolderLock lock, base::FolderLock::take(folder));
-  const std::filesystem::path file = folder / kFileName;
+  const std::filesystem::path file = folder / kSqliteFile;
   ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
   ZKP_CHECK(sqlite::migrate(*connection));
   return std::unique_ptr<Store>(
@@ -291,7 +289,7 @@ base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::pa
 }
 
 base::Result<std::unique_ptr<Store>> open_used_sqlite_store(const std::filesystem::path& folder) {
-  const std::filesystem::path file = folder / kFileName;
+  const std::filesystem::path file = folder / kSqliteFile;
   ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
   ZKP_CHECK(sqlite::check_version(*connection));
   return std::unique_ptr<Store>(

@@ -7,7 +7,9 @@
 
 namespace zkp::network::store {
 
-// Opens the store in the SQLite file `zkp.db` of a folder. Creates them if they are missing, and
+inline constexpr const char* kSqliteFile = "zkp.db";
+
+// Opens the store in the SQLite file of a folder. Creates them if they are missing, and
 // locks the folder. unavailable if another process uses the folder, failed_precondition if the
 // schema is newer than this program, data_loss if the file is not a database.
 //

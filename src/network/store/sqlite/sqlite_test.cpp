@@ -146,7 +146,7 @@ TEST_F(SqliteTest, ADatabaseWithOtherTablesIsRejected) {
   const auto store = open_sqlite_store(folder_);
   ASSERT_FALSE(store.ok());
   EXPECT_EQ(store.error().code, base::ErrorCode::failed_precondition);
-  EXPECT_NE(store.error().message.find("create it anew"), std::string::npos);
+  EXPECT_NE(store.error().message.find("version 3, but not from"), std::string::npos);
 }
 
 TEST_F(SqliteTest, CheckReportsAnotherSchema) {

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <chrono>
+#include <optional>
+
+#include "network/store/store.h"
+
+// A database of release 1 is converted in two steps (docs/decisions/0033). The first program that
+// opens it converts the tables, and holds the unfinished tasks: workers cannot read their inputs.
+// Then a gateway, which has the keys, converts the inputs of each task and resumes it.
+namespace zkp::network::store {
+
+// A held task is pending, with this as its not_before.
+inline constexpr base::Time kHeldUntil{std::chrono::sys_days{std::chrono::year{2200} / 1 / 1}};
+
+// What the first step has left. One thread at a time; several processes may work on the same tasks.
+class Unconverted {
+ public:
+  virtual ~Unconverted() = default;
+
+  // The registered circuits of the project `default` whose input signals are not known.
+  virtual base::Result<std::vector<CircuitId>> circuits() = 0;
+  // The held tasks, oldest first.
+  virtual base::Result<std::vector<TaskId>> tasks() = 0;
+  // In format 1. nullopt if the task is not held any more.
+  virtual base::Result<std::optional<base::Bytes>> sealed_inputs(const TaskId& id) = 0;
+
+  struct Inputs {
+    statement::InputKind kind = statement::InputKind::signals;
+    base::Bytes sealed;
+    statement::ExpectedSignals expected;
+  };
+  // Replaces the inputs and lets the task be claimed, in one commit. Does nothing if it is not held.
+  virtual base::Status resume(const TaskId& id, const Inputs& inputs) = 0;
+};
+
+}  // namespace zkp::network::store

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <memory>
+
+#include "network/store/format_1.h"
+#include "network/store/postgres/postgres_options.h"
+
+namespace zkp::network::store {
+
+// REQUIRES: open_postgres_store() has succeeded for this database.
+base::Result<std::unique_ptr<Unconverted>> open_postgres_unconverted(
+    const PostgresOptions& options);
+
+}  // namespace zkp::network::store

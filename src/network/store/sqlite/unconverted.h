@@ -1,0 +1,14 @@
+#pragma once
+
+#include <filesystem>
+#include <memory>
+
+#include "network/store/format_1.h"
+
+namespace zkp::network::store {
+
+// REQUIRES: this process has opened the folder with open_sqlite_store().
+base::Result<std::unique_ptr<Unconverted>> open_sqlite_unconverted(
+    const std::filesystem::path& folder);
+
+}  // namespace zkp::network::store

@@ -1,0 +1,94 @@
+#include "services/format_1/conversion.h"
+
+#include <fmt/format.h>
+
+#include "base/log.h"
+
+namespace zkp::services::format_1 {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using network::store::Circuit;
+using network::task::TaskId;
+using statement::InputKind;
+
+base::Result<base::Bytes> read_whole(network::store::ArtifactStore& artifacts,
+                                     const std::string& digest) {
+  constexpr std::size_t kPieceBytes = 4 << 20;
+  base::Bytes whole;
+  while (true) {
+    ZKP_TRY(const base::Bytes piece, artifacts.read(digest, whole.size(), kPieceBytes));
+    if (piece.empty()) return whole;
+    whole.insert(whole.end(), piece.begin(), piece.end());
+  }
+}
+
+base::Status find_inputs(const statement::CircuitId& id, const Ports& ports) {
+  ZKP_TRY(const Circuit circuit, ports.store.find_circuit(id));
+  ZKP_TRY(const base::Bytes program, read_whole(ports.artifacts, circuit.program_digest));
+  ZKP_TRY(const auto inputs, ports.proofs.inputs_of(program));
+  return ports.store.set_inputs(id, inputs);
+}
+
+// data_loss if the key does not open the inputs.
+base::Status resume(const TaskId& id, const SharedKey& key, const Ports& ports) {
+  ZKP_TRY(const auto sealed, ports.unconverted->sealed_inputs(id));
+  if (!sealed) return {};
+  ZKP_TRY(const base::SecretBytes plain, key.open(id, *sealed));
+  ZKP_TRY(const auto task, ports.store.find(id));
+  ZKP_TRY(const Circuit circuit, ports.store.find_circuit(task.statement.circuit));
+
+  network::store::Unconverted::Inputs inputs;
+  if (base::as_text(plain.reveal()).starts_with("wtns")) inputs.kind = InputKind::witness;
+  // If the inputs are wrong, the worker fails the task and says why.
+  auto expected = ports.proofs.expected_signals({circuit.id, inputs.kind}, plain.reveal(),
+                                                {circuit.verification_key_json, circuit.inputs});
+  inputs.expected = expected.ok() ? *std::move(expected) : statement::ExpectedSignals{"null"};
+  const InputOwner owner{id, task.project, circuit.id, circuit.key_digest, circuit.program_digest};
+  ZKP_TRY(inputs.sealed, ports.seal.close(owner, plain.reveal(), ports.random));
+  return ports.unconverted->resume(id, inputs);
+}
+
+base::Status resume_all(const Ports& ports, const std::stop_token& stop) {
+  ZKP_TRY(const std::vector<TaskId> held, ports.unconverted->tasks());
+  if (held.empty()) return {};
+  if (!ports.key) {
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("{} unfinished tasks have inputs of format 1. Their key is needed: "
+                             "--inputs-key, or for `zkp dev` the file inputs.key in its folder",
+                             held.size())};
+  }
+  base::log_info("Converting the inputs of {} tasks from format 1", held.size());
+  std::vector<TaskId> closed;
+  for (const TaskId& id : held) {
+    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the conversion was stopped"};
+    base::Status resumed = resume(id, *ports.key, ports);
+    if (resumed.ok()) continue;
+    if (resumed.error().code != ErrorCode::data_loss) return resumed;
+    closed.push_back(id);
+  }
+  if (!closed.empty()) {
+    base::log_error(
+        "The inputs key does not open the inputs of {} tasks, such as {}. They wait until a "
+        "gateway starts with their key, or until they are cancelled",
+        closed.size(), closed.front().to_string());
+  }
+  return {};
+}
+
+}  // namespace
+
+base::Status finish_conversion(const Ports& ports, const std::stop_token& stop) {
+  ZKP_TRY(const auto circuits, ports.unconverted->circuits());
+  for (const statement::CircuitId& id : circuits) {
+    base::Status found = find_inputs(id, ports);
+    if (found.ok()) continue;
+    if (found.error().code == ErrorCode::unavailable) return found;
+    base::log_warning("Only workers can check the inputs of {}: {}", id.to_string(),
+                      found.error().message);
+  }
+  return resume_all(ports, stop);
+}
+
+}  // namespace zkp::services::format_1

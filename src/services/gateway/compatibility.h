@@ -1,0 +1,10 @@
+#pragma once
+
+#include <cstdint>
+
+namespace zkp::services::gateway {
+
+// The release that the API follows where releases conflict: docs/guides/upgrade.md.
+enum class Compatibility : std::uint8_t { release_1, release_2 };
+
+}  // namespace zkp::services::gateway
