@@ -61,6 +61,13 @@ build_for_user() (
   cmake --build --preset release --target "$@"
 ) 9>build/release.lock
 
+# Builds the JavaScript client, unless it is newer than its sources.
+build_client() {
+  local last=clients/js/dist/snarkjs.min.js
+  if [[ -e $last && -z $(find clients/js/{src,*.json,build.mjs} -newer "$last") ]]; then return; fi
+  quietly client-build npm run --prefix clients/js build
+}
+
 # targets PRESET PATTERN: the names of the preset's targets that match.
 targets() {
   in_build "$1" cmake --build --preset "$1" --target help | grep -oE "^$2:" | tr -d :
