@@ -10,7 +10,7 @@ const OTHER_FILES = [
   [/^(zkey|r1cs|wtns|ptau|\0asm)/, "another file of the circuit: choose its input.json"],
 ];
 
-/** @type {(stream: ReadableStream<Uint8Array>) => Promise<Uint8Array>} */
+/** @type {(stream: ReadableStream<Uint8Array<ArrayBuffer>>) => Promise<Uint8Array>} */
 async function readAll(stream) {
   const reader = stream.getReader();
   const pieces = [];

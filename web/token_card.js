@@ -16,7 +16,7 @@ export function tokenCard({ state, refresh }) {
   /** @param {SubmitEvent} event */
   const create = async (event) => {
     event.preventDefault();
-    const { origin, circuits } = event.currentTarget.elements;
+    const { origin, circuits } = /** @type {HTMLFormElement} */ (event.currentTarget);
     const body = {
       origin: origin.value.trim().replace(/\/$/, ""),
       circuits: circuits.value.match(/[^\s,]+/g),
@@ -24,9 +24,9 @@ export function tokenCard({ state, refresh }) {
     };
     state.token = state.tokenProblem = undefined;
     try {
-      state.token = (await call("POST", "/api/v1/tokens", { body })).token;
+      state.token = (await call("POST", "/api/v1/tokens", { json: JSON.stringify(body) })).token;
     } catch (problem) {
-      state.tokenProblem = problem;
+      state.tokenProblem = /** @type {import("./api.js").Problem} */ (problem);
     }
     refresh();
   };

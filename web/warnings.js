@@ -10,7 +10,9 @@ export function keepWarnings({ task_id: id, warnings }) {
   if (warnings) byTask.set(id, warnings.map(lineOf));
 }
 
-/** @type {(id: string) => HTMLElement | false} */
-export const warningsView = (id) =>
-  byTask.has(id) &&
-  h("section", { class: "callout busy", id: "warnings" }, h("h2", {}, "Check these inputs"), lineViews(byTask.get(id)));
+/** @type {(id: string) => HTMLElement | undefined} */
+export function warningsView(id) {
+  const lines = byTask.get(id);
+  const title = h("h2", {}, "Check these inputs");
+  return lines && h("section", { class: "callout busy", id: "warnings" }, title, lineViews(lines));
+}

@@ -13,7 +13,7 @@ harmless = ("awk bash cat chmod cksum date dirname echo env grep gzip jq mkdir m
 class MachineTest(unittest.TestCase):
     def setUp(self):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="zkp scripts ")))
-        shutil.copytree(top / "scripts", self.root / "scripts")
+        shutil.copytree(top / "scripts", self.root / "scripts", ignore=shutil.ignore_patterns("node_modules"))
         (self.root / "bin").mkdir()
         for name in harmless.split():
             (self.root / "bin" / name).symlink_to(shutil.which(name))

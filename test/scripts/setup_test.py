@@ -39,7 +39,7 @@ class SetupTest(MachineTest):
         self.assertEqual(self.listed("build") & some, {"clang-19"})
         self.assertEqual(self.listed("--build-only"), self.listed("build"))
         self.assertEqual(self.listed("package") & some, {"clang-19", "nodejs"})
-        self.assertEqual(self.listed("test") & some, {"clang-19", "nodejs", "postgresql", "chromium"})
+        self.assertEqual(self.listed("test") & some, {"clang-19", "nodejs", "postgresql"})
         self.assertEqual(self.listed("--debian-only") & some, some - {"nodejs"})
         self.assertLess(some, self.listed(""))
 
@@ -51,7 +51,7 @@ class SetupTest(MachineTest):
             "VERSION_CODENAME=wilma\nUBUNTU_CODENAME=noble": {"libboost-dev", "libraft-dev"},
         }.items():
             self.write("etc/os-release", release)
-            self.assertEqual({name for name in self.listed("test") if name.startswith(("libboost", "libraft", "chrom"))}, names)
+            self.assertEqual({name for name in self.listed("dashboard") if name.startswith(("libboost", "libraft", "chrom"))}, names)
 
     def test_debian_12_without_lists_gets_backports_from_its_mirror(self):
         self.write("etc/os-release", "VERSION_CODENAME=bookworm")
@@ -93,7 +93,7 @@ class SetupTest(MachineTest):
     def test_other_systems_hear_what_is_missing_and_another_way(self):
         self.assertRegex(self.run_script("scripts/run", 1, UNKNOWN="clang-19"), "(?s)not find: clang-19\n.*docker compose")
         (self.root / "bin/apt-get").unlink()
-        for name in "ld.lld-19 cmake ninja pkg-config protoc python3".split():
+        for name in ["ld.lld-19", "cmake", "ninja", "pkg-config", "protoc", "python3"]:
             self.program(name)
         self.assertRegex(self.run_script("scripts/run", 1), r"(?s)programs: clang\+\+-19\n.*libraft-dev.*docker compose")
         self.program("clang++-19")

@@ -1,0 +1,14 @@
+// Paths are relative to the top of the repository.
+import js from "@eslint/js";
+import { defineConfig } from "eslint/config";
+import globals from "globals";
+import typescript from "typescript-eslint";
+
+export default defineConfig(
+  js.configs.recommended,
+  { rules: { "no-control-regex": "off" } }, // the first bytes of binary files have such characters
+  { files: ["**/*.{ts,mts,cts,tsx}"], extends: [typescript.configs.recommended] },
+  // The tests of the dashboard have functions that run in its pages.
+  { files: ["web/**", "docs/site/**", "test/dashboard/**"], languageOptions: { globals: globals.browser } },
+  { ignores: ["web/**", "docs/site/**"], languageOptions: { globals: globals.node } },
+);
