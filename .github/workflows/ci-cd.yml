@@ -53,10 +53,10 @@ jobs:
         include:
           - name: release
             groups: dashboard
-            run: scripts/ci unit release && scripts/ci interop && scripts/ci dashboard && scripts/ci guides
+            run: scripts/ci unit release && scripts/ci clients && scripts/ci dashboard && scripts/ci guides
           - name: cluster
             groups: deployments
-            run: scripts/ci circuits && scripts/ci deployments && scripts/ci monitoring
+            run: scripts/ci circuits && scripts/ci deployments && scripts/ci monitoring && scripts/ci upgrade
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz
@@ -73,6 +73,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+        with: {fetch-depth: 0}
       - uses: ./.github/actions/prepare
         with:
           groups: test ${{ matrix.groups }}

@@ -11,9 +11,6 @@ import { checkWitnesses } from "./witness.mjs";
 import { checkVersions } from "./versions.mjs";
 import { checkSolidity } from "./solidity.mjs";
 import { checkNetwork } from "./network.mjs";
-import { checkClient } from "./client.mjs";
-import { checkPrivateProving } from "./private.mjs";
-import { checkReceipts } from "./receipts.mjs";
 import { checkSpellings } from "./spellings.mjs";
 
 await runChecks("interop", async () => {
@@ -25,8 +22,5 @@ await runChecks("interop", async () => {
   await checkVersions();
   await checkSolidity(ceremony);
   await checkNetwork(ceremony);
-  await checkClient();
-  await checkPrivateProving();
-  await checkReceipts();
   await checkSpellings();
 });
