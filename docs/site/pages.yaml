@@ -19,7 +19,7 @@ navigation:
     api: api/openapi.yaml
   Your cluster:
     cluster: docs/guides/cluster.md
-    production: docs/guides/production.md
+    production: docs/PRODUCTION_DEPLOYMENT.md
     systemd: docs/guides/systemd.md
     kubernetes: docs/guides/kubernetes.md
     certificates: docs/guides/certificates.md
@@ -27,11 +27,12 @@ navigation:
     operations: docs/guides/operations.md
     sizing: docs/guides/sizing.md
     upgrade: docs/guides/upgrade.md
+    from-release-1: docs/guides/from-release-1.md
     backup: docs/guides/backup.md
     coordinators: docs/guides/coordinators.md
   How it works:
     architecture: docs/ARCHITECTURE.md
-    raft: docs/RAFT.md
+    raft: docs/RAFT_INTEGRATION_GUIDE.md
     security: docs/SECURITY.md
     private-proving-protocol: docs/PRIVATE_PROVING.md
     performance: docs/PERFORMANCE.md
