@@ -56,6 +56,7 @@ class Postgres(FixtureTest):
 
     def test_a_cluster_goes_on_with_its_one_key(self):
         cluster = self.restore(1)
+        cluster.sql("ALTER DATABASE zkp_network SET default_transaction_isolation = serializable")
         key = ["--inputs-key", cluster.folder / "inputs.key"]
         for i, name in enumerate(COORDINATORS):
             # Without --cluster: only Raft's log knows the members.
@@ -103,7 +104,9 @@ class Postgres(FixtureTest):
         convert = [program("zkp"), "keys", "list", "--database"]
         with session(cluster, "SET application_name = zkp"), self.gateway(cluster) as gateway:
             self.assertTrue(gateway.says("programs of release 1 still have 1 connections"))
-        cluster.sql("CREATE VIEW report AS SELECT status FROM tasks")
+        cluster.sql("ALTER TABLE tasks ADD customer text")
+        self.assertIn("column customer depends on table tasks", attempt(*convert, cluster.database).stderr)
+        cluster.sql("ALTER TABLE tasks DROP customer; CREATE VIEW report AS SELECT status FROM tasks")
         before = cluster.dump()
         self.assertIn("view report depends on table tasks", attempt(*convert, cluster.database).stderr)
         self.assertEqual(cluster.dump(), before)

@@ -68,8 +68,7 @@ void declare(CLI::App& app, Settings& settings) {
       "if somebody else may have it");
   add_shared_key_setting(
       app, settings.inputs_key,
-      "Opens the inputs that this release has stored, and replaces the two other "
-      "keys if they are not set");
+      "Opens its stored inputs, and replaces the two other keys if they are not set");
   add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
   add_setting(app, "most-pending", settings.most_pending,
               "Maximum number of waiting tasks; further ones get status 429");

@@ -20,11 +20,17 @@ SELECT format('GRANT %s ON %I TO %s %s', privilege_type, relname,
 FROM pg_class, aclexplode(relacl)
 WHERE oid = ANY ('{circuits, tasks, task_inputs, attempts, task_counts, leadership}'::regclass[]);
 
--- Without CASCADE: views and foreign keys of the operator's stop the conversion, and are not lost.
+-- Columns, views and foreign keys that the operator has added stop the conversion, so that they are not lost.
 DO $$
 DECLARE
   dependents text;
 BEGIN
+  SELECT string_agg(format('column %I depends on table %s', attname, name), '; ') INTO dependents
+  FROM (VALUES ('circuits', 14), ('tasks', 27), ('task_inputs', 2), ('attempts', 8)) AS released (name, columns)
+  JOIN pg_attribute ON attrelid = name::regclass AND attnum > columns AND NOT attisdropped;
+  IF dependents IS NOT NULL THEN
+    RAISE dependent_objects_still_exist USING DETAIL = dependents;
+  END IF;
   DROP FUNCTION assign_task, cancel_task, claim_tasks, complete_task, count_pending, end_attempts, enter_queue,
     evict_leaders, fail_circuit, fail_overdue, fail_task, fence, note_progress, publish_circuit, register_circuit,
     release_task, remove_finished, start_task, submit_task, take_leadership, want_circuit;
@@ -32,6 +38,6 @@ BEGIN
   DROP FUNCTION count_shard, count_tasks, erase_inputs, judge_circuit;
 EXCEPTION WHEN dependent_objects_still_exist THEN
   GET STACKED DIAGNOSTICS dependents = PG_EXCEPTION_DETAIL;
-  RAISE 'format 1 cannot be converted, because %. Drop this now, and create it again afterwards',
+  RAISE 'format 1 cannot be converted, because %. Save and drop this now, and restore it afterwards',
     replace(dependents, E'\n', '; ');
 END $$;

@@ -21,7 +21,8 @@ constexpr std::size_t kArtifactsMigration = 2;  // the index of 0003_artifacts.s
 
 // 0002_transitions.sql lists the advisory locks.
 constexpr const char* kBeginMigration =
-    "BEGIN; SET LOCAL statement_timeout = '55s'; SET LOCAL lock_timeout = '55s'; "
+    "BEGIN ISOLATION LEVEL READ COMMITTED; "
+    "SET LOCAL statement_timeout = '55s'; SET LOCAL lock_timeout = '55s'; "
     "SELECT pg_advisory_xact_lock(7201, 0)";
 constexpr const char* kCreateVersion =
     "CREATE TABLE IF NOT EXISTS schema_version (only_row boolean PRIMARY KEY DEFAULT true CHECK "
@@ -95,8 +96,8 @@ base::Status convert_format_1(Connection& connection) {
 }
 
 // Applies the missing migrations. REQUIRES: a transaction that holds the lock for migrations.
-// If the database was new, creates the table first:
-// the session can have a cached result that the table is missing.
+// If the database was new, creates the table first: the session can have a cached result that the
+// table is missing.
 base::Status run_missing(Connection& connection, bool is_new) {
   if (is_new) ZKP_CHECK(connection.script(kCreateVersion, kTimeout));
   ZKP_TRY(const Schema schema, schema_of(connection));
