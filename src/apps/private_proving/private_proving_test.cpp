@@ -1,4 +1,5 @@
 #include <atomic>
+#include <functional>
 #include <mutex>
 
 #include <gmock/gmock.h>
@@ -53,6 +54,8 @@ class TestOperator {
     router.add("GET", "/api/v1/proof/{id}",
                [this](const http::Request&) -> http::Task<base::Result<http::Response>> {
                  const std::lock_guard lock(mutex_);
+                 polled = true;
+                 if (!may_end()) co_return reply({{"status", "running"}});
                  if (!out_of_form.empty())
                    co_return http::Response{.status = 200, .body = out_of_form};
                  co_return reply(result_);
@@ -75,6 +78,8 @@ class TestOperator {
 
   std::atomic<Behaviour> behaviour = Behaviour::honest;
   std::string out_of_form;  // if set, the response instead of a task
+  std::function<bool()> may_end = [] { return true; };
+  std::atomic<bool> polled = false;  // so the client knows its task
   std::atomic<int> cancelled = 0;
 
  private:
@@ -208,6 +213,7 @@ TEST_F(PrivateProvingTest, AWrongAnswerOrAFailureGivesNoProof) {
 TEST_F(PrivateProvingTest, AFailureCancelsTheTasksOfTheOthers) {
   ada_.behaviour = bob_.behaviour = Behaviour::never_ends;
   eve_.behaviour = Behaviour::fails;
+  eve_.may_end = [this] { return ada_.polled && bob_.polled; };
   EXPECT_EQ(prove().error().message, "operator eve: its task is failed: out of order");
   EXPECT_EQ(ada_.cancelled, 1);
   EXPECT_EQ(bob_.cancelled, 1);
