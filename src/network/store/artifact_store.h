@@ -44,4 +44,6 @@ class ArtifactStore {
                                          std::size_t most) = 0;
 };
 
+base::Result<base::Bytes> read_whole(ArtifactStore&, const std::string& digest);
+
 }  // namespace zkp::network::store

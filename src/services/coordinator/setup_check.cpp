@@ -11,8 +11,6 @@ using base::Error;
 using base::ErrorCode;
 using base::Result;
 
-constexpr std::size_t kPieceBytes = 1 << 20;
-
 Error unfit(std::string message) { return {ErrorCode::failed_precondition, std::move(message)}; }
 
 // Reads nothing if the file has another size: a worker could publish one that fills the memory.
@@ -22,14 +20,7 @@ Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
   if (actual != size) {
     return unfit(fmt::format("the key has {} bytes, want {}", actual, size));
   }
-  base::Bytes file;
-  file.reserve(size);
-  while (file.size() < size) {
-    ZKP_TRY(const base::Bytes piece, artifacts.read(digest, file.size(), kPieceBytes));
-    if (piece.empty()) return Error{ErrorCode::data_loss, "the file is shorter than its size"};
-    file.insert(file.end(), piece.begin(), piece.end());
-  }
-  return file;
+  return read_whole(artifacts, digest);
 }
 
 }  // namespace

@@ -13,17 +13,6 @@ using network::store::Circuit;
 using network::task::TaskId;
 using statement::InputKind;
 
-base::Result<base::Bytes> read_whole(network::store::ArtifactStore& artifacts,
-                                     const std::string& digest) {
-  constexpr std::size_t kPieceBytes = 4 << 20;
-  base::Bytes whole;
-  while (true) {
-    ZKP_TRY(const base::Bytes piece, artifacts.read(digest, whole.size(), kPieceBytes));
-    if (piece.empty()) return whole;
-    whole.insert(whole.end(), piece.begin(), piece.end());
-  }
-}
-
 base::Status find_inputs(const statement::CircuitId& id, const Ports& ports) {
   ZKP_TRY(const Circuit circuit, ports.store.find_circuit(id));
   ZKP_TRY(const base::Bytes program, read_whole(ports.artifacts, circuit.program_digest));
