@@ -75,7 +75,7 @@ std::optional<Symbol> parse_symbol(std::string_view line) {
   Symbol symbol{.name = line.substr(std::min(line.rfind(',') + 1, line.size())), .indices = {}};
   if (!symbol.name.starts_with(kMain)) return std::nullopt;
   symbol.name.remove_prefix(kMain.size());
-  if (symbol.name.ends_with('\r')) symbol.name.remove_suffix(1);
+  symbol.name = symbol.name.substr(0, symbol.name.find_last_not_of(" \t") + 1);
   if (is_field(symbol.name)) return Symbol{outer_name(symbol.name), {}, true};
   std::string_view rest = symbol.name.substr(std::min(symbol.name.find('['), symbol.name.size()));
   symbol.name.remove_suffix(rest.size());
@@ -195,7 +195,7 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
   std::vector<Symbol> found(signals.size());  // with dimensions in place of indices
   // The signals of the main component come first, so that most lines are not read.
   while (!sym.empty() && missing > 0) {
-    const std::string_view line = sym.substr(0, sym.find('\n'));
+    const std::string_view line = sym.substr(0, sym.find_first_of("\r\n"));
     sym.remove_prefix(std::min(line.size() + 1, sym.size()));
     const auto symbol = parse_symbol(line);
     const auto place = symbol ? directory.find(symbol->name) : std::nullopt;

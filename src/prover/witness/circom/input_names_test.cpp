@@ -70,12 +70,14 @@ TEST(InputNames, ABusCountsAsAList) {
             (Details{{"/a", "its fields have 1 value, want 6"}}));
   EXPECT_EQ(errors_of(R"({"a": [1, 2, 3, 4, 5, 6], "a.x": 1, "b": 7})", flat),
             (Details{{"/a", "is given twice: as a list and by its fields"}}));
-  std::string sym;
-  for (const char* name :
-       {"b", "a[0].x", "a[0].y[0]", "a[0].y[1]", "a[1].x", "a[1].y[0]", "a[1].y[1]"}) {
-    sym += std::string("1,1,0,main.") + name + "\r\n";
+  for (const char* end : {"\r\n", "\r", " \t\n"}) {
+    std::string sym;
+    for (const char* name :
+         {"b", "a[0].x", "a[0].y[0]", "a[0].y[1]", "a[1].x", "a[1].y[0]", "a[1].y[1]"}) {
+      sym += std::string("1,1,0,main.") + name + end;
+    }
+    EXPECT_EQ(match_symbols(sym, kUnnamed).value(), flat);
   }
-  EXPECT_EQ(match_symbols(sym, kUnnamed).value(), flat);
 }
 
 // Anybody can find a text with a given hash. It must not become a name that others see.
