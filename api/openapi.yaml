@@ -1021,6 +1021,15 @@ components:
                      out_of_memory, internal]
             message: {type: string}
             advice: {type: string, description: "What to do about it, in one sentence"}
+        waiting:
+          description: Why a pending task has no worker. Missing in lists, and after a submission that does not wait
+          type: object
+          required: [code, message]
+          properties:
+            code:
+              description: The first three pass by themselves. The others can last until the deadline
+              enum: [queued, no_key, retry, no_leader, no_worker, needs_more_memory, declined]
+            message: {type: string}
         warnings:
           description: >-
             Only in the answer to a submission: the first 20 inputs that may not be what was meant, such as reduced ones
@@ -1053,8 +1062,9 @@ components:
         outcome:
           description: >-
             Missing until the attempt ends. released: the worker was lost or stopped, and the task waited for another
-            one. superseded: another attempt completed the task. The other values are those of `status` and of `code`
-          enum: [completed, cancelled, released, superseded, invalid_input, unsatisfied, witness_error,
+            one. superseded: another attempt completed the task. declined: the worker lacked a key or disk space.
+            The other values are those of `status` and of `code`
+          enum: [completed, cancelled, released, superseded, declined, invalid_input, unsatisfied, witness_error,
                  deadline_exceeded, attempts_exhausted, out_of_memory, internal]
     TaskPage:
       type: object
@@ -1279,6 +1289,7 @@ components:
                   - worker_quarantined
                   - worker_suspect
                   - database_unable
+                  - database_restored
                   - queue_full
                   - task_needs_more_memory
                   - circuit_failed

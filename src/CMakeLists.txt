@@ -92,9 +92,6 @@ target_compile_options(asio PRIVATE ${ZKP_QUICK})
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
-# The client needs this, but not the server.
-set_source_files_properties(network/http/transport.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-
 # The two wings meet here.
 zkp_module(services/input_seal DEPS network/task TEST_DEPS prover_private_proving prover_iden3)
 zkp_module(services/format_1 DEPS prover services/input_seal network/store)
@@ -156,11 +153,12 @@ zkp_module(apps/sandbox DEPS base TEST_DEPS escape)
 target_link_libraries(apps_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(apps/cluster DEPS apps/program network/consensus network/store/postgres)
 zkp_module(apps/client
-  DEPS apps/program base/json network/http nlohmann_json::nlohmann_json
-  TEST_DEPS prover_circuit)
+  DEPS apps/program base/json network/certificates nlohmann_json::nlohmann_json
+  TEST_DEPS prover_circuit network_http)
 zkp_module(apps/private_proving
-  DEPS apps/client prover/private_proving prover/iden3 services/input_seal services/receipts)
-zkp_module(apps/doctor DEPS apps/client)
+  DEPS apps/client prover/private_proving prover/iden3 services/input_seal services/receipts
+  TEST_DEPS network_http)
+zkp_module(apps/doctor DEPS apps/client TEST_DEPS network_http)
 zkp_module(apps/command DEPS apps/program)
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp

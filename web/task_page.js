@@ -82,6 +82,7 @@ export const taskPage = {
       ),
       h("p", { class: "hidden", role: "status", id: "announcement" }, `The task is ${task.status}`),
       !hasEnded && progressView(task),
+      task.waiting && h("p", { id: "waiting" }, `Not started yet: ${task.waiting.message}.`),
       warningsView(task.task_id),
       task.error && failureView(task.error),
       h("div", { class: "columns", id: "about" }, [

@@ -284,14 +284,15 @@ component main = Main();
     assert.equal(status, 409);
     await allWorkersServe();
   });
-  await check("a proof that no worker has the memory for fails at once, and says so", async () => {
+  await check("a proof that no worker has the memory for waits for one, and says so", async () => {
     restartWorkers({ ZKP_MEMORY_MIB: "40" });
     await allWorkersServe();
     const submitted = zkpJson("proof", "submit", "chain", "--witness", file("chain.wtns"), "--url", api);
+    const { json } = await call("GET", `/api/v1/proof/${submitted.task_id}?wait=2s`);
+    assert.match(json.waiting.message, /needs a worker with \d+ MiB of memory; the largest has 40 MiB/);
+    restartWorkers({});
     const task = await ended(submitted.task_id);
-    assert.equal(task.error?.code, "out_of_memory", JSON.stringify(task));
-    assert.match(task.error.message, /needs a worker with \d+ MiB; the largest has 40 MiB/);
-    assert.equal(task.attempts ?? 0, 1);
+    assert.deepEqual([task.status, task.attempts], ["completed", 1]);
   });
 }
 

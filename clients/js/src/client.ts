@@ -39,6 +39,8 @@ export interface Task {
   /** For a share, only `answer`. */
   result?: { proof: ProofResult["proof"]; public_signals: string[]; answer?: string; receipt?: string };
   error?: { code: string; message: string };
+  /** Why a pending task has no worker. */
+  waiting?: { code: string; message: string };
 }
 
 /** A proof, and the circuit whose key it was made with, such as `vote@2`. */

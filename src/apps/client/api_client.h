@@ -1,18 +1,15 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <stop_token>
 #include <string>
-#include <vector>
 
 #include <CLI/CLI.hpp>
 
-#include "apps/client/request_body.h"
+#include "apps/client/http_client.h"
 #include "apps/output/page.h"
 #include "base/random.h"
 #include "base/result.h"
-#include "base/time.h"
 
 namespace zkp::apps {
 
@@ -29,42 +26,15 @@ void declare_api(CLI::App& command, ApiOptions& options);
 // A client for the HTTP API. Each call uses its own connection.
 class ApiClient {
  public:
-  struct Server {
-    bool https = false;
-    std::string host, port;
-    std::string key = {};                         // empty: none
-    [[nodiscard]] std::string authority() const;  // HOST:PORT
-    [[nodiscard]] std::string url() const;
-  };
-
   // Reads the key. With HTTPS, the server's certificate must be from a CA that this machine trusts, or
   // that is in the file SSL_CERT_FILE.
-  //   invalid_argument     the URL is not http://HOST[:PORT] or https://HOST[:PORT], or the key has
+  //   invalid_argument     the URL is not http[s]://HOST[:PORT][/PATH], or the key has
   //                        spaces or line breaks
   //   failed_precondition  other users can read the key file, or the key would be sent to another
   //                        machine without encryption
   static base::Result<ApiClient> open(const ApiOptions& options);
 
-  // What a response shows of the server besides the answer.
-  struct ServerFacts {
-    std::optional<base::Time> clock;            // its time, in whole seconds
-    std::optional<base::Time> certificate_end;  // with HTTPS
-  };
-
-  struct Request {
-    std::string method = "GET";
-    std::string target = {};       // path and query
-    std::string body = {};         // JSON; optional
-    std::vector<Part> parts = {};  // if set, sent instead of `body` as multipart/form-data
-    std::string idempotency_key = {};
-    int timeout_s = 30;         // maximum time without progress
-    std::stop_token stop = {};  // cancels the request
-    // After a stop request, still wait up to 5 s for the answer to a request that was sent completely. For
-    // requests that create something, whose name is in the answer.
-    bool needs_answer = false;
-    std::function<void(double sent)> progress = {};  // gets the fraction of the body that was sent
-    ServerFacts* facts = nullptr;                    // if set, filled when there is a response
-  };
+  using Request = HttpRequest;
   // Returns the JSON of the response. A status from 400 on becomes an error with the details of the
   // problem document, even if the server responds before the whole body is sent.
   // Other errors: unavailable if there is no response, cancelled after a stop request.
@@ -81,15 +51,14 @@ class ApiClient {
 
   // Waits until the task is completed, failed or cancelled, and returns it. deadline_exceeded after
   // timeout_s, cancelled after a stop request; the task itself continues, and the message says how to go
-  // on. Tolerates 10 s without an answer. `watch` gets the task about once a second.
+  // on. Tolerates 10 s without an answer. `watch` gets the task about once a second. Prints why the task
+  // waits, if that needs an operator.
   [[nodiscard]] base::Result<Json> wait_for_task(
       const std::string& task_id, int timeout_s, const std::stop_token& stop,
       const std::function<void(const Json& task)>& watch = {}) const;
 
  private:
-  static base::Result<ApiClient> parse(const std::string& url);
-
-  Server server_;
+  HttpServer server_;
 };
 
 // Percent-encodes a segment of a path, or a value in a query.

@@ -227,6 +227,17 @@ TEST_F(ClientTest, TextsOfUsersStayInTheirPlaces) {
               HasSubstr("line breaks"));
 }
 
+TEST(HttpServer, HasASchemeAHostAndPerhapsAPath) {
+  EXPECT_EQ(HttpServer::parse("HTTPS://a.example:8/b/c/")->url, "https://a.example:8/b/c");
+  for (const char* url :
+       {"", "a.example", "ftp://a.example", "file:///a", "http://", "http://a:b", "http://a b",
+        "http://a/#b", "http://ann:hunter@a.example", "http://a.example?key=hunter"}) {
+    const auto server = HttpServer::parse(url);
+    ASSERT_FALSE(server.ok()) << url;
+    EXPECT_THAT(server.error().message, Not(HasSubstr("hunter")));
+  }
+}
+
 TEST_F(ClientTest, SendsTheApiKey) {
   const std::string url = "http://" + server_->address();
   const auto key_of = [&](const std::string& file, bool use_environment = true) {
@@ -311,7 +322,7 @@ TEST(HttpsClient, AcceptsOnlyTrustedCertificatesForTheHost) {
   ::setenv("SSL_CERT_FILE", files.certificate.c_str(), 1);
   EXPECT_EQ(get("127.0.0.1"), R"({"answer":42})");
   EXPECT_THAT(get("localhost"), HasSubstr("is not accepted: hostname mismatch"));
-  ApiClient::ServerFacts facts;
+  ServerFacts facts;
   const auto client = ApiClient::open({.url = "https://" + server->address()});
   EXPECT_TRUE(client->call({.target = "/", .facts = &facts}).ok());
   const base::Time now = base::SystemClock().now();

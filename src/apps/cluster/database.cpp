@@ -29,7 +29,7 @@ void add_database_setting(CLI::App& app, std::string& connection) {
 }
 
 base::Status check_database(const std::string& connection, bool insecure) {
-  const auto servers = network::store::servers_of(connection);
+  ZKP_TRY(const auto servers, network::store::servers_of(connection));
   const auto remote = std::ranges::find_if(servers.hosts, [](const std::string& host) {
     return !is_loopback(host.find(':') == std::string::npos ? host + ":0" : "[" + host + "]:0");
   });
@@ -38,7 +38,8 @@ base::Status check_database(const std::string& connection, bool insecure) {
       base::ErrorCode::invalid_argument,
       fmt::format(
           "--database: {} is another machine. Want sslmode=verify-full and sslrootcert=FILE "
-          "with the CA of its certificate, got sslmode={}. Use --insecure if nobody else "
+          "with the CA of its certificate (or sslrootcert=system), got sslmode={}. Use --insecure "
+          "if nobody else "
           "can reach this network",
           *remote, servers.ssl_mode)};
 }

@@ -47,5 +47,26 @@ TEST(CheckDatabase, VariablesOfLibpqCount) {
   ::unsetenv("PGSSLMODE");
 }
 
+TEST(CheckDatabase, AMalformedConnectionIsRefusedWithoutItsPassword) {
+  for (const char* connection :
+       {"postgresql://ann:hunter%zz@db/zkp", "postgresql://ann:x@hunter@db/zkp",
+        "postgresql://ann:hunter/x@db/zkp", "postgresql://ann:12/hunter@db/zkp",
+        "postgresql://ann:hunter@[::1/zkp", "postgress://ann:hunter@db/zkp",
+        "jdbc:postgresql://db/zkp?password=hunter", "postgresql://ann:hunter", "ann:hunter@db/zkp",
+        "host=db password=x hunter", "host=db password='hunter", "password=hunter sslmode=ful",
+        "host=a,b port=1,2,3 password=hunter"}) {
+    const std::string problem = problem_of(connection, true);
+    EXPECT_THAT(problem, testing::HasSubstr("Want postgresql://")) << connection;
+    EXPECT_THAT(problem, testing::Not(testing::HasSubstr("hunter")));
+  }
+  EXPECT_EQ(problem_of("postgresql://ann:%25%40%2F?#@localhost/zkp?application_name=a@b"), "");
+}
+
+TEST(CheckDatabase, TheCasOfTheSystemImplyVerification) {
+  EXPECT_EQ(problem_of("host=db.example sslrootcert=system"), "");
+  EXPECT_THAT(problem_of("host=db.example sslrootcert=system sslmode=require", true),
+              testing::HasSubstr("sslmode"));
+}
+
 }  // namespace
 }  // namespace zkp::apps

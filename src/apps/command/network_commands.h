@@ -12,7 +12,8 @@ inline constexpr NetworkCommand kDevCommand{"dev", "Run the whole network in one
 inline constexpr NetworkCommand kClusterCommand{"cluster", "The coordinators of a cluster"};
 inline constexpr NetworkCommand kWorkerCommand{"worker", "The workers of a cluster"};
 inline constexpr NetworkCommand kKeysCommand{"keys", "The API keys of a network"};
+inline constexpr NetworkCommand kProjectsCommand{"projects", "How projects share the workers"};
 inline constexpr NetworkCommand kNetworkCommands[] = {kDevCommand, kClusterCommand, kWorkerCommand,
-                                                      kKeysCommand};
+                                                      kKeysCommand, kProjectsCommand};
 
 }  // namespace zkp::apps

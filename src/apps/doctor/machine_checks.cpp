@@ -50,7 +50,7 @@ Finding check_memory(std::uint64_t bytes) {
 }
 
 Findings check_machine(const std::filesystem::path& data_folder) {
-  return {check_cpu(), check_memory(physical_memory_bytes()), check_data_folder(data_folder)};
+  return {check_cpu(), check_memory(usable_memory_bytes()), check_data_folder(data_folder)};
 }
 
 }  // namespace zkp::apps

@@ -14,7 +14,7 @@ namespace {
 using base::ErrorCode;
 using Level = Finding::Level;
 
-Finding check_clock(const ApiClient::ServerFacts& facts) {
+Finding check_clock(const ServerFacts& facts) {
   constexpr std::chrono::seconds kMost{30};
   if (!facts.clock) return {"clock", Level::skipped, "The gateway does not tell its time"};
   const base::Time now = base::SystemClock().now();
@@ -98,7 +98,7 @@ Findings check_network(const ApiOptions& options, const std::stop_token& stop) {
   if (!api.ok()) return {{"settings", Level::error, api.error().message}};
   Findings findings = {{"settings", Level::ok, "The network is " + options.url}};
 
-  ApiClient::ServerFacts facts;
+  ServerFacts facts;
   const auto health =
       api->call_once({.target = "/health", .timeout_s = 10, .stop = stop, .facts = &facts});
   const bool no_connection = !health.ok() &&

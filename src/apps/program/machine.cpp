@@ -1,18 +1,14 @@
 #include "apps/program/machine.h"
 
-#include <algorithm>
 #include <cstdlib>
-#include <thread>
-#include <unistd.h>
+
+#include "base/resources.h"
 
 namespace zkp::apps {
 
-unsigned core_count() { return std::max(1U, std::thread::hardware_concurrency()); }
+unsigned core_count() { return base::usable_resources().cores; }
 
-std::uint64_t physical_memory_bytes() {
-  return static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) *
-         static_cast<std::uint64_t>(sysconf(_SC_PAGE_SIZE));
-}
+std::uint64_t usable_memory_bytes() { return base::usable_resources().memory_bytes; }
 
 base::Result<const prover::backend::Kernels*> choose_kernels() {
   const char* name = std::getenv("ZKP_KERNELS");

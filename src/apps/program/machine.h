@@ -5,11 +5,11 @@
 #include "base/result.h"
 #include "prover/backend/kernels.h"
 
-// The hardware of this machine.
+// The hardware that this process may use.
 namespace zkp::apps {
 
 unsigned core_count();
-std::uint64_t physical_memory_bytes();
+std::uint64_t usable_memory_bytes();
 
 // Selects the fastest kernels that this CPU supports, or those that ZKP_KERNELS names.
 base::Result<const prover::backend::Kernels*> choose_kernels();

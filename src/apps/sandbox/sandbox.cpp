@@ -54,11 +54,9 @@ base::Status check_threads() {
                      fmt::format("sandbox: expected a process with one thread, got {}", count)};
 }
 
-// What the C library and gRPC read while the process runs. gRPC needs the public CAs for any TLS, even
-// if they are not used.
-constexpr std::array kReadByLibraries{
-    "/sys/devices/system/cpu/online", "/proc/sys/vm/overcommit_memory",
-    "/etc/ssl/certs/ca-certificates.crt", "/usr/share/grpc/roots.pem"};
+// What the C library and gRPC read while the process runs.
+constexpr std::array kReadByLibraries{"/sys/devices/system/cpu/online",
+                                      "/proc/sys/vm/overcommit_memory"};
 
 // What the resolvers of gRPC and the C library read.
 std::vector<path> files_for_names() {

@@ -62,6 +62,15 @@ std::string describe_keys(const Json& list, std::size_t width) {
   return table.empty() ? "There are no API keys.\n" : table.text(width);
 }
 
+std::string describe_projects(const Json& list, std::size_t width) {
+  Table table({"PROJECT", "WEIGHT", "MOST SLOTS"});
+  for (const Json& project : list_at(list, "projects")) {
+    table.add({text_at(project, "project"), whole_number_at(project, "weight"),
+               whole_number_at(project, "most_slots")});
+  }
+  return table.text(width);
+}
+
 std::string describe_audit_log(const Json& log, std::size_t width) {
   Table table({"TIME (UTC)", "WHO", "PROJECT", "CHANGE"});
   for (const Json& entry : list_at(log, "entries")) {

@@ -49,6 +49,7 @@ std::string describe_task(const Json& task, std::size_t width) {
   Table table;
   table.add_value("Task", text_at(task, "task_id"));
   table.add_value("State", state_of(task));
+  table.add_value("Why", text_at(member_at(task, "waiting"), "message"));
   table.add_value("Error", text_at(error, "message"));
   table.add_value("What to do", text_at(error, "advice"));
   table.add_value("Circuit", text_at(task, "circuit"));

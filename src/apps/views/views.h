@@ -24,6 +24,7 @@ std::string cluster_lines(const Json& cluster, std::size_t width);
 std::string worker_lines(const Json& cluster, std::size_t width);
 
 std::string describe_keys(const Json& list, std::size_t width);
+std::string describe_projects(const Json& list, std::size_t width);
 std::string describe_audit_log(const Json& log, std::size_t width);
 
 // `zkp top`: the answers of /cluster and /statistics, and the tasks that are running. A missing answer has a

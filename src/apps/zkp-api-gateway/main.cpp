@@ -35,6 +35,7 @@ struct Settings {
   Compatibility compatibility = Compatibility::release_2;
   std::size_t most_pending = 10'000;
   std::uint64_t most_body_kib = 5 << 10;
+  unsigned idle_timeout_s = 620;
   unsigned idle_grace_ms = 4000;
   std::uint64_t most_witness_mib = 32;
   std::uint64_t most_circuit_mib = 16 << 10;
@@ -71,7 +72,8 @@ void declare(CLI::App& app, Settings& settings) {
       "Opens its stored inputs, and replaces the two other keys if they are not set");
   add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
   add_setting(app, "most-pending", settings.most_pending,
-              "Maximum number of waiting tasks; further ones get status 429");
+              "Maximum number of waiting tasks; further ones get status 429, unless their project "
+              "has less than a tenth of this");
   add_setting(app, "most-body-kib", settings.most_body_kib,
               "Maximum size of a request's body in KiB; larger ones get status 413")
       ->check(CLI::Range(1, 1 << 20));
@@ -102,6 +104,10 @@ void declare(CLI::App& app, Settings& settings) {
       "After a stop signal: how long idle connections stay open for requests that are already "
       "on their way, in ms")
       ->check(CLI::Range(0, 600'000));
+  add_setting(app, "idle-timeout-s", settings.idle_timeout_s,
+              "How long a connection stays open between two requests, in s. It must be longer than "
+              "that of a load balancer")
+      ->check(CLI::Range(1, 86'400));
   add_certificates_setting(app, settings.certificates);
   add_setting(
       app, "tls-certificate", settings.tls_certificate,
@@ -204,6 +210,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                                   {.listen = settings.listen,
                                    .listen_socket = socket,
                                    .certificate = https,
+                                   .idle_timeout = std::chrono::seconds(settings.idle_timeout_s),
                                    .idle_grace = std::chrono::milliseconds(settings.idle_grace_ms),
                                    .public_urls = settings.public_urls,
                                    .cors_origins = settings.cors_origins,

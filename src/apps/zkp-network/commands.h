@@ -8,5 +8,6 @@ namespace zkp::apps {
 void add_dev_command(CLI::App& app, Chosen& chosen);
 void add_cluster_commands(CLI::App& app, Chosen& chosen);
 void add_keys_commands(CLI::App& app, Chosen& chosen);
+void add_projects_commands(CLI::App& app, Chosen& chosen);
 
 }  // namespace zkp::apps

@@ -54,7 +54,7 @@ struct DevOptions {
 
 services::worker::WorkerOptions worker_options(const DevOptions& options,
                                                network::rpc::CoordinatorServer& server) {
-  const std::uint64_t memory = physical_memory_bytes();
+  const std::uint64_t memory = usable_memory_bytes();
   return {.id = {kWorkerId},
           .version = version(),
           .slots = options.slots,

@@ -1,29 +1,19 @@
-// zkp keys: manages API keys, directly in the database. Whoever can write to it needs no key.
-#include <pwd.h>
-#include <unistd.h>
-
+// zkp keys: manages API keys.
 #include <fmt/format.h>
 
-#include "apps/cluster/database.h"
 #include "apps/command/network_commands.h"
 #include "apps/output/page.h"
-#include "apps/program/data_folder.h"
-#include "apps/program/program.h"
 #include "apps/views/views.h"
 #include "apps/zkp-network/commands.h"
-#include "network/store/sqlite/sqlite_store.h"
+#include "apps/zkp-network/operator_store.h"
 #include "services/gateway/api_key_handler.h"
 
 namespace zkp::apps {
 namespace {
 
 using network::store::ApiKey;
-using network::store::Store;
 
-struct KeysOptions {
-  std::string database;
-  bool insecure = false;
-  std::string data_dir = default_data_dir();
+struct KeysOptions : StoreOptions {
   // create
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t most_requests_per_second = 0;
@@ -32,23 +22,6 @@ struct KeysOptions {
   PageOptions page;                          // log
   AnswerFormat format;
 };
-
-base::Result<std::unique_ptr<Store>> open_store(const KeysOptions& options,
-                                                const Environment& environment) {
-  ZKP_CHECK(start_logging({}, "keys"));  // to standard error
-  if (!options.database.empty()) {
-    ZKP_CHECK(check_database(options.database, options.insecure));
-    return open_database(options.database, environment.stop);
-  }
-  auto store = network::store::open_sqlite_store(options.data_dir);
-  if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
-  return network::store::open_used_sqlite_store(options.data_dir);  // by a running `zkp dev`
-}
-
-network::store::Author author() {
-  const passwd* const user = getpwuid(geteuid());
-  return {fmt::format("operator {}", user != nullptr ? user->pw_name : std::to_string(geteuid()))};
-}
 
 Json key_json(const ApiKey& key) {
   Json json = services::gateway::api_key_json(key);
@@ -115,15 +88,6 @@ base::Status show_log(const KeysOptions& options, const Environment& environment
   return {};
 }
 
-void declare_store(CLI::App& command, KeysOptions& options) {
-  add_setting(
-      command, "database", options.database,
-      "PostgreSQL connection of a cluster. Put a password into PGPASSFILE or this setting's "
-      "environment variable, because other users can see command lines");
-  add_insecure_switch(command, options.insecure);
-  add_setting(command, "data-dir", options.data_dir, "Without --database: the folder of `zkp dev`");
-}
-
 void declare_list(CLI::App& command, KeysOptions& options) {
   add_answer_format(command, options.format);
   declare_store(command, options);
@@ -169,7 +133,7 @@ void add_keys_commands(CLI::App& app, Chosen& chosen) {
       },
       revoke_key);
   add_command<KeysOptions>(
-      *keys, chosen, "log", "Show who changed keys and circuits, newest first",
+      *keys, chosen, "log", "Show who changed keys, projects and circuits, newest first",
       [](CLI::App& command, KeysOptions& options) {
         declare_page(command, options.page);
         declare_list(command, options);

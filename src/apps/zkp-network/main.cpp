@@ -8,5 +8,6 @@ int main(int argc, char** argv) {
     add_dev_command(app, chosen);
     add_cluster_commands(app, chosen);
     add_keys_commands(app, chosen);
+    add_projects_commands(app, chosen);
   });
 }

@@ -36,8 +36,8 @@ struct Settings {
   std::string inputs_key;
   unsigned slots = core_count();
   unsigned threads = core_count();
-  std::uint64_t memory_mib = physical_memory_bytes() >> 20;
-  std::uint64_t key_memory_mib = physical_memory_bytes() >> 22;
+  std::uint64_t memory_mib = usable_memory_bytes() >> 20;
+  std::uint64_t key_memory_mib = usable_memory_bytes() >> 22;
   std::uint64_t key_disk_mib = 20 << 10;
   WitnessSettings witness;
   unsigned drain_grace_s = 60;
@@ -162,6 +162,7 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
                .key_disk_bytes = settings.key_disk_mib << 20,
                .coordinators = {.coordinators = settings.coordinators,
                                 .make_channel = open_channels(settings, certificates),
+                                .make_file_channel = network::rpc::open_file_channels(certificates),
                                 .asks_for_protocol = certificates == nullptr},
                .on_drain = [&signals] { signals.request_stop(); }},
               {.prover = prover, .inputs = inputs, .random = random, .receipts = receipts.get()}));

@@ -1,17 +1,17 @@
 #pragma once
 
 #include <chrono>
-#include <thread>
 
 #include "apps/command/command.h"
 #include "apps/output/answer.h"
+#include "apps/program/machine.h"
 #include "base/json/json_text.h"
 
 // What the subcommands of `zkp bench` share.
 namespace zkp::apps {
 
 struct BenchOptions {
-  int threads = static_cast<int>(std::max(1U, std::thread::hardware_concurrency()));
+  int threads = static_cast<int>(core_count());
   int runs = 5;
   int log_size = 16;
   std::size_t constraints = 65'520;

@@ -203,14 +203,17 @@ Task<bool> Connection::begin() {
   co_return !error;
 }
 
-// Waits for the first byte. The time limit also covers the rest of the header.
+// Waits for the first byte. Leaves a time limit for the rest of the header.
 Task<error_code> Connection::wait_for_request() {
   const auto& options = context_.options;
   stream_.expires_after(only_probes_ ? options.probe_timeout : options.header_timeout);
+  const bool may_idle = std::exchange(has_served_, true) && !only_probes_ && !context_.is_crowded;
   if (buffer_.size() != 0) co_return error_code();
+  if (may_idle) stream_.expires_after(options.idle_timeout);
   const auto [error, size] =
       co_await stream_.async_read_some(buffer_.prepare(kFirstRead), kNoThrow);
   buffer_.commit(size);
+  if (may_idle) stream_.expires_after(options.header_timeout);
   co_return error;
 }
 

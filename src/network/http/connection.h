@@ -21,6 +21,7 @@ struct ServerContext {
   base::Random& random;
   MemoryBudget memory{options.most_memory_bytes};
   std::atomic<bool> stopping = false;
+  std::atomic<bool> is_crowded = false;  // see Server::Options::idle_timeout
 };
 
 // A client's connection. It serves one request at a time, on the socket's strand.
@@ -57,6 +58,7 @@ class Connection {
   const bool only_probes_;
   ReadBuffer buffer_;
   bool serving_ = false;  // from the request's first byte to the response's last one
+  bool has_served_ = false;
   bool closing_ = false;  // accepts no further request
 };
 

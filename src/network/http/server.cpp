@@ -197,6 +197,7 @@ class AsioServer final : public Server {
     const bool only_probes = connection_count_ >= context_.options.most_connections;
     auto connection = std::make_shared<Connection>(std::move(socket), context_, only_probes);
     ++(only_probes ? probe_connection_count_ : connection_count_);
+    context_.is_crowded = 2 * connection_count_ > context_.options.most_connections;
     {
       const std::lock_guard lock(mutex_);
       connections_.insert(connection);
@@ -209,6 +210,7 @@ class AsioServer final : public Server {
   void forget(const std::shared_ptr<Connection>& connection) {
     asio::post(acceptor_.get_executor(), [this, only_probes = connection->only_probes()] {
       --(only_probes ? probe_connection_count_ : connection_count_);
+      context_.is_crowded = 2 * connection_count_ > context_.options.most_connections;
       room_.cancel();
     });
     const std::lock_guard lock(mutex_);

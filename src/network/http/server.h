@@ -45,7 +45,9 @@ class Server {
     std::uint64_t most_body_bytes = 5 << 20;  // for routes that are not streamed
     // For the bodies of all requests and what handlers store of them. Above it, requests get 503.
     std::uint64_t most_memory_bytes = 384 << 20;
-    std::chrono::milliseconds header_timeout{30'000};  // also for idle connections
+    std::chrono::milliseconds header_timeout{30'000};
+    // Between two requests. While more than half of most_connections are open, header_timeout applies.
+    std::chrono::milliseconds idle_timeout{30'000};
     // The longest pause within a body. A whole body may take this long, plus one second for each
     // least_bytes_per_second bytes.
     std::chrono::milliseconds body_timeout{60'000};

@@ -320,6 +320,15 @@ TEST_F(ServerTest, CutsOffClientsThatAreTooSlow) {
   EXPECT_TRUE(slow_body.closed());
 }
 
+TEST_F(ServerTest, IdleConnectionsHaveTheirOwnTimeLimit) {
+  options_.header_timeout = 1h;
+  options_.idle_timeout = 50ms;
+  start();
+  auto idle = client();
+  EXPECT_EQ(idle.get("/hello/1").status, 200U);
+  EXPECT_TRUE(idle.closed());
+}
+
 TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   options_.most_connections = 1;
   options_.probe_connections = 0;

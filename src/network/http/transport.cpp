@@ -10,12 +10,6 @@ namespace zkp::network::http {
 using boost::system::error_code;
 using TlsStream = boost::asio::ssl::stream_base;
 
-Task<error_code> Transport::connect_tls(SSL* session) {
-  tls_.emplace(tcp_, session);
-  const auto [error] = co_await tls_->async_handshake(TlsStream::client, kNoThrow);
-  co_return error;
-}
-
 Task<error_code> Transport::accept_tls(SSL* session) {
   tls_.emplace(tcp_, session);
   const auto [error] = co_await tls_->async_handshake(TlsStream::server, kNoThrow);

@@ -28,7 +28,6 @@ class Transport {
 
   // Encrypts the connection. `session` is for this connection only. REQUIRES: this was not called
   // before.
-  Task<boost::system::error_code> connect_tls(SSL* session);
   Task<boost::system::error_code> accept_tls(SSL* session);
 
   template <class Buffers, class Token>

@@ -10,7 +10,11 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr milliseconds kPingEvery{1'000}, kPingTimeout{2'000};
+struct Pings {
+  milliseconds after_silence, timeout;
+};
+constexpr Pings kQuick{milliseconds(1'000), milliseconds(2'000)};
+constexpr Pings kPatient{milliseconds(10'000), milliseconds(60'000)};
 constexpr milliseconds kLeastReconnect{50}, kMostReconnect{1'000};
 // A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
 // This leaves time to ask a second server, which resolvers do after 5 s.
@@ -18,13 +22,12 @@ constexpr milliseconds kLookupTimeout{6'000};
 
 int count(milliseconds duration) { return static_cast<int>(duration.count()); }
 
-}  // namespace
-
-ChannelFactory open_channels(const Certificates& certificates) {
+ChannelFactory channels_with(const Pings& pings, const Certificates& certificates) {
   grpc::ChannelArguments arguments;
   arguments.SetMaxReceiveMessageSize(kMostMessageBytes);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, count(kPingEvery));
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(kPingTimeout));
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, count(pings.after_silence));
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(pings.timeout));
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, count(kLeastReconnect));
   arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, count(kMostReconnect));
@@ -37,12 +40,22 @@ ChannelFactory open_channels(const Certificates& certificates) {
   };
 }
 
+}  // namespace
+
+ChannelFactory open_channels(const Certificates& certificates) {
+  return channels_with(kQuick, certificates);
+}
+
+ChannelFactory open_file_channels(const Certificates& certificates) {
+  return channels_with(kPatient, certificates);
+}
+
 void allow_pings(grpc::ServerBuilder& builder) {
   builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS,
-                             count(kPingEvery) / 2);
+                             count(kQuick.after_silence) / 2);
   builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, count(kPingEvery));
-  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(kPingTimeout));
+  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, count(kPatient.after_silence));
+  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(kPatient.timeout));
 }
 
 }  // namespace zkp::network::rpc

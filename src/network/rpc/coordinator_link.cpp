@@ -152,29 +152,31 @@ class GrpcLink final : public CoordinatorLink {
 
   base::Status fetch(const std::string& digest, std::uint64_t offset, const Sink& sink,
                      std::stop_token stop) override {
-    ZKP_TRY(const auto stub, current_stub());
+    ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
     v1::FetchRequest request;
     request.set_digest(digest);
     request.set_offset(offset);
-    const auto reader = stub->Fetch(&context, request);
+    const auto reader = files.stub->Fetch(&context, request);
     v1::Chunk chunk;
     base::Status sunk;
     while (sunk.ok() && reader->Read(&chunk)) sunk = sink(base::as_bytes(chunk.data()));
     if (!sunk.ok()) context.TryCancel();
     const grpc::Status status = reader->Finish();
     if (!sunk.ok()) return sunk;
-    if (!status.ok()) return from_grpc(status);
+    if (!status.ok()) return files.error_of(status);
     return {};
   }
 
   base::Result<std::string> publish(base::ByteView file, std::stop_token stop) override {
-    ZKP_TRY(const auto stub, current_stub());
+    ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
     v1::PublishReply reply;
-    const auto writer = stub->Publish(&context, &reply);
+    const auto writer = files.stub->Publish(&context, &reply);
     v1::Chunk chunk;
     chunk.set_total_bytes(file.size());
     bool open = true;
@@ -185,17 +187,27 @@ class GrpcLink final : public CoordinatorLink {
       chunk.clear_total_bytes();
     }
     writer->WritesDone();
-    if (const grpc::Status status = writer->Finish(); !status.ok()) return from_grpc(status);
+    if (const grpc::Status status = writer->Finish(); !status.ok()) return files.error_of(status);
     return reply.digest();
   }
 
  private:
-  base::Result<std::shared_ptr<Stub>> current_stub() {
+  // Transfers go to the coordinator of the current stream, and end with that.
+  struct Files {
+    std::shared_ptr<Stub> stub;
+    std::stop_source left;
+
+    [[nodiscard]] base::Error error_of(const grpc::Status& status) const {
+      if (!left.stop_requested()) return from_grpc(status);
+      return {base::ErrorCode::unavailable, "the connection to the coordinator has ended"};
+    }
+  };
+  base::Result<Files> current_files() {
     const std::lock_guard lock(mutex_);
-    if (stub_ == nullptr) {
+    if (files_.stub == nullptr) {
       return base::Error{base::ErrorCode::unavailable, "no coordinator is connected"};
     }
-    return stub_;
+    return files_;
   }
 
   void run(const std::stop_token& stop) {
@@ -232,12 +244,16 @@ class GrpcLink final : public CoordinatorLink {
     const auto channel = options_.make_channel(address);
     if (options_.asks_for_protocol && !understands(ask_for_protocol(channel))) return;
     const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(channel);
+    Files files{.stub = stub, .left = {}};
+    if (options_.make_file_channel) {
+      files.stub = v1::Coordinator::NewStub(options_.make_file_channel(address));
+    }
     ClientStream stream(
         [this](v1::Instruction instruction) { return on_instruction(std::move(instruction)); });
     {
       const std::lock_guard lock(mutex_);
       stream_ = &stream;
-      stub_ = stub;
+      files_ = files;
     }
     stream.start(*stub, handler_.hello());
     std::string reason;
@@ -248,8 +264,9 @@ class GrpcLink final : public CoordinatorLink {
     {
       const std::lock_guard lock(mutex_);
       stream_ = nullptr;
-      stub_ = nullptr;
+      files_ = {};
     }
+    files.left.request_stop();
     handler_.on_disconnected(reason);
   }
 
@@ -287,7 +304,7 @@ class GrpcLink final : public CoordinatorLink {
   std::mutex mutex_;
   std::condition_variable_any changed_;
   ClientStream* stream_ = nullptr;
-  std::shared_ptr<Stub> stub_;
+  Files files_;
   std::string redirect_;
   bool welcomed_ = false, refused_ = false;
   std::jthread thread_;

@@ -32,6 +32,8 @@ class CoordinatorLink {
   struct Options {
     std::vector<std::string> coordinators;  // addresses, tried in turn. A Redirect has priority
     ChannelFactory make_channel;
+    // If set, files have their own connection, and do not delay heartbeats and instructions.
+    ChannelFactory make_file_channel = {};
     // Before each stream, find out whether the coordinator speaks protocol 1. With TLS, none does.
     bool asks_for_protocol = false;
     std::chrono::milliseconds least_back_off{50}, most_back_off{2000};

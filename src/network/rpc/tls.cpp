@@ -121,11 +121,13 @@ std::shared_ptr<grpc::ChannelCredentials> channel_credentials(const Certificates
   require_tls_1_3();
   const auto own = certificates->current();
   grpc::experimental::TlsChannelCredentialsOptions options;
+  // PeerVerifier checks the server. But without any root, gRPC insists on the machine's public CAs.
+  options.watch_root_certs();
   options.set_certificate_provider(
       std::make_shared<grpc::experimental::StaticDataCertificateProvider>(
-          std::vector<grpc::experimental::IdentityKeyCertPair>{
-              {.private_key = base::to_string(own->key_pem.reveal()),
-               .certificate_chain = own->certificate_pem}}));
+          own->certificate_pem, std::vector<grpc::experimental::IdentityKeyCertPair>{
+                                    {.private_key = base::to_string(own->key_pem.reveal()),
+                                     .certificate_chain = own->certificate_pem}}));
   options.watch_identity_key_cert_pairs();
   options.set_verify_server_certs(false);
   options.set_check_call_host(false);

@@ -15,10 +15,12 @@ std::string text(const task::Failure& failure) {
 }
 
 struct Describe {
-  std::string operator()(const Claim& e) const { return fmt::format("claim {}", e.limit); }
+  std::string operator()(const ReadQueues& e) const {
+    return fmt::format("read-queues {}", e.limit);
+  }
   std::string operator()(const ListInFlight&) const { return "list-in-flight"; }
-  std::string operator()(const RecordAssignment& e) const {
-    return fmt::format("record-assignment {} {}", text(e.ref), e.worker.value);
+  std::string operator()(const Claim& e) const {
+    return fmt::format("claim {} {}", text(e.ref), e.worker.value);
   }
   std::string operator()(const RecordStart& e) const { return "record-start " + text(e.ref); }
   std::string operator()(const ReportProgress& e) const {

@@ -13,15 +13,16 @@ namespace zkp::network::scheduler {
 
 // --- on the store ---------------------------------------------------------------------------
 
-struct Claim {  // -> Claimed or ClaimFailed; never two at a time, nor beside ListInFlight
+struct ReadQueues {  // -> QueuesRead; never two at a time
   std::size_t limit = 0;
 };
-struct ListInFlight {};    // -> InFlightListed or ListFailed
-struct RecordAssignment {  // -> AssignmentRecorded
+struct ListInFlight {};  // -> InFlightListed or ListFailed; never two at a time
+struct Claim {           // -> Claimed. Begins the attempt
   AttemptRef ref;
   WorkerId worker;
   statement::ProjectId project;
   statement::Statement statement;
+  base::Time due_since{};
 };
 struct RecordStart {  // no answer
   AttemptRef ref;
@@ -37,7 +38,7 @@ struct Verify {  // -> ProofVerified. A valid proof completes the task before th
 struct Release {  // -> AttemptEnded
   AttemptRef ref;
   base::Time not_before{};
-  std::optional<task::Failure> failure;  // counts towards the task's limit
+  std::optional<task::Failure> failure;  // see task::Release
   std::uint64_t memory_floor_bytes = 0;
 };
 struct Fail {  // -> AttemptEnded
@@ -45,7 +46,7 @@ struct Fail {  // -> AttemptEnded
   task::Failure failure;
 };
 struct Survey {            // -> Surveyed; never two at a time
-  base::Time due_after{};  // tasks that were due earlier are claimed already
+  base::Time due_after{};  // tasks that were due earlier were read already
   bool count_pending = false;
 };
 struct FailOverdue {  // -> OverdueFailed; never two at a time
@@ -74,7 +75,7 @@ struct Welcome {
 struct SendAssign {
   WorkerId worker;
   AttemptRef ref;
-  std::shared_ptr<v1::Instruction> instruction;  // of AssignmentRecorded
+  std::shared_ptr<v1::Instruction> instruction;  // of Claimed
 };
 struct SendCancel {
   WorkerId worker;
@@ -108,8 +109,8 @@ struct Quarantined {  // gets no tasks
   std::optional<base::Duration> duration;  // nothing: until an operator releases it
 };
 
-using Effect = std::variant<Claim, ListInFlight, RecordAssignment, RecordStart, ReportProgress,
-                            Verify, Release, Fail, Survey, FailOverdue, PublishSetup, FailCircuit,
+using Effect = std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify,
+                            Release, Fail, Survey, FailOverdue, PublishSetup, FailCircuit,
                             RemoveFinished, Welcome, SendAssign, SendCancel, SendAck, SendSetup,
                             SendCancelSetup, SendDrain, Disconnect, Quarantined>;
 using Effects = std::vector<Effect>;

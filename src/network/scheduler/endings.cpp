@@ -8,7 +8,9 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMostLastWorkers = 4096;
+// A task that workers keep declining is offered less often, because each attempt is stored.
+constexpr std::uint64_t kManyAttempts = 20;
+constexpr base::Duration kAfterManyAttempts = std::chrono::minutes(5);
 constexpr base::Duration kFirstSuspension = std::chrono::minutes(1);
 constexpr base::Duration kLongestSuspension = std::chrono::hours(1);
 
@@ -20,7 +22,6 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   flight.ref = latest_attempt(task);
   flight.input_bytes = task.input_bytes;
   flight.project = task.project;
-  flight.statement = task.statement;
   flight.memory_floor_bytes = task.memory_floor_bytes;
   flight.failures = task.failures;
   flight.max_attempts = task.max_attempts;
@@ -30,12 +31,20 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
 }
 
 bool Scheduler::occupies_slot(Phase phase) {
-  return phase == Phase::recording || phase == Phase::assigned || phase == Phase::running;
+  return phase == Phase::claiming || phase == Phase::assigned || phase == Phase::running;
 }
 
 void Scheduler::enter(Flight& flight, Phase phase) {
   if (sends_inputs(flight.phase)) input_bytes_ -= flight.input_bytes;
   if (sends_inputs(phase)) input_bytes_ += flight.input_bytes;
+  if (!occupies_slot(flight.phase) && occupies_slot(phase)) {
+    shares_.take_slot(flight.project);
+    flight.slot_since = lease_now_;
+  } else if (occupies_slot(flight.phase) && !occupies_slot(phase)) {
+    shares_.free_slot(flight.project, lease_now_ - flight.slot_since);
+    Worker* worker = workers_.find(flight.worker);
+    if (worker != nullptr && worker->used > 0) worker->free_slot(flight.key_memory_bytes);
+  }
   flight.phase = phase;
 }
 
@@ -52,9 +61,7 @@ Scheduler::Flight* Scheduler::find(const AttemptRef& ref) {
 // The attempt, if it was sent to this worker and has not ended.
 Scheduler::Flight* Scheduler::find_at_worker(const AttemptRef& ref, const WorkerId& worker) {
   Flight* flight = find(ref);
-  const bool sent =
-      flight != nullptr && (flight->phase == Phase::assigned || flight->phase == Phase::running);
-  return sent && flight->worker == worker ? flight : nullptr;
+  return flight != nullptr && is_sent(flight->phase) && flight->worker == worker ? flight : nullptr;
 }
 
 std::vector<AttemptRef> Scheduler::attempts_at(const WorkerId& worker) const {
@@ -65,58 +72,41 @@ std::vector<AttemptRef> Scheduler::attempts_at(const WorkerId& worker) const {
   return refs;
 }
 
-void Scheduler::vacate(Flight& flight) {
-  if (!occupies_slot(flight.phase)) return;
-  Worker* worker = workers_.find(flight.worker);
-  if (worker != nullptr && worker->used > 0) worker->free_slot(flight.key_memory_bytes);
-}
-
 void Scheduler::drop(const TaskId& task) {
-  const auto found = flights_.find(task);
-  if (found == flights_.end()) return;
-  vacate(found->second);
-  if (found->second.phase == Phase::waiting) std::erase(waiting_, task);
-  enter(found->second, Phase::ending);
-  flights_.erase(found);
+  enter(flights_.at(task), Phase::ending);
+  flights_.erase(task);
 }
 
 // The task needs no attempt any more. Its worker is told to stop.
 void Scheduler::withdraw(const TaskId& task) {
-  last_workers_.erase(task);
   const auto found = flights_.find(task);
   if (found == flights_.end()) return;
-  const Flight& flight = found->second;
-  if (flight.phase == Phase::assigned || flight.phase == Phase::running) {
-    tell(flight.worker, SendCancel{flight.worker, flight.ref});
-  }
+  Flight& flight = found->second;
+  if (is_being_claimed(flight.phase)) return enter(flight, Phase::given_up);
+  if (is_sent(flight.phase)) tell(flight.worker, SendCancel{flight.worker, flight.ref});
   drop(task);
 }
 
 void Scheduler::end(Flight& flight) {
-  vacate(flight);
-  if (flight.phase != Phase::waiting) counters_.assignments_failed += 1;
+  if (!flight.worker.value.empty()) counters_.assignments_failed += 1;
   enter(flight, Phase::ending);
 }
 
 void Scheduler::release(Flight& flight, base::Time not_before,
                         std::optional<task::Failure> failure) {
-  if (!flight.worker.value.empty()) {
-    last_workers_[flight.ref.task] = flight.worker;
-    // Ids sort by time, so this forgets the oldest task.
-    if (last_workers_.size() > kMostLastWorkers) last_workers_.erase(last_workers_.begin());
-  }
+  if (is_being_claimed(flight.phase)) return enter(flight, Phase::given_up);
   end(flight);
   emit(Release{flight.ref, not_before, std::move(failure), flight.memory_floor_bytes});
 }
 
 void Scheduler::fail(Flight& flight, task::Failure failure) {
-  last_workers_.erase(flight.ref.task);
   end(flight);
   emit(Fail{flight.ref, std::move(failure)});
 }
 
 // A worker reported this failure, so it counts towards the task's limit.
 void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
+  if (failure.code == task::FailureCode::declined) return end_declined(flight, std::move(failure));
   if (!is_retryable(failure.code)) {
     fail(flight, std::move(failure));
     return;
@@ -134,6 +124,17 @@ void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
     flight.memory_floor_bytes = std::max(flight.memory_floor_bytes, had);
   }
   release(flight, now_ + task::back_off(failures, random_.next_u64()), std::move(failure));
+}
+
+void Scheduler::end_declined(Flight& flight, task::Failure failure) {
+  workers_.avoid(
+      {flight.key_memory_bytes, flight.memory_floor_bytes, flight.key_digest, flight.worker},
+      lease_now_);
+  const std::uint64_t attempts = flight.ref.attempt.value;
+  const base::Duration pause = attempts < kManyAttempts
+                                   ? task::back_off(static_cast<int>(attempts), random_.next_u64())
+                                   : kAfterManyAttempts;
+  release(flight, now_ + pause, std::move(failure));
 }
 
 // The worker is gone. That does not count as a failure of the task. But the task may be what
@@ -166,7 +167,7 @@ void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
   setups_.on_lost(worker);  // its next heartbeat is answered with a CancelSetup
   for (const AttemptRef& ref : attempts_at(worker)) {
     Flight& flight = *find(ref);
-    if (flight.phase != Phase::recording) tell(worker, SendCancel{worker, ref});
+    if (flight.phase != Phase::claiming) tell(worker, SendCancel{worker, ref});
     release(flight, now_);
   }
 }

@@ -9,7 +9,7 @@
 
 #include "base/time.h"
 #include "network/scheduler/attempt_ref.h"
-#include "network/task/task.h"
+#include "network/task/queue.h"
 
 namespace zkp::v1 {
 class Instruction;
@@ -50,22 +50,21 @@ struct TookOver {
   WorkerRecords workers;
 };
 
-struct Claimed {  // answers Claim
-  std::vector<TaskInFlight> tasks;
+struct QueuesRead {                                    // answers ReadQueues
+  std::optional<std::vector<task::QueuedTask>> heads;  // nothing: the store did not answer
 };
-struct ClaimFailed {};   // answers Claim: it may or may not have happened
 struct InFlightListed {  // answers ListInFlight
   std::vector<task::Task> in_flight;
 };
 struct ListFailed {};  // answers ListInFlight
 
-struct AssignmentRecorded {  // answers RecordAssignment
+struct Claimed {  // answers Claim
   AttemptRef ref;
   enum class Result {
-    recorded,    // `instruction` is ready to be sent
+    claimed,     // `instruction` is ready to be sent
     superseded,  // the task is terminal, or another attempt stands
     unusable,    // this task can never be sent: `failure`
-  } result = Result::recorded;
+  } result = Result::claimed;
   task::Failure failure;
   // Contains the task's encrypted inputs. The scheduler only passes it on to SendAssign.
   std::shared_ptr<v1::Instruction> instruction;
@@ -80,6 +79,7 @@ struct ProofVerified {  // answers Verify
     completed,   // valid, and the task is completed with it
     superseded,  // the task was terminal already
     rejected,    // not a proof of what was asked for: `reason`
+    ignored,     // no valid proof, but a restored store lacks the attempt or its key
     unusable,    // no worker can complete this task: `reason`
   } verdict = Verdict::completed;
   std::string reason;
@@ -97,7 +97,8 @@ struct OverdueFailed {  // answers FailOverdue
 struct SetupChecked {  // answers PublishSetup
   CircuitId circuit;
   WorkerId worker;
-  std::string problem;  // empty: the circuit has a key now, this one or an earlier one
+  std::string problem;      // empty: the circuit has a key now, this one or an earlier one
+  bool is_missing = false;  // a file: the store may have lost it, so the worker is not to blame
 };
 struct CircuitFailed {  // answers FailCircuit
   CircuitId circuit;
@@ -178,11 +179,11 @@ struct ReleaseRequested {  // of a worker that is known: from its quarantine
 // Time has passed: next_tick() has come.
 struct Tick {};
 
-using Event = std::variant<TookOver, Claimed, ClaimFailed, InFlightListed, ListFailed,
-                           AssignmentRecorded, AttemptEnded, ProofVerified, Surveyed, OverdueFailed,
-                           SetupChecked, CircuitFailed, FinishedRemoved, TaskSubmitted, TaskEnded,
-                           CircuitChanged, WorkerJoined, WorkerLeft, WorkerDraining, Heartbeat,
-                           AttemptStarted, AttemptSucceeded, AttemptFailed, SetupSucceeded,
-                           SetupFailed, DrainRequested, ReleaseRequested, Tick>;
+using Event = std::variant<TookOver, QueuesRead, Claimed, InFlightListed, ListFailed, AttemptEnded,
+                           ProofVerified, Surveyed, OverdueFailed, SetupChecked, CircuitFailed,
+                           FinishedRemoved, TaskSubmitted, TaskEnded, CircuitChanged, WorkerJoined,
+                           WorkerLeft, WorkerDraining, Heartbeat, AttemptStarted, AttemptSucceeded,
+                           AttemptFailed, SetupSucceeded, SetupFailed, DrainRequested,
+                           ReleaseRequested, Tick>;
 
 }  // namespace zkp::network::scheduler

@@ -8,7 +8,6 @@ namespace zkp::network::scheduler {
 
 void Scheduler::check_invariants() const {
   std::uint64_t input_bytes = 0;
-  std::size_t waiting = 0;
   struct Use {
     std::size_t attempts = 0;
     std::uint64_t bytes = 0;
@@ -17,14 +16,12 @@ void Scheduler::check_invariants() const {
   for (const auto& [task, flight] : flights_) {
     ZKP_ASSERT(flight.ref.task == task);  // 1
     check_invariants_of(flight);
-    if (flight.phase == Phase::waiting) waiting += 1;
     if (sends_inputs(flight.phase)) input_bytes += flight.input_bytes;
     if (!occupies_slot(flight.phase)) continue;
     Use& use = used[flight.worker.value];
     use.attempts += 1;
     use.bytes += flight.key_memory_bytes;
   }
-  ZKP_ASSERT(waiting == waiting_.size());  // 2
   for (const auto& [id, worker] : workers_.all()) {
     const auto found = used.find(id.value);
     const Use use = found == used.end() ? Use{} : found->second;
@@ -33,19 +30,16 @@ void Scheduler::check_invariants() const {
     if (!worker.alive) ZKP_ASSERT(use.attempts == 0);                             // 4
   }
   ZKP_ASSERT(input_bytes == input_bytes_);  // 7
-  if (backlog_ && !claiming_ && now_ >= claim_not_before_) {
-    ZKP_ASSERT(workers_.free_slots(lease_now_) <= slots_kept_);  // 8
+  if (queues_outdated_ && !reading_ && now_ >= read_not_before_) {
+    ZKP_ASSERT(workers_.free_slots(lease_now_) == 0);  // 8
   }
   ZKP_ASSERT(next_tick() > now_ && next_tick() <= now_ + options_.between_lease_checks());  // 9
 }
 
 void Scheduler::check_invariants_of(const Flight& flight) const {
   switch (flight.phase) {
-    case Phase::waiting:
-      ZKP_ASSERT(flight.worker.value.empty());                         // 2
-      ZKP_ASSERT(std::ranges::count(waiting_, flight.ref.task) == 1);  // 2
-      return;
-    case Phase::recording:
+    case Phase::given_up:
+    case Phase::claiming:
       ZKP_ASSERT(!flight.worker.value.empty());  // 2
       return;
     case Phase::assigned:

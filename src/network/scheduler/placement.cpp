@@ -1,91 +1,131 @@
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "network/scheduler/scheduler.h"
 
-// Claims tasks, and chooses a worker for each of them.
+// Chooses tasks for the free slots, and claims them. A task is claimed only for a worker that can start
+// it, so all others stay pending in the store.
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMostClaimed = 64;  // in one call of the store
-constexpr std::size_t kMostWaiting = 64;
-constexpr base::Duration kTryAgain = std::chrono::seconds(2);
+constexpr std::size_t kLeastRead = 4, kMostRead = 32;  // new tasks of each queue
+constexpr base::Duration kReadAgain = std::chrono::milliseconds(500);
 constexpr base::Duration kSurveyEvery = std::chrono::milliseconds(100);
-
-constexpr std::uint64_t kMib = 1 << 20;
-
-task::Failure no_worker_holds(const Need& need, std::uint64_t most) {
-  const std::string wanted =
-      need.memory_floor_bytes >= need.memory_bytes
-          ? fmt::format("more than {} MiB, which was not enough", need.memory_floor_bytes / kMib)
-          : fmt::format("{} MiB", (need.memory_bytes + kMib - 1) / kMib);
-  return {
-      task::FailureCode::out_of_memory,
-      fmt::format("the proof needs a worker with {}; the largest has {} MiB", wanted, most / kMib)};
-}
 
 }  // namespace
 
 void Scheduler::pump() {
-  place_waiting();
+  if (!reading_ && !queues_outdated_) fill_slots();
   setups_.place(workers_, lease_now_, effects_);
-  claim();
+  read_queues();
   survey();
 }
 
-void Scheduler::place_waiting() {
-  slots_kept_ = 0;
-  workers_.stop_reserving();
-  for (const TaskId& task : std::exchange(waiting_, {})) place(flights_.at(task));
+void Scheduler::read_queues() {
+  if (!queues_outdated_ || reading_ || now_ < read_not_before_) return;
+  const std::size_t free = workers_.free_slots(lease_now_);
+  if (free == 0) return;
+  // These may be pending in the store, and would hide the tasks behind them.
+  const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
+    return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
+  });
+  read_limit_ = std::clamp(free, kLeastRead, kMostRead) + static_cast<std::size_t>(unsettled);
+  reading_ = true;
+  read_at_ = now_;
+  queues_outdated_ = false;
+  emit(ReadQueues{read_limit_});
 }
 
-bool Scheduler::has_room_for_inputs(const Flight& flight) const {
-  return input_bytes_ == 0 || input_bytes_ + flight.input_bytes <= options_.most_input_bytes;
-}
-
-// REQUIRES: the flight waits and is not in waiting_.
-void Scheduler::place(Flight& flight) {
-  const Need need{.memory_bytes = flight.key_memory_bytes,
-                  .memory_floor_bytes = flight.memory_floor_bytes,
-                  .key_digest = flight.key_digest,
-                  .not_again = flight.last_worker};
-  const WorkerId* worker = workers_.choose(need, lease_now_);
-  if (worker != nullptr && has_room_for_inputs(flight)) {
-    enter(flight, Phase::recording);
-    flight.worker = *worker;
-    workers_.find(*worker)->take_slot(flight.key_memory_bytes);
-    emit(RecordAssignment{flight.ref, *worker, flight.project, flight.statement});
-  } else if (workers_.can_hold(need, lease_now_) && waiting_.size() < kMostWaiting) {
-    waiting_.push_back(flight.ref.task);
-    if (worker == nullptr) {
-      workers_.reserve(need, lease_now_);
-    } else {
-      slots_kept_ += 1;
-    }
-  } else if (now_ >= grace_until_ && !workers_.could_hold(need)) {
-    fail(flight, no_worker_holds(need, workers_.most_memory_bytes()));
-  } else {
-    release(flight, now_ + kTryAgain);
-  }
-}
-
-void Scheduler::claim() {
-  if (claiming_ || now_ < claim_not_before_) return;
-  if (claim_unknown_ || now_ >= compare_at_) {
-    claiming_ = true;
-    compare_at_ = now_ + options_.compare;
-    emit(ListInFlight{});
+// Uses the answer even if it is outdated again. Under load, it always is.
+void Scheduler::handle(QueuesRead& event) {
+  reading_ = false;
+  if (!event.heads) {
+    queues_outdated_ = true;
+    read_not_before_ = now_ + kReadAgain;
     return;
   }
-  if (!backlog_) return;
-  const std::size_t free = workers_.free_slots(lease_now_);
-  if (free <= slots_kept_) return;
-  claim_limit_ = std::min(free - slots_kept_, kMostClaimed);
-  claiming_ = true;
-  claimed_at_ = now_;
-  backlog_ = false;
-  emit(Claim{claim_limit_});
+  setups_.note_projects(*event.heads);
+  queues_.replace(*std::move(event.heads), read_limit_,
+                  [this](const TaskId& task) { return flights_.contains(task); });
+  shares_.set_waiting(queues_.projects());
+  fill_slots();
+}
+
+void Scheduler::fill_slots() {
+  while (const Queues::Queue* queue = fill_one_slot()) {
+    if (!queue->head.empty() || !queue->has_more) continue;
+    queues_outdated_ = true;  // the next slot may belong to a task that was not read
+    return;
+  }
+}
+
+// Returns the queue of the task that got a slot, or null.
+const Queues::Queue* Scheduler::fill_one_slot() {
+  if (workers_.free_slots(lease_now_) == 0) return nullptr;
+  Workers::Reserved reserved;
+  const std::vector<ProjectId> order = shares_.order();
+  for (std::size_t place = 0; place < order.size(); ++place) {
+    if (shares_.is_at_limit(order[place])) continue;
+    for (Queues::Queue* queue : queues_.of(order[place])) {
+      const task::QueuedTask& first = queue->head.front();
+      if (!has_room_for_inputs(first.task)) continue;
+      const Need need{.memory_bytes = first.memory_bytes,
+                      .memory_floor_bytes = first.task.memory_floor_bytes,
+                      .key_digest = first.key_digest,
+                      .not_again = first.task.worker};
+      if (const WorkerId* worker = workers_.choose(need, reserved, lease_now_)) {
+        shares_.serve(order, place);
+        claim(first, *worker);
+        queue->head.pop_front();
+        return queue;
+      }
+      workers_.reserve(need, reserved, lease_now_);
+    }
+  }
+  shares_.serve_nobody(order);
+  return nullptr;
+}
+
+// Small inputs never wait for large ones, which can take minutes on a slow link.
+bool Scheduler::has_room_for_inputs(const task::Task& task) const {
+  return input_bytes_ == 0 || task.input_bytes <= options_.most_input_bytes / 100 ||
+         input_bytes_ + task.input_bytes <= options_.most_input_bytes;
+}
+
+void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
+  const auto [entry, is_new] = flights_.try_emplace(
+      queued.task.id, flight_of({queued.task, queued.key_digest, queued.memory_bytes}));
+  if (!is_new) return;  // a comparison with the store has found an attempt since the reading
+  Flight& flight = entry->second;
+  flight.ref.attempt = flight.ref.attempt.next();
+  flight.worker = worker;
+  enter(flight, Phase::claiming);
+  workers_.find(worker)->take_slot(flight.key_memory_bytes);
+  emit(Claim{flight.ref, worker, flight.project, queued.task.statement, queued.task.not_before});
+}
+
+void Scheduler::handle(Claimed& event) {
+  Flight& flight = flights_.at(event.ref.task);
+  const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker);
+  if (event.result == Claimed::Result::claimed && is_wanted) {
+    enter(flight, Phase::assigned);
+    flight.lease_until = lease_now_ + options_.delivery(input_bytes_);
+    counters_.tasks_assigned += 1;
+    emit(SendAssign{flight.worker, event.ref, std::move(event.instruction)});
+    return;
+  }
+  enter(flight, Phase::ending);
+  switch (event.result) {
+    case Claimed::Result::claimed:
+      release(flight, now_);
+      return;
+    case Claimed::Result::superseded:
+      drop(event.ref.task);
+      queues_outdated_ = true;
+      return;
+    case Claimed::Result::unusable:
+      fail(flight, std::move(event.failure));
+      return;
+  }
 }
 
 void Scheduler::survey() {
@@ -93,8 +133,8 @@ void Scheduler::survey() {
   survey_due_ = false;
   surveying_ = true;
   survey_not_before_ = now_ + kSurveyEvery;
-  // Pending tasks will be claimed later than now, with what is due by then.
-  emit(Survey{.due_after = backlog_ ? now_ : claimed_at_,
+  // Outdated queues will be read later than now, with what is due by then.
+  emit(Survey{.due_after = queues_outdated_ ? now_ : read_at_,
               .count_pending = std::exchange(count_due_, false)});
 }
 

@@ -121,6 +121,8 @@ class Storm {
   TestWorld::Row row() {
     TestWorld::Row row;
     row.key = fmt::format("key{}", draw(3));
+    row.task.project = {fmt::format("p{}", draw(3))};
+    world_.allowances[row.task.project] = {.weight = 1 + draw(3), .most_slots = draw(3)};
     row.key_memory_bytes = draw(3) * 4'000;
     row.task.input_bytes = draw(3) * 50;
     if (draw(3) == 0) row.task.deadline_at = world_.now + std::chrono::seconds(draw(20));
@@ -191,19 +193,17 @@ class Storm {
     std::erase(mine, ref);
     if (what == 2) {
       constexpr std::array kCodes = {FailureCode::internal, FailureCode::out_of_memory,
-                                     FailureCode::unsatisfied};
+                                     FailureCode::unsatisfied, FailureCode::declined};
       feed(AttemptFailed{worker, ref, {kCodes[draw(kCodes.size())], "it broke"}});
     } else {
       feed(AttemptSucceeded{worker, ref, {.proof_json = draw(12) == 0 ? "wrong" : "good"}});
     }
   }
 
-  // There is at most one claim and one survey at a time, and each attempt is sent at most once.
+  // There is at most one reading of the queues and one survey at a time, and each attempt is sent at most once.
   void count_outstanding() {
     const auto count = [&](auto is) { return std::ranges::count_if(world_.calls, is); };
-    RC_ASSERT(count([](const Effect& e) {
-                return std::holds_alternative<Claim>(e) || std::holds_alternative<ListInFlight>(e);
-              }) <= 1);
+    RC_ASSERT(count([](const Effect& e) { return std::holds_alternative<ReadQueues>(e); }) <= 1);
     RC_ASSERT(count([](const Effect& e) { return std::holds_alternative<Survey>(e); }) <= 1);
     for (; checked_ < world_.trace.size(); ++checked_) {
       const std::string& line = world_.trace[checked_];

@@ -8,7 +8,6 @@ namespace zkp::network::scheduler {
 namespace {
 
 constexpr std::size_t kMostOverdue = 256, kMostRemoved = 512;  // in one call of the store
-constexpr base::Duration kClaimRetry = std::chrono::milliseconds(500);
 constexpr base::Duration kRemoveEvery = std::chrono::minutes(10);
 // The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
 constexpr base::Duration kRemoveMore = std::chrono::milliseconds(100);
@@ -25,6 +24,7 @@ Scheduler::Scheduler(const Options& options)
                 .lease = options.lease(),
                 .most_workers = options.most_workers}),
       setups_({.lease = options.lease(),
+               .delivery = options.delivery(0),
                .most_at_a_time = options.most_setups,
                .most_failures = options.most_setup_failures}) {}
 
@@ -46,7 +46,7 @@ base::Time Scheduler::next_tick() const {
   base::Time next = std::min({poll_at_, lease_check_at_, remove_at_});
   if (due_at_) next = std::min(next, *due_at_);
   if (survey_due_ && !surveying_) next = std::min(next, survey_not_before_);
-  if (backlog_ && claim_not_before_ > now_) next = std::min(next, claim_not_before_);
+  if (queues_outdated_ && read_not_before_ > now_) next = std::min(next, read_not_before_);
   return next;
 }
 
@@ -77,12 +77,13 @@ bool Scheduler::hears(const WorkerId& worker) const {
 // that time. If the clock was set back, everything becomes due, so no timer waits for the old time
 // to return.
 void Scheduler::pass_time(base::Time now) {
-  if (took_over_) lease_now_ += std::clamp(now - now_, base::Duration(0), options_.heartbeat);
+  const base::Duration passed = std::clamp(now - now_, base::Duration(0), options_.heartbeat);
+  if (took_over_) lease_now_ += passed;
+  shares_.pass(passed);
   if (now < now_) {
-    poll_at_ = lease_check_at_ = remove_at_ = survey_not_before_ = claim_not_before_ = now;
-    claimed_at_ = std::min(claimed_at_, now);
+    poll_at_ = lease_check_at_ = remove_at_ = survey_not_before_ = read_not_before_ = now;
+    read_at_ = std::min(read_at_, now);
     compare_at_ = std::min(compare_at_, now + options_.compare);
-    grace_until_ = now + options_.lease();
     due_at_.reset();
   }
   now_ = now;
@@ -95,15 +96,16 @@ void Scheduler::run_timers() {
   }
   if (due_at_ && now_ >= *due_at_) {
     due_at_.reset();
-    backlog_ = survey_due_ = true;
+    queues_outdated_ = survey_due_ = true;
     fail_overdue();
   }
   if (now_ >= poll_at_) {
     poll_at_ = now_ + options_.poll;
     counters_.poll_cycles += 1;
-    backlog_ = survey_due_ = count_due_ = true;
+    queues_outdated_ = survey_due_ = count_due_ = true;
     fail_overdue();
   }
+  if (now_ >= compare_at_ && !compared_) compare();
   if (now_ >= remove_at_) {
     remove_at_ = now_ + kRemoveEvery;
     if (!removing_) emit(RemoveFinished{now_ - options_.retention, kMostRemoved});
@@ -115,8 +117,7 @@ void Scheduler::expire_leases() {
   for (const WorkerId& worker : workers_.expire(lease_now_)) lose_worker(worker);
   std::vector<AttemptRef> expired;
   for (const auto& [task, flight] : flights_) {
-    const bool leased = flight.phase == Phase::assigned || flight.phase == Phase::running;
-    if (leased && flight.lease_until < lease_now_) expired.push_back(flight.ref);
+    if (is_sent(flight.phase) && flight.lease_until < lease_now_) expired.push_back(flight.ref);
   }
   for (const AttemptRef& ref : expired) {
     Flight& flight = *find(ref);
@@ -132,16 +133,24 @@ void Scheduler::fail_overdue() {
   emit(FailOverdue{kMostOverdue});
 }
 
+void Scheduler::compare() {
+  compare_at_ = now_ + options_.compare;
+  compared_.emplace();
+  for (const auto& [task, flight] : flights_) {
+    if (is_sent(flight.phase)) compared_->insert(flight.ref);
+  }
+  emit(ListInFlight{});
+}
+
 // --- the store's answers -------------------------------------------------------------------------
 
 void Scheduler::handle(TookOver& event) {
   took_over_ = true;
-  grace_until_ = now_ + options_.lease();
   compare_at_ = now_ + options_.compare;
   for (const TaskInFlight& entry : event.in_flight) {
     const task::Task& task = entry.task;
     Flight& flight = flights_[task.id] = flight_of(entry);
-    if (task.worker.value.empty()) {
+    if (task.worker.value.empty()) {  // claimed by a leader of release 2
       release(flight, now_);
       continue;
     }
@@ -153,80 +162,30 @@ void Scheduler::handle(TookOver& event) {
   setups_.want(event.wanted, lease_now_ + options_.heartbeat, effects_);
 }
 
-void Scheduler::handle(Claimed& event) {
-  claiming_ = false;
-  if (event.tasks.size() >= claim_limit_) backlog_ = true;
-  for (const TaskInFlight& claimed : event.tasks) {
-    const auto last = last_workers_.find(claimed.task.id);
-    const WorkerId last_worker = last == last_workers_.end() ? WorkerId{} : last->second;
-    withdraw(claimed.task.id);
-    Flight& flight = flights_[claimed.task.id] = flight_of(claimed);
-    flight.last_worker = last_worker;
-    place(flight);
-  }
-}
-
-void Scheduler::handle(ClaimFailed&) {
-  claiming_ = false;
-  claim_unknown_ = backlog_ = true;
-  claim_not_before_ = now_ + kClaimRetry;
-}
-
-// Compares the attempts here with those in the store. No claim was under way since the store was
-// asked. So nobody works on an attempt that only the store has, and an attempt that only the
-// scheduler has was ended by somebody else. If the list is outdated, the store ignores the release.
+// An attempt that only the scheduler has was ended by somebody else. Nobody works on one that only the store
+// has, which may have gone back to a backup. If the list is outdated, the store ignores the release.
 void Scheduler::handle(InFlightListed& event) {
-  claiming_ = false;
-  // The store may still execute a claim that timed out here, so compare again soon.
-  if (std::exchange(claim_unknown_, false)) compare_at_ = now_ + options_.lease();
-  std::set<AttemptRef> listed;
+  std::set<AttemptRef> missing = *std::exchange(compared_, {});
+  for (const task::Task& task : event.in_flight) missing.erase(latest_attempt(task));
+  for (const AttemptRef& ref : missing) {
+    const Flight* flight = find(ref);
+    if (flight == nullptr || !is_sent(flight->phase)) continue;
+    withdraw(ref.task);
+    queues_outdated_ = true;
+  }
   for (const task::Task& task : event.in_flight) {
-    const AttemptRef ref = latest_attempt(task);
-    listed.insert(ref);
-    if (find(ref) != nullptr) continue;
-    withdraw(task.id);
-    release(flights_[task.id] = flight_of({.task = task}), now_);
+    const auto [entry, is_new] = flights_.try_emplace(task.id, flight_of({.task = task}));
+    if (is_new) release(entry->second, now_);
   }
-  std::vector<TaskId> ended;
-  for (const auto& [task, flight] : flights_) {
-    if (!listed.contains(flight.ref) && !is_ending(flight.phase)) ended.push_back(task);
-  }
-  for (const TaskId& task : ended) withdraw(task);
 }
 
-void Scheduler::handle(ListFailed&) {
-  claiming_ = false;
-  claim_not_before_ = now_ + kClaimRetry;
-}
-
-void Scheduler::handle(AssignmentRecorded& event) {
-  Flight* flight = find(event.ref);
-  if (flight == nullptr || flight->phase != Phase::recording) return;
-  switch (event.result) {
-    case AssignmentRecorded::Result::recorded:
-      if (!connected(flight->worker)) {
-        release(*flight, now_);
-        return;
-      }
-      enter(*flight, Phase::assigned);
-      flight->lease_until = lease_now_ + options_.lease();
-      counters_.tasks_assigned += 1;
-      emit(SendAssign{flight->worker, event.ref, std::move(event.instruction)});
-      return;
-    case AssignmentRecorded::Result::superseded:
-      drop(event.ref.task);
-      return;
-    case AssignmentRecorded::Result::unusable:
-      fail(*flight, std::move(event.failure));
-      return;
-  }
-}
+void Scheduler::handle(ListFailed&) { compared_.reset(); }
 
 void Scheduler::handle(AttemptEnded& event) {
   if (const Flight* flight = find(event.ref); flight && flight->phase == Phase::ending) {
     drop(event.ref.task);
   }
-  backlog_ = survey_due_ = true;
+  queues_outdated_ = survey_due_ = true;
   if (const auto owed = acks_owed_.extract(event.ref)) {
     tell(owed.mapped(), SendAck{owed.mapped(), event.ref});
   }
@@ -256,6 +215,9 @@ void Scheduler::handle(ProofVerified& event) {
         end_with_failure(*flight, {task::FailureCode::internal,
                                    "a worker's proof was not accepted: " + event.reason});
       }
+      return;
+    case Verdict::ignored:
+      if (is_current) release(*flight, now_);
       return;
     case Verdict::unusable:
       if (is_current) fail(*flight, {task::FailureCode::internal, event.reason});
@@ -289,13 +251,13 @@ void Scheduler::handle(OverdueFailed& event) {
 }
 
 void Scheduler::handle(SetupChecked& event) {
-  if (!event.problem.empty()) {
+  if (!event.problem.empty() && !event.is_missing) {
     quarantine(event.worker, fmt::format("its key for {} is not accepted: {}",
                                          event.circuit.to_string(), event.problem));
   }
   if (!setups_.on_checked(event, effects_)) return;
   survey_outdated_ = surveying_;
-  backlog_ = true;
+  queues_outdated_ = true;
 }
 
 void Scheduler::handle(CircuitFailed& event) {
@@ -308,13 +270,13 @@ void Scheduler::handle(FinishedRemoved& event) {
   if (event.count >= kMostRemoved) remove_at_ = now_ + kRemoveMore;
 }
 
-void Scheduler::handle(TaskSubmitted&) { backlog_ = survey_due_ = true; }
+void Scheduler::handle(TaskSubmitted&) { queues_outdated_ = survey_due_ = true; }
 
 void Scheduler::handle(TaskEnded& event) {
   const auto found = flights_.find(event.task);
   if (found != flights_.end() && !is_ending(found->second.phase)) withdraw(event.task);
 }
 
-void Scheduler::handle(CircuitChanged&) { backlog_ = survey_due_ = true; }
+void Scheduler::handle(CircuitChanged&) { queues_outdated_ = survey_due_ = true; }
 
 }  // namespace zkp::network::scheduler

@@ -11,6 +11,8 @@
 #include "base/random.h"
 #include "network/scheduler/effects.h"
 #include "network/scheduler/events.h"
+#include "network/scheduler/fair_share.h"
+#include "network/scheduler/queues.h"
 #include "network/scheduler/setups.h"
 #include "network/scheduler/workers.h"
 
@@ -21,7 +23,7 @@ struct Options {
   int heartbeats_missed = 3;  // then the lease ends
   base::Duration poll = std::chrono::seconds(2);
   // How often the leader compares its attempts with those in the store.
-  base::Duration compare = std::chrono::minutes(1);
+  base::Duration compare = std::chrono::seconds(10);
   base::Duration retention = std::chrono::days(30);  // of finished tasks
   std::size_t most_workers = 1024;
   // Limits the inputs that are being read and sent to workers. Further tasks wait, so a few large
@@ -32,6 +34,11 @@ struct Options {
   std::uint64_t seed = 0;       // of the jitter in back-offs
 
   [[nodiscard]] base::Duration lease() const { return heartbeat * heartbeats_missed; }
+  // The first lease of a job, if so many bytes may be ahead of it on a link with 128 kbit/s. It can be long,
+  // because a lost worker or connection ends it sooner.
+  [[nodiscard]] base::Duration delivery(std::uint64_t bytes) const {
+    return 5 * lease() + base::Duration(bytes / 16);
+  }
   [[nodiscard]] base::Duration between_lease_checks() const {
     return std::max(heartbeat / 2, base::Duration(1));
   }
@@ -62,15 +69,14 @@ struct WorkerView {
 //
 // Invariants, after each event. They are asserted in every build:
 //  1. A task has at most one attempt in flight.
-//  2. An attempt waits for a worker, has a worker, or is ending. The attempts that wait are listed
-//     once each, in the order of their claims.
+//  2. An attempt has a worker, or is ending. It stays until its claim is answered.
 //  3. A connected worker uses a slot, and the memory of a proof, for each attempt that is being
-//     recorded, assigned or running.
+//     claimed, assigned or running.
 //  4. A worker whose lease has ended has no attempt.
 //  5. No attempt outlives its lease by more than half a heartbeat.
 //  6. If an attempt is in the phase `verifying`, its proof is being verified.
-//  7. The bytes of inputs in use are those of the attempts that are being recorded or assigned.
-//  8. If tasks may be pending and a slot is free, a claim is under way, or its time is set.
+//  7. The bytes of inputs in use are those of the attempts that are being claimed or assigned.
+//  8. If the queues may have changed and a slot is free, they are being read, or the time for it is set.
 //  9. The next tick is in the future, and at most half a heartbeat away.
 class Scheduler {
  public:
@@ -91,10 +97,10 @@ class Scheduler {
 
  private:
   enum class Phase {
-    waiting,    // claimed; all workers with enough memory are busy, or too many inputs are in use
-    recording,  // a worker is chosen, and the store records it
-    assigned,   // sent to the worker
-    running,    // started by the worker
+    claiming,  // a worker is chosen, and the store records it
+    given_up,  // while claiming. A release must wait for the answer, or it could overtake the claim
+    assigned,  // sent to the worker
+    running,   // started by the worker
     verifying,  // the proof has arrived, and is being verified
     ending,     // the store records the end
   };
@@ -102,21 +108,23 @@ class Scheduler {
   struct Flight {
     AttemptRef ref;
     std::uint64_t input_bytes = 0;
-    Phase phase = Phase::waiting;
+    Phase phase = Phase::ending;
     statement::ProjectId project;
-    statement::Statement statement;
     std::string key_digest;
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
     int failures = 0, max_attempts = 0;
-    WorkerId last_worker;  // of the previous attempt
     WorkerId worker;
-    LeaseTime lease_until{};
+    LeaseTime slot_since{}, lease_until{};
     double fraction = 0;
   };
   static Flight flight_of(const TaskInFlight& entry);
   static bool occupies_slot(Phase phase);
+  static bool is_being_claimed(Phase phase) {
+    return phase == Phase::claiming || phase == Phase::given_up;
+  }
+  static bool is_sent(Phase phase) { return phase == Phase::assigned || phase == Phase::running; }
   static bool sends_inputs(Phase phase) {
-    return phase == Phase::recording || phase == Phase::assigned;
+    return phase == Phase::claiming || phase == Phase::assigned;
   }
   // The leader writes the attempt's end. The store's answer says what happened to the task.
   static bool is_ending(Phase phase) { return phase == Phase::verifying || phase == Phase::ending; }
@@ -127,10 +135,9 @@ class Scheduler {
   // events, from the store
   void handle(TookOver& event);
   void handle(Claimed& event);
-  void handle(ClaimFailed& event);
+  void handle(QueuesRead& event);
   void handle(InFlightListed& event);
   void handle(ListFailed& event);
-  void handle(AssignmentRecorded& event);
   void handle(AttemptEnded& event);
   void handle(ProofVerified& event);
   void handle(Surveyed& event);
@@ -161,20 +168,21 @@ class Scheduler {
   void run_timers();
   void expire_leases();
   void fail_overdue();
+  void compare();
 
   // claims and assignments (placement.cpp)
   void pump();
-  void place_waiting();
-  void place(Flight& flight);
-  [[nodiscard]] bool has_room_for_inputs(const Flight& flight) const;
-  void claim();
+  void read_queues();
+  void fill_slots();
+  const Queues::Queue* fill_one_slot();
+  [[nodiscard]] bool has_room_for_inputs(const task::Task& task) const;
+  void claim(const task::QueuedTask& queued, const WorkerId& worker);
   void survey();
 
   // the end of attempts (endings.cpp)
   Flight* find(const AttemptRef& ref);
   Flight* find_at_worker(const AttemptRef& ref, const WorkerId& worker);
   std::vector<AttemptRef> attempts_at(const WorkerId& worker) const;
-  void vacate(Flight& flight);
   void drop(const TaskId& task);
   void withdraw(const TaskId& task);
   void release(Flight& flight, base::Time not_before,
@@ -182,6 +190,7 @@ class Scheduler {
   void end(Flight& flight);
   void fail(Flight& flight, task::Failure failure);
   void end_with_failure(Flight& flight, task::Failure failure);
+  void end_declined(Flight& flight, task::Failure failure);
   void lose(Flight& flight);
   void lose_worker(const WorkerId& worker);
   void quarantine(const WorkerId& worker, const std::string& reason);
@@ -202,25 +211,24 @@ class Scheduler {
   base::Time now_{};
   LeaseTime lease_now_{};
   bool took_over_ = false;
-  base::Time grace_until_{};  // until then, the previous leader's workers may still connect
 
   Workers workers_;
   Setups setups_;
+  Queues queues_;
+  FairShare shares_;
   std::map<TaskId, Flight> flights_;
-  std::uint64_t input_bytes_ = 0;            // of all flights that use inputs
-  std::vector<TaskId> waiting_;              // flights that wait, the first claimed first
-  std::size_t slots_kept_ = 0;               // free slots for flights that wait to use inputs
-  std::map<TaskId, WorkerId> last_workers_;  // of the tasks that were released last
+  std::uint64_t input_bytes_ = 0;  // of all flights that use inputs
   // Workers to acknowledge once the store has recorded the end of the attempt.
   std::map<AttemptRef, WorkerId> acks_owed_;
   std::map<WorkerId, std::set<AttemptRef>> verifying_;  // whose proofs are being verified
 
-  bool backlog_ = false;         // tasks may be pending
-  std::size_t claim_limit_ = 0;  // of the current Claim
-  bool claiming_ = false;        // Claim or ListInFlight is under way
-  bool claim_unknown_ = false;   // a claim failed, but may have taken tasks from the queue
-  base::Time claim_not_before_{}, compare_at_{};
-  base::Time claimed_at_{};  // when the last claim started
+  bool queues_outdated_ = false, reading_ = false;
+  std::size_t read_limit_ = 0;  // of the last ReadQueues
+  base::Time read_at_{}, read_not_before_{};
+
+  base::Time compare_at_{};
+  // While ListInFlight is under way: the attempts that the answer must contain.
+  std::optional<std::set<AttemptRef>> compared_;
 
   bool survey_due_ = false, surveying_ = false, count_due_ = false;
   bool survey_outdated_ = false;  // a circuit was settled after the current survey started

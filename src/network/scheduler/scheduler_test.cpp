@@ -38,6 +38,11 @@ class SchedulerTest : public testing::Test {
     std::erase(world.beating[{worker}], ref(number, attempt));
     world.tell(AttemptFailed{{worker}, ref(number, attempt), {code, "it broke"}});
   }
+  void submit_until_claim() {
+    world.rows[TestWorld::id(1)].task.id = TestWorld::id(1);
+    world.feed(TaskSubmitted{});
+    while (!std::holds_alternative<Claim>(world.calls.front())) world.answer(0);
+  }
   void falls_silent(const std::string& worker) { world.beating.erase({worker}); }
 
   TestWorld world;
@@ -163,25 +168,43 @@ TEST_F(SchedulerTest, OutOfMemoryGoesToALargerWorkerOnly) {
   world.beating = {{{"w1"}, {}}, {{"w2"}, {}}};
   world.pass(200ms);
   EXPECT_EQ(world.sent(), "ack t1#1 w1; assign t1#2 w2");
-  world.pass(7s);  // until larger workers have had time to connect
   fails(1, 2, "w2", FailureCode::out_of_memory);
   world.pass(400ms);
-  EXPECT_EQ(task(1).status, Status::failed);
-  EXPECT_EQ(task(1).failure->code, FailureCode::out_of_memory);
-  EXPECT_EQ(task(1).failure->message,
-            "the proof needs a worker with more than 0 MiB, which was not enough; the largest has "
-            "0 MiB");
+  EXPECT_EQ(world.sent(), "ack t1#2 w2");
+  world.tell(hello("w3", 1, 8'001));
+  EXPECT_EQ(world.sent(), "assign t1#3 w3");
 }
 
-TEST_F(SchedulerTest, ATaskTooLargeForEveryWorkerFailsOnceAllHadTimeToCome) {
+TEST_F(SchedulerTest, TasksThatNoWorkerCanRunWaitUntouchedAndHinderNobody) {
+  start({hello("small")});
+  world.beating[{"small"}];
+  for (int i = 0; i < 100; ++i) world.submit({.key_memory_bytes = 9'000});
+  world.pass(1min);
+  world.submit();
+  EXPECT_EQ(world.sent(), "assign t101#1 small");
+  world.tell(hello("large", 1, 9'000));
+  EXPECT_EQ(world.sent(), "assign t1#1 large");
+}
+
+TEST_F(SchedulerTest, LargeInputsMayTravelForLongerThanALease) {
   start({hello("w1")});
-  world.submit({.key_memory_bytes = 9'000});
-  EXPECT_EQ(task(1).status, Status::pending);
-  world.beating[{"w1"}];
-  world.pass(9s);
-  EXPECT_EQ(task(1).status, Status::failed);
-  EXPECT_EQ(task(1).failure->message, "the proof needs a worker with 1 MiB; the largest has 0 MiB");
-  EXPECT_EQ(world.sent(), "");
+  TestWorld::Row row;
+  row.task.input_bytes = 32 << 20;
+  world.submit(row);
+  world.beating[{"w1"}].clear();
+  world.pass(10min);
+  EXPECT_EQ(world.sent(), "assign t1#1 w1");
+}
+
+TEST_F(SchedulerTest, ADeclinedTaskWaitsForABusyWorkerAndCostsNothing) {
+  start({hello("w1", 2), hello("w2")});
+  for (int i = 0; i < 3; ++i) world.submit();
+  ASSERT_EQ(world.sent(), "assign t1#1 w1; assign t2#1 w1; assign t3#1 w2");
+  fails(1, 1, "w1", FailureCode::declined);
+  world.pass(5s);
+  succeeds(3, 1, "w2");
+  EXPECT_EQ(world.sent(), "ack t1#1 w1; ack t3#1 w2; assign t1#2 w2");
+  EXPECT_EQ(task(1).failures, 0);
 }
 
 TEST_F(SchedulerTest, ALargeTaskWaitsForTheLargeWorkerAndIsNotOvertaken) {
@@ -233,14 +256,12 @@ TEST(Inputs, LargeOnesAreSentAFewAtATimeAndSmallOnesGoAtOnce) {
   TestWorld::Row large, small;
   large.task.input_bytes = 60;
   small.task.input_bytes = 1;
+  small.task.project = {"shop"};
   world.submit(large);
   world.submit(large);
   EXPECT_EQ(world.sent(), "assign t1#1 w1");
   world.submit(small);
   EXPECT_EQ(world.sent(), "assign t3#1 w1");
-  world.submit(small);
-  world.submit(small);
-  EXPECT_EQ(world.sent(), "assign t4#1 w1") << "a slot is kept for the large one";
   world.tell(AttemptStarted{{"w1"}, ref(1, 1)});
   EXPECT_EQ(world.sent(), "assign t2#1 w1") << "the first one's inputs have arrived";
 }
@@ -280,9 +301,7 @@ TEST_F(SchedulerTest, AWorkerThatReconnectsKeepsItsAttempts) {
 TEST_F(SchedulerTest, AWorkerThatLeftBeforeItsAssignmentWasRecordedDoesNotGetIt) {
   start({hello("w1"), hello("w2")});
   world.feed(WorkerLeft{{"w2"}});
-  world.rows[TestWorld::id(1)].task.id = TestWorld::id(1);
-  world.feed(TaskSubmitted{});
-  while (!std::holds_alternative<RecordAssignment>(world.calls.front())) world.answer(0);
+  submit_until_claim();
   world.feed(WorkerLeft{{"w1"}});
   world.settle();
   EXPECT_EQ(world.sent(), "");
@@ -524,31 +543,24 @@ TEST_F(SchedulerTest, ANewLeaderAdoptsWhatRunsAndGivesTheRestToOthers) {
   EXPECT_EQ(task(2).status, Status::pending) << "its worker did not come within the grace";
 }
 
-TEST_F(SchedulerTest, AClaimThatWasLostIsFoundAgain) {
+TEST_F(SchedulerTest, AClaimWithoutAnAnswerIsRepeated) {
   start({hello("w1")});
+  submit_until_claim();
   world.fault = TestWorld::Fault::answer_lost;
-  world.submit();
-  EXPECT_EQ(task(1).status, Status::assigned) << "claimed, but the answer did not come";
-  world.beating[{"w1"}];
-  world.pass(1s);
-  EXPECT_EQ(world.sent(), "assign t1#2 w1");
+  world.settle();
+  EXPECT_EQ(world.sent(), "assign t1#1 w1");
 }
 
-TEST_F(SchedulerTest, AClaimThatHappensAfterItWasGivenUpIsFoundWithinALease) {
-  start({hello("w1")});
-  world.fault = TestWorld::Fault::late;
-  world.submit();
-  world.rows.at(TestWorld::id(1)).task.not_before = world.now + 1h;  // not found by another claim
-  world.beating[{"w1"}];
-  world.pass(1s);
-  world.rows.at(TestWorld::id(1)).task.not_before = world.now;
-  world.commit_late();
-  EXPECT_EQ(task(1).status, Status::assigned);
-  world.pass(7s);
-  EXPECT_EQ(world.sent(), "assign t1#2 w1");
+TEST_F(SchedulerTest, AReleaseDoesNotOvertakeItsClaim) {
+  start({hello("w1"), hello("w2")});
+  submit_until_claim();
+  world.feed(WorkerDraining{{"w1"}});
+  world.feed(WorkerLeft{{"w1"}});
+  while (!world.calls.empty()) world.answer(world.calls.size() - 1);
+  EXPECT_EQ(world.sent(), "assign t1#2 w2");
 }
 
-TEST_F(SchedulerTest, WhatOnlyTheStoreHasInFlightIsGivenBackWithinAMinute) {
+TEST_F(SchedulerTest, WhatOnlyTheStoreHasInFlightIsGivenBackSoon) {
   start({hello("w1")});
   world.beating[{"w1"}];
   task::Task& stray = world.rows[TestWorld::id(1)].task;
@@ -556,17 +568,17 @@ TEST_F(SchedulerTest, WhatOnlyTheStoreHasInFlightIsGivenBackWithinAMinute) {
   stray.attempt = {1};
   stray.status = Status::assigned;
   stray.worker = {"w1"};
-  world.pass(61s);
+  world.pass(11s);
   EXPECT_EQ(world.sent(), "assign t1#2 w1");
 }
 
-TEST_F(SchedulerTest, AnAttemptThatTheStoreHasEndedIsStoppedWithinAMinute) {
+TEST_F(SchedulerTest, AnAttemptThatTheStoreHasEndedIsStoppedSoon) {
   start({hello("w1")});
   world.submit();
   starts(1, 1, "w1");
   world.sent();
   task::cancel(world.rows.at(TestWorld::id(1)), world.now);  // and no notification comes
-  world.pass(61s);
+  world.pass(11s);
   EXPECT_EQ(world.sent(), "cancel t1#1 w1");
 }
 
@@ -685,6 +697,20 @@ TEST_F(SetupTest, OnlyAFewAreMadeAtATimeAndOneByEachWorker) {
   EXPECT_EQ(world.sent(), "setup a/1 w1; setup b/1 w2");
   world.tell(SetupSucceeded{{"w1"}, {"a/1"}, "r1cs", "zkey"});
   EXPECT_EQ(world.sent(), "setup c/1 w1");
+}
+
+TEST_F(SetupTest, ProjectsTakeTurns) {
+  start({hello("w1")});
+  for (const auto& [project, circuit] : {std::pair("batch", "a"), {"batch", "b"}, {"shop", "c"}}) {
+    TestWorld::Row row;
+    row.task.project = {project};
+    row.task.statement.circuit = statement::Shape{circuit, {1}};
+    world.wanted[row.task.statement.circuit] = "";
+    world.submit(row);
+  }
+  pass(100ms);
+  world.tell(SetupSucceeded{{"w1"}, {"a/1"}, "r1cs", "zkey"});
+  EXPECT_EQ(world.sent(), "setup a/1 w1; setup c/1 w1; assign t1#1 w1");
 }
 
 }  // namespace

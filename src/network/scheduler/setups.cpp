@@ -7,8 +7,6 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMostJobs = 1024;
-
 bool contains(const std::vector<CircuitId>& circuits, const CircuitId& circuit) {
   return std::ranges::find(circuits, circuit) != circuits.end();
 }
@@ -16,18 +14,42 @@ bool contains(const std::vector<CircuitId>& circuits, const CircuitId& circuit) 
 }  // namespace
 
 void Setups::want(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects) {
+  const std::set<CircuitId> wanted(circuits.begin(), circuits.end());
   std::erase_if(jobs_, [&](const auto& entry) {
     const auto& [circuit, job] = entry;
-    if (contains(circuits, circuit)) return false;
+    if (wanted.contains(circuit)) return false;
     if (job.state == Job::State::checking || job.state == Job::State::failing) return false;
     if (job.state == Job::State::running) effects.push_back(SendCancelSetup{job.worker, circuit});
     return true;
   });
   for (const CircuitId& circuit : circuits) {
-    if (jobs_.size() >= kMostJobs) return;
     const auto [job, is_new] = jobs_.try_emplace(circuit);
     if (is_new) job->second.not_before = not_before;
   }
+}
+
+void Setups::note_projects(const std::vector<task::QueuedTask>& heads) {
+  wanted_by_.clear();
+  for (const task::QueuedTask& queued : heads) {
+    if (!queued.has_key) wanted_by_.emplace(queued.task.statement.circuit, queued.task.project);
+  }
+}
+
+std::map<CircuitId, Setups::Job>::iterator Setups::take_turn(LeaseTime lease_now) {
+  const auto is_due = [&](const auto& entry) {
+    return entry.second.state == Job::State::waiting && entry.second.not_before <= lease_now;
+  };
+  auto next = std::ranges::find_if(jobs_, is_due);
+  std::uint64_t* turn = nullptr;
+  for (const auto& [circuit, project] : wanted_by_) {
+    const auto job = jobs_.find(circuit);
+    if (job == jobs_.end() || !is_due(*job)) continue;
+    if (turn != nullptr && last_turns_[project] >= *turn) continue;
+    next = job;
+    turn = &last_turns_[project];
+  }
+  if (turn != nullptr) *turn = ++turns_;
+  return next;
 }
 
 void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects) {
@@ -35,17 +57,18 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
   for (const auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running) busy.push_back(job.worker);
   }
-  for (auto& [circuit, job] : jobs_) {
-    if (busy.size() >= options_.most_at_a_time) return;
-    if (job.state != Job::State::waiting || job.not_before > lease_now) continue;
+  while (busy.size() < std::min(jobs_.size(), options_.most_at_a_time)) {
+    const WorkerId* any = workers.choose_for_setup(busy, lease_now);
+    const auto next = any == nullptr ? jobs_.end() : take_turn(lease_now);
+    if (next == jobs_.end()) return;
+    auto& [circuit, job] = *next;
     std::vector<WorkerId> avoided = busy;
     avoided.insert(avoided.end(), job.failed_on.begin(), job.failed_on.end());
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
-    if (worker == nullptr) worker = workers.choose_for_setup(busy, lease_now);
-    if (worker == nullptr) continue;
+    if (worker == nullptr) worker = any;
     job.state = Job::State::running;
     job.worker = *worker;
-    job.lease_until = lease_now + options_.lease;
+    job.lease_until = lease_now + options_.delivery;
     busy.push_back(*worker);
     effects.push_back(SendSetup{*worker, circuit});
   }

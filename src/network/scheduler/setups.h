@@ -16,7 +16,7 @@ namespace zkp::network::scheduler {
 class Setups {
  public:
   struct Options {
-    base::Duration lease;
+    base::Duration lease, delivery;
     std::size_t most_at_a_time;
     int most_failures;
   };
@@ -24,7 +24,9 @@ class Setups {
 
   // Sets the circuits that need a key. New ones are not started before `not_before`.
   void want(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects);
-  // Assigns waiting setups to workers.
+  // Learns from the heads of the queues who waits for which key.
+  void note_projects(const std::vector<task::QueuedTask>& heads);
+  // Assigns waiting setups to workers. The projects take turns.
   void place(const Workers& workers, LeaseTime lease_now, Effects& effects);
   // Setups whose lease has ended wait for another worker.
   void expire(LeaseTime lease_now, Effects& effects);
@@ -50,6 +52,8 @@ class Setups {
     int failures = 0;
     std::set<WorkerId> failed_on;
   };
+  // The waiting job of the project whose last turn is longest ago, or jobs_.end().
+  std::map<CircuitId, Job>::iterator take_turn(LeaseTime lease_now);
   // The job, if this worker has it; else null.
   Job* find_at_worker(const CircuitId& circuit, const WorkerId& worker);
   void fail_once(const CircuitId& circuit, Job& job, const WorkerId& worker,
@@ -57,6 +61,9 @@ class Setups {
 
   const Options options_;
   std::map<CircuitId, Job> jobs_;
+  std::multimap<CircuitId, task::ProjectId> wanted_by_;
+  std::map<task::ProjectId, std::uint64_t> last_turns_;
+  std::uint64_t turns_ = 0;
 };
 
 }  // namespace zkp::network::scheduler

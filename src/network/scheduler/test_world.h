@@ -64,7 +64,8 @@ class TestWorld {
   base::Time now = base::from_unix_ms(1'000'000);
   std::map<TaskId, Row> rows;
   std::map<CircuitId, std::string> wanted;  // circuit -> what a check of its files says
-  std::size_t outdated = 0;                 // finished tasks that retention may remove
+  std::map<ProjectId, task::Allowance> allowances;
+  std::size_t outdated = 0;  // finished tasks that retention may remove
   std::deque<Effect> calls;
   std::vector<std::string> trace;  // every effect
   std::map<WorkerId, std::vector<AttemptRef>> beating;

@@ -29,7 +29,7 @@ void Scheduler::handle(WorkerJoined& event) {
     workers_.find(id)->take_slot(find(ref)->key_memory_bytes);
   for (const AttemptRef& ref : attempts_at(id)) {
     Flight& flight = *find(ref);
-    if (flight.phase == Phase::recording) continue;
+    if (flight.phase == Phase::claiming) continue;
     if (contains(event.running, ref)) {
       flight.lease_until = lease_now_ + options_.lease();
       if (flight.phase == Phase::assigned) emit(RecordStart{ref});
@@ -50,7 +50,7 @@ void Scheduler::handle(WorkerJoined& event) {
     setups.clear();
   }
   setups_.on_joined(event, lease_now_, effects_);
-  backlog_ = true;
+  queues_outdated_ = true;
 }
 
 // Leases continue, so a worker whose connection broke can return to its attempts. A draining worker
@@ -84,7 +84,7 @@ void Scheduler::handle(ReleaseRequested& event) {
   worker->record.reason = "";
   worker->suspended_until = {};
   worker->suspensions = 0;
-  backlog_ = true;
+  queues_outdated_ = true;
 }
 
 void Scheduler::handle(Heartbeat& event) {
@@ -132,7 +132,6 @@ void Scheduler::handle(AttemptSucceeded& event) {
   }
   if (!verifying.insert(event.ref).second) return;
   if (Flight* flight = find_at_worker(event.ref, event.worker)) {
-    vacate(*flight);
     enter(*flight, Phase::verifying);
   }
   emit(Verify{event.worker, event.ref, std::move(event.proof)});

@@ -7,12 +7,8 @@ namespace zkp::network::scheduler {
 namespace {
 
 constexpr base::Duration kDeadKept = std::chrono::minutes(10);
+constexpr base::Duration kAvoided = std::chrono::seconds(10);
 constexpr std::size_t kMostKeys = 64;  // remembered of one worker
-
-bool has_memory(const Worker& worker, const Need& need) {
-  return worker.memory_bytes >= need.memory_bytes &&
-         (need.memory_floor_bytes == 0 || worker.memory_bytes > need.memory_floor_bytes);
-}
 
 std::uint64_t free_bytes_of(const Worker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);
@@ -24,7 +20,7 @@ bool has_key(const Worker& worker, std::string_view digest) {
 }
 
 std::size_t free_slots_of(const Worker& worker) {
-  return worker.slots > worker.used && !worker.reserved ? worker.slots - worker.used : 0;
+  return worker.slots > worker.used ? worker.slots - worker.used : 0;
 }
 
 }  // namespace
@@ -155,13 +151,22 @@ bool Workers::is_heard(const Worker& worker, LeaseTime lease_now) const {
   return worker.connected && lease_now - worker.heard <= 2 * options_.heartbeat;
 }
 
-const WorkerId* Workers::choose(const Need& need, LeaseTime lease_now) const {
+bool Workers::suits(const Worker& worker, const Need& need, LeaseTime lease_now) const {
+  const auto avoided = worker.avoided_until.find(need.key_digest);
+  return health(worker, lease_now) == Health::active &&
+         worker.memory_bytes >=
+             task::least_memory_bytes(need.memory_bytes, need.memory_floor_bytes) &&
+         (avoided == worker.avoided_until.end() || avoided->second <= lease_now);
+}
+
+const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
+                                LeaseTime lease_now) const {
   const WorkerId* best = nullptr;
   std::tuple<bool, bool, std::size_t> best_rank;
   for (const auto& [id, worker] : workers_) {
     const std::size_t free = free_slots_of(worker);
-    if (free == 0 || health(worker, lease_now) != Health::active) continue;
-    if (!has_memory(worker, need) || free_bytes_of(worker) < need.memory_bytes) continue;
+    if (free == 0 || !suits(worker, need, lease_now)) continue;
+    if (reserved.contains(&worker) || free_bytes_of(worker) < need.memory_bytes) continue;
     const std::tuple rank(id != need.not_again, has_key(worker, need.key_digest), free);
     if (best != nullptr && rank <= best_rank) continue;
     best = &id;
@@ -170,51 +175,39 @@ const WorkerId* Workers::choose(const Need& need, LeaseTime lease_now) const {
   return best;
 }
 
-void Workers::reserve(const Need& need, LeaseTime lease_now) {
-  Worker* best = nullptr;
-  for (auto& [id, worker] : workers_) {
-    if (free_slots_of(worker) == 0 || health(worker, lease_now) != Health::active) continue;
-    if (!has_memory(worker, need)) continue;
+void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now) const {
+  const Worker* best = nullptr;
+  for (const auto& [id, worker] : workers_) {
+    if (free_slots_of(worker) == 0 || !suits(worker, need, lease_now)) continue;
     if (best == nullptr || free_bytes_of(worker) > free_bytes_of(*best)) best = &worker;
   }
-  if (best != nullptr) best->reserved = true;
+  if (best != nullptr) reserved.insert(best);
 }
 
-void Workers::stop_reserving() {
-  for (auto& [id, worker] : workers_) worker.reserved = false;
+void Workers::avoid(const Need& need, LeaseTime lease_now) {
+  const auto is_other = [&](const auto& entry) {
+    return entry.first != need.not_again && suits(entry.second, need, lease_now);
+  };
+  Worker* worker = find(need.not_again);
+  if (worker == nullptr || std::ranges::none_of(workers_, is_other)) return;
+  std::erase_if(worker->avoided_until,
+                [&](const auto& entry) { return entry.second <= lease_now; });
+  worker->avoided_until[std::string(need.key_digest)] = lease_now + kAvoided;
 }
 
 const WorkerId* Workers::choose_for_setup(const std::vector<WorkerId>& busy,
                                           LeaseTime lease_now) const {
   const WorkerId* best = nullptr;
-  std::tuple<std::size_t, std::uint64_t> best_rank;
+  std::tuple<std::uint64_t, std::size_t> best_rank;
   for (const auto& [id, worker] : workers_) {
     if (health(worker, lease_now) != Health::active) continue;
     if (std::ranges::find(busy, id) != busy.end()) continue;
-    const std::tuple rank(free_slots_of(worker), worker.memory_bytes);
+    const std::tuple rank(free_bytes_of(worker), free_slots_of(worker));
     if (best != nullptr && rank <= best_rank) continue;
     best = &id;
     best_rank = rank;
   }
   return best;
-}
-
-bool Workers::can_hold(const Need& need, LeaseTime lease_now) const {
-  return std::ranges::any_of(workers_, [&](const auto& entry) {
-    return health(entry.second, lease_now) == Health::active && has_memory(entry.second, need);
-  });
-}
-
-bool Workers::could_hold(const Need& need) const {
-  return std::ranges::any_of(workers_, [&](const auto& entry) {
-    return !entry.second.record.quarantined && has_memory(entry.second, need);
-  });
-}
-
-std::uint64_t Workers::most_memory_bytes() const {
-  std::uint64_t most = 0;
-  for (const auto& [id, worker] : workers_) most = std::max(most, worker.memory_bytes);
-  return most;
 }
 
 std::size_t Workers::free_slots(LeaseTime lease_now) const {

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,8 +28,8 @@ struct Worker {
   std::string version, kernels;
   std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0, used_bytes = 0;  // used: predicted, for all proofs together
-  bool reserved = false;                           // gets no tasks until a large one has its memory
   std::vector<std::string> loaded_keys;            // the latest used last
+  std::map<std::string, LeaseTime, std::less<>> avoided_until;  // for tasks with these keys
   LeaseTime heard{};
   base::Time last_heard{};
   bool alive = false;  // its lease runs
@@ -84,21 +85,19 @@ class Workers {
   // Returns the workers whose lease has just ended. Forgets those that died long ago.
   std::vector<WorkerId> expire(LeaseTime lease_now);
 
+  using Reserved = std::set<const Worker*>;
   // The best worker with a free slot and enough free memory; null if there is none.
-  [[nodiscard]] const WorkerId* choose(const Need& need, LeaseTime lease_now) const;
+  [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
+                                       LeaseTime lease_now) const;
   // For a task that waits for memory: the worker with the most free memory that could hold it gets
   // no other tasks. Otherwise smaller tasks would take all memory that becomes free.
-  void reserve(const Need& need, LeaseTime lease_now);
-  void stop_reserving();
+  void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now) const;
+  // The worker `not_again` has declined a task. If another one can take such tasks, they wait for that one
+  // for a while. A worker that declines is always free, so it would get them all.
+  void avoid(const Need& need, LeaseTime lease_now);
   // The best worker for a key setup that is not in `busy`; null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,
                                                  LeaseTime lease_now) const;
-  // Whether an active worker could take the task, now or once it has a free slot.
-  [[nodiscard]] bool can_hold(const Need& need, LeaseTime lease_now) const;
-  // Whether some worker could take the task once it is active again. Quarantined workers do not
-  // count, because only an operator can release them.
-  [[nodiscard]] bool could_hold(const Need& need) const;
-  [[nodiscard]] std::uint64_t most_memory_bytes() const;
   [[nodiscard]] std::size_t free_slots(LeaseTime lease_now) const;
 
   // Whether it is connected and sends heartbeats.
@@ -108,6 +107,8 @@ class Workers {
 
  private:
   bool make_room();
+  // Whether it could take the task, now or once its other tasks have ended.
+  [[nodiscard]] bool suits(const Worker& worker, const Need& need, LeaseTime lease_now) const;
 
   const Options options_;
   std::map<WorkerId, Worker> workers_;

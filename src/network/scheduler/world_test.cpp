@@ -25,7 +25,7 @@ bool is_for_store(const Effect& effect) {
 
 // The event for a failed call; nothing if the call is repeated instead.
 std::optional<Event> failure_of(const Effect& effect) {
-  if (std::holds_alternative<Claim>(effect)) return ClaimFailed{};
+  if (std::holds_alternative<ReadQueues>(effect)) return QueuesRead{};
   if (std::holds_alternative<ListInFlight>(effect)) return ListFailed{};
   if (std::holds_alternative<Survey>(effect)) return Surveyed{.ok = false};
   return std::nullopt;
@@ -44,26 +44,25 @@ struct CarryOut {
     return tasks;
   }
 
-  Answer operator()(const Claim& claim) const {
-    Claimed claimed;
-    for (auto& [task, row] : world.rows) {
-      if (claimed.tasks.size() == claim.limit) break;
+  Answer operator()(const ReadQueues& e) const {
+    std::vector<task::QueuedTask> heads;
+    for (const auto& [task, row] : world.rows) {
       if (!task::is_claimable(row.task, world.now)) continue;
-      if (world.wanted.contains(row.task.statement.circuit)) continue;
-      task::claim(row, world.now);
-      claimed.tasks.push_back(
-          {.task = row.task, .key_digest = row.key, .key_memory_bytes = row.key_memory_bytes});
+      heads.push_back({row.task, !world.wanted.contains(row.task.statement.circuit), row.key,
+                       row.key_memory_bytes, world.allowances[row.task.project]});
     }
-    return claimed;
+    std::ranges::sort(heads, {}, [](const auto& head) { return place_of(head.task); });
+    std::map<task::QueueId, std::size_t> listed;
+    std::erase_if(heads, [&](const auto& head) { return ++listed[queue_of(head.task)] > e.limit; });
+    return QueuesRead{std::move(heads)};
   }
   Answer operator()(const ListInFlight&) const { return InFlightListed{in_flight()}; }
-  Answer operator()(const RecordAssignment& e) const {
+  Answer operator()(const Claim& e) const {
     const Outcome outcome =
-        task::assign(world.rows.at(e.ref.task), e.ref.attempt, e.worker, kTerm, world.now);
-    return AssignmentRecorded{.ref = e.ref,
-                              .result = outcome == Outcome::applied
-                                            ? AssignmentRecorded::Result::recorded
-                                            : AssignmentRecorded::Result::superseded};
+        task::claim(world.rows.at(e.ref.task), e.ref.attempt, e.worker, kTerm, world.now);
+    return Claimed{.ref = e.ref,
+                   .result = outcome == Outcome::applied ? Claimed::Result::claimed
+                                                         : Claimed::Result::superseded};
   }
   Answer operator()(const RecordStart& e) const {
     task::start(world.rows.at(e.ref.task), e.ref.attempt, world.now);
@@ -221,6 +220,10 @@ int TestWorld::submit(Row row) {
   const int number = next_number_++;
   row.task.id = id(number);
   row.task.created_at = row.task.not_before = now;
+  // Tasks of one circuit need the same memory.
+  if (row.key_memory_bytes != 0 && !wanted.contains(row.task.statement.circuit)) {
+    row.task.statement.circuit = statement::Shape{fmt::format("m{}", row.key_memory_bytes), {}};
+  }
   rows[row.task.id] = row;
   tell(TaskSubmitted{});
   return number;

@@ -31,6 +31,7 @@ std::optional<std::int64_t> percentile(const Durations& durations, unsigned perc
 
 void Activity::add(const Activity& other) {
   submitted += other.submitted;
+  waiting += other.waiting;
   for (const auto& [type, circuit] : other.circuits) {
     Circuit& mine = circuits[type];
     mine.completed += circuit.completed;
@@ -38,14 +39,12 @@ void Activity::add(const Activity& other) {
     add_all(circuit.prove_ms, mine.prove_ms);
   }
   add_all(other.latency_ms, latency_ms);
-  for (const auto& [wait, count] : other.waits) waits[wait] += count;
+  add_all(other.left_queue, left_queue);
 }
 
 void add_task(const TaskTimes& task, const Interval& interval, Activity& activity) {
-  Wait wait{.from = interval.step_of(task.created_at)};
   const auto left_queue_at = task.started_at ? task.started_at : task.finished_at;
-  if (left_queue_at) wait.until = interval.step_of(*left_queue_at);
-  if (wait.from < wait.until) activity.waits[wait] += 1;
+  (left_queue_at ? activity.left_queue[interval.step_of(*left_queue_at)] : activity.waiting) += 1;
 
   if (task.status == task::Status::failed) activity.circuits[task.circuit_type].failed += 1;
   if (task.status != task::Status::completed || !task.finished_at) return;

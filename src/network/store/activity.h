@@ -1,8 +1,6 @@
 #pragma once
 
-#include <compare>
 #include <cstdint>
-#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -29,7 +27,7 @@ struct Interval {
   base::Time from;
   // Exclusive. Without it, the interval has no end, and includes the tasks that have not ended.
   std::optional<base::Time> until;
-  // The unit of Wait. Steps are counted from 1970-01-01T00:00:00Z.
+  // The unit of Activity::left_queue. Steps are counted from 1970-01-01T00:00:00Z.
   base::Duration step;
 
   // The latest time that a TaskId can contain, if there is no end.
@@ -42,13 +40,6 @@ struct Interval {
   [[nodiscard]] bool contains(base::Time time) const { return time >= from && time < end(); }
 };
 
-// A task waited at the end of each step from `from` to `until`, exclusive.
-struct Wait {
-  static constexpr std::int64_t kStillWaits = std::numeric_limits<std::int64_t>::max();
-  std::int64_t from = 0, until = kStillWaits;
-  friend auto operator<=>(const Wait&, const Wait&) = default;
-};
-
 struct Activity {
   struct Circuit {
     std::uint64_t completed = 0, failed = 0;
@@ -57,13 +48,13 @@ struct Activity {
   };
 
   std::uint64_t submitted = 0;
+  std::uint64_t waiting = 0;  // now: pending or assigned. Only for an interval without an end
   // Of the tasks that ended in the interval:
   std::map<std::string, Circuit>
       circuits;          // by CircuitName::name; without those that only had cancellations
   Durations latency_ms;  // from submission until completion
-  // When they waited for the start of their last attempt, in this interval or before. Tasks that did
-  // not wait at the end of any step are missing.
-  std::map<Wait, std::uint64_t> waits;
+  // In which step their last attempt started, or they ended without a start. That can be before the interval.
+  std::map<std::int64_t, std::uint64_t> left_queue;
 
   void add(const Activity& other);
   friend bool operator==(const Activity&, const Activity&) = default;

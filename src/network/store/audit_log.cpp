@@ -24,6 +24,11 @@ std::string text_of_revocation(const std::string& key_id) {
   return fmt::format("revoked API key {}", key_id);
 }
 
+std::string text_of_allowance(const task::Allowance& allowance) {
+  return fmt::format("set the weight to {}, and the limit of slots to {}", allowance.weight,
+                     allowance.most_slots == 0 ? "none" : std::to_string(allowance.most_slots));
+}
+
 std::string text_of_registration(const statement::CircuitId& circuit) {
   return fmt::format("registered {}", circuit.id_in_project());
 }

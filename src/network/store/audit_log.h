@@ -8,9 +8,10 @@
 
 #include "base/time.h"
 #include "network/store/api_key.h"
+#include "network/task/queue.h"
 
-// The audit log: who changed API keys and circuits. The store writes an entry in the transaction of
-// the change, and none if a call changes nothing. It never changes or deletes entries.
+// The audit log: who changed API keys, allowances and circuits. The store writes an entry in the transaction
+// of the change, and none if a call changes nothing. It never changes or deletes entries.
 namespace zkp::network::store {
 
 // Who makes a change: "key 0123456789abcdef" for a client, "operator ann" for a person with access to
@@ -41,6 +42,7 @@ base::Result<std::int64_t> parse_audit_cursor(std::string_view text);
 // The texts for AuditEntry::change. All drivers use them.
 std::string text_of_creation(const ApiKey& key);
 std::string text_of_revocation(const std::string& key_id);
+std::string text_of_allowance(const task::Allowance& allowance);
 std::string text_of_registration(const statement::CircuitId& circuit);
 std::string text_of_version_change(const std::string& circuit_name, std::uint64_t from,
                                    std::uint64_t to);

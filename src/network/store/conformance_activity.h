@@ -2,7 +2,7 @@
 
 #include "network/store/conformance_fixture.h"
 
-// Tests for the data of statistics and problems.
+// Tests for the data of statistics.
 namespace zkp::network::store {
 
 using namespace std::chrono_literals;
@@ -63,14 +63,14 @@ TEST_P(ActivityConformance, CountsWhatHappenedInTheInterval) {
       .submitted = 2,
       .circuits = {{"test", {.completed = 1, .failed = 0, .prove_ms = {{1230, 1}}}}},
       .latency_ms = {{3230, 1}},
-      .waits = {}};
+      .left_queue = {{kFirst, 1}}};
   EXPECT_EQ(activity(0s, 10s), first);
   const Activity second{
       .submitted = 2,
       .circuits = {{"merkle_tree", {.completed = 1, .failed = 0, .prove_ms = {{50, 1}}}},
                    {"test", {.completed = 0, .failed = 1, .prove_ms = {}}}},
       .latency_ms = {{15000, 1}},
-      .waits = {{{kFirst, kFirst + 1}, 1}}};
+      .left_queue = {{kFirst + 1, 3}}};
   EXPECT_EQ(activity(10s, 20s), second);
   EXPECT_EQ(activity(20s, 30s), Activity());
   EXPECT_EQ(activity(10s), second) << "all tasks have ended";
@@ -94,16 +94,13 @@ TEST_P(ActivityConformance, AnIntervalWithoutAnEndHasTheUnfinishedTasks) {
   pass(15s);
   const TaskId running = start_next();
   submit_now();
-  const Activity waiting{.submitted = 1,
-                         .circuits = {},
-                         .latency_ms = {},
-                         .waits = {{{kFirst, kFirst + 1}, 1}, {{kFirst + 1}, 1}}};
+  const Activity waiting{.submitted = 1, .waiting = 1, .left_queue = {{kFirst + 1, 1}}};
   EXPECT_EQ(activity(10s), waiting);
-  EXPECT_EQ(activity(10s, 20s).waits.size(), 0U);
+  EXPECT_EQ(activity(10s, 20s), Activity{.submitted = 1});
 
   // The next attempt has not started, so the task still waits.
   EXPECT_EQ(release(running, 1, {.not_before = now_}), Outcome::applied);
-  EXPECT_EQ(activity(10s).waits, (std::map<Wait, std::uint64_t>{{{kFirst}, 1}, {{kFirst + 1}, 1}}));
+  EXPECT_EQ(activity(10s), (Activity{.submitted = 1, .waiting = 2}));
 }
 
 TEST_P(ActivityConformance, ATaskWithoutARecordedStartHasOnlyALatency) {
@@ -114,7 +111,7 @@ TEST_P(ActivityConformance, ATaskWithoutARecordedStartHasOnlyALatency) {
   const Activity expected{.submitted = 1,
                           .circuits = {{"test", {.completed = 1, .failed = 0, .prove_ms = {}}}},
                           .latency_ms = {{25000, 1}},
-                          .waits = {{{kFirst, kFirst + 2}, 1}}};
+                          .left_queue = {{kFirst + 2, 1}}};
   EXPECT_EQ(activity(0s, 30s), expected);
 }
 
@@ -140,34 +137,6 @@ TEST_P(ActivityConformance, ClocksThatDifferCauseNoNegativeDurations) {
   complete(id, 1);
   EXPECT_EQ(activity(-10s).latency_ms, (Durations{{0, 1}}));
   EXPECT_EQ(activity(-10s).circuits["test"].prove_ms, (Durations{{0, 1}}));
-}
-
-TEST_P(ActivityConformance, FindsTasksThatNoWorkerHasEnoughMemoryFor) {
-  const std::uint64_t needed = circuit("test/1").memory_bytes;
-  const auto shortage = [&](std::uint64_t most, base::Duration ago = 1h) {
-    return ok(store_->memory_shortage(most, now_ - ago));
-  };
-  submit_now();
-  submit_now("test/1", "shop");
-  EXPECT_EQ(shortage(needed), MemoryShortage());
-  EXPECT_EQ(shortage(needed - 1), (MemoryShortage{2, needed}));
-
-  // A worker with this memory was not enough.
-  const TaskId id = start_next();
-  release(id, 1, {.not_before = now_, .memory_floor_bytes = 2 * needed});
-  EXPECT_EQ(shortage(2 * needed), (MemoryShortage{1, 2 * needed}));
-  EXPECT_EQ(shortage(2 * needed + 1), MemoryShortage());
-
-  // A task that failed for this reason remains a problem for a while; other failures do not count.
-  for (const task::FailureCode code :
-       {task::FailureCode::out_of_memory, task::FailureCode::internal}) {
-    const TaskId next = start_next();
-    EXPECT_EQ(ok(store_->fail(kTerm, next, find(next).attempt, {code, "why"}, now_)),
-              Outcome::applied);
-  }
-  pass(10min);
-  EXPECT_EQ(shortage(needed - 1).tasks, 1U);
-  EXPECT_EQ(shortage(needed - 1, 9min).tasks, 0U);
 }
 
 }  // namespace zkp::network::store

@@ -11,6 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "network/store/store.h"
+#include "network/store/test_claims.h"
 
 // The fixture of the conformance tests: a new store, and functions for common steps.
 namespace zkp::network::store {
@@ -103,9 +104,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
 
   std::vector<TaskId> claim(std::size_t limit = 100) {
     std::vector<TaskId> ids;
-    for (const auto& claimed : ok(store_->claim(kTerm, limit, now_))) {
-      ids.push_back(claimed.task.id);
-    }
+    for (const auto& task : ok(claim_first(*store_, kTerm, limit, now_))) ids.push_back(task.id);
     return ids;
   }
   // These return a new task in the given state. REQUIRES: no other task can be claimed.
@@ -115,13 +114,8 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     EXPECT_EQ(claim(), std::vector{id});
     return id;
   }
-  TaskId assigned_task() {
-    const TaskId id = claimed_task();
-    EXPECT_EQ(assign(id, 1), Outcome::applied);
-    return id;
-  }
   TaskId running_task() {
-    const TaskId id = assigned_task();
+    const TaskId id = claimed_task();
     EXPECT_EQ(start(id, 1), Outcome::applied);
     return id;
   }
@@ -133,8 +127,8 @@ class StoreConformance : public testing::TestWithParam<Driver> {
   }
 
   Outcome assign(const TaskId& id, std::uint64_t attempt, const std::string& worker = "worker-1") {
-    return ok(store_->assign(kTerm, id, {attempt}, {worker}, now_)) ? Outcome::applied
-                                                                    : Outcome::superseded;
+    return ok(store_->claim(kTerm, id, {attempt}, {worker}, now_)) ? Outcome::applied
+                                                                   : Outcome::superseded;
   }
   Outcome start(const TaskId& id, std::uint64_t attempt) {
     return ok(store_->start(kTerm, id, {attempt}, now_));

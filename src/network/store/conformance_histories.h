@@ -101,17 +101,15 @@ class StoreModel {
     for (auto& [id, record] : tasks_) {
       if (task::is_claimable(record.task, now)) due.push_back(&record);
     }
-    std::ranges::sort(due, {}, [](const task::TaskRecord* record) {
-      return std::pair(task::queue_rank(record->task.created_at, record->task.priority),
-                       record->task.id);
-    });
+    std::ranges::sort(due, {},
+                      [](const task::TaskRecord* record) { return place_of(record->task); });
     due.resize(std::min(due.size(), limit));
-    const auto claimed = store_.claim(term_, limit, now);
+    const auto claimed = claim_first(store_, term_, limit, now);
     RC_ASSERT(claimed.ok());
     RC_ASSERT(claimed->size() == due.size());
     for (std::size_t i = 0; i < due.size(); ++i) {
-      task::claim(*due[i], now);
-      RC_ASSERT((*claimed)[i].task == due[i]->task);
+      task::claim(*due[i], due[i]->task.attempt.next(), {"worker-1"}, term_, now);
+      RC_ASSERT((*claimed)[i].id == due[i]->task.id);
       compare(due[i]->task.id);
     }
   }
@@ -157,10 +155,10 @@ class StoreModel {
     switch (kind) {
       case 0:
       case 1: {
-        const auto inputs = store_.assign(term_, id, attempt, worker, now);
+        const auto inputs = store_.claim(term_, id, attempt, worker, now);
         RC_ASSERT(inputs.ok());
         agree(inputs->has_value() ? Outcome::applied : Outcome::superseded,
-              task::assign(record, attempt, worker, term_, now));
+              task::claim(record, attempt, worker, term_, now));
         break;
       }
       case 2:

@@ -162,7 +162,6 @@ TEST_P(StoreConformance, CountsIncludeEveryState) {
   std::vector<TaskId> ids;
   for (int i = 0; i < 5; ++i) ids.push_back(submit());
   claim();
-  for (const TaskId& id : ids) assign(id, 1);
   start(ids[1], 1);
   complete(ids[2], 1);
   fail(ids[3], 1);
@@ -195,24 +194,73 @@ TEST_P(StoreConformance, ClaimTakesTheLowestRankFirst) {
   EXPECT_THAT(claim(), IsEmpty());
 }
 
-TEST_P(StoreConformance, ClaimReturnsTheAssignedTask) {
+TEST_P(StoreConformance, ClaimAssignsTheTask) {
   publish();
   const Submission wanted = submission();
   submit(wanted);
   now_ += 3s;
-  const auto claimed = ok(store_->claim(kTerm, 1, now_));
-  ASSERT_EQ(claimed.size(), 1U);
-  EXPECT_EQ(claimed[0].key_memory_bytes, circuit("test/1").memory_bytes);
-  for (const task::Task& task : {claimed[0].task, find(wanted.id)}) {
-    EXPECT_EQ(task.status, Status::assigned);
-    EXPECT_EQ(task.attempt.value, 1U);
-    EXPECT_EQ(task.worker.value, "");
-    EXPECT_EQ(task.assigned_at, now_);
-  }
+  EXPECT_EQ(assign(wanted.id, 1), Outcome::applied);
+  const task::Task task = find(wanted.id);
+  EXPECT_EQ(task.status, Status::assigned);
+  EXPECT_EQ(task.attempt.value, 1U);
+  EXPECT_EQ(task.worker.value, "worker-1");
+  EXPECT_EQ(task.assigned_at, now_);
   EXPECT_EQ(ok(store_->sealed_inputs(wanted.id)), wanted.sealed_inputs);
   EXPECT_EQ(ok(store_->expected_signals(wanted.id)), wanted.expected);
   EXPECT_EQ(code_of(store_->expected_signals(submission().id)), ErrorCode::not_found);
   EXPECT_EQ(code_of(store_->sealed_inputs(submission().id)), ErrorCode::not_found);
+}
+
+TEST_P(StoreConformance, EachQueueShowsItsHead) {
+  const TaskId larger = running_task();
+  release(larger, 1, {.not_before = now_, .memory_floor_bytes = 1});
+  const std::vector<TaskId> backlog = {submit(), submit(), submit()};
+  const TaskId without_key = submit(submission("test/2"));
+  Submission of_shop = submission();
+  of_shop.project = {"shop"};
+  submit(of_shop);
+  ok(store_->set_allowance({"shop"}, {3, 2}, kAnn, now_));
+
+  const auto heads = ok(store_->queue_heads(2, now_));
+  std::vector<TaskId> ids;
+  for (const task::QueuedTask& head : heads) ids.push_back(head.task.id);
+  ASSERT_THAT(ids, ElementsAre(larger, backlog[0], backlog[1], without_key, of_shop.id));
+  EXPECT_EQ(heads[0].task, find(larger));
+  EXPECT_EQ(heads[0].key_digest, "sha256:key");
+  EXPECT_EQ(heads[0].memory_bytes, circuit("test/1").memory_bytes);
+  EXPECT_EQ(heads[0].allowance, Allowance());
+  EXPECT_FALSE(heads[3].has_key);
+  EXPECT_EQ(heads[4].allowance, (Allowance{3, 2}));
+}
+
+TEST_P(StoreConformance, ChangesOfAllowancesAreLogged) {
+  for (const Allowance allowance : {Allowance{2, 0}, {2, 0}, {2, 5}}) {
+    ok(store_->set_allowance({"shop"}, allowance, kAnn, now_));
+    EXPECT_EQ(ok(store_->allowances()), (std::map<ProjectId, Allowance>{{{"shop"}, allowance}}));
+  }
+  const auto log = ok(store_->audit_log({}));
+  ASSERT_EQ(log.size(), 2U);
+  EXPECT_EQ(log[0].change, "set the weight to 2, and the limit of slots to 5");
+}
+
+TEST_P(StoreConformance, AProjectThatFillsTheQueueLeavesATenthToEachOtherOne) {
+  const auto accepted_of = [&](const char* project) {
+    for (int count = 0;; ++count) {
+      Submission wanted = submission();
+      wanted.project = {project};
+      if (count > 30 || !store_->submit(wanted, 30).ok()) return count;
+    }
+  };
+  EXPECT_EQ(accepted_of("batch"), 30);
+  EXPECT_EQ(accepted_of("shop"), 3);
+  EXPECT_EQ(accepted_of("game"), 3);
+}
+
+TEST_P(StoreConformance, ANewTaskDoesNotWaitForAGatewaysClock) {
+  publish();
+  const TaskId id = submit();
+  now_ -= 1h;
+  EXPECT_THAT(claim(), ElementsAre(id));
 }
 
 TEST_P(StoreConformance, ClaimWaitsForNotBefore) {

@@ -165,9 +165,11 @@ TEST_P(StoreConformance, ConcurrentClaimsTakeEachTaskOnce) {
   {
     std::vector<std::jthread> threads;
     for (auto& mine : taken) {
-      threads.emplace_back([this, &mine] {
-        for (auto some = claim(7); !some.empty(); some = claim(7)) {
-          mine.insert(mine.end(), some.begin(), some.end());
+      threads.emplace_back([this, &mine, worker = WorkerId{std::to_string(threads.size())}] {
+        while (ok(store_->counts()).pending > 0) {
+          for (const auto& task : ok(claim_first(*store_, kTerm, 7, now_, worker))) {
+            mine.push_back(task.id);
+          }
         }
       });
     }

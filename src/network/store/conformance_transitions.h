@@ -38,16 +38,15 @@ TEST_P(StoreConformance, AnAttemptCompletesItsTask) {
   EXPECT_FALSE(task.failure.has_value());
 }
 
-TEST_P(StoreConformance, AssignReturnsTheInputs) {
+TEST_P(StoreConformance, ClaimReturnsTheInputs) {
   publish();
   const Submission wanted = submission();
   submit(wanted);
-  claim();
-  EXPECT_EQ(ok(store_->assign(kTerm, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
+  EXPECT_EQ(ok(store_->claim(kTerm, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
 }
 
-TEST_P(StoreConformance, AssignCanBeRepeated) {
-  const TaskId id = assigned_task();
+TEST_P(StoreConformance, ClaimCanBeRepeated) {
+  const TaskId id = claimed_task();
   const base::Time first = now_;
   now_ += 1s;
   EXPECT_EQ(assign(id, 1), Outcome::applied);
@@ -65,11 +64,9 @@ TEST_P(StoreConformance, AttemptsAreRecorded) {
   now_ += 1s;
   release(id, 1, {.not_before = now_, .failure = task::Failure{task::FailureCode::internal, "x"}});
   now_ += 1s;
-  claim();
   assign(id, 2, "worker-2");
   now_ += 1s;
   release(id, 2, {.not_before = now_});
-  claim();
   assign(id, 3, "worker-3");
   start(id, 3);
   complete(id, 3);
@@ -89,26 +86,11 @@ TEST_P(StoreConformance, AttemptsAreRecorded) {
   EXPECT_THAT(attempts(submission().id), IsEmpty());
 }
 
-TEST_P(StoreConformance, AttemptsWithoutAWorkerAreRecorded) {
+TEST_P(StoreConformance, ADeclinedAttemptIsNoFailureOfTheTask) {
   const TaskId id = claimed_task();
-  now_ += 1s;
-  release(id, 1, {.not_before = now_});
-  claim();
-  release(id, 2, {.not_before = now_});
-  claim();
-  assign(id, 3);
-  const auto history = attempts(id);
-  ASSERT_EQ(history.size(), 3U);
-  for (std::size_t i = 0; i < 2; ++i) {
-    EXPECT_EQ(history[i].attempt.value, i + 1);
-    EXPECT_EQ(history[i].worker.value, "");
-    EXPECT_EQ(history[i].term, kTerm);
-    EXPECT_EQ(history[i].started_at, std::nullopt);
-    EXPECT_EQ(history[i].ended_at, now_);
-    EXPECT_EQ(history[i].outcome, "released");
-  }
-  EXPECT_EQ(history[2].worker.value, "worker-1");
-  EXPECT_EQ(history[2].outcome, "");
+  release(id, 1, {.not_before = now_, .failure = task::Failure{task::FailureCode::declined, "x"}});
+  EXPECT_EQ(find(id).failures, 0);
+  EXPECT_EQ(attempts(id).at(0).outcome, "declined");
 }
 
 TEST_P(StoreConformance, ReleaseReturnsTheTaskToTheQueue) {
@@ -130,8 +112,7 @@ TEST_P(StoreConformance, ReleaseReturnsTheTaskToTheQueue) {
 
   now_ += 5s;
   claim();
-  EXPECT_EQ(find(id).worker.value, "");
-  EXPECT_EQ(release(id, 2, {now_}), Outcome::applied) << "the attempt has no worker";
+  EXPECT_EQ(release(id, 2, {now_}), Outcome::applied);
   task = find(id);
   EXPECT_EQ(task.failures, 1) << "a release without a failure does not count";
   EXPECT_EQ(task.memory_floor_bytes, 1000U) << "release does not lower it";
@@ -139,7 +120,6 @@ TEST_P(StoreConformance, ReleaseReturnsTheTaskToTheQueue) {
 
 TEST_P(StoreConformance, TransitionsOfAnOldAttemptChangeNothing) {
   const TaskId id = released_task();
-  claim();
   assign(id, 2, "worker-2");
   EXPECT_EQ(assign(id, 1), Outcome::superseded);
   EXPECT_EQ(start(id, 1), Outcome::superseded);
@@ -154,7 +134,6 @@ TEST_P(StoreConformance, TransitionsOfAnOldAttemptChangeNothing) {
 
 TEST_P(StoreConformance, AProofOfAnOldAttemptCompletesTheTask) {
   const TaskId id = released_task();
-  claim();
   assign(id, 2, "worker-2");
   start(id, 2);
   EXPECT_EQ(complete(id, 1), Outcome::applied);
@@ -179,7 +158,6 @@ TEST_P(StoreConformance, TerminalTasksDoNotChange) {
   publish();
   const std::vector<TaskId> ids = {submit(), submit(), submit()};
   claim();
-  for (const TaskId& id : ids) assign(id, 1);
   complete(ids[0], 1);
   fail(ids[1], 1);
   cancel(ids[2]);
@@ -249,8 +227,6 @@ TEST_P(StoreConformance, InFlightReturnsAssignedAndRunningTasks) {
   publish();
   const std::vector<TaskId> ids = {submit(), submit(), submit()};
   claim();
-  assign(ids[0], 1);
-  assign(ids[1], 1);
   start(ids[1], 1);
   cancel(ids[2]);
   submit();
@@ -302,8 +278,7 @@ TEST_P(StoreConformance, CallsOfAnOlderTermChangeNothing) {
   now_ += 1s;
   ok(store_->take_leadership(kTerm.next()));
   constexpr auto kFenced = ErrorCode::failed_precondition;
-  EXPECT_EQ(code_of(store_->claim(kTerm, 10, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->assign(kTerm, id, {1}, {"worker-2"}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->claim(kTerm, waiting, {1}, {"worker-2"}, now_)), kFenced);
   EXPECT_EQ(code_of(store_->start(kTerm, id, {1}, now_)), kFenced);
   EXPECT_EQ(code_of(store_->report_progress(kTerm, {{id, {1}, 0.5}})), kFenced);
   EXPECT_EQ(code_of(store_->complete(kTerm, id, {1}, kProof, now_)), kFenced);
@@ -319,7 +294,7 @@ TEST_P(StoreConformance, CallsOfAnOlderTermChangeNothing) {
   EXPECT_EQ(find(hurried.id).status, Status::pending);
   EXPECT_FALSE(ok(store_->find_circuit({"test/2"})).ready);
   EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "");
-  EXPECT_EQ(ok(store_->claim(kTerm.next(), 10, now_)).size(), 1U);
+  EXPECT_EQ(ok(claim_first(*store_, kTerm.next(), 10, now_)).size(), 1U);
 }
 
 }  // namespace zkp::network::store

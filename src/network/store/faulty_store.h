@@ -56,9 +56,9 @@ class FaultyStore : public Store {
   base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
     return call("activity", [&] { return store_.activity(project, interval); });
   }
-  base::Result<MemoryShortage> memory_shortage(std::uint64_t most_bytes,
-                                               base::Time since) override {
-    return call("memory_shortage", [&] { return store_.memory_shortage(most_bytes, since); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
+                                                          base::Time now) override {
+    return call("queue_heads", [&] { return store_.queue_heads(limit, now); });
   }
   base::Result<task::Task> cancel(const TaskId& id, base::Time now) override {
     return call("cancel", [&] { return store_.cancel(id, now); });
@@ -106,6 +106,14 @@ class FaultyStore : public Store {
                               base::Time now) override {
     return call("revoke_api_key", [&] { return store_.revoke_api_key(id, author, now); });
   }
+  base::Result<std::map<ProjectId, Allowance>> allowances() override {
+    return call("allowances", [&] { return store_.allowances(); });
+  }
+  base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
+                             const Author& author, base::Time now) override {
+    return call("set_allowance",
+                [&] { return store_.set_allowance(project, allowance, author, now); });
+  }
   base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) override {
     return call("audit_log", [&] { return store_.audit_log(filter); });
   }
@@ -129,13 +137,9 @@ class FaultyStore : public Store {
   base::Result<Term> last_term() override {
     return call("last_term", [&] { return store_.last_term(); });
   }
-  base::Result<std::vector<ClaimedTask>> claim(Term term, std::size_t limit,
-                                               base::Time now) override {
-    return call("claim", [&] { return store_.claim(term, limit, now); });
-  }
-  base::Result<std::optional<base::Bytes>> assign(Term term, const TaskId& id, Attempt attempt,
-                                                  const WorkerId& worker, base::Time now) override {
-    return call("assign", [&] { return store_.assign(term, id, attempt, worker, now); });
+  base::Result<std::optional<base::Bytes>> claim(Term term, const TaskId& id, Attempt attempt,
+                                                 const WorkerId& worker, base::Time now) override {
+    return call("claim", [&] { return store_.claim(term, id, attempt, worker, now); });
   }
   base::Result<Outcome> start(Term term, const TaskId& id, Attempt attempt,
                               base::Time now) override {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -12,6 +13,7 @@
 #include "network/store/activity.h"
 #include "network/store/audit_log.h"
 #include "network/store/page.h"
+#include "network/task/queue.h"
 #include "network/task/transitions.h"
 #include "statement/expected_signals.h"
 #include "statement/input_signal.h"
@@ -27,14 +29,16 @@
 // newer term has taken over, they change nothing and return failed_precondition.
 //
 // After `unavailable`, a write may or may not have happened. The caller can repeat it: if it had
-// happened, a transition returns `superseded`, and assign() returns the inputs again. Tasks of a
-// claim() whose response was lost are in_flight() without a worker.
+// happened, a transition returns `superseded`, and claim() returns the inputs again.
+//
+// The time of a call does not depend on the number of finished tasks, unless it says so.
 namespace zkp::network::store {
 
 using statement::CircuitId;
 using statement::CircuitName;
 using statement::ProjectId;
 using statement::SetupKind;
+using task::Allowance;
 using task::Attempt;
 using task::Outcome;
 using task::TaskId;
@@ -60,7 +64,15 @@ struct Submission {
 // Returns the task in its first state.
 task::Task accepted_task(const Submission& submission);
 
-// The error of all drivers if most_pending_of_project is reached.
+struct Pending {
+  std::uint64_t of_all = 0, of_project = 0;
+};
+// Whether there is room for the task. If `most_pending` tasks are pending, each project may still have a
+// tenth of that. So one project cannot keep the others out.
+base::Status check_room(const Submission& submission, const Pending& pending,
+                        std::size_t most_pending);
+// The errors of check_room(), both resource_exhausted.
+base::Error queue_is_full(std::uint64_t pending);
 base::Error quota_is_used_up();
 
 struct Submitted {
@@ -76,20 +88,8 @@ struct TaskFilter {
   std::size_t limit = 50;
 };
 
-struct ClaimedTask {
-  task::Task task;                     // assigned, with its new attempt
-  std::uint64_t key_memory_bytes = 0;  // see Circuit::memory_bytes
-};
-
 struct Counts {
   std::size_t pending = 0, assigned = 0, running = 0, completed = 0, failed = 0, cancelled = 0;
-};
-
-// Tasks that no worker has enough memory for.
-struct MemoryShortage {
-  std::uint64_t tasks = 0;
-  std::uint64_t wanted_bytes = 0;  // by the largest of them
-  friend bool operator==(const MemoryShortage&, const MemoryShortage&) = default;
 };
 
 // If a task fails after at least this many attempts, the cause is its circuit and not the workers.
@@ -137,11 +137,12 @@ class Store {
   // --- for all services -----------------------------------------------------------------------
 
   // Adds a task. In the same commit, marks its circuit as wanted if it has no key.
-  // resource_exhausted if `most_pending` tasks are pending. conflict if the id exists, or because
-  // of the idempotency key (see Submission).
+  // Fails if check_room() does. conflict if the id exists, or because of the idempotency key (see
+  // Submission).
   virtual base::Result<Submitted> submit(const Submission& submission,
                                          std::size_t most_pending) = 0;
   virtual base::Result<task::Task> find(const TaskId& id) = 0;  // not_found
+  // A filter with both a status and a circuit reads the tasks that match one of them, until the page is full.
   virtual base::Result<std::vector<task::Task>> list(const TaskFilter& filter) = 0;
   virtual base::Result<Counts> counts() = 0;
   // The time of submission of the oldest pending task, if there is one.
@@ -149,10 +150,9 @@ class Store {
   // What happened to the project's tasks in this interval. Reads each of them, so the interval should
   // be short.
   virtual base::Result<Activity> activity(const ProjectId& project, const Interval& interval) = 0;
-  // The tasks of all projects that need a worker with more memory than `most_bytes`: those that are
-  // pending, and those that failed since `since` for this reason.
-  virtual base::Result<MemoryShortage> memory_shortage(std::uint64_t most_bytes,
-                                                       base::Time since) = 0;
+  // The first `limit` tasks of each queue that is_claimable(), all in the order of place_of().
+  virtual base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
+                                                                  base::Time now) = 0;
   // Cancels a task and deletes its inputs. conflict if the task has already ended, not_found if it
   // does not exist.
   virtual base::Result<task::Task> cancel(const TaskId& id, base::Time now) = 0;
@@ -207,11 +207,21 @@ class Store {
   // Sets revoked_at, unless the key was revoked before. not_found if there is no such key.
   virtual base::Status revoke_api_key(const std::string& id, const Author& author,
                                       base::Time now) = 0;
+  // Of the projects for which one was set.
+  virtual base::Result<std::map<ProjectId, Allowance>> allowances() = 0;
+  // REQUIRES: the weight is not 0.
+  virtual base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
+                                     const Author& author, base::Time now) = 0;
   // Newest first.
   virtual base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) = 0;
 
-  // Checks that the database is reachable and has the expected schema.
+  // Checks that the database is reachable, takes writes and has the expected schema.
   virtual base::Status check() = 0;
+  // When this call first found that the database comes from a dump. Nothing if it does not, or if the
+  // driver cannot tell.
+  virtual base::Result<std::optional<base::Time>> restored_at() {
+    return std::optional<base::Time>();
+  }
   // The time of the database's clock. All coordinators schedule by it, because their own clocks can
   // differ.
   virtual base::Result<base::Time> now() = 0;
@@ -234,16 +244,11 @@ class Store {
   // The latest term that took leadership. 0 if there was none.
   virtual base::Result<Term> last_term() = 0;
 
-  // Claims up to `limit` tasks that is_claimable() and whose circuit is ready, in the order of
-  // queue_rank(). They become assigned, with a new attempt that has no worker yet.
-  virtual base::Result<std::vector<ClaimedTask>> claim(Term term, std::size_t limit,
-                                                       base::Time now) = 0;
-  // Gives a claimed attempt to a worker, and returns the encrypted inputs. The same call can be
-  // repeated until the attempt starts. nullopt if the attempt belongs to another worker, or has
-  // started or ended.
-  virtual base::Result<std::optional<base::Bytes>> assign(Term term, const TaskId& id,
-                                                          Attempt attempt, const WorkerId& worker,
-                                                          base::Time now) = 0;
+  // Begins the task's next attempt on a worker, and returns the encrypted inputs. The same call can be
+  // repeated until the attempt starts. nullopt if task::claim() is superseded.
+  virtual base::Result<std::optional<base::Bytes>> claim(Term term, const TaskId& id,
+                                                         Attempt attempt, const WorkerId& worker,
+                                                         base::Time now) = 0;
   virtual base::Result<Outcome> start(Term term, const TaskId& id, Attempt attempt,
                                       base::Time now) = 0;
   struct Progress {

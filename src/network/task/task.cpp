@@ -71,11 +71,14 @@ const char* name_of(FailureCode code) {
       return "out_of_memory";
     case FailureCode::internal:
       return "internal";
+    case FailureCode::declined:
+      return "declined";
   }
   ZKP_ASSERT(false);
 }
 
 base::Result<FailureCode> parse_failure_code(std::string_view text) {
+  if (text == name_of(FailureCode::declined)) return FailureCode::declined;
   return value_of_name("failure code", kFailureCodes, text);
 }
 

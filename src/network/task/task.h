@@ -34,7 +34,10 @@ enum class FailureCode : std::uint8_t {
   attempts_exhausted,
   out_of_memory,
   internal,
+  // Of attempts only: the worker lacks a key, or disk space. This does not count against the task.
+  declined,
 };
+// Those with which a task can end.
 inline constexpr std::array kFailureCodes = {
     FailureCode::invalid_input,     FailureCode::unsatisfied,        FailureCode::witness_error,
     FailureCode::deadline_exceeded, FailureCode::attempts_exhausted, FailureCode::out_of_memory,

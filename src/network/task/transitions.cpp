@@ -32,29 +32,24 @@ bool is_in_flight(const Task& task) {
 }
 
 bool is_claimable(const Task& task, base::Time now) {
-  return task.status == Status::pending && task.not_before <= now && !is_overdue(task, now);
+  const bool is_due = task.not_before <= now || task.not_before == task.created_at;
+  return task.status == Status::pending && is_due && !is_overdue(task, now);
 }
 
 bool is_overdue(const Task& task, base::Time now) {
   return !is_terminal(task.status) && task.deadline_at && *task.deadline_at <= now;
 }
 
-void claim(TaskRecord& record, base::Time now) {
+Outcome claim(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
+              base::Time now) {
   Task& task = record.task;
-  ZKP_ASSERT(is_claimable(task, now));
-  task.status = Status::assigned;
-  task.attempt = task.attempt.next();
-  task.worker = {};
-  task.assigned_at = now;
-}
-
-Outcome assign(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
-               base::Time now) {
-  Task& task = record.task;
-  if (task.status != Status::assigned || task.attempt != attempt) return Outcome::superseded;
-  if (!task.worker.value.empty()) {
-    return task.worker == worker ? Outcome::applied : Outcome::superseded;
+  if (task.status == Status::assigned && task.attempt == attempt && task.worker == worker) {
+    return Outcome::applied;
   }
+  if (!is_claimable(task, now) || task.attempt.next() != attempt) return Outcome::superseded;
+  task.status = Status::assigned;
+  task.attempt = attempt;
+  task.assigned_at = now;
   task.worker = worker;
   record.attempts.push_back({attempt, worker, term, now, {}, {}, {}});
   return Outcome::applied;
@@ -99,7 +94,7 @@ Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Ter
   if (task.worker.value.empty()) record.attempts.push_back({attempt, {}, term, now, {}, {}, {}});
   end_attempt(record, release.failure ? name_of(release.failure->code) : "released", now);
   task.status = Status::pending;
-  task.failures += release.failure ? 1 : 0;
+  task.failures += release.counts() ? 1 : 0;
   task.not_before = release.not_before;
   task.memory_floor_bytes = std::max(task.memory_floor_bytes, release.memory_floor_bytes);
   task.assigned_at = task.started_at = std::nullopt;

@@ -13,7 +13,7 @@ namespace zkp::network::task {
 // An attempt in a task's history.
 struct AttemptRecord {
   Attempt attempt;
-  WorkerId worker;  // empty if the attempt was released before a worker got it
+  WorkerId worker;  // empty if a leader of release 2 claimed it, and found no worker
   Term term;        // of the leader that assigned or released it
   base::Time assigned_at{};
   std::optional<base::Time> started_at, ended_at;
@@ -34,8 +34,11 @@ enum class Outcome : std::uint8_t { applied, superseded };
 // Why an attempt ended without a result, and when the task may be claimed again.
 struct Release {
   base::Time not_before;
-  std::optional<Failure> failure;        // if set, counts towards max_attempts
+  std::optional<Failure> failure;        // that the worker has reported
   std::uint64_t memory_floor_bytes = 0;  // see Task; never lowers the task's value
+
+  // Towards max_attempts.
+  [[nodiscard]] bool counts() const { return failure && failure->code != FailureCode::declined; }
 };
 
 // The digests of the files with which a proof was made.
@@ -44,17 +47,15 @@ struct CircuitFiles {
 };
 
 bool is_in_flight(const Task& task);  // assigned or running
-// Whether the task is pending, not_before has come, and the deadline has not passed. The caller
-// also checks that the circuit is ready.
+// Whether the task is pending, not_before has come, and the deadline has not passed. A new task does not
+// wait for not_before, because that is from a gateway's clock.
 bool is_claimable(const Task& task, base::Time now);
 bool is_overdue(const Task& task, base::Time now);
 
-// Begins the next attempt, which has no worker yet. REQUIRES: is_claimable(record.task, now).
-void claim(TaskRecord& record, base::Time now);
-// Gives the attempt to a worker. Until the attempt starts, the same call returns `applied` again,
-// because a leader repeats it if the response was lost.
-Outcome assign(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
-               base::Time now);
+// Begins the next attempt of a claimable task on this worker. Until the attempt starts, the same call
+// returns `applied` again, because a leader repeats it if the response was lost.
+Outcome claim(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
+              base::Time now);
 Outcome start(TaskRecord& record, Attempt attempt, base::Time now);
 // Clamps `fraction` to 0..1. NaN becomes 0.
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction);

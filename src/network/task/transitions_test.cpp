@@ -17,8 +17,7 @@ const base::Time kNow = base::from_unix_ms(1'800'000'000'000);
 TaskRecord record_in(Status status) {
   TaskRecord record;
   record.task.not_before = kNow;
-  claim(record, kNow);
-  assign(record, kFirst, {"worker-1"}, kTerm, kNow);
+  claim(record, kFirst, {"worker-1"}, kTerm, kNow);
   switch (status) {
     case Status::pending:
       release(record, kFirst, {kNow, {}}, kTerm, kNow);
@@ -49,9 +48,6 @@ struct Transition {
   bool any_attempt = false;  // whether it is also applied to other attempts
 };
 const std::array kTransitions = {
-    Transition{"assign",
-               [](TaskRecord& r, Attempt a) { return assign(r, a, {"worker-1"}, kTerm, kNow); },
-               {Status::assigned}},
     Transition{
         "start", [](TaskRecord& r, Attempt a) { return start(r, a, kNow); }, {Status::assigned}},
     Transition{"report_progress",
@@ -90,11 +86,22 @@ TEST(Transitions, ChangeNothingInOtherStates) {
   }
 }
 
-TEST(Transitions, AssignmentsCanBeRepeatedForTheSameWorkerOnly) {
+TEST(Transitions, OnlyTheNextAttemptOfAPendingTaskIsClaimed) {
+  for (const Status from :
+       {Status::pending, Status::assigned, Status::running, Status::cancelled}) {
+    for (const std::uint64_t attempt : {1U, 2U, 3U}) {
+      TaskRecord record = record_in(from);
+      EXPECT_EQ(claim(record, {attempt}, {"worker-2"}, kTerm, kNow) == Outcome::applied,
+                from == Status::pending && attempt == 2);
+    }
+  }
+}
+
+TEST(Transitions, ClaimsCanBeRepeatedForTheSameWorkerOnly) {
   TaskRecord record = record_in(Status::assigned);
   const TaskRecord before = record;
-  EXPECT_EQ(assign(record, kFirst, {"worker-2"}, kTerm, kNow), Outcome::superseded);
-  EXPECT_EQ(assign(record, kFirst, {"worker-1"}, kTerm, kNow), Outcome::applied);
+  EXPECT_EQ(claim(record, kFirst, {"worker-2"}, kTerm, kNow), Outcome::superseded);
+  EXPECT_EQ(claim(record, kFirst, {"worker-1"}, kTerm, kNow), Outcome::applied);
   EXPECT_EQ(record, before);
 }
 

@@ -9,7 +9,6 @@ namespace {
 
 // A leader that asks for more heartbeats than this gets this many.
 constexpr base::Duration kShortestHeartbeat = std::chrono::milliseconds(10);
-constexpr std::size_t kMostKeysMade = 64;
 
 }  // namespace
 
@@ -78,6 +77,9 @@ void StateMachine::handle(Assigned& event) {
   if (is_new) {
     queue_.push_back(event.ref);
     fill_slots();
+  } else if (attempt.phase == Phase::stopping) {
+    // A restored store uses the attempt's number again. The leader must not wait for the delivery.
+    send(scheduler::AttemptStarted{options_.id, event.ref});
   } else if (attempt.result) {
     effects_.emplace_back(ForgetAttempt{event.ref});
     if (attempt.phase == Phase::unacknowledged) send_result(event.ref, *attempt.result);
@@ -164,12 +166,6 @@ void StateMachine::send_result(const AttemptRef& ref, const AttemptResult& resul
 // --- set-ups --------------------------------------------------------------------------------
 
 void StateMachine::handle(SetupRequested& event) {
-  const auto made =
-      std::ranges::find(keys_made_, event.circuit, &scheduler::SetupSucceeded::circuit);
-  if (made != keys_made_.end()) {
-    send(*made);
-    return;
-  }
   if (std::ranges::find(setups_, event.circuit, &Setup::circuit) != setups_.end()) return;
   setups_.push_back({event.circuit});
   if (setups_.size() == 1) effects_.emplace_back(StartSetup{event.circuit});
@@ -193,9 +189,7 @@ void StateMachine::handle(SetupEnded& event) {
   if (!setups_.empty()) effects_.emplace_back(StartSetup{setups_.front().circuit});
   if (!is_wanted) return;
   if (event.key.ok()) {
-    if (keys_made_.size() == kMostKeysMade) keys_made_.pop_front();
-    keys_made_.push_back({options_.id, event.circuit, event.key->r1cs, event.key->zkey});
-    send(keys_made_.back());
+    send(scheduler::SetupSucceeded{options_.id, event.circuit, event.key->r1cs, event.key->zkey});
   } else {
     send(scheduler::SetupFailed{options_.id, event.circuit, event.key.error().message});
   }
@@ -249,7 +243,6 @@ void StateMachine::check_invariants() const {
     ZKP_ASSERT(circuits.insert(setup.circuit).second);
     ZKP_ASSERT(!setup.stopping || &setup == &setups_.front());
   }
-  ZKP_ASSERT(keys_made_.size() <= kMostKeysMade);
 }
 
 }  // namespace zkp::network::worker

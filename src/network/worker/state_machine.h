@@ -211,9 +211,8 @@ class StateMachine {
   bool draining_ = false;
 
   std::map<AttemptRef, Attempt> attempts_;
-  std::deque<AttemptRef> queue_;                     // the queued ones, the oldest first
-  std::deque<Setup> setups_;                         // the first one runs
-  std::deque<scheduler::SetupSucceeded> keys_made_;  // the latest ones: the leader may ask again
+  std::deque<AttemptRef> queue_;  // the queued ones, the oldest first
+  std::deque<Setup> setups_;      // the first one runs
   std::size_t succeeded_ = 0, failed_ = 0, cancelled_ = 0;
 };
 

@@ -83,6 +83,14 @@ TEST_F(WorkerStateTest, ACancelledAttemptEndsAndSaysNothing) {
   EXPECT_EQ(shell.machine.summary().cancelled, 2U);
 }
 
+TEST_F(WorkerStateTest, ConfirmsAnAttemptThatComesAgainWhileItStops) {
+  shell.assign(kFirst);
+  shell.feed(Cancelled{kFirst});
+  shell.effects();
+  shell.assign(kFirst);
+  EXPECT_EQ(shell.effects(), "send started t1#1");
+}
+
 TEST_F(WorkerStateTest, ACancelThatComesTooLateLeavesTheProof) {
   shell.assign(kFirst);
   shell.feed(Cancelled{kFirst});
@@ -145,9 +153,8 @@ TEST_F(WorkerStateTest, SetupsRunOneAtATime) {
   EXPECT_EQ(shell.effects(), "start test/2; send key of test/1");
   shell.end_setup(base::Error{.message = "why"});
   EXPECT_EQ(shell.effects(), "send no key of test/2");
-  request({"test/1"});  // the leader has not heard of the key
-  request({"test/2"});  // it is tried again
-  EXPECT_EQ(shell.effects(), "send key of test/1; start test/2");
+  request({"test/1"});  // the store may have lost the key's files
+  EXPECT_EQ(shell.effects(), "start test/1");
 }
 
 TEST_F(WorkerStateTest, ACancelledSetupSaysNothing) {

@@ -4,14 +4,15 @@
 #include <mutex>
 
 #include <tbb/global_control.h>
-#include <tbb/info.h>
+
+#include "base/resources.h"
 
 namespace zkp::prover::parallel {
 namespace {
 
 struct Cores {
   std::mutex mutex;
-  std::size_t total = static_cast<std::size_t>(tbb::info::default_concurrency());
+  std::size_t total = base::usable_resources().cores;
   std::size_t users = 0;
   std::optional<tbb::global_control> limit;  // of the threads of tbb, and one calling thread
 

@@ -9,16 +9,16 @@ constexpr std::size_t kMostKept = 1024;
 
 }  // namespace
 
-base::Result<std::shared_ptr<const ReadyCircuit>> CircuitBook::find(
-    const statement::CircuitId& id) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (const auto found = circuits_.find(id); found != circuits_.end()) return found->second;
-  }
+base::Result<ReadyCircuit> CircuitBook::find(const statement::CircuitId& id) {
   ZKP_TRY(network::store::Circuit circuit, store_.find_circuit(id));
   if (!circuit.ready) {
     return base::Error{base::ErrorCode::not_found,
                        fmt::format("circuit {} has no key", id.to_string())};
+  }
+  {
+    const std::lock_guard lock(mutex_);
+    const auto kept = verifiers_.find(circuit.key_digest);
+    if (kept != verifiers_.end()) return ReadyCircuit{std::move(circuit), kept->second};
   }
   auto verifier = proofs_.verifier(circuit.verification_key_json);
   if (!verifier.ok()) {
@@ -26,12 +26,10 @@ base::Result<std::shared_ptr<const ReadyCircuit>> CircuitBook::find(
                        fmt::format("circuit {}: its record is damaged: {}", id.to_string(),
                                    verifier.error().message)};
   }
-  auto ready =
-      std::make_shared<const ReadyCircuit>(ReadyCircuit{std::move(circuit), *std::move(verifier)});
   const std::lock_guard lock(mutex_);
-  if (circuits_.size() >= kMostKept) circuits_.erase(circuits_.begin());
-  circuits_[id] = ready;
-  return ready;
+  if (verifiers_.size() >= kMostKept) verifiers_.erase(verifiers_.begin());
+  const auto& kept = verifiers_[circuit.key_digest] = *std::move(verifier);
+  return ReadyCircuit{std::move(circuit), kept};
 }
 
 }  // namespace zkp::services::coordinator

@@ -16,7 +16,8 @@ struct ReadyCircuit {
   std::shared_ptr<const prover::Verifier> verifier;
 };
 
-// A cache of the store's ready circuits, which never change. Any thread.
+// Reads the store's ready circuits, and keeps their verifiers. It keeps nothing by a circuit's id: after the
+// store has gone back to a backup, another circuit can get the same id. Any thread.
 class CircuitBook {
  public:
   // REQUIRES: both outlive this.
@@ -24,13 +25,13 @@ class CircuitBook {
       : store_(store), proofs_(proofs) {}
 
   // not_found: the circuit has no key yet; data_loss: its record is damaged.
-  base::Result<std::shared_ptr<const ReadyCircuit>> find(const statement::CircuitId& id);
+  base::Result<ReadyCircuit> find(const statement::CircuitId& id);
 
  private:
   network::store::Store& store_;
   const prover::ProofSystem& proofs_;
   std::mutex mutex_;
-  std::map<statement::CircuitId, std::shared_ptr<const ReadyCircuit>> circuits_;
+  std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;  // by key_digest
 };
 
 }  // namespace zkp::services::coordinator

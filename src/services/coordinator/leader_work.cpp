@@ -37,7 +37,7 @@ std::vector<network::task::CircuitId> ids_of(const std::vector<store::Circuit>& 
 }
 
 // Passes the inputs on as they are: encrypted.
-std::shared_ptr<v1::Instruction> write_assign(const scheduler::RecordAssignment& effect,
+std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
                                               const ReadyCircuit& circuit,
                                               base::ByteView sealed_inputs) {
   auto instruction = std::make_shared<v1::Instruction>();
@@ -59,7 +59,7 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   ZKP_TRY(std::vector<network::task::Task> in_flight, store_.in_flight());
   for (network::task::Task& task : in_flight) {
     const auto found = book_.find(task.statement.circuit);
-    const store::Circuit circuit = found.ok() ? (*found)->circuit : store::Circuit{};
+    const store::Circuit circuit = found.ok() ? found->circuit : store::Circuit{};
     event.in_flight.push_back({std::move(task), circuit.key_digest, circuit.memory_bytes});
   }
   ZKP_TRY(const auto wanted, store_.wanted_circuits());
@@ -74,24 +74,11 @@ struct LeaderWork::Act {
   store::Store& store() const { return work.store_; }
   base::Time now() const { return work.clock_.now(); }
 
-  Result<Answer> operator()(const scheduler::Claim& e) const {
-    auto claimed = store().claim(term, e.limit, now());
-    if (!claimed.ok()) {
-      if (is_fenced(claimed.error())) return claimed.error();
-      base::log_warning("no tasks could be claimed: {}", claimed.error().message);
-      return answer(scheduler::ClaimFailed{});
-    }
-    scheduler::Claimed event;
-    for (store::ClaimedTask& task : *claimed) {
-      base::log_info(log_fields(scheduler::latest_attempt(task.task)), "Scheduling task");
-      const base::Duration waited = now() - task.task.not_before;  // the clocks can differ
-      work.stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
-      const auto circuit = work.book_.find(task.task.statement.circuit);
-      event.tasks.push_back({.task = std::move(task.task),
-                             .key_digest = circuit.ok() ? (*circuit)->circuit.key_digest : "",
-                             .key_memory_bytes = task.key_memory_bytes});
-    }
-    return answer(std::move(event));
+  Result<Answer> operator()(const scheduler::ReadQueues& e) const {
+    auto heads = store().queue_heads(e.limit, now());
+    if (heads.ok()) return answer(scheduler::QueuesRead{*std::move(heads)});
+    base::log_warning("The queues cannot be read: {}", heads.error().message);
+    return answer(scheduler::QueuesRead{});
   }
 
   Result<Answer> operator()(const scheduler::ListInFlight&) const {
@@ -100,22 +87,22 @@ struct LeaderWork::Act {
     return answer(scheduler::InFlightListed{*std::move(tasks)});
   }
 
-  Result<Answer> operator()(const scheduler::RecordAssignment& e) const {
-    using How = scheduler::AssignmentRecorded::Result;
-    const auto unusable = [&](std::string message) {
-      return answer(scheduler::AssignmentRecorded{
-          e.ref, How::unusable, {FailureCode::internal, std::move(message)}, {}});
-    };
+  Result<Answer> operator()(const scheduler::Claim& e) const {
+    using How = scheduler::Claimed::Result;
+    const scheduler::Claimed superseded{e.ref, How::superseded, {}, {}};
     const auto circuit = work.book_.find(e.statement.circuit);
+    if (!circuit.ok() && circuit.error().code == ErrorCode::not_found) return answer(superseded);
+    if (!circuit.ok() && circuit.error().code != ErrorCode::data_loss) return circuit.error();
+    ZKP_TRY(const auto sealed, store().claim(term, e.ref.task, e.ref.attempt, e.worker, now()));
+    if (!sealed) return answer(superseded);
     if (!circuit.ok()) {
-      const ErrorCode code = circuit.error().code;
-      if (code != ErrorCode::not_found && code != ErrorCode::data_loss) return circuit.error();
-      return unusable(circuit.error().message);
+      return answer(scheduler::Claimed{
+          e.ref, How::unusable, {FailureCode::internal, circuit.error().message}, {}});
     }
-    ZKP_TRY(const auto sealed, store().assign(term, e.ref.task, e.ref.attempt, e.worker, now()));
-    if (!sealed) return answer(scheduler::AssignmentRecorded{e.ref, How::superseded, {}, {}});
-    return answer(scheduler::AssignmentRecorded{
-        e.ref, How::recorded, {}, write_assign(e, **circuit, *sealed)});
+    base::log_info(log_fields(e.ref), "Scheduling task");
+    const base::Duration waited = now() - e.due_since;  // the clocks can differ
+    work.stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
+    return answer(scheduler::Claimed{e.ref, How::claimed, {}, write_assign(e, *circuit, *sealed)});
   }
 
   Result<Answer> operator()(const scheduler::RecordStart& e) const {
@@ -153,10 +140,18 @@ struct LeaderWork::Act {
       case Opinion::settled:
         event.verdict = Verdict::superseded;
         break;
-      case Opinion::rejected:
+      case Opinion::rejected: {
         base::log_warning(log_fields(e.ref), "The proof of worker {} is rejected: {}",
                           e.worker.value, event.reason);
-        event.verdict = Verdict::rejected;
+        ZKP_TRY(const auto attempts, store().attempts_of(e.ref.task));
+        const bool is_known = std::ranges::any_of(attempts, [&](const auto& known) {
+          return known.attempt == e.ref.attempt && known.worker == e.worker;
+        });
+        event.verdict = is_known ? Verdict::rejected : Verdict::ignored;
+        break;
+      }
+      case Opinion::no_key:
+        event.verdict = Verdict::ignored;
         break;
       case Opinion::unusable:
         event.verdict = Verdict::unusable;
@@ -213,6 +208,7 @@ struct LeaderWork::Act {
     if (!circuit.ok()) {
       if (circuit.error().code == ErrorCode::unavailable) return circuit.error();
       event.problem = circuit.error().message;
+      event.is_missing = circuit.error().code == ErrorCode::not_found;
       return answer(std::move(event));
     }
     circuit->created_at = now();

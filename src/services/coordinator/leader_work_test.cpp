@@ -44,13 +44,13 @@ TEST_F(CoordinatorTest, MeasuresTheStagesOfATaskAndPassesItsTraceOn) {
     return *work.carry_out(kTerm, effect).value();
   };
 
-  const auto claimed = std::get<scheduler::Claimed>(answer_to(scheduler::Claim{.limit = 1}));
-  const network::task::Task& task = claimed.tasks.at(0).task;
-  const scheduler::AttemptRef ref = scheduler::latest_attempt(task);
-  const auto recorded = std::get<scheduler::AssignmentRecorded>(
-      answer_to(scheduler::RecordAssignment{ref, {"worker-1"}, task.project, task.statement}));
+  const network::task::Task task = find(id);
+  scheduler::AttemptRef ref = scheduler::latest_attempt(task);
+  ref.attempt = ref.attempt.next();
+  const auto claimed = std::get<scheduler::Claimed>(answer_to(
+      scheduler::Claim{ref, {"worker-1"}, task.project, task.statement, task.not_before}));
   EXPECT_NE(task.trace, base::Trace());
-  EXPECT_EQ(recorded.instruction->assign().ref().traceparent(), task.trace.to_string());
+  EXPECT_EQ(claimed.instruction->assign().ref().traceparent(), task.trace.to_string());
   answer_to(scheduler::Verify{{"worker-1"}, ref, prove(inputs_of("7"))});
   EXPECT_EQ(find(id).status, network::task::Status::completed);
 

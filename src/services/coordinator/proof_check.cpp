@@ -61,14 +61,14 @@ base::Result<ProofOpinion> check_proof(const network::task::TaskId& task,
   if (!circuit.ok()) {
     switch (circuit.error().code) {
       case ErrorCode::not_found:
-        return rejected("its circuit has no key yet");
+        return ProofOpinion{Verdict::no_key, "", {}};
       case ErrorCode::data_loss:
         return unusable(circuit.error().message);
       default:
         return circuit.error();
     }
   }
-  auto verified = (*circuit)->verifier->verify(proof);
+  auto verified = circuit->verifier->verify(proof);
   if (!verified.ok()) return rejected(verified.error().message);
   if (!has_good_receipt(proof)) return rejected("its receipt is too long, or is no JWS");
   verified->receipt = proof.receipt;

@@ -13,6 +13,7 @@ struct ProofOpinion {
     valid,     // it proves what the task asks for
     settled,   // the task has ended or was removed: the proof is no longer needed
     rejected,  // it does not prove what the task asks for: `reason`
+    no_key,    // a restored store has lost the key of its circuit
     unusable,  // no worker can complete this task: `reason`
   } verdict = Verdict::valid;
   std::string reason;

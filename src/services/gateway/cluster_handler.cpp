@@ -13,8 +13,6 @@ namespace {
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-// Tasks that failed for want of memory are a problem for this time.
-constexpr base::Duration kRecently = std::chrono::hours(1);
 constexpr std::size_t kMostCircuits = 1000;
 
 ordered_json coordinators_json(const ClusterState& cluster) {
@@ -121,9 +119,16 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   state.clocks.push_back({"the database", ahead(database, before, state.now)});
 
   ZKP_TRY(state.tasks, ports_.store.counts());
-  if (const std::uint64_t most = most_memory_bytes(state.cluster); most > 0) {
-    ZKP_TRY(state.memory_shortage, ports_.store.memory_shortage(most, database - kRecently));
+  ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));
+  for (const auto& head : heads) {
+    state.wanted_memory_bytes = std::max(
+        state.wanted_memory_bytes,
+        network::task::least_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
+  // This may write, so it can fail while the rest can be read.
+  const auto restored_at = ports_.store.restored_at();
+  if (restored_at.ok()) state.restored_at = *restored_at;
+  if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
   // A version that was replaced is no problem.
   ZKP_TRY(state.failed_circuits,
           ports_.store.registered_circuits({.project = project, .name = ""}, kMostCircuits));

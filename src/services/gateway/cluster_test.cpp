@@ -66,7 +66,7 @@ TEST_F(ClusterTest, ATaskNeedsMoreMemoryThanAnyWorkerHas) {
                   .workers = {{.id = "worker-1", .state = "active", .memory_bytes = bytes}}});
   };
   set_memory(2 << 20);
-  EXPECT_THAT(problems(), Contains(AllOf(HasSubstr("task_needs_more_memory: 1 task"),
+  EXPECT_THAT(problems(), Contains(AllOf(HasSubstr("task_needs_more_memory: A waiting task"),
                                          HasSubstr("needs 3 MiB"), HasSubstr("has 2 MiB"))));
   set_memory(3 << 20);
   EXPECT_THAT(problems(), Not(Contains(HasSubstr("task_needs_more_memory"))));

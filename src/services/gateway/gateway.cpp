@@ -67,10 +67,12 @@ class HttpGateway final : public Gateway {
         probe_pool_(2),
         cluster_pool_(1),
         statistics_pool_(1),
+        upload_pool_(RegistrationHandler::kMostUploads),
         access_(options.access, {ports.store, ports.fingerprints, ports.clock}),
         tokens_(access_.tokens(), ports.clock, ports.random, options.cors_origins),
         keys_(ports.store, ports.random),
         watch_(ports.store),
+        wait_reasons_(ports.store, ports.cluster, ports.clock),
         submissions_({ports.store, ports.seal, ports.clock, ports.random}, options.most_pending),
         directory_(ports.store, ports.proofs),
         registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_},
@@ -78,7 +80,7 @@ class HttpGateway final : public Gateway {
         proofs_({options.most_body_bytes, options.most_witness_bytes, options.reread,
                  options.heartbeat, options.longest_stream},
                 {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock,
-                 submissions_, pool_, watch_}),
+                 submissions_, pool_, watch_, access_, wait_reasons_}),
         circuits_(directory_, ports.store, ports.proofs, options.compatibility),
         cluster_({options.most_pending, options.version,
                   options.certificate ? options.certificate->certificate : ""},
@@ -86,7 +88,7 @@ class HttpGateway final : public Gateway {
         statistics_(options.reuse_statistics, ports.store, ports.clock),
         registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes,
                         options.compatibility},
-                       {access_, directory_, registry_, pool_}) {}
+                       {access_, directory_, registry_, upload_pool_}) {}
 
   ~HttpGateway() override { stop(); }
 
@@ -105,6 +107,7 @@ class HttpGateway final : public Gateway {
                                   .sites = std::move(sites),
                                   .most_body_bytes = options_.most_body_bytes,
                                   .most_memory_bytes = memory_bytes,
+                                  .idle_timeout = options_.idle_timeout,
                                   .idle_grace = options_.idle_grace};
     options.admit = [this](http::Request& request, const http::Router::Route& route) {
       return access_.admit(request, operation_of(route.method, route.pattern));
@@ -129,6 +132,7 @@ class HttpGateway final : public Gateway {
     probe_pool_.join();
     cluster_pool_.join();
     statistics_pool_.join();
+    upload_pool_.join();
     server_.reset();
   }
 
@@ -271,7 +275,8 @@ class HttpGateway final : public Gateway {
     const base::Status store = ports_.store.check();
     if (!store.ok()) {
       return unavailable("the database cannot be used", store.error().message,
-                         "Check that it runs, that the gateway can reach it, and that its disk is "
+                         "Check that it and its synchronous standby run, that the gateway can "
+                         "reach it, and that its disk is "
                          "not full. The gateway's log has the details");
     }
     const ClusterState state = ports_.cluster.cluster();
@@ -323,7 +328,7 @@ class HttpGateway final : public Gateway {
   const Options options_;
   const Ports ports_;
   RequestMetrics request_metrics_;
-  http::BlockingPool pool_, probe_pool_, cluster_pool_, statistics_pool_;
+  http::BlockingPool pool_, probe_pool_, cluster_pool_, statistics_pool_, upload_pool_;
   std::mutex ready_mutex_;
   std::optional<Reply> ready_;
   std::chrono::steady_clock::time_point ready_until_;
@@ -331,6 +336,7 @@ class HttpGateway final : public Gateway {
   TokenHandler tokens_;
   ApiKeyHandler keys_;
   TaskWatch watch_;
+  WaitReasons wait_reasons_;
   Submissions submissions_;
   CircuitDirectory directory_;
   Registry registry_;
@@ -346,6 +352,11 @@ class HttpGateway final : public Gateway {
 
 base::Result<std::unique_ptr<Gateway>> Gateway::start(const Options& options, const Ports& ports) {
   auto gateway = std::make_unique<HttpGateway>(options, ports);
+  const auto restored_at = ports.store.restored_at();
+  if (const auto problem =
+          find_restore(restored_at.ok() ? *restored_at : std::nullopt, ports.clock.now())) {
+    base::log_warning("{} {}", problem->message, problem->advice);
+  }
   ZKP_CHECK(gateway->listen());
   return std::unique_ptr<Gateway>(std::move(gateway));
 }

@@ -32,6 +32,8 @@ class Gateway {
     std::string listen = "127.0.0.1:8080";  // HOST:PORT, with an IPv6 host in brackets; port 0: any
     std::optional<int> listen_socket;       // replaces `listen`; see network::http::Server
     std::optional<network::http::CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
+    std::chrono::milliseconds idle_timeout{
+        620'000};  // load balancers keep connections for up to 600 s
     // During stop(), idle connections stay open for this time, because a request can be on its way.
     std::chrono::milliseconds idle_grace{0};
     // The gateway's URLs for clients. Not needed for IP addresses and localhost. See
@@ -53,7 +55,7 @@ class Gateway {
     // Requests that wait for a task read it at least this often, because notifications can be lost.
     std::chrono::milliseconds reread{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // the interval of comments in idle event streams
-    // After this, an event stream ends. Clients connect again, and then their keys are checked.
+    // After this, an event stream ends. Clients connect again, and then their tokens are checked.
     std::chrono::milliseconds longest_stream{300'000};
     std::chrono::milliseconds reuse_ready{1'000};  // how long a response to /ready is used again
     std::chrono::milliseconds reuse_statistics{2'000};  // the same for /api/v1/statistics

@@ -90,11 +90,14 @@ ordered_json History::json() const {
   Activity whole;
   for (std::int64_t step = first; step <= last; ++step) whole.add(steps[step]);
   std::vector<std::uint64_t> pending(static_cast<std::size_t>(last - first + 1));
-  for (const auto& [wait, count] : whole.waits) {
-    for (std::int64_t step = std::max(first, wait.from); step < std::min(last + 1, wait.until);
-         ++step) {
-      pending[static_cast<std::size_t>(step - first)] += count;
-    }
+  std::uint64_t waiting = whole.waiting;  // at the end of the step, from now backwards
+  for (auto later = whole.left_queue.upper_bound(last); later != whole.left_queue.end(); ++later) {
+    whole.left_queue[last] += later->second;  // the database's clock is ahead
+  }
+  for (std::int64_t step = last; step >= first; --step) {
+    pending[static_cast<std::size_t>(step - first)] = waiting;
+    waiting += whole.left_queue[step];
+    waiting -= std::min(waiting, steps[step].submitted);
   }
 
   ordered_json json{{"from", base::to_rfc3339(start_of(first))},

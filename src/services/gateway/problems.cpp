@@ -18,12 +18,6 @@ using Worker = ClusterState::Worker;
 
 constexpr base::Duration kMostClockDifference = std::chrono::seconds(2);
 
-std::string size_text(std::uint64_t bytes) {
-  constexpr std::uint64_t kMib = 1 << 20, kGib = 1 << 30;
-  return bytes < kGib ? fmt::format("{} MiB", (bytes + kMib - 1) / kMib)
-                      : fmt::format("{:.1f} GiB", static_cast<double>(bytes) / kGib);
-}
-
 // A suspect worker has been silent for a few seconds only.
 bool may_take_tasks(const Worker& worker) {
   return worker.state == "active" || worker.state == "suspect";
@@ -158,22 +152,20 @@ void check_queue(const NetworkState& state, Problems& problems) {
 }
 
 void check_memory(const NetworkState& state, Problems& problems) {
-  const auto& shortage = state.memory_shortage;
   const std::uint64_t most = most_memory_bytes(state.cluster);
-  if (shortage.tasks == 0 || most == 0) return;
+  if (state.wanted_memory_bytes <= most || most == 0) return;
   const auto largest = std::ranges::find_if(
       state.cluster.workers, [&](const Worker& worker) { return worker.memory_bytes == most; });
   problems.push_back(
       {"task_needs_more_memory", Severity::error,
-       fmt::format(
-           "{} more memory than any connected worker has: the proof needs {}, and the largest "
-           "worker, {}, has {}.",
-           shortage.tasks == 1 ? "1 task needs" : fmt::format("{} tasks need", shortage.tasks),
-           size_text(shortage.wanted_bytes), largest->id, size_text(most)),
+       fmt::format("A waiting task needs more memory than any connected worker has: the proof "
+                   "needs {}, and the largest "
+                   "worker, {}, has {}.",
+                   size_text(state.wanted_memory_bytes), largest->id, size_text(most)),
        fmt::format(
            "Start a worker on a machine with more than {} of memory. A worker uses as much as "
-           "its setting --memory-mib allows. Then submit failed tasks again.",
-           size_text(shortage.wanted_bytes))});
+           "its setting --memory-mib allows. The task waits for it until its deadline.",
+           size_text(state.wanted_memory_bytes))});
 }
 
 void check_circuits(const NetworkState& state, Problems& problems) {
@@ -310,12 +302,29 @@ std::uint64_t most_memory_bytes(const ClusterState& cluster) {
   return most;
 }
 
+std::string size_text(std::uint64_t bytes) {
+  constexpr std::uint64_t kMib = 1 << 20, kGib = 1 << 30;
+  return bytes < kGib ? fmt::format("{} MiB", (bytes + kMib - 1) / kMib)
+                      : fmt::format("{:.1f} GiB", static_cast<double>(bytes) / kGib);
+}
+
+std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now) {
+  if (!restored_at || now - *restored_at > std::chrono::days(1)) return std::nullopt;
+  return Problem{
+      "database_restored", Severity::warning,
+      fmt::format("The database was restored from a dump before {}. API keys that were revoked "
+                  "after the dump work again.",
+                  base::to_rfc3339(*restored_at)),
+      "Look through `zkp keys list`, and repeat `zkp keys revoke`. This warning ends after a day."};
+}
+
 Problems find_problems(const NetworkState& state) {
   Problems problems;
   check_certificates(state, problems);  // first, because an expired one causes other problems
   check_leader(state.cluster, problems);
   check_workers(state, problems);
   check_store(state, problems);
+  if (auto restore = find_restore(state.restored_at, state.now)) problems.push_back(*restore);
   check_queue(state, problems);
   check_memory(state, problems);
   check_circuits(state, problems);

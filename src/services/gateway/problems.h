@@ -27,8 +27,8 @@ struct NetworkState {
   network::store::Counts tasks;
   std::size_t most_pending = 0;  // the limit of the queue
   std::string store_problem;     // why the last task could not be stored; empty if it could
-  // Tasks that need more than most_memory_bytes(cluster).
-  network::store::MemoryShortage memory_shortage;
+  std::uint64_t wanted_memory_bytes = 0;                 // by the largest pending task
+  std::optional<base::Time> restored_at;                 // see Store
   std::vector<network::store::Circuit> failed_circuits;  // registered ones of the project
   base::Time now;
   // How far other clocks are ahead of this gateway's, without the time of the question.
@@ -43,6 +43,12 @@ struct NetworkState {
 
 // The memory of the largest worker that can get tasks. 0 if there is none.
 std::uint64_t most_memory_bytes(const ClusterState& cluster);
+
+// Such as "40 MiB" or "1.5 GiB".
+std::string size_text(std::uint64_t bytes);
+
+// A warning for one day after the database was restored.
+std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now);
 
 // The most important problems first.
 std::vector<Problem> find_problems(const NetworkState& state);

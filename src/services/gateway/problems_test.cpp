@@ -160,12 +160,12 @@ TEST_F(ProblemsTest, TheQueueIsFull) {
 }
 
 TEST_F(ProblemsTest, TasksNeedMoreMemory) {
-  state_.memory_shortage = {.tasks = 2, .wanted_bytes = 20 * kGib};
+  state_.wanted_memory_bytes = 20 * kGib;
   EXPECT_THAT(problems(),
-              ElementsAre(AllOf(HasSubstr("error task_needs_more_memory: 2 tasks need"),
+              ElementsAre(AllOf(HasSubstr("error task_needs_more_memory: A waiting task"),
                                 HasSubstr("20.0 GiB"), HasSubstr("worker-2, has 16.0 GiB"),
                                 HasSubstr("--memory-mib"))));
-  state_.memory_shortage.wanted_bytes = (100 << 20) + 1;
+  state_.wanted_memory_bytes = (100 << 20) + 1;
   worker(0).memory_bytes = worker(1).memory_bytes = 100 << 20;
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("needs 101 MiB"), HasSubstr("has 100 MiB"))));
 }

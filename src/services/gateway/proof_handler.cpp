@@ -53,7 +53,8 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
   Submitted task = std::move(accepted->task);
   if (wait->count() > 0) task = co_await wait_for_end(caller_of(request), task->id, *wait);
   if (!task.ok()) co_return task.error();
-  auto json = co_await describe(*task);
+  base::Result<nlohmann::ordered_json> json = task_json(*task, {});
+  if (wait->count() > 0 || task->attempt.value > 0) json = co_await describe(*task);
   if (!json.ok()) co_return json.error();
   for (const auto& [pointer, detail] : accepted->warnings) {
     (*json)["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
@@ -160,16 +161,26 @@ base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
 
 http::Task<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
                                                                  const TaskId& id) {
-  co_return co_await ports_.pool.run([&] { return find_task(caller, id); });
+  auto task = co_await ports_.pool.run([&] { return find_task(caller, id); });
+  // The request may have waited for minutes.
+  const base::Status allowed = co_await ports_.access.check_again(caller);
+  if (!allowed.ok()) co_return allowed.error();
+  co_return task;
 }
 
 http::Task<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
     const network::task::Task& task) {
-  // Most responses are about tasks that have just been submitted.
-  if (task.attempt.value == 0) co_return task_json(task, {});
-  const auto history = co_await ports_.pool.run([&] { return ports_.store.attempts_of(task.id); });
-  if (!history.ok()) co_return history.error();
-  co_return task_json(task, *history);
+  co_return co_await ports_.pool.run([&]() -> base::Result<nlohmann::ordered_json> {
+    std::vector<network::task::AttemptRecord> history;
+    if (task.attempt.value > 0) {
+      ZKP_TRY(history, ports_.store.attempts_of(task.id));
+    }
+    auto json = task_json(task, history);
+    if (const auto why = ports_.wait_reasons.find(task, history)) {
+      json["waiting"] = {{"code", why->code}, {"message", why->message}};
+    }
+    return json;
+  });
 }
 
 http::Task<ProofHandler::Reply> ProofHandler::get(const Request& request) {
@@ -229,6 +240,7 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
     co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
   }
   co_return http::Response{.content_type = "text/event-stream",
+                           .headers = {{"X-Accel-Buffering", "no"}},  // for nginx
                            .stream = [this, caller, id = *id, permit](http::StreamWriter& out) {
                              return follow(caller, id, out);
                            }};
@@ -242,7 +254,7 @@ http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWrit
   const auto end = told_at + options_.longest_stream;
   while (!ports_.watch.closed() && steady_clock::now() < end) {
     const auto task = co_await find(caller, id);
-    if (!task.ok()) co_return;  // the task was deleted, or the store is unreachable
+    if (!task.ok()) co_return;  // the task or the key is gone, or the store is unreachable
     const bool new_state = !told || told->status != task->status || told->attempt != task->attempt;
     std::string text;
     if (new_state) {

@@ -14,6 +14,7 @@
 #include "services/gateway/permits.h"
 #include "services/gateway/submission.h"
 #include "services/gateway/task_watch.h"
+#include "services/gateway/wait_reason.h"
 
 namespace zkp::services::gateway {
 
@@ -37,6 +38,8 @@ class ProofHandler {
     Submissions& submissions;
     network::http::BlockingPool& pool;
     TaskWatch& watch;
+    Access& access;
+    WaitReasons& wait_reasons;
   };
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
@@ -76,7 +79,7 @@ class ProofHandler {
                                                             const network::task::TaskId& id) const;
   network::http::Task<base::Result<network::task::Task>> find(const Caller& caller,
                                                               const network::task::TaskId& id);
-  // Returns the task's JSON, with its history.
+  // Returns the task's JSON, with its history and why it waits.
   network::http::Task<base::Result<nlohmann::ordered_json>> describe(
       const network::task::Task& task);
   network::http::Task<void> follow(Caller caller, network::task::TaskId id,

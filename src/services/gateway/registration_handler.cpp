@@ -165,12 +165,13 @@ base::Status RegistrationHandler::unpack_file(std::optional<TemporaryFile>& file
 }
 
 RegistrationHandler::Reply RegistrationHandler::registered(const CircuitUpload& upload) {
+  std::mutex& of_project = [&]() -> std::mutex& {
+    const std::lock_guard lock(mutex_);
+    return checks_[upload.caller.project];
+  }();
+  const std::lock_guard one_at_a_time(of_project);
   ZKP_CHECK(ports_.registry.check_quota(upload));
-  const auto add = [&] {
-    const std::lock_guard one_check_at_a_time(check_);
-    return ports_.registry.add(upload, stop_.get_token());
-  };
-  ZKP_TRY(const Registration registration, add());
+  ZKP_TRY(const Registration registration, ports_.registry.add(upload, stop_.get_token()));
   auto json = circuit_json(registration.circuit, options_.compatibility);
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {

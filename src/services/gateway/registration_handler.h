@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <mutex>
 #include <stop_token>
 
@@ -20,6 +21,8 @@ namespace zkp::services::gateway {
 // they arrive. Thread-safe.
 class RegistrationHandler {
  public:
+  static constexpr std::size_t kMostUploads = 8;
+
   struct Options {
     std::filesystem::path upload_folder;
     std::size_t most_example_bytes;
@@ -31,7 +34,7 @@ class RegistrationHandler {
     Access& access;
     const CircuitDirectory& directory;
     Registry& registry;
-    network::http::BlockingPool& pool;
+    network::http::BlockingPool& pool;  // with a thread for each upload
   };
   RegistrationHandler(Options options, const Ports& ports)
       : options_(std::move(options)), ports_(ports) {}
@@ -53,8 +56,9 @@ class RegistrationHandler {
 
   const Options options_;
   const Ports ports_;
-  Permits uploads_{{.all = 8, .of_owner = 2}};  // of each project
-  std::mutex check_;  // one check at a time, because each one uses all cores
+  Permits uploads_{{.all = kMostUploads, .of_owner = 2}};  // of each project
+  std::mutex mutex_;                                       // protects the map below
+  std::map<statement::ProjectId, std::mutex> checks_;      // a project waits only for its own
   std::stop_source stop_;
 };
 

@@ -28,7 +28,10 @@ TEST_F(SubmissionTest, AcceptsNamedAndPositionalInputs) {
     }
     const std::string location = reply.header("Location");
     EXPECT_EQ(location, "/api/v1/proof/" + task["task_id"].get<std::string>());
-    EXPECT_EQ(client.get(location).json(), task);
+    auto read = client.get(location).json();
+    EXPECT_EQ(read["waiting"]["code"], "no_worker");
+    read.erase("waiting");
+    EXPECT_EQ(read, task);
     clock_.advance(base::Duration(1));  // ids sort by time
   }
   const auto tasks = store_->list({}).value();

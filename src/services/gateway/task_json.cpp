@@ -46,6 +46,7 @@ const char* advice_after(FailureCode code) {
     case FailureCode::out_of_memory:
       return "Ask the operator of the network for a worker with more memory, and then submit the "
              "task again.";
+    case FailureCode::declined:
     case FailureCode::internal:
       return "Submit the task again, and if it fails again, tell the operator of the network its "
              "id.";

@@ -12,6 +12,7 @@
 #include "network/http/test_client.h"
 #include "network/store/memory/memory_artifacts.h"
 #include "network/store/memory/memory_store.h"
+#include "network/store/test_claims.h"
 #include "prover/circuit/catalogue.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16_system/groth16_system.h"
@@ -127,10 +128,7 @@ class GatewayTest : public testing::Test {
   }
   // Claims the next task, and starts it on worker-1.
   network::task::Task run_next() {
-    auto claimed = store_->claim(kTerm, 1, clock_.now());
-    EXPECT_TRUE(claimed.ok() && claimed->size() == 1);
-    const auto task = claimed->at(0).task;
-    EXPECT_TRUE(store_->assign(kTerm, task.id, task.attempt, {"worker-1"}, clock_.now()).ok());
+    const auto task = claim_first(*store_, kTerm, 1, clock_.now()).value().at(0);
     clock_.advance(base::Duration(3));
     EXPECT_TRUE(store_->start(kTerm, task.id, task.attempt, clock_.now()).ok());
     return task;

@@ -24,6 +24,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   struct Worker {
     std::function<void(const v1::Instruction&)> on_instruction;
     std::function<void()> on_closed;
+    std::size_t bytes_per_ms;  // that reach it
   };
 
   // REQUIRES: the schedule outlives this.
@@ -31,6 +32,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
       : schedule_(schedule),
         name_(std::move(name)),
         port_(std::move(port)),
+        bytes_per_ms_(worker.bytes_per_ms),
         worker_(std::move(worker)) {}
 
   // From the worker.
@@ -49,11 +51,19 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
     schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_here(); });
     schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_there(); });
   }
+  // Nothing gets through in one direction. Afterwards, TCP delivers what was sent meanwhile.
+  void block_one_way(microseconds duration) {
+    Schedule::Moment& last = schedule_.chance(0.5) ? to_worker_ : to_coordinator_;
+    last = std::max(last, schedule_.now() + duration);
+  }
+  [[nodiscard]] bool is_delivering() const { return !broken_ && to_worker_ > schedule_.now(); }
   [[nodiscard]] bool goes_to(const std::shared_ptr<Port>& port) const { return port_ == port; }
 
   // From the coordinator.
   void send(v1::Instruction instruction) override {
     if (closed_) return;
+    const microseconds sending(1000 * instruction.assign().inputs().size() / bytes_per_ms_);
+    to_worker_ = std::max(to_worker_, schedule_.now()) + sending;
     deliver(to_worker_, [this, instruction = std::move(instruction)] {
       if (worker_.on_instruction) worker_.on_instruction(instruction);
     });
@@ -85,6 +95,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   Schedule& schedule_;
   const std::string name_;
   const std::shared_ptr<Port> port_;
+  const std::size_t bytes_per_ms_;
   Worker worker_;
   bool closed_ = false;  // by the coordinator
   bool ended_ = false;   // the coordinator knows that the stream has ended

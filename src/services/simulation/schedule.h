@@ -26,6 +26,7 @@ class Schedule {
   explicit Schedule(std::uint64_t seed) : random_(seed) {}
 
   [[nodiscard]] Moment now() const { return now_; }
+  [[nodiscard]] std::chrono::duration<double> elapsed() const { return now_ - kStart; }
   // Tasks of the same time run in the order of these calls.
   void after(microseconds delay, Task task) {
     tasks_.emplace(std::pair(now_ + delay, ++count_), std::move(task));
@@ -54,7 +55,7 @@ class Schedule {
   // What has happened, one event per line. Equal runs have equal traces.
   template <class... Args>
   void note(fmt::format_string<Args...> format, Args&&... args) {
-    trace << fmt::format("{:10.6f} ", std::chrono::duration<double>(now_ - kStart).count())
+    trace << fmt::format("{:10.6f} ", elapsed().count())
           << fmt::format(format, std::forward<Args>(args)...) << '\n';
   }
   std::ostringstream trace;
@@ -76,6 +77,7 @@ struct Faults {
   double late_claim = 0;         // the store carries it out after the caller has given up
   double notification_lost = 0;  // of the store
   double process_failure = 0;    // an attempt ends without a proof
+  double declined = 0;           // a worker lacks a key, or its disk is full
   double wrong_proof = 0;        // a dishonest worker sends one
 };
 

@@ -16,8 +16,10 @@ class StoreTime final : public base::Clock {
  public:
   explicit StoreTime(const Schedule& schedule) : schedule_(schedule) {}
   [[nodiscard]] base::Time now() const override {
-    return base::Time(std::chrono::floor<base::Duration>(schedule_.now().time_since_epoch()));
+    return base::Time(
+        std::chrono::floor<base::Duration>(schedule_.now().time_since_epoch() + ahead));
   }
+  microseconds ahead{0};
 
  private:
   const Schedule& schedule_;
@@ -32,15 +34,18 @@ class Connection final : public store::FaultyStore {
     set([this](std::string_view call) { return draw_fault(call); });
   }
 
-  // Whether the coordinator reaches the store.
-  bool connected = true;
+  // Whether the coordinator reaches the store, and whether its answers come back.
+  bool connected = true, hears = true;
 
-  base::Result<std::vector<store::ClaimedTask>> claim(store::Term term, std::size_t limit,
-                                                      base::Time now) override {
-    if (!schedule_.chance(faults_.late_claim)) return FaultyStore::claim(term, limit, now);
-    schedule_.after(schedule_.draw(10ms, 3s), [this, &store = store_, term, limit, now] {
-      const auto claimed = store.claim(term, limit, now);
-      schedule_.note("late claim: {} tasks", claimed.ok() ? claimed->size() : 0);
+  base::Result<std::optional<base::Bytes>> claim(store::Term term, const store::TaskId& id,
+                                                 store::Attempt attempt,
+                                                 const store::WorkerId& worker,
+                                                 base::Time now) override {
+    if (!schedule_.chance(faults_.late_claim))
+      return FaultyStore::claim(term, id, attempt, worker, now);
+    schedule_.after(schedule_.draw(10ms, 3s), [=, this] {
+      const auto inputs = store_.claim(term, id, attempt, worker, now);
+      schedule_.note("late claim of {}: {}", id.to_string(), inputs.ok() && inputs->has_value());
     });
     return base::Error{base::ErrorCode::unavailable, "the claim has timed out"};
   }
@@ -54,7 +59,7 @@ class Connection final : public store::FaultyStore {
     subscription->listener = std::make_shared<Listener>(std::move(listener));
     subscription->inner = store_.subscribe([this, weak = std::weak_ptr(subscription->listener)](
                                                const store::Notification& notification) {
-      if (!connected || schedule_.chance(faults_.notification_lost)) return;
+      if (!connected || !hears || schedule_.chance(faults_.notification_lost)) return;
       schedule_.after(schedule_.draw(0us, 5ms), [weak, notification] {
         if (const auto listener = weak.lock()) (*listener)(notification);
       });
@@ -67,7 +72,7 @@ class Connection final : public store::FaultyStore {
     Fault fault = Fault::none;
     if (!connected || schedule_.chance(faults_.call_not_sent)) {
       fault = Fault::not_sent;
-    } else if (schedule_.chance(faults_.answer_lost)) {
+    } else if (!hears || schedule_.chance(faults_.answer_lost)) {
       fault = Fault::answer_lost;
     }
     if (fault != Fault::none) {

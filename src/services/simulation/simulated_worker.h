@@ -33,20 +33,32 @@ struct Surroundings {
   // Null if no process takes streams there.
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
   std::function<void(const AttemptRef&)> on_start;  // of an attempt
+  std::function<void(const std::string&)> violate;
 };
 
 // A machine with a worker: the state machine of the real one, with a simulated connection, disk and
 // prover. The disk survives the process.
 class SimulatedWorker {
  public:
+  static constexpr std::size_t kSlots = 2;
+  struct Traits {
+    std::uint64_t memory_bytes;
+    std::size_t bytes_per_ms;  // of its link
+    bool honest;
+  };
   // REQUIRES: the surroundings outlive this.
-  SimulatedWorker(const Surroundings& world, std::string name, bool honest)
-      : world_(world), schedule_(world.schedule), name_(std::move(name)), honest_(honest) {}
+  SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
+      : world_(world), schedule_(world.schedule), name_(std::move(name)), traits_(traits) {}
+
+  [[nodiscard]] const std::string& name() const { return name_; }
+  [[nodiscard]] const Traits& traits() const { return traits_; }
 
   void start() {
     if (machine_) return;
     schedule_.note("{} starts", name_);
-    machine_.emplace(worker::Options{.id = {name_}, .slots = 2, .memory_bytes = 1U << 30U}, disk_);
+    machine_.emplace(
+        worker::Options{.id = {name_}, .slots = kSlots, .memory_bytes = traits_.memory_bytes},
+        disk_);
     process_ = std::make_shared<std::uint64_t>(++processes_);
     connect_later();
   }
@@ -62,6 +74,11 @@ class SimulatedWorker {
   void lose_connection() {
     if (link_) link_->break_off();
   }
+  void block_one_way(microseconds duration) {
+    schedule_.note("{} is cut off in one direction", name_);
+    if (link_) link_->block_one_way(duration);
+  }
+  [[nodiscard]] bool is_receiving() const { return link_ && link_->is_delivering(); }
   void lose_connection_to(const std::shared_ptr<Port>& port) {
     if (link_ && link_->goes_to(port)) link_->break_off();
   }
@@ -95,7 +112,8 @@ class SimulatedWorker {
     link_ = std::make_shared<Link>(
         schedule_, name_, port,
         Link::Worker{.on_instruction = [this](const auto& i) { on_instruction(i); },
-                     .on_closed = [this] { on_closed(); }});
+                     .on_closed = [this] { on_closed(); },
+                     .bytes_per_ms = traits_.bytes_per_ms});
     v1::WorkerEvent event;
     *event.mutable_hello() = write_hello(machine_->hello({}));
     event.mutable_hello()->set_process_id(fmt::format("{} {}", name_, *process_));
@@ -149,15 +167,27 @@ class SimulatedWorker {
       feed(worker::AttemptEnded{ref, task::Failure{task::FailureCode::internal, "it was stopped"}});
       return;
     }
+    if (schedule_.chance(world_.faults.declined)) {
+      feed(worker::AttemptEnded{ref,
+                                task::Failure{task::FailureCode::declined, "the disk is full"}});
+      return;
+    }
     const auto get_key = [](auto, auto) { return prover::LoadedFileRef(); };
     const v1::Assign& assign = found.mapped();
     const auto statement = network::rpc::read_statement(assign.statement()).value();
     const auto open_inputs = [&] {
-      return world_.inputs.open({ref.task, {assign.project()}, statement.circuit},
+      return world_.inputs.open({ref.task,
+                                 {assign.project()},
+                                 statement.circuit,
+                                 assign.zkey_digest(),
+                                 assign.program_digest()},
                                 base::as_bytes(assign.inputs()));
     };
-    task::Proof proof = prover_.prove({statement, open_inputs}, get_key, {}).value();
-    if (!honest_ && schedule_.chance(world_.faults.wrong_proof)) proof.public_signals_json = "[2]";
+    auto made = prover_.prove({statement, open_inputs}, get_key, {});
+    if (!made.ok()) return world_.violate("a task came with the files of another circuit");
+    task::Proof proof = *std::move(made);
+    if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof))
+      proof.public_signals_json = "[2]";
     feed(worker::AttemptEnded{ref, std::move(proof)});
   }
   void carry_out(worker::ForgetAttempt& e) { assignments_.erase(e.ref); }
@@ -192,7 +222,7 @@ class SimulatedWorker {
   const Surroundings& world_;
   Schedule& schedule_;
   const std::string name_;
-  const bool honest_;
+  const Traits traits_;
   const second_system::SquareProver prover_;
   std::map<AttemptRef, worker::AttemptResult> disk_;
   Schedule::Moment disk_free_at_{};

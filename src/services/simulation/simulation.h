@@ -17,13 +17,15 @@
 
 namespace zkp::services::simulation {
 
-// A cluster in one thread: three coordinators, three workers, a store, and clients. First all kinds
-// of faults happen, then none. Checks meanwhile, from outside of the coordinators:
-//  1. Every task ends exactly once: as cancelled or too late if it was, and else with one proof.
-//  2. No task is assigned or running for longer than a lease while no worker has the attempt.
-//  3. No task waits while the leader has a free slot.
+// A cluster in one thread: three coordinators, a large and two small workers, a store, and the clients of
+// three projects. First all kinds of faults happen, then none. Checks, from outside of the coordinators:
+//  1. Every task ends exactly once: as cancelled or too late if it was, and else with one proof. Only a
+//     restore removes a task, or undoes its end.
+//  2. No task is assigned or running for long while no worker has the attempt, or is receiving it.
+//  3. No worker idles beside a task that it could run.
 //  4. No honest worker is quarantined.
 //  5. Without faults, each task is proved once, also if leadership is transferred meanwhile.
+//  6. Behind the backlog of another project, a task gets the next free slot.
 // 2 and 3 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
@@ -35,6 +37,7 @@ class Simulation {
   // Returns the first violation; empty if there is none.
   std::string run();
   [[nodiscard]] std::string trace() const { return schedule_.trace.str(); }
+  [[nodiscard]] std::chrono::duration<double> elapsed() const { return schedule_.elapsed(); }
 
  private:
   struct Machine {  // of a coordinator
@@ -55,24 +58,34 @@ class Simulation {
   coordinator::LeadershipWatch::Descriptions ask(const Machine& from,
                                                  const std::vector<std::string>& addresses);
 
-  void submit();
+  statement::CircuitId register_circuit(const statement::CircuitName& name);
+  task::TaskId submit(const statement::CircuitName& name);
+  void submit_any();
   void cancel_one();
   void cause_fault();
+  void disturb_coordinator(Machine& machine);
+  void disturb_worker(SimulatedWorker& worker);
+  void disturb_store();
   void end_faults();
 
-  void watch();
+  void run_without_faults();
+  void run_behind_a_backlog();
+
+  // checks_test.cpp
   void check();
   std::optional<Leader> find_leader();
   void check_attempts(const Leader& leader);
   void check_queue(const Leader& leader);
+  [[nodiscard]] bool could_run_more(const SimulatedWorker& worker) const;
   void check_end(const task::Task& task);
   [[nodiscard]] bool may_end_so(const task::Task& task) const;
-  void run_until_all_ended(microseconds most);
+  void run_until_all_ended();
   void violate(const std::string& what);
 
   Schedule schedule_;
   Faults faults_;
   bool calm_ = false;
+  double large_inputs_ = 0.03;  // their share
   std::string violation_;
 
   StoreTime store_time_{schedule_};
@@ -87,12 +100,18 @@ class Simulation {
   Surroundings surroundings_;
   std::deque<SimulatedWorker> workers_;
 
-  std::set<task::TaskId> cancelled_, ended_;
+  // What clients were told.
+  struct Promises {
+    std::set<task::TaskId> accepted, cancelled, ended;
+  };
+  Promises promises_, promises_at_backup_;
+  std::unique_ptr<store::Store> backup_;
+  bool was_restored_ = false;
   std::map<task::TaskId, int> starts_;  // of attempts, since the faults have ended
   std::uint64_t leaders_term_ = 0;
   Schedule::Moment leader_since_{};
   std::map<AttemptRef, Schedule::Moment> unattended_;
-  std::optional<Schedule::Moment> idle_since_;
+  std::map<std::string, Schedule::Moment> idle_since_;  // by worker
 };
 
 }  // namespace zkp::services::simulation

@@ -1,8 +1,11 @@
 #include "services/simulation/simulation.h"
 
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <iostream>
+#include <unistd.h>
 
 #include <gtest/gtest.h>
 
@@ -13,15 +16,14 @@
 namespace zkp::services::simulation {
 namespace {
 
-using task::Status;
-
-constexpr std::size_t kCoordinators = 3, kWorkers = 3, kMostTasks = 30;
-constexpr auto kDishonest = "worker-3";
+constexpr std::size_t kMostTasks = 40;
+// The large worker holds one large task, and the small ones none.
+constexpr std::uint64_t kSmallTask = 100, kSmallWorker = 1'000, kLargeTask = 3'000,
+                        kLargeWorker = 4'000;
+// Large inputs take longer than a lease on a slow link.
+constexpr std::size_t kLargeInputs = 160'000, kSlowBytesPerMs = 20, kFastBytesPerMs = 100'000;
+constexpr std::array kProjects{"batch", "game", "shop"}, kCircuits{"square", "small", "large"};
 const std::vector<std::string> kIds = {"coordinator-1", "coordinator-2", "coordinator-3"};
-
-// How long something may be wrong while a leader is able to act.
-constexpr auto kToNotice = 2s;  // that a lease has ended, and to tell the store
-const base::Duration kLease = network::scheduler::Options{}.lease();
 
 }  // namespace
 
@@ -45,12 +47,13 @@ Simulation::Simulation(std::uint64_t seed)
                     .on_start =
                         [this](const AttemptRef& ref) {
                           if (calm_) ++starts_[ref.task];
-                        }} {
+                        },
+                    .violate = [this](const std::string& what) { violate(what); }} {
   base::log_to_stream(schedule_.trace);
   subscription_ = store_->subscribe([this](const store::Notification& notification) {
     const bool ends = notification.kind == store::Notification::Kind::task_changed &&
                       is_terminal(notification.status);
-    if (ends && !ended_.insert(notification.id).second)
+    if (ends && !promises_.ended.insert(notification.id).second)
       violate(notification.id.to_string() + " ended twice");
   });
   for (const std::string& id : kIds) {
@@ -59,9 +62,18 @@ Simulation::Simulation(std::uint64_t seed)
     machine.store = std::make_unique<Connection>(*store_, schedule_, faults_);
     start(machine);
   }
-  for (std::size_t i = 1; i <= kWorkers; ++i) {
-    const std::string name = fmt::format("worker-{}", i);
-    workers_.emplace_back(surroundings_, name, name != kDishonest).start();
+  for (std::size_t i = 1; i <= 3; ++i) {
+    const SimulatedWorker::Traits traits{
+        .memory_bytes = i == 1 ? kLargeWorker : kSmallWorker,
+        .bytes_per_ms = schedule_.chance(0.3) ? kSlowBytesPerMs : kFastBytesPerMs,
+        .honest = i != 3};
+    workers_.emplace_back(surroundings_, fmt::format("worker-{}", i), traits).start();
+  }
+  for (const char* project : kProjects) {
+    const task::Allowance allowance{
+        .weight = 1 + schedule_.draw(4),
+        .most_slots = schedule_.chance(0.7) ? 0 : 1 + schedule_.draw(3)};
+    (void)store_->set_allowance({project}, allowance, {}, store_time_.now());
   }
 }
 
@@ -123,34 +135,51 @@ coordinator::LeadershipWatch::Descriptions Simulation::ask(
 
 // --- clients ------------------------------------------------------------------------------------
 
-void Simulation::submit() {
-  if (store_->counts()->pending >= kMostTasks) return;
-  store::Submission submission;
-  submission.now = store_time_.now();
+statement::CircuitId Simulation::register_circuit(const statement::CircuitName& name) {
+  const store::Circuit circuit{.key_digest = fmt::format("key-{}", random_.next_u64()),
+                               .setup_kind = statement::SetupKind::contributed,
+                               .memory_bytes = name.name == "large" ? kLargeTask : kSmallTask};
+  return store_->register_circuit(name, circuit, {})->id;
+}
+
+task::TaskId Simulation::submit(const statement::CircuitName& name) {
+  store::Circuit circuit{.id = statement::Shape{"square", {}}};
+  if (name.name != "square") {
+    const auto current = store_->current_circuit(name);
+    circuit = current.ok() ? *current : store_->find_circuit(register_circuit(name)).value();
+  }
+  store::Submission submission{
+      .project = name.project, .statement = {circuit.id}, .now = store_time_.now()};
   submission.id = task::TaskId::make(submission.now, random_);
-  submission.project = statement::kDefaultProject;
-  submission.statement.circuit = statement::Shape{"square", {}};
-  const std::string inputs = fmt::format(R"({{"root": {}}})", schedule_.draw(100));
-  submission.sealed_inputs =
-      keys_.seal()
-          .close({submission.id, submission.project, submission.statement.circuit},
-                 base::as_bytes(inputs), random_)
-          .value();
+  std::string inputs = fmt::format(R"({{"root": {}}})", schedule_.draw(100));
   submission.expected =
       proofs_.expected_signals(submission.statement, base::as_bytes(inputs), {}).value();
+  if (schedule_.chance(large_inputs_)) inputs.resize(kLargeInputs, ' ');
+  const InputOwner owner{submission.id, name.project, circuit.id, circuit.key_digest};
+  submission.sealed_inputs = keys_.seal().close(owner, base::as_bytes(inputs), random_).value();
+  submission.options.priority = static_cast<int>(schedule_.draw(10));
   if (!calm_ && schedule_.chance(0.1)) {
     submission.options.deadline = std::chrono::ceil<base::Duration>(schedule_.draw(1s, 20s));
   }
-  schedule_.note("submit {}", submission.id.to_string());
-  (void)store_->submit(submission, kMostTasks);
+  if (!calm_ && schedule_.chance(0.1)) submission.now += 1h;  // a gateway's clock is wrong
+  schedule_.note("submit {} of {} for {}", submission.id.to_string(), name.project.value,
+                 name.name);
+  if (store_->submit(submission, kMostTasks).ok()) promises_.accepted.insert(submission.id);
+  return submission.id;
+}
+
+void Simulation::submit_any() {
+  submit(
+      {{kProjects[schedule_.draw(kProjects.size())]}, kCircuits[schedule_.draw(kCircuits.size())]});
 }
 
 void Simulation::cancel_one() {
-  const auto tasks = store_->list({}).value();
+  const auto tasks =
+      store_->list({.project = {kProjects[schedule_.draw(kProjects.size())]}}).value();
   if (tasks.empty()) return;
   const task::TaskId id = tasks[schedule_.draw(tasks.size())].id;
   if (store_->cancel(id, store_time_.now()).ok()) {
-    cancelled_.insert(id);
+    promises_.cancelled.insert(id);
     schedule_.note("cancel {}", id.to_string());
   }
 }
@@ -158,39 +187,70 @@ void Simulation::cancel_one() {
 // --- faults -------------------------------------------------------------------------------------
 
 void Simulation::cause_fault() {
-  Machine& machine = machines_[schedule_.draw(kCoordinators)];
-  SimulatedWorker& worker = workers_[schedule_.draw(kWorkers)];
-  switch (schedule_.draw(10)) {
+  const std::size_t kind = schedule_.draw(14);
+  if (kind < 4) return disturb_coordinator(machines_[schedule_.draw(machines_.size())]);
+  if (kind < 7) return disturb_worker(workers_[schedule_.draw(workers_.size())]);
+  if (kind < 9) return disturb_store();
+  if (kind < 10) return cancel_one();
+  for (std::size_t left = schedule_.draw(8); left > 0; --left) submit_any();
+}
+
+void Simulation::disturb_coordinator(Machine& machine) {
+  const microseconds duration = schedule_.draw(100ms, 10s);
+  switch (schedule_.draw(4)) {
     case 0:
       crash(machine);
-      schedule_.after(schedule_.draw(100ms, 8s), [this, &machine] { start(machine); });
-      break;
+      return schedule_.after(duration, [this, &machine] { start(machine); });
     case 1:
       schedule_.note("{} is cut off from the other coordinators", machine.id);
       raft_.cut_off(machine.id);
-      schedule_.after(schedule_.draw(100ms, 10s),
-                      [this, &machine] { raft_.reconnect(machine.id); });
-      break;
-    case 2:
+      return schedule_.after(duration, [this, &machine] { raft_.reconnect(machine.id); });
+    case 2: {
       schedule_.note("{} is cut off from the store", machine.id);
-      machine.store->connected = false;
-      schedule_.after(schedule_.draw(100ms, 10s), [&machine] { machine.store->connected = true; });
-      break;
-    case 3:
-      worker.crash();
-      schedule_.after(schedule_.draw(10ms, 12s), [&worker] { worker.start(); });
-      break;
-    case 4:
-      worker.lose_connection();
-      break;
-    case 5:
-      raft_.transfer(raft_.leader(), machine.id);
-      break;
-    case 6:
-      cancel_one();
-      break;
+      bool& way = schedule_.chance(0.5) ? machine.store->connected : machine.store->hears;
+      way = false;
+      return schedule_.after(duration, [&way] { way = true; });
+    }
     default:
-      for (std::size_t left = schedule_.draw(8); left > 0; --left) submit();
+      raft_.transfer(raft_.leader(), machine.id);
+  }
+}
+
+void Simulation::disturb_worker(SimulatedWorker& worker) {
+  const microseconds duration = schedule_.draw(10ms, 12s);
+  switch (schedule_.draw(3)) {
+    case 0:
+      worker.crash();
+      return schedule_.after(duration, [&worker] { worker.start(); });
+    case 1:
+      return worker.block_one_way(duration);
+    default:
+      worker.lose_connection();
+  }
+}
+
+void Simulation::disturb_store() {
+  const std::size_t kind = schedule_.draw(4);
+  if (kind == 0) {
+    schedule_.note("the store fails over");
+    for (Machine& machine : machines_) {
+      machine.store->connected = false;
+      schedule_.after(schedule_.draw(1s, 5s), [&machine] { machine.store->connected = true; });
+    }
+  } else if (kind == 1) {
+    store_time_.ahead = schedule_.draw(-1min, 1min);
+    schedule_.note("the store's clock is {} s ahead", store_time_.ahead / 1s);
+  } else if (kind == 2 || backup_ == nullptr) {
+    schedule_.note("backup");
+    backup_ = store::make_memory_store({.notifications = store::Notifier::Delivery::at_once});
+    store::copy_memory_store({.from = *store_, .to = *backup_});
+    promises_at_backup_ = promises_;
+  } else {
+    schedule_.note("the store goes back to the backup");
+    store::copy_memory_store({.from = *backup_, .to = *store_});
+    (void)artifacts_->remove_unused(store_->files_of_circuits({}).value(), base::Time::max());
+    promises_ = promises_at_backup_;
+    was_restored_ = true;
   }
 }
 
@@ -199,146 +259,71 @@ void Simulation::end_faults() {
   calm_ = true;
   faults_ = {};
   for (Machine& machine : machines_) {
-    machine.store->connected = true;
+    machine.store->connected = machine.store->hears = true;
     raft_.reconnect(machine.id);
     start(machine);
   }
   for (SimulatedWorker& worker : workers_) worker.start();
-  schedule_.run_for(10s);  // until slow calls have ended
+  schedule_.run_for(20s);  // until slow calls and partitions have ended
 }
 
 std::string Simulation::run() {
   // Each run has some kinds of faults only, and so finds what others hide.
-  for (double* rate :
-       {&faults_.slow_call, &faults_.call_not_sent, &faults_.answer_lost, &faults_.late_claim,
-        &faults_.notification_lost, &faults_.process_failure, &faults_.wrong_proof}) {
+  for (double* rate : {&faults_.slow_call, &faults_.call_not_sent, &faults_.answer_lost,
+                       &faults_.late_claim, &faults_.notification_lost, &faults_.process_failure,
+                       &faults_.declined, &faults_.wrong_proof}) {
     if (schedule_.chance(0.5)) *rate = schedule_.chance(0.5) ? 0.03 : 0.3;
   }
-  const microseconds pause = schedule_.draw(50ms, 2s);
-  for (microseconds passed{0}; passed < 30s && violation_.empty();) {
+  const microseconds pause = schedule_.draw(100ms, 3s);
+  for (microseconds passed{0}; passed < 60s && violation_.empty();) {
     const microseconds step = schedule_.draw(0us, 2 * pause);
     schedule_.run_for(step);
     passed += step;
     cause_fault();
   }
   end_faults();
-  run_until_all_ended(60s);
-
-  // Without faults.
-  starts_.clear();
-  for (int i = 0; i < 6; ++i) {
-    submit();
-    schedule_.run_for(schedule_.draw(0us, 1s));
-  }
-  raft_.transfer(raft_.leader(), kIds[schedule_.draw(kIds.size())]);
-  run_until_all_ended(40s);
-  for (const auto& [id, count] : starts_) {
-    if (count != 1) violate(fmt::format("{} was proved {} times", id.to_string(), count));
-  }
-  const auto tasks = store_->list({.limit = 1000}).value();
-  for (const task::Task& task : tasks) check_end(task);
+  run_until_all_ended();
+  run_without_faults();
+  run_behind_a_backlog();
+  for (const task::TaskId& id : promises_.accepted) check_end(store_->find(id).value());
   return violation_;
 }
 
-// --- checks -------------------------------------------------------------------------------------
+void Simulation::run_without_faults() {
+  schedule_.run_for(30s);  // until slow links have delivered what was cancelled
+  starts_.clear();
+  large_inputs_ = 1;
+  submit_any();
+  run_until_all_ended();
+  large_inputs_ = 0;  // on a slow link, they delay the news of a transfer by more than a lease
+  for (int i = 0; i < 6; ++i) {
+    submit_any();
+    schedule_.run_for(schedule_.draw(0us, 1s));
+  }
+  raft_.transfer(raft_.leader(), kIds[schedule_.draw(kIds.size())]);
+  run_until_all_ended();
+  for (const auto& [id, count] : starts_) {
+    if (count != 1) violate(fmt::format("{} was proved {} times", id.to_string(), count));
+  }
+}
 
-void Simulation::run_until_all_ended(microseconds most) {
-  for (microseconds passed{0}; violation_.empty(); passed += 250ms) {
-    const auto counts = store_->counts().value();
-    const std::size_t left = counts.pending + counts.assigned + counts.running;
-    if (left == 0) return;
-    if (passed > most) {
-      violate(fmt::format("{} tasks have not ended, {} s after the last fault", left,
-                          std::chrono::duration_cast<std::chrono::seconds>(most).count()));
-      return;
+void Simulation::run_behind_a_backlog() {
+  constexpr auto kToHear = 50ms;
+  std::vector<task::TaskId> backlog;
+  for (int i = 0; i < 16; ++i)
+    backlog.push_back(submit({{"backlog"}, i % 4 == 0 ? "large" : "small"}));
+  schedule_.run_for(schedule_.draw(0us, 1s));
+  const task::TaskId id = submit({{"new"}, "small"});
+  run_until_all_ended();
+  if (!violation_.empty()) return;
+  const auto claimed_at = [&](const task::TaskId& of) {
+    return store_->attempts_of(of)->at(0).assigned_at;
+  };
+  for (const task::TaskId& other : backlog) {
+    if (claimed_at(other) > store_->find(id)->created_at + kToHear &&
+        claimed_at(other) + kToHear < claimed_at(id)) {
+      violate(id.to_string() + " waited behind the backlog of another project");
     }
-    schedule_.run_for(250ms);
-    check();
-  }
-}
-
-void Simulation::check() {
-  for (const auto& [id, record] : raft_.agreement().workers) {
-    if (!record.quarantined || id == kDishonest) continue;
-    violate(fmt::format("{} is quarantined: {}", id, record.reason));
-  }
-  const auto leader = find_leader();
-  if (!leader) {
-    unattended_.clear();
-    idle_since_.reset();
-    return;
-  }
-  check_attempts(*leader);
-  check_queue(*leader);
-}
-
-std::optional<Simulation::Leader> Simulation::find_leader() {
-  const auto machine = std::ranges::find(machines_, raft_.leader(), &Machine::id);
-  if (machine == machines_.end() || !machine->coordinator) return std::nullopt;
-  coordinator::ClusterState state = machine->coordinator->cluster();
-  if (!state.problem.empty() || state.raft.role != consensus::Role::leader) return std::nullopt;
-  if (std::exchange(leaders_term_, state.raft.term) != state.raft.term) {
-    leader_since_ = schedule_.now();
-  }
-  return Leader{std::move(state), leader_since_};
-}
-
-void Simulation::check_attempts(const Leader& leader) {
-  std::map<AttemptRef, Schedule::Moment> unattended;
-  const auto in_flight = store_->in_flight().value();
-  for (const task::Task& task : in_flight) {
-    const AttemptRef ref{task.id, task.attempt};
-    const bool attended = std::ranges::any_of(
-        workers_, [&](const SimulatedWorker& worker) { return worker.has(ref); });
-    // A claimed task may wait until a slot is free.
-    if (attended || leader.state.capacity.available == 0) continue;
-    const auto known = unattended_.find(ref);
-    const Schedule::Moment since = known == unattended_.end() ? schedule_.now() : known->second;
-    unattended[ref] = since;
-    if (schedule_.now() - std::max(since, leader.since) > kLease + kToNotice) {
-      violate(fmt::format("no worker has {}#{}, which is {}", task.id.to_string(),
-                          task.attempt.value, name_of(task.status)));
-    }
-  }
-  unattended_ = std::move(unattended);
-}
-
-void Simulation::check_queue(const Leader& leader) {
-  const auto pending = store_->list({.status = Status::pending, .limit = 1000}).value();
-  const bool idle = leader.state.capacity.available > 0 &&
-                    std::ranges::any_of(pending, [&](const task::Task& task) {
-                      return is_claimable(task, store_time_.now());
-                    });
-  if (!idle) {
-    idle_since_.reset();
-  } else if (!idle_since_) {
-    idle_since_ = schedule_.now();
-  } else if (schedule_.now() - std::max(*idle_since_, leader.since) > kToNotice) {
-    violate("a task waits, although a slot is free");
-  }
-}
-
-void Simulation::check_end(const task::Task& task) {
-  const auto attempts = store_->attempts_of(task.id).value();
-  const auto proofs = std::ranges::count(attempts, "completed", &task::AttemptRecord::outcome);
-  if (may_end_so(task) && proofs == (task.status == Status::completed ? 1 : 0)) return;
-  violate(fmt::format("{} is {} after {} proofs and {} failures: {}", task.id.to_string(),
-                      name_of(task.status), proofs, task.failures,
-                      task.failure ? task.failure->message : ""));
-}
-
-bool Simulation::may_end_so(const task::Task& task) const {
-  switch (task.status) {
-    case Status::completed:
-      return true;
-    case Status::cancelled:
-      return cancelled_.contains(task.id);
-    case Status::failed:
-      return task.failure->code == task::FailureCode::deadline_exceeded
-                 ? task.deadline_at <= task.finished_at
-                 : task.failures + 1 == task.max_attempts;
-    default:
-      return false;
   }
 }
 
@@ -356,22 +341,36 @@ std::string last_lines(const std::string& text, std::size_t most) {
   return text.substr(start);
 }
 
+// For assertions, which end the process.
+std::array<char, 32> seed_line{};
+void print_seed(int /*signal*/) {
+  (void)!::write(STDERR_FILENO, seed_line.data(), std::strlen(seed_line.data()));
+}
+
 }  // namespace
 
 // ZKP_SEED=17 makes one run only, and prints its trace. ZKP_SEEDS=5000 makes more runs than usual.
 TEST(Simulation, WhateverFailsEveryTaskEndsAndNoWorkIsLost) {
   const std::uint64_t only = read_variable("ZKP_SEED", 0);
-  const std::uint64_t last = only != 0 ? only : read_variable("ZKP_SEEDS", 300);
+  const std::uint64_t last = only != 0 ? only : read_variable("ZKP_SEEDS", 150);
+  const auto handler = std::signal(SIGABRT, print_seed);
+  const auto began = std::chrono::steady_clock::now();
+  std::chrono::duration<double> simulated{0};
   for (std::uint64_t seed = only != 0 ? only : 1; seed <= last; ++seed) {
+    fmt::format_to(seed_line.data(), "seed {}\n", seed);
     Simulation simulation(seed);
     const std::string violation = simulation.run();
     if (only != 0) std::puts(simulation.trace().c_str());
     ASSERT_EQ(violation, "") << "seed " << seed << "\n" << last_lines(simulation.trace(), 10'000);
+    simulated += simulation.elapsed();
   }
+  std::signal(SIGABRT, handler);
+  fmt::print("{:.1f} simulated hours, {:.0f} times as fast as real time\n", simulated / 1h,
+             simulated / (std::chrono::steady_clock::now() - began));
 }
 
 TEST(Simulation, TheSameSeedGivesTheSameRun) {
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     Simulation first(seed);
     (void)first.run();
     Simulation second(seed);

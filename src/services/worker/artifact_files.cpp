@@ -21,6 +21,7 @@ using base::MappedFile;
 using std::filesystem::path;
 
 constexpr std::string_view kPrefix = "sha256:";
+constexpr const char* kOfDisk = "the worker's disk: ";
 constexpr const char* kPart = ".part";
 constexpr std::chrono::milliseconds kFetchAgain{200};
 constexpr std::size_t kHashedAtOnce = 4 << 20;
@@ -42,7 +43,7 @@ base::Result<std::string> file_name_of(const std::string& digest) {
 template <class T>
 base::Result<T> on_disk(base::Result<T> result) {
   if (result.ok()) return result;
-  return Error{ErrorCode::internal, result.error().message};
+  return Error{ErrorCode::internal, kOfDisk + result.error().message};
 }
 
 Error cancelled() { return {ErrorCode::cancelled, "the file is no longer needed"}; }
@@ -67,6 +68,8 @@ base::Result<bool> is_whole(const path& place, const std::string& digest,
 }
 
 }  // namespace
+
+bool is_of_disk(const Error& error) { return error.message.starts_with(kOfDisk); }
 
 base::Result<std::unique_ptr<ArtifactFiles>> ArtifactFiles::open(Options options, Fetch fetch) {
   ZKP_CHECK(base::make_folder(options.folder));

@@ -61,4 +61,7 @@ class ArtifactFiles {
   std::set<std::filesystem::path> in_get_;  // trim() keeps them and their parts
 };
 
+// Whether get() has failed because this worker's disk is full or broken.
+bool is_of_disk(const base::Error& error);
+
 }  // namespace zkp::services::worker

@@ -1,5 +1,6 @@
 #include "services/worker/worker.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <map>
 #include <mutex>
@@ -235,10 +236,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   AttemptResult run_attempt(const Job& job) {
     const v1::Assign& assign = job.assignment.assign();
+    std::atomic<bool> declines = false;  // the error is due to this worker
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
-      return circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
-                            std::move(stop));
+      auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
+                                 std::move(stop));
+      if (!file.ok() && is_of_disk(file.error())) declines = true;
+      return file;
     };
     Receipt receipt{.task = job.ref.task.to_string(),
                     .key = assign.zkey_digest(),
@@ -257,15 +261,18 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       ZKP_TRY(const auto statement, network::rpc::read_statement(assign.statement()));
       receipt.circuit = statement.circuit.id_in_project();
       const auto open_inputs = [&]() -> base::Result<base::SecretBytes> {
+        declines = true;
         if (const statement::Shape* shape = statement.circuit.shape()) {
           ZKP_CHECK(first_keys_.check(*shape, assign.zkey_digest()));
         }
-        return inputs_.open({job.ref.task,
-                             {assign.project()},
-                             statement.circuit,
-                             assign.zkey_digest(),
-                             assign.program_digest()},
-                            base::as_bytes(assign.inputs()));
+        auto inputs = inputs_.open({job.ref.task,
+                                    {assign.project()},
+                                    statement.circuit,
+                                    assign.zkey_digest(),
+                                    assign.program_digest()},
+                                   base::as_bytes(assign.inputs()));
+        declines = !inputs.ok() && inputs.error().code != base::ErrorCode::data_loss;
+        return inputs;
       };
       if (statement.inputs == statement::InputKind::share) {
         return answer_share(open_inputs, std::move(receipt), get_file, options);
@@ -276,6 +283,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       made.receipt = sign(std::move(receipt));
       return made;
     });
+    if (!proof.ok() && declines) {
+      return network::task::Failure{network::task::FailureCode::declined, proof.error().message};
+    }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
     clock.end();
     return *proof;

@@ -398,7 +398,7 @@ TEST_F(WorkerTest, DecryptsNoInputsForASecondKeyOfACircuit) {
   leader.wait_for(is_hello, from);
   assign(2, "test/1", upload->finish().value(), inputs);
   const v1::Failed failed = leader.wait_for(is_failed, from).failed();
-  EXPECT_EQ(failed.code(), "internal");
+  EXPECT_EQ(failed.code(), "declined");
   EXPECT_NE(failed.message().find("but had " + key.zkey_digest()), std::string::npos)
       << failed.message();
 

@@ -35,14 +35,8 @@ class MemoryStore final : public Store {
       const auto earlier = keys_.find({submission.project, submission.idempotency_key});
       if (earlier != keys_.end()) return resubmit(rows_.at(earlier->second), submission);
     }
-    if (counts_locked().pending >= most_pending) {
-      return Error{ErrorCode::resource_exhausted,
-                   fmt::format("the queue is full: {} tasks are waiting", most_pending)};
-    }
-    if (submission.most_pending_of_project > 0 &&
-        pending_of(submission.project) >= submission.most_pending_of_project) {
-      return quota_is_used_up();
-    }
+    ZKP_CHECK(check_room(submission, {counts_locked().pending, pending_of(submission.project)},
+                         most_pending));
     if (rows_.contains(submission.id)) {
       return Error{ErrorCode::conflict, "another task has this id"};
     }
@@ -113,21 +107,24 @@ class MemoryStore final : public Store {
     return activity;
   }
 
-  base::Result<MemoryShortage> memory_shortage(std::uint64_t most_bytes, Time since) override {
+  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
+                                                          base::Time now) override {
     const std::lock_guard lock(mutex_);
-    MemoryShortage shortage;
+    std::vector<const Task*> due;
     for (const auto& [id, row] : rows_) {
-      const Task& task = row.task;
-      const bool has_failed = task.failure &&
-                              task.failure->code == task::FailureCode::out_of_memory &&
-                              *task.finished_at >= since;
-      const std::uint64_t needed = circuits_.at(task.statement.circuit).memory_bytes;
-      if (task.status != Status::pending && !has_failed) continue;
-      if (needed <= most_bytes && task.memory_floor_bytes < most_bytes) continue;
-      shortage.tasks += 1;
-      shortage.wanted_bytes = std::max({shortage.wanted_bytes, needed, task.memory_floor_bytes});
+      if (task::is_claimable(row.task, now)) due.push_back(&row.task);
     }
-    return shortage;
+    std::ranges::sort(due, {}, [](const Task* task) { return place_of(*task); });
+    std::map<task::QueueId, std::size_t> taken;
+    std::vector<task::QueuedTask> heads;
+    for (const Task* task : due) {
+      if (++taken[queue_of(*task)] > limit) continue;
+      const Circuit& circuit = circuits_.at(task->statement.circuit);
+      const auto set = allowances_.find(task->project);
+      heads.push_back({*task, circuit.ready, circuit.key_digest, circuit.memory_bytes,
+                       set == allowances_.end() ? Allowance() : set->second});
+    }
+    return heads;
   }
 
   base::Result<Task> cancel(const TaskId& id, Time now) override {
@@ -294,6 +291,18 @@ class MemoryStore final : public Store {
     return {};
   }
 
+  base::Result<std::map<ProjectId, Allowance>> allowances() override {
+    const std::lock_guard lock(mutex_);
+    return allowances_;
+  }
+  base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
+                             const Author& author, base::Time now) override {
+    const Write write(*this);
+    const auto [set, is_new] = allowances_.try_emplace(project);
+    if (std::exchange(set->second, allowance) == allowance && !is_new) return {};
+    audit_log_.push_back({now, author, project, text_of_allowance(allowance)});
+    return {};
+  }
   base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) override {
     const std::lock_guard lock(mutex_);
     std::vector<AuditEntry> entries;
@@ -328,36 +337,13 @@ class MemoryStore final : public Store {
     return term_;
   }
 
-  base::Result<std::vector<ClaimedTask>> claim(Term term, std::size_t limit, Time now) override {
-    const Write write(*this);
-    ZKP_CHECK(fence(term));
-    std::vector<Row*> due;
-    for (auto& [id, row] : rows_) {
-      if (task::is_claimable(row.task, now) && circuits_.at(row.task.statement.circuit).ready) {
-        due.push_back(&row);
-      }
-    }
-    std::ranges::sort(due, {}, [](const Row* row) {
-      return std::pair(task::queue_rank(row->task.created_at, row->task.priority), row->task.id);
-    });
-    due.resize(std::min(due.size(), limit));
-
-    std::vector<ClaimedTask> claimed;
-    for (Row* row : due) {
-      task::claim(*row, now);
-      note(*row, Outcome::applied);
-      claimed.push_back({row->task, circuits_.at(row->task.statement.circuit).memory_bytes});
-    }
-    return claimed;
-  }
-
-  base::Result<std::optional<base::Bytes>> assign(Term term, const TaskId& id, Attempt attempt,
-                                                  const WorkerId& worker, Time now) override {
+  base::Result<std::optional<base::Bytes>> claim(Term term, const TaskId& id, Attempt attempt,
+                                                 const WorkerId& worker, Time now) override {
     const Write write(*this);
     ZKP_CHECK(fence(term));
     const auto row = rows_.find(id);
-    if (row == rows_.end() || note(row->second, task::assign(row->second, attempt, worker, term,
-                                                             now)) == Outcome::superseded) {
+    if (row == rows_.end() || note(row->second, task::claim(row->second, attempt, worker, term,
+                                                            now)) == Outcome::superseded) {
       return std::optional<base::Bytes>();
     }
     return std::optional(row->second.sealed_inputs);
@@ -508,6 +494,15 @@ class MemoryStore final : public Store {
     const auto row = rows_.find(id);
     if (row == rows_.end()) return std::vector<AttemptRecord>{};
     return row->second.attempts;
+  }
+
+  void copy_from(MemoryStore& other) {
+    const std::scoped_lock lock(mutex_, other.mutex_);
+    const auto content = [](MemoryStore& s) {
+      return std::tie(s.rows_, s.keys_, s.circuits_, s.api_keys_, s.audit_log_, s.allowances_,
+                      s.term_);
+    };
+    content(*this) = content(other);
   }
 
  private:
@@ -674,6 +669,7 @@ class MemoryStore final : public Store {
   std::map<CircuitId, Circuit> circuits_;
   std::map<std::string, ApiKey> api_keys_;  // by id
   std::vector<AuditEntry> audit_log_;       // oldest first
+  std::map<ProjectId, Allowance> allowances_;
   Term term_;
   std::vector<Notification> notifications_;  // of the running write
   const base::Clock* const clock_;
@@ -684,6 +680,10 @@ class MemoryStore final : public Store {
 
 std::unique_ptr<Store> make_memory_store(const MemoryOptions& options) {
   return std::make_unique<MemoryStore>(options);
+}
+
+void copy_memory_store(const StoreCopy& copy) {
+  dynamic_cast<MemoryStore&>(copy.to).copy_from(dynamic_cast<MemoryStore&>(copy.from));
 }
 
 }  // namespace zkp::network::store

@@ -15,4 +15,12 @@ struct MemoryOptions {
 // Keeps tasks and circuits in memory. For tests and simulations.
 [[nodiscard]] std::unique_ptr<Store> make_memory_store(const MemoryOptions& options = {});
 
+struct StoreCopy {
+  Store& from;
+  Store& to;
+};
+// Replaces the content, like a backup or a restore. Sends no notifications.
+// REQUIRES: both are from make_memory_store().
+void copy_memory_store(const StoreCopy& copy);
+
 }  // namespace zkp::network::store

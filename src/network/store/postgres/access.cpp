@@ -26,6 +26,15 @@ constexpr Statement kRevokeApiKey{
     "WITH revoked AS (UPDATE api_keys SET revoked_at = $2 WHERE id = $1 AND revoked_at IS NULL "
     "RETURNING project), logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $2, $3::text, project, $4::text FROM revoked) SELECT id FROM api_keys WHERE id = $1"};
+constexpr Statement kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
+constexpr Statement kSetAllowance{
+    "set_allowance",
+    "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) ON CONFLICT (project) DO "
+    "UPDATE "
+    "SET weight = $2, most_slots = $3 WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING "
+    "project) "
+    "INSERT INTO audit_log (at, author, project, change) "
+    "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
 constexpr Statement kAuditLog{
     "audit_log",
     "SELECT at, author, project, change, id FROM audit_log "
@@ -89,6 +98,23 @@ base::Result<std::vector<ApiKey>> api_keys(Connection& connection,
 Call revoke_api_key(const std::string& id, const Author& author, base::Time now) {
   Call call{&kRevokeApiKey, {}, Call::Turn::alone, {}};
   call.params.text(id).time(now).text(author.name).text(text_of_revocation(id));
+  return call;
+}
+
+base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connection& connection) {
+  ZKP_TRY(const Rows rows, connection.query(kAllowances));
+  std::map<statement::ProjectId, task::Allowance> all;
+  for (int row = 0; row < rows.count(); ++row) {
+    all[{rows.text(row, 0)}] = {rows.unsigned_number(row, 1), rows.unsigned_number(row, 2)};
+  }
+  return all;
+}
+
+Call set_allowance(const statement::ProjectId& project, const task::Allowance& allowance,
+                   const Author& author, base::Time now) {
+  Call call{&kSetAllowance, {}, Call::Turn::alone, {}};
+  call.params.text(project.value).count(allowance.weight).count(allowance.most_slots);
+  call.params.time(now).text(author.name).text(text_of_allowance(allowance));
   return call;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -14,6 +15,9 @@ base::Result<std::vector<ApiKey>> api_keys(Connection& connection,
                                            const std::optional<statement::ProjectId>& project);
 // No row if there is no such key.
 Call revoke_api_key(const std::string& id, const Author& author, base::Time now);
+base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connection& connection);
+Call set_allowance(const statement::ProjectId& project, const task::Allowance& allowance,
+                   const Author& author, base::Time now);
 base::Result<std::vector<AuditEntry>> audit_log(Connection& connection, const AuditFilter& filter);
 
 }  // namespace zkp::network::store::postgres

@@ -23,12 +23,27 @@ constexpr Statement kPrepareSession{
     "set_config('idle_in_transaction_session_timeout', $1, false), set_config('jit', 'off', "
     "false), "
     "set_config('synchronous_commit', CASE current_setting('synchronous_commit') WHEN "
-    "'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)"};
-constexpr const char* kBegin = "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE";
+    "'remote_apply' THEN 'remote_apply' ELSE 'on' END, false), "
+    "set_config('zkp.set_read_only', " ZKP_SET_READ_ONLY
+    "::text, false), "
+    "pg_postmaster_start_time(), current_setting('transaction_read_only')::boolean"};
+constexpr Statement kProcess{"", "SELECT pg_backend_pid()"};
+constexpr const char* kBegin = "BEGIN ISOLATION LEVEL READ COMMITTED";
 
 // A newer term has taken over: see api/sql/postgres/0002_transitions.sql.
 constexpr std::string_view kFenced = "ZK001";
-constexpr std::string_view kDiskFull = "53100";
+constexpr std::string_view kDiskFull = "53100", kReadOnly = "25006";
+
+constexpr std::chrono::milliseconds kLookForStop{100};
+constexpr int kPoolerProbes = 8;
+
+Error sessions_are_shared() {
+  return {
+      ErrorCode::invalid_argument,
+      "database: a connection pooler shares its sessions (transaction pooling), but notifications "
+      "and prepared statements need their own. Use pool_mode = session, or connect to PostgreSQL "
+      "directly"};
+}
 
 // Maps the beginning of an SQLSTATE to a code. The first match counts.
 constexpr std::array<std::pair<std::string_view, ErrorCode>, 14> kCodes = {{
@@ -64,6 +79,8 @@ Error error_of(const PGresult* result) {
   const std::string_view state = field(result, PG_DIAG_SQLSTATE);
   const char* message = field(result, PG_DIAG_MESSAGE_PRIMARY);
   if (state == kFenced) return {ErrorCode::failed_precondition, message};
+  if (state == "42P05" || state == "26000")
+    return sessions_are_shared();  // prepared twice, or never
   const auto* const known =
       std::ranges::find_if(kCodes, [&](const auto& code) { return state.starts_with(code.first); });
   const ErrorCode code = known == kCodes.end() ? ErrorCode::internal : known->second;
@@ -85,7 +102,11 @@ bool send_text(PGconn* handle, const char* sql) {
   return PQsendQueryParams(handle, sql, 0, nullptr, nullptr, nullptr, nullptr, 1) == 1;
 }
 
-void ignore_notice(void* /*unused*/, const PGresult* /*unused*/) {}
+// The server reports a change of its configuration with the next result.
+bool reports_read_only(const PGconn* handle) {
+  const char* const value = PQparameterStatus(handle, "default_transaction_read_only");
+  return value != nullptr && std::string_view(value) == "on";
+}
 
 }  // namespace
 
@@ -96,47 +117,84 @@ struct Connection::Sent {
   const char* statement;
 };
 
-base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions& options) {
+base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions& options,
+                                                           const PostgresSettings& settings) {
+  ZKP_TRY(auto connection, connect(options, settings));
+  ZKP_TRY(connection->session_.process, connection->ask_for_process());
+  // A pooler invents the number that it greets with.
+  if (connection->session_.process != PQbackendPID(connection->handle_.get())) {
+    ZKP_TRY(const auto second, connect(options, settings));
+    ZKP_CHECK(connection->check_pooler(*second));
+  }
+  ZKP_CHECK(connection->prepare_session());
+  return connection;
+}
+
+base::Result<std::unique_ptr<Connection>> Connection::connect(const PostgresOptions& options,
+                                                              const PostgresSettings& settings) {
   const auto seconds = std::chrono::ceil<std::chrono::seconds>(options.connect_timeout);
   const std::string timeout = std::to_string(seconds.count());
   // The connection string (dbname) overrides the settings before it, but not those after it.
-  struct Setting {
-    const char *keyword, *value;
+  std::vector<const char*> keywords, values;
+  const auto set = [&](const char* keyword, const char* value) {
+    keywords.push_back(keyword);
+    values.push_back(value);
   };
-  const std::array settings = {Setting{"fallback_application_name", "zkp"},
-                               Setting{"target_session_attrs", "read-write"},
-                               Setting{"keepalives_idle", "10"},
-                               Setting{"keepalives_interval", "3"},
-                               Setting{"keepalives_count", "3"},
-                               Setting{"dbname", options.connection.c_str()},
-                               Setting{"connect_timeout", timeout.c_str()},
-                               Setting{"client_encoding", "UTF8"},
-                               Setting{nullptr, nullptr}};
-  std::array<const char*, settings.size()> keywords{}, values{};
-  std::ranges::transform(settings, keywords.begin(), &Setting::keyword);
-  std::ranges::transform(settings, values.begin(), &Setting::value);
+  set("fallback_application_name", "zkp");
+  set("target_session_attrs", "read-write");
+  set("keepalives_idle", "10");
+  set("keepalives_interval", "3");
+  set("keepalives_count", "3");
+  set("dbname", options.connection.c_str());
+  set("connect_timeout", timeout.c_str());
+  set("client_encoding", "UTF8");
+  for (const auto& [keyword, value] : settings) set(keyword.c_str(), value.c_str());
+  set(nullptr, nullptr);
   PGconn* handle = PQconnectdbParams(keywords.data(), values.data(), 1);
   if (handle == nullptr) return Error{ErrorCode::resource_exhausted, "database: out of memory"};
   std::unique_ptr<Connection> connection(new Connection(handle, options.call_timeout));
   if (PQstatus(handle) != CONNECTION_OK) return connection->give_up("cannot connect");
-  PQsetNoticeReceiver(handle, ignore_notice, nullptr);
+  PQsetNoticeReceiver(handle, on_notice, connection.get());
   if (PQsetnonblocking(handle, 1) != 0 || PQenterPipelineMode(handle) != 1) {
     return connection->give_up("cannot set up a connection");
   }
-  ZKP_CHECK(connection->prepare_session());
   return connection;
+}
+
+// If somebody cancels the wait for the standby, the commit succeeds with only a warning.
+void Connection::on_notice(void* connection, const PGresult* notice) {
+  if (std::string_view(field(notice, PG_DIAG_SOURCE_FUNCTION)) == "SyncRepWaitForLSN") {
+    static_cast<Connection*>(connection)->is_unreplicated_ = true;
+  }
+}
+
+base::Result<std::int64_t> Connection::ask_for_process() {
+  ZKP_TRY(const Rows rows, query(kProcess));
+  return rows.number(0, 0);
+}
+
+// With transaction pooling, the second connection gets this one's process, or this one gets another.
+base::Status Connection::check_pooler(Connection& second) {
+  for (int i = 0; i < kPoolerProbes; ++i) {
+    Connection& asked = i % 3 == 0 ? second : *this;
+    ZKP_TRY(const std::int64_t process, asked.ask_for_process());
+    if ((process == session_.process) != (&asked == this)) return sessions_are_shared();
+  }
+  return {};
 }
 
 base::Status Connection::prepare_session() {
   Params params;
   params.text(milliseconds(call_timeout_ - call_timeout_ / 8))
       .text(milliseconds(call_timeout_ / 2));
-  ZKP_CHECK(query(kPrepareSession, params));
+  ZKP_TRY(const Rows rows, query(kPrepareSession, params));
+  session_.server_started_at = rows.time(0, 6);
+  session_.is_read_only = rows.flag(0, 7);
   return {};
 }
 
 bool Connection::alive() {
-  if (broken_ || PQstatus(handle_.get()) != CONNECTION_OK) return false;
+  if (broken_ || stop_.stop_requested() || PQstatus(handle_.get()) != CONNECTION_OK) return false;
   // A server that shuts down sends a message before it closes the connection, so read to the end.
   pollfd ready{.fd = socket(), .events = POLLIN, .revents = 0};
   while (!broken_ && ::poll(&ready, 1, 0) == 1) broken_ = PQconsumeInput(handle_.get()) != 1;
@@ -145,8 +203,11 @@ bool Connection::alive() {
 
 base::Result<Rows> Connection::query(const Statement& statement, const Params& params) {
   const std::array steps = {Step{&statement, &params}};
+  const bool was_read_only = reports_read_only(handle_.get());
   Outcome outcome = run(steps, false, steady_clock::now() + call_timeout_);
   if (outcome.error) return *std::move(outcome.error);
+  if (reports_read_only(handle_.get()) && !was_read_only)
+    return give_up("the server has become read-only");
   return std::move(outcome.rows.front());
 }
 
@@ -165,6 +226,7 @@ Connection::Outcome Connection::run(std::span<const Step> steps, bool one_transa
   } else {
     outcome.error = give_up("cannot send");
   }
+  if (is_unreplicated_) outcome.error = give_up("the standby has not confirmed the commit");
   return outcome;
 }
 
@@ -229,14 +291,16 @@ void Connection::receive(const std::vector<Sent>& sent, Deadline deadline, Outco
       outcome.error = error_of(result.get());
       outcome.may_retry = state.starts_with("40");
       if (expected.what != Sent::What::boundary) outcome.failed_step = expected.step;
-      if (ends_the_session(result.get()) || state.empty()) {
+      if (ends_the_session(result.get()) || state.empty() || state == kReadOnly) {
         outcome.error = give_up(outcome.error->message);
         outcome.failed_step.reset();
         return;
       }
       continue;
     }
-    if (expected.what == Sent::What::preparation) prepared_.insert(expected.statement);
+    if (expected.what == Sent::What::preparation && *expected.statement != '\0') {
+      prepared_.insert(expected.statement);
+    }
     if (expected.what == Sent::What::step) outcome.rows.emplace_back(std::move(result));
   }
   const Rows::Handle end = next_result(deadline);
@@ -262,10 +326,10 @@ bool Connection::wait_until_ready(Deadline deadline) {
     const int unsent = PQflush(handle_.get());
     if (unsent < 0) return false;
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - steady_clock::now());
-    if (left.count() <= 0) return false;
+    if (left.count() <= 0 || stop_.stop_requested()) return false;
     pollfd ready{.fd = socket(), .events = POLLIN, .revents = 0};
     if (unsent == 1) ready.events |= POLLOUT;
-    const int count = ::poll(&ready, 1, static_cast<int>(left.count()));
+    const int count = ::poll(&ready, 1, static_cast<int>(std::min(left, kLookForStop).count()));
     if (count < 0 && errno != EINTR) return false;
     if (count == 1 && (ready.revents & ~POLLOUT) != 0) return true;
   }
@@ -275,9 +339,9 @@ Error Connection::give_up(std::string_view why) {
   broken_ = true;
   std::string_view reason = PQerrorMessage(handle_.get());
   reason = reason.substr(0, reason.find('\n'));  // the other lines are hints
-  if (reason.empty()) reason = "timeout";
+  if (stop_.stop_requested()) reason = "the server is no longer the primary";
   return {.code = ErrorCode::unavailable,
-          .message = fmt::format("database: {}: {}", why, reason),
+          .message = fmt::format("database: {}{}{}", why, reason.empty() ? "" : ": ", reason),
           .for_clients = text_for_clients(ErrorCode::unavailable)};
 }
 
@@ -304,7 +368,7 @@ std::vector<std::string> Connection::notifications() {
     void operator()(PGnotify* notice) const { PQfreemem(notice); }
   };
   while (const std::unique_ptr<PGnotify, Free> notice{PQnotifies(handle_.get())}) {
-    if (notice->be_pid != PQbackendPID(handle_.get())) payloads.emplace_back(notice->extra);
+    if (notice->be_pid != session_.process) payloads.emplace_back(notice->extra);
   }
   return payloads;
 }

@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <unordered_set>
@@ -12,23 +13,46 @@
 
 #include "base/result.h"
 #include "network/store/postgres/postgres_options.h"
+#include "network/store/postgres/servers.h"
 #include "network/store/postgres/values.h"
 
 // A small interface to libpq. Errors are returned as Result, every call has a timeout, and
 // statements are prepared once. A transaction takes one round trip (pipeline mode).
 namespace zkp::network::store::postgres {
 
-// Names are unique. REQUIRES: both texts outlive all connections that use the statement.
+// Names are unique. With an empty one, the statement is not kept in the session.
+// REQUIRES: both texts outlive all connections that use the statement.
 struct Statement {
   const char* name;
   const char* sql;
 };
 
+// Whether ALTER DATABASE or ALTER ROLE makes new sessions read-only, and whether that is new since this
+// session began. Open sessions could go on writing to a server that the operator is giving up.
+#define ZKP_SET_READ_ONLY                                                                         \
+  "coalesce((SELECT split_part(s, '=', 2)::boolean FROM pg_db_role_setting, unnest(setconfig) s " \
+  "WHERE s LIKE 'default_transaction_read_only=%' AND setrole IN (0, "                            \
+  "quote_ident(session_user)::regrole) "                                                          \
+  "AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) "     \
+  "ORDER BY setrole DESC, setdatabase DESC LIMIT 1), false)"
+#define ZKP_MADE_READ_ONLY ZKP_SET_READ_ONLY " > current_setting('zkp.set_read_only')::boolean"
+
 // A connection to a server. One thread at a time.
 class Connection {
  public:
-  // unavailable if no server responds in time.
-  static base::Result<std::unique_ptr<Connection>> open(const PostgresOptions& options);
+  // unavailable if no server responds in time. invalid_argument behind a pooler that shares sessions.
+  static base::Result<std::unique_ptr<Connection>> open(const PostgresOptions& options,
+                                                        const PostgresSettings& settings = {});
+
+  // As of open().
+  struct Session {
+    base::Time server_started_at{};
+    bool is_read_only = false;
+    std::int64_t process = 0;  // of the server
+  };
+  [[nodiscard]] const Session& session() const { return session_; }
+  // After a stop request, the connection is not alive, and a running call fails.
+  void break_on(std::stop_token stop) { stop_ = std::move(stop); }
 
   // False if the server has closed the connection or has not responded in time. Sends nothing: if
   // the server vanished without closing the connection, only the next call notices it.
@@ -74,6 +98,11 @@ class Connection {
   Connection(PGconn* handle, std::chrono::milliseconds call_timeout)
       : handle_(handle), call_timeout_(call_timeout) {}
 
+  static base::Result<std::unique_ptr<Connection>> connect(const PostgresOptions& options,
+                                                           const PostgresSettings& settings);
+  static void on_notice(void* connection, const PGresult* notice);
+  base::Result<std::int64_t> ask_for_process();
+  base::Status check_pooler(Connection& second);
   base::Status prepare_session();
   Outcome run(std::span<const Step> steps, bool one_transaction, Deadline deadline);
   void roll_back(Deadline deadline);
@@ -86,7 +115,10 @@ class Connection {
 
   std::unique_ptr<PGconn, Finish> handle_;
   std::chrono::milliseconds call_timeout_;
+  Session session_;
+  std::stop_token stop_;
   bool broken_ = false;
+  bool is_unreplicated_ = false;              // the last commit
   std::unordered_set<const char*> prepared_;  // the names of the prepared statements
 };
 

@@ -94,15 +94,13 @@ class Load {
   void lead(const std::stop_token& stop) {
     const base::SystemClock clock;
     while (!stop.stop_requested()) {
-      const auto claimed = store_.claim(kTerm, 4, clock.now());
+      const auto claimed = claim_first(store_, kTerm, 4, clock.now());
       if (!claimed) note(claimed.error());
       if (!claimed) continue;
-      for (const ClaimedTask& next : *claimed) finish(next.task, clock.now());
+      for (const task::Task& next : *claimed) finish(next, clock.now());
     }
   }
   void finish(const task::Task& task, base::Time now) {
-    const auto assigned = store_.assign(kTerm, task.id, task.attempt, {"worker"}, now);
-    if (!assigned) return note(assigned.error());
     const auto completed = store_.complete(kTerm, task.id, task.attempt, {"{}", "[]"}, now);
     if (!completed) return note(completed.error());
     EXPECT_EQ(*completed, Outcome::applied);

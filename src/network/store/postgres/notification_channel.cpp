@@ -117,7 +117,7 @@ bool NotificationChannel::has_some() {
 void NotificationChannel::run(const std::stop_token& stop) {
   std::chrono::milliseconds pause{0};
   while (!stop.stop_requested()) {
-    auto connection = Connection::open(options_);
+    auto connection = primary_->connect();
     if (connection && (*connection)->script(kListen, options_.call_timeout).ok()) {
       pause = {};
       serve(stop, **connection);
@@ -141,7 +141,7 @@ void NotificationChannel::serve(const std::stop_token& stop, Connection& connect
       send_at = now + kInterval;
       continue;  // the query may have read notifications into the connection's buffer
     }
-    wait(connection.socket(), has_some() ? send_at : Clock::time_point::max());
+    wait(connection.socket(), has_some() ? send_at : now + kLongestPause);
   }
 }
 
@@ -162,12 +162,8 @@ void NotificationChannel::wait(int socket, Clock::time_point until) {
   std::array<pollfd, 2> sources{};
   sources[0] = {.fd = wake_up_, .events = POLLIN, .revents = 0};
   sources[1] = {.fd = socket, .events = POLLIN, .revents = 0};  // negative: none
-  int timeout_ms = -1;
-  if (until != Clock::time_point::max()) {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - Clock::now());
-    timeout_ms = std::max(0, static_cast<int>(left.count()));
-  }
-  (void)::poll(sources.data(), sources.size(), timeout_ms);
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - Clock::now());
+  (void)::poll(sources.data(), sources.size(), std::max(0, static_cast<int>(left.count())));
   std::uint64_t count = 0;
   (void)!::read(wake_up_, &count, sizeof count);
 }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "network/store/notifier.h"
-#include "network/store/postgres/connection.h"
+#include "network/store/postgres/primary.h"
 
 namespace zkp::network::store::postgres {
 
@@ -48,6 +48,7 @@ class NotificationChannel {
   bool has_some();
 
   const PostgresOptions options_;
+  const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   Notifier& notifier_;
   int wake_up_;  // an eventfd
   std::mutex mutex_;

@@ -15,7 +15,7 @@ base::Result<Pool::Lease> Pool::take() {
       if (connection->alive()) return Lease{std::move(connection), true};
     }
   }
-  auto opened = Connection::open(options_);
+  auto opened = primary_->connect();
   if (opened) return Lease{*std::move(opened), false};
   give_back({});
   return std::move(opened).error();

@@ -6,7 +6,7 @@
 #include <type_traits>
 #include <vector>
 
-#include "network/store/postgres/connection.h"
+#include "network/store/postgres/primary.h"
 
 namespace zkp::network::store::postgres {
 
@@ -36,6 +36,13 @@ class Pool {
     }
   }
 
+  // The same for a function that may write.
+  template <class Use>
+  auto write(Use change) -> std::invoke_result_t<Use, Connection&> {
+    ZKP_CHECK(primary_->check_commits());
+    return use(std::move(change));
+  }
+
  private:
   static constexpr std::size_t kMost = 8;
 
@@ -48,6 +55,7 @@ class Pool {
   void forget_idle();
 
   PostgresOptions options_;
+  const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<std::unique_ptr<Connection>> idle_;

@@ -55,7 +55,7 @@ class PostgresUpload final : public ArtifactStore::Upload {
  public:
   PostgresUpload(std::shared_ptr<Pool> pool, std::int64_t id) : pool_(std::move(pool)), id_(id) {}
   ~PostgresUpload() override {
-    (void)pool_->use([&](Connection& c) { return c.query(kDrop, Params().number(id_)); });
+    (void)pool_->write([&](Connection& c) { return c.query(kDrop, Params().number(id_)); });
   }
 
   base::Status append(base::ByteView piece) override {
@@ -76,7 +76,7 @@ class PostgresUpload final : public ArtifactStore::Upload {
     std::string digest = base::digest_name(digest_.finish());
     Params params;
     params.text(digest).number(id_).count(size_bytes_).count(kChunkBytes);
-    ZKP_CHECK(pool_->use([&](Connection& c) { return c.query(kFinish, params); }));
+    ZKP_CHECK(pool_->write([&](Connection& c) { return c.query(kFinish, params); }));
     return digest;
   }
 
@@ -84,7 +84,7 @@ class PostgresUpload final : public ArtifactStore::Upload {
   base::Status write_chunk() {
     Params params;
     params.number(id_).count(chunks_).bytes(chunk_);
-    ZKP_CHECK(pool_->use([&](Connection& c) { return c.query(kAppend, params); }));
+    ZKP_CHECK(pool_->write([&](Connection& c) { return c.query(kAppend, params); }));
     ++chunks_;
     chunk_.clear();
     return {};
@@ -103,12 +103,12 @@ class PostgresArtifacts final : public ArtifactStore {
       : pool_(std::make_shared<Pool>(options)) {}
 
   base::Result<std::unique_ptr<Upload>> begin() override {
-    ZKP_TRY(const Rows rows, pool_->use([](Connection& c) { return c.query(kBegin); }));
+    ZKP_TRY(const Rows rows, pool_->write([](Connection& c) { return c.query(kBegin); }));
     return std::unique_ptr<Upload>(std::make_unique<PostgresUpload>(pool_, rows.number(0, 0)));
   }
 
   base::Status touch(const std::string& digest) override {
-    ZKP_TRY(const Rows rows, query(kTouch, Params().text(digest)));
+    ZKP_TRY(const Rows rows, write(kTouch, Params().text(digest)));
     return rows.empty() ? not_found(digest) : base::Status();
   }
 
@@ -119,10 +119,10 @@ class PostgresArtifacts final : public ArtifactStore {
     for (int row = 0; row < old.count(); ++row) {
       const std::string digest = old.text(row, 0);
       if (used.contains(digest)) continue;
-      ZKP_TRY(const Rows removed, query(kRemove, Params().text(digest).time(before)));
+      ZKP_TRY(const Rows removed, write(kRemove, Params().text(digest).time(before)));
       if (!removed.empty()) ++count;
     }
-    ZKP_CHECK(query(kRemoveOld, Params().time(before)));
+    ZKP_CHECK(write(kRemoveOld, Params().time(before)));
     return count;
   }
 
@@ -171,6 +171,9 @@ class PostgresArtifacts final : public ArtifactStore {
   base::Result<Rows> query(const Statement& statement, const Params& params) {
     return pool_->use([&](Connection& c) { return c.query(statement, params); });
   }
+  base::Result<Rows> write(const Statement& statement, const Params& params) {
+    return pool_->write([&](Connection& c) { return c.query(statement, params); });
+  }
   static Error not_found(const std::string& digest) {
     return {ErrorCode::not_found, fmt::format("there is no artifact {}", digest)};
   }
@@ -182,7 +185,8 @@ class PostgresArtifacts final : public ArtifactStore {
 
 base::Result<std::unique_ptr<ArtifactStore>> open_postgres_artifacts(
     const PostgresOptions& options) {
-  ZKP_TRY(const std::unique_ptr<Connection> connection, Connection::open(options));
+  const auto primary = postgres::Primary::of(options);
+  ZKP_TRY(const std::unique_ptr<Connection> connection, primary->connect());
   ZKP_CHECK(postgres::migrate(*connection));
   return std::unique_ptr<ArtifactStore>(std::make_unique<PostgresArtifacts>(options));
 }

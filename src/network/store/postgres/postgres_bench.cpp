@@ -2,6 +2,7 @@
 
 #include <benchmark/benchmark.h>
 
+#include "network/store/backlog_benchmark.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_server.h"
 
@@ -61,6 +62,26 @@ BENCHMARK_REGISTER_F(SubmitBenchmark, Submit)
     ->Threads(16)
     ->Threads(64)
     ->UseRealTime();
+
+void backlog(benchmark::State& state) {
+  const auto server = postgres::TestServer::start({.fsync = true}).value();
+  compare_backlogs(state, [&](int waiting) {
+    PostgresOptions options = server->options(server->make_database());
+    auto store = open_postgres_store(options).value();
+    ZKP_ASSERT(store->publish_circuit({}, {.id = {"test/1"}}).ok());
+    const BacklogSql sql{"(lpad(to_hex(ms), 12, '0') || '70008000000000000000')::uuid",
+                         "to_timestamp(ms / 1e3)"};
+    options.call_timeout = std::chrono::hours(1);
+    const auto connection = postgres::Connection::open(options).value();
+    for (const std::string& script :
+         {insert_backlog(sql, 11 * waiting, waiting, true), insert_backlog(sql, waiting, 0, false),
+          std::string("VACUUM ANALYZE"), std::string("CHECKPOINT")}) {
+      ZKP_ASSERT(connection->script(script.c_str(), options.call_timeout).ok());
+    }
+    return store;
+  });
+}
+BENCHMARK(backlog)->Iterations(201);
 
 }  // namespace
 }  // namespace zkp::network::store

@@ -7,7 +7,7 @@ namespace zkp::network::store {
 
 struct PostgresOptions {
   // A connection string of libpq: "host=db user=zkp_user dbname=zkp_network" or "postgresql://...".
-  // If it lists several hosts, the one that accepts writes is used. It can contain a password, so
+  // If it lists several hosts, the primary is used (primary.h). It can contain a password, so
   // it must not appear in logs or errors.
   std::string connection;
   // For each address of each host. libpq rounds it up to whole seconds, at least 2 s.
@@ -15,6 +15,8 @@ struct PostgresOptions {
   // The maximum time for the server to process a call. Before that, the call can wait as long again
   // for a connection or for earlier calls. After a timeout, it returns `unavailable`.
   std::chrono::milliseconds call_timeout{4000};
+
+  friend auto operator<=>(const PostgresOptions&, const PostgresOptions&) = default;
 };
 
 }  // namespace zkp::network::store

@@ -56,9 +56,9 @@ class PostgresStore final : public Store {
   base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
     return readers_.use([&](Connection& c) { return postgres::activity(c, project, interval); });
   }
-  base::Result<MemoryShortage> memory_shortage(std::uint64_t most_bytes, Time since) override {
-    return readers_.use(
-        [&](Connection& c) { return postgres::memory_shortage(c, most_bytes, since); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
+                                                          base::Time now) override {
+    return readers_.use([&](Connection& c) { return postgres::queue_heads(c, limit, now); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     ZKP_TRY(const Rows rows, writer_.run(postgres::cancel(id, now)));
@@ -120,11 +120,22 @@ class PostgresStore final : public Store {
     ZKP_TRY(const Rows rows, writer_.run(postgres::revoke_api_key(id, author, now)));
     return rows.empty() ? no_api_key(id) : base::Status();
   }
+  base::Result<std::map<ProjectId, Allowance>> allowances() override {
+    return readers_.use(postgres::allowances);
+  }
+  base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
+                             const Author& author, base::Time now) override {
+    ZKP_CHECK(writer_.run(postgres::set_allowance(project, allowance, author, now)));
+    return {};
+  }
   base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) override {
     return readers_.use([&](Connection& c) { return postgres::audit_log(c, filter); });
   }
 
-  base::Status check() override { return readers_.use(postgres::check_version); }
+  base::Status check() override { return readers_.write(postgres::check_version); }
+  base::Result<std::optional<Time>> restored_at() override {
+    return readers_.write(postgres::note_restore);
+  }
   base::Result<Time> now() override { return readers_.use(postgres::server_time); }
 
   std::unique_ptr<Subscription> subscribe(Listener listener) override {
@@ -138,27 +149,17 @@ class PostgresStore final : public Store {
       if (taken.error().code != ErrorCode::unavailable || takeover == kTakeovers) {
         return taken.error();
       }
-      ZKP_CHECK(readers_.use([](Connection& c) { return c.query(postgres::kEvictLeaders); }));
+      ZKP_CHECK(readers_.write([](Connection& c) { return c.query(postgres::kEvictLeaders); }));
     }
   }
   base::Result<Term> last_term() override { return readers_.use(postgres::last_term); }
 
-  base::Result<std::vector<ClaimedTask>> claim(Term term, std::size_t limit, Time now) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::claim(term, limit, now)));
-    ZKP_TRY(std::vector<ClaimedTask> claimed, postgres::read_claimed(rows));
-    Notifications notifications;
-    for (const ClaimedTask& next : claimed) {
-      notifications.push_back({Notification::Kind::task_changed, next.task.id, Status::assigned});
-    }
-    announce(notifications);
-    return claimed;
-  }
   // Reads the inputs outside of the write transaction, because they are large and other transitions
   // would wait.
-  base::Result<std::optional<base::Bytes>> assign(Term term, const TaskId& id, Attempt attempt,
-                                                  const WorkerId& worker, Time now) override {
+  base::Result<std::optional<base::Bytes>> claim(Term term, const TaskId& id, Attempt attempt,
+                                                 const WorkerId& worker, Time now) override {
     ZKP_TRY(const Outcome outcome,
-            step(postgres::assign({term, id, attempt, now}, worker), id, Status::assigned));
+            step(postgres::claim({term, id, attempt, now}, worker), id, Status::assigned));
     if (outcome == Outcome::superseded) return std::optional<base::Bytes>();
     auto inputs = sealed_inputs(id);
     if (inputs) return std::optional(*std::move(inputs));
@@ -219,7 +220,7 @@ class PostgresStore final : public Store {
   base::Result<std::size_t> remove_finished(Term term, Time before, std::size_t limit) override {
     // Not on the writer's connection, because transitions would wait for this long statement.
     const Call call = postgres::remove_finished(term, before, limit);
-    ZKP_TRY(const Rows rows, readers_.use([&](Connection& connection) {
+    ZKP_TRY(const Rows rows, readers_.write([&](Connection& connection) {
       return connection.query(*call.statement, call.params);
     }));
     return static_cast<std::size_t>(rows.unsigned_number(0, 0));
@@ -259,7 +260,8 @@ class PostgresStore final : public Store {
 }  // namespace
 
 base::Result<std::unique_ptr<Store>> open_postgres_store(const PostgresOptions& options) {
-  ZKP_TRY(const std::unique_ptr<Connection> connection, Connection::open(options));
+  const auto primary = postgres::Primary::of(options);
+  ZKP_TRY(const std::unique_ptr<Connection> connection, primary->connect());
   ZKP_CHECK(postgres::migrate(*connection));
   return std::unique_ptr<Store>(std::make_unique<PostgresStore>(options));
 }

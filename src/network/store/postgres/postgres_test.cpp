@@ -35,8 +35,7 @@ TEST_F(PostgresTest, CallsOfAnOldLeaderChangeNothing) {
   constexpr auto kFenced = ErrorCode::failed_precondition;
   const task::Failure failure{task::FailureCode::internal, "x"};
   EXPECT_EQ(code_of(old_store->take_leadership(kOld)), kFenced);
-  EXPECT_EQ(code_of(old_store->claim(kOld, 10, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->assign(kOld, id, {1}, {"worker-2"}, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->claim(kOld, id, {1}, {"worker-2"}, now_)), kFenced);
   EXPECT_EQ(code_of(old_store->start(kOld, id, {1}, now_)), kFenced);
   EXPECT_EQ(code_of(old_store->report_progress(kOld, {{id, {1}, 0.5}})), kFenced);
   EXPECT_EQ(code_of(old_store->complete(kOld, id, {1}, {"{}", "[]"}, now_)), kFenced);
@@ -133,35 +132,18 @@ TEST_F(PostgresTest, SubmissionsFarFromTheLimitDoNotWait) {
   EXPECT_EQ(ok(store->counts()).pending, 2U);
 }
 
-TEST_F(PostgresTest, ClaimSkipsLockedTasks) {
-  const auto store = open();
-  ok(store->take_leadership(kOld));
-  ok(store->publish_circuit(kOld, circuit()));
-  const Submission held = submission(), open_to_all = submission();
-  ok(store->submit(held, kNoLimit));
-  ok(store->submit(open_to_all, kNoLimit));
-  run(*outsider_,
-      fmt::format("BEGIN; SELECT FROM tasks WHERE id = '{}' FOR UPDATE", held.id.to_string()));
-  const auto claimed = ok(store->claim(kOld, 10, now_));
-  ASSERT_EQ(claimed.size(), 1U);
-  EXPECT_EQ(claimed[0].task.id, open_to_all.id);
-  run(*outsider_, "COMMIT");
-  EXPECT_EQ(ok(store->claim(kOld, 10, now_)).size(), 1U);
-}
-
 TEST_F(PostgresTest, TransitionsDoNotWaitForReadingInputs) {
   const auto store = open();
   ok(store->take_leadership(kOld));
   ok(store->publish_circuit(kOld, circuit()));
-  const Submission large = submission(), other = submission();
+  const Submission large = submission();
   ok(store->submit(large, kNoLimit));
-  ok(store->submit(other, kNoLimit));
+  const TaskId other = assigned_task(*store, kOld);
   run(*outsider_, "BEGIN; LOCK TABLE task_inputs IN ACCESS EXCLUSIVE MODE");
-  EXPECT_EQ(ok(store->claim(kOld, 10, now_)).size(), 2U);
   std::jthread assigning(
-      [&] { EXPECT_TRUE(ok(store->assign(kOld, large.id, {1}, {"worker-1"}, now_)).has_value()); });
+      [&] { EXPECT_TRUE(ok(store->claim(kOld, large.id, {1}, {"worker-1"}, now_)).has_value()); });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
-  EXPECT_EQ(ok(store->release(kOld, other.id, {1}, {now_}, now_)), Outcome::applied);
+  EXPECT_EQ(ok(store->release(kOld, other, {1}, {now_}, now_)), Outcome::applied);
   run(*outsider_, "COMMIT");
 }
 
@@ -198,11 +180,10 @@ TEST_F(PostgresTest, SeveralStoresClaimEachTaskOnce) {
     for (std::size_t i = 0; i < 2; ++i) {
       threads.emplace_back([&, i] {
         Store& store = i == 0 ? *one : *other;
-        for (auto some = ok(store.claim(kOld, 7, now_)); !some.empty();
-             some = ok(store.claim(kOld, 7, now_))) {
-          taken[i] += some.size();
-          for (const auto& next : some) {
-            ok(store.cancel(next.task.id, now_));
+        while (ok(store.counts()).pending > 0) {
+          for (const auto& task : ok(claim_first(store, kOld, 7, now_, {std::to_string(i)}))) {
+            ++taken[i];
+            ok(store.cancel(task.id, now_));
           }
         }
       });
@@ -213,6 +194,7 @@ TEST_F(PostgresTest, SeveralStoresClaimEachTaskOnce) {
   EXPECT_EQ(counts.pending, 0U);
   EXPECT_EQ(counts.assigned, 0U);
   EXPECT_EQ(counts.cancelled, 100U);
+  EXPECT_EQ(number("SELECT pending_of('default') + count(*) FROM queued_tasks"), 0);
 }
 
 // While a transaction reads an old snapshot, PostgreSQL keeps all outdated rows of task_counts.
@@ -222,6 +204,7 @@ TEST_F(PostgresTest, AnOldSnapshotDoesNotSlowDownCounts) {
     const auto so_far = [&] {
       return number(*outsider_,
                     "SELECT pg_stat_get_xact_blocks_fetched('task_counts'::regclass) + "
+                    "pg_stat_get_xact_blocks_fetched('queued_counts'::regclass) + "
                     "pg_stat_get_xact_blocks_fetched('task_counts_pkey'::regclass)");
     };
     run(*outsider_, "BEGIN");
@@ -322,31 +305,26 @@ class LostAnswerTest : public PostgresTest {
   }
 };
 
-TEST_F(LostAnswerTest, ClaimedTasksAreInFlightWithoutAWorker) {
+TEST_F(PostgresTest, ATaskThatRelease2HasClaimedWithoutAWorkerCanBeReleased) {
   const auto store = open();
-  ok(store->take_leadership(kOld));
-  const Submission lost = submission();
-  ok(store->submit(lost, kNoLimit));
+  const TaskId id = ok(store->submit(submission(), kNoLimit)).task.id;
   ok(store->publish_circuit(kOld, circuit()));
-  lose_answer([&] { return store->claim(kOld, 10, now_); });
-  const auto tasks = ok(store->in_flight());
-  ASSERT_EQ(tasks.size(), 1U);
-  EXPECT_EQ(tasks[0].id, lost.id);
-  EXPECT_EQ(tasks[0].worker.value, "");
-  EXPECT_EQ(ok(store->release(kOld, lost.id, {1}, {now_}, now_)), Outcome::applied);
-  EXPECT_EQ(ok(store->claim(kOld, 10, now_)).at(0).task.id, lost.id);
+  run(*outsider_, "SELECT claim_tasks(7, 10, 'infinity')");
+  EXPECT_THAT(ok(store->queue_heads(1, now_)), IsEmpty());
+  EXPECT_EQ(ok(store->release(kOld, id, {1}, {now_}, now_)), Outcome::applied);
+  EXPECT_EQ(ok(claim_first(*store, kOld, 10, now_)).at(0).attempt.value, 2U);
+  EXPECT_EQ(ok(store->attempts_of(id)).size(), 2U);
 }
 
-TEST_F(LostAnswerTest, ARepeatedAssignReturnsTheInputs) {
+TEST_F(LostAnswerTest, ARepeatedClaimReturnsTheInputs) {
   const auto store = open();
   ok(store->take_leadership(kOld));
   const Submission wanted = submission();
   ok(store->submit(wanted, kNoLimit));
   ok(store->publish_circuit(kOld, circuit()));
-  EXPECT_EQ(ok(store->claim(kOld, 10, now_)).size(), 1U);
-  lose_answer([&] { return store->assign(kOld, wanted.id, {1}, {"worker-1"}, now_); });
-  EXPECT_EQ(ok(store->assign(kOld, wanted.id, {1}, {"worker-2"}, now_)), std::nullopt);
-  EXPECT_EQ(ok(store->assign(kOld, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
+  lose_answer([&] { return store->claim(kOld, wanted.id, {1}, {"worker-1"}, now_); });
+  EXPECT_EQ(ok(store->claim(kOld, wanted.id, {1}, {"worker-2"}, now_)), std::nullopt);
+  EXPECT_EQ(ok(store->claim(kOld, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
 }
 
 TEST_F(LostAnswerTest, ARepeatedSubmissionReturnsTheFirstTask) {
@@ -403,7 +381,7 @@ TEST_F(PostgresTest, ExtremeTimesAndNumbersAreClamped) {
   const Store::Release release{base::Time::max(), std::nullopt, ~std::uint64_t{0}};
   EXPECT_EQ(ok(store->release(kOld, id, {1}, release, base::Time::min())), Outcome::applied);
   EXPECT_GT(ok(store->find(id)).not_before, now_ + 24h * 365 * 1000);
-  EXPECT_THAT(ok(store->claim(kOld, ~std::size_t{0}, base::Time::min())), IsEmpty());
+  EXPECT_THAT(ok(store->queue_heads(~std::size_t{0}, base::Time::min())), IsEmpty());
   EXPECT_EQ(ok(store->find(id)).memory_floor_bytes, ~std::uint64_t{0} >> 1U);
 }
 
@@ -451,7 +429,7 @@ TEST_F(PostgresTest, ADatabaseWithOtherTablesIsRejected) {
   run(*outsider_, "ALTER TABLE schema_version DROP COLUMN digest");
   const auto refused = open_postgres_store(options_);
   EXPECT_EQ(code_of(refused), ErrorCode::failed_precondition);
-  EXPECT_THAT(refused.error().message, HasSubstr("version 5, but not from"));
+  EXPECT_THAT(refused.error().message, HasSubstr(", but not from"));
 }
 
 TEST_F(PostgresTest, FailedMigrationsAreRolledBack) {

@@ -24,15 +24,16 @@ using task::Task;
 constexpr Statement kFindTask{"find_task",
                               "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
 
-// Each combination of filters has its own statement, so that PostgreSQL can use the best index.
-#define LIST(conditions)                                                                   \
-  "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.project = $1 AND t.id < $2" conditions \
-  " ORDER BY t.id DESC LIMIT $3"
-constexpr Statement kList{"list", LIST("")};
-constexpr Statement kListStatus{"list_status", LIST(" AND t.status = $4")};
-constexpr Statement kListType{"list_type", LIST(" AND t.circuit_type = $4")};
-constexpr Statement kListStatusAndType{"list_status_and_type",
-                                       LIST(" AND t.status = $4 AND t.circuit_type = $5")};
+// Each combination of filters has its own statement. With `column = value`, the planner could read all tasks
+// in the order of their ids, and hope to find enough. This form has the order of only one index.
+#define LIST(column, value, conditions)                                         \
+  "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE (" column ", t.id) < (" value \
+  ", $2) AND " column " >= " value conditions " ORDER BY " column " DESC, t.id DESC LIMIT $3"
+constexpr Statement kList{"list", LIST("t.project", "$1", "")};
+constexpr Statement kListStatus{"list_status", LIST("t.status", "$4", " AND t.project = $1")};
+constexpr Statement kListType{"list_type", LIST("t.circuit_type", "$4", " AND t.project = $1")};
+constexpr Statement kListStatusAndType{
+    "list_status_and_type", LIST("t.status", "$4", " AND t.project = $1 AND t.circuit_type = $5")};
 #undef LIST
 
 // Greater than every id: ids are UUIDs of version 7.
@@ -51,15 +52,13 @@ constexpr Statement kCount{"count",
                            "'assigned', 'running', 'completed', 'failed', 'cancelled']) status"};
 // The order of the ids is the order of submission.
 constexpr Statement kOldestPending{
-    "oldest_pending", "SELECT created_at FROM tasks WHERE status = 'pending' ORDER BY id LIMIT 1"};
-constexpr Statement kMemoryShortage{
-    "memory_shortage",
-    "SELECT count(*), coalesce(max(greatest(c.memory_bytes, t.memory_floor_bytes)), 0) FROM "
-    "(SELECT circuit_id, memory_floor_bytes FROM tasks WHERE status = 'pending' UNION ALL "
-    "SELECT circuit_id, memory_floor_bytes FROM tasks "
-    "WHERE failure_code = 'out_of_memory' AND finished_at >= $2) t "
-    "JOIN circuits c ON c.id = t.circuit_id "
-    "WHERE c.memory_bytes > $1 OR t.memory_floor_bytes >= $1"};
+    "oldest_pending",
+    "SELECT created_at FROM tasks WHERE id = (SELECT id FROM queued_tasks ORDER BY id LIMIT 1)"};
+constexpr Statement kQueueHeads{
+    "queue_heads",
+    "SELECT " ZKP_TASK_COLUMNS
+    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM queue_heads($1, $2) h, "
+    "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
 constexpr Statement kFindInputs{"find_inputs", "SELECT sealed FROM task_inputs WHERE task_id = $1"};
 constexpr Statement kFindExpected{"find_expected",
                                   "SELECT expected_signals FROM task_inputs WHERE task_id = $1"};
@@ -105,6 +104,7 @@ constexpr Statement kFilesOfCircuits{
     "CROSS JOIN LATERAL (VALUES (circuit_digest), (key_digest), (program_digest)) f (digest) "
     "WHERE digest <> '' AND ($1::text IS NULL OR project = $1)"};
 constexpr Statement kLastTerm{"last_term", "SELECT term FROM leadership"};
+constexpr Statement kNoteRestore{"note_restore", "SELECT note_restore()"};
 constexpr Statement kServerTime{"server_time", "SELECT clock_timestamp()"};
 
 base::Result<Task> task_of(const Rows& rows, int row) {
@@ -270,11 +270,20 @@ base::Result<std::optional<Time>> oldest_pending(Connection& connection) {
   return rows.optional_time(0, 0);
 }
 
-base::Result<MemoryShortage> memory_shortage(Connection& connection, std::uint64_t most_bytes,
-                                             Time since) {
-  ZKP_TRY(const Rows rows,
-          connection.query(kMemoryShortage, Params().count(most_bytes).time(since)));
-  return MemoryShortage{rows.unsigned_number(0, 0), rows.unsigned_number(0, 1)};
+base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
+                                                        base::Time now) {
+  constexpr int kAt = kTaskColumns;
+  ZKP_TRY(const Rows rows, connection.query(kQueueHeads, Params().count(limit).time(now)));
+  std::vector<task::QueuedTask> heads;
+  for (int row = 0; row < rows.count(); ++row) {
+    ZKP_TRY(Task task, read_task(rows, row));
+    heads.push_back({std::move(task),
+                     rows.flag(row, kAt),
+                     rows.text(row, kAt + 1),
+                     rows.unsigned_number(row, kAt + 2),
+                     {rows.unsigned_number(row, kAt + 3), rows.unsigned_number(row, kAt + 4)}});
+  }
+  return heads;
 }
 
 base::Result<base::Bytes> find_inputs(Connection& connection, const TaskId& id) {
@@ -360,6 +369,11 @@ base::Result<Term> last_term(Connection& connection) {
   ZKP_TRY(const Rows rows, connection.query(kLastTerm));
   if (!rows.empty()) return Term{rows.unsigned_number(0, 0)};
   return Error{ErrorCode::data_loss, "database: leadership has no row"};
+}
+
+base::Result<std::optional<Time>> note_restore(Connection& connection) {
+  ZKP_TRY(const Rows rows, connection.query(kNoteRestore));
+  return rows.optional_time(0, 0);
 }
 
 base::Result<base::Time> server_time(Connection& connection) {

@@ -28,8 +28,8 @@ base::Result<std::vector<task::Task>> tasks_in_flight(Connection& connection);
 base::Result<std::optional<base::Time>> next_due(Connection& connection, base::Time now);
 base::Result<Counts> count_tasks(Connection& connection);
 base::Result<std::optional<base::Time>> oldest_pending(Connection& connection);
-base::Result<MemoryShortage> memory_shortage(Connection& connection, std::uint64_t most_bytes,
-                                             base::Time since);
+base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
+                                                        base::Time now);
 base::Result<base::Bytes> find_inputs(Connection& connection, const TaskId& id);
 base::Result<statement::ExpectedSignals> find_expected(Connection& connection, const TaskId& id);
 base::Result<std::vector<Store::AttemptRecord>> attempts_of(Connection& connection,
@@ -48,6 +48,7 @@ base::Result<std::set<std::string>> files_of_circuits(Connection& connection,
                                                       const std::optional<ProjectId>& project);
 
 base::Result<Term> last_term(Connection& connection);
+base::Result<std::optional<base::Time>> note_restore(Connection& connection);
 base::Result<base::Time> server_time(Connection& connection);
 
 }  // namespace zkp::network::store::postgres

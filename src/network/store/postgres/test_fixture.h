@@ -10,6 +10,7 @@
 #include "base/test_timeout.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_environment.h"
+#include "network/store/test_claims.h"
 
 namespace zkp::network::store::postgres {
 
@@ -98,8 +99,7 @@ class PostgresTest : public testing::Test {
     const Submission wanted = submission();
     ok(store.submit(wanted, kNoLimit));
     ok(store.publish_circuit(term, circuit()));
-    EXPECT_GE(ok(store.claim(term, kNoLimit, now_)).size(), 1U);
-    EXPECT_TRUE(ok(store.assign(term, wanted.id, {1}, {"worker-1"}, now_)).has_value());
+    EXPECT_TRUE(ok(store.claim(term, wanted.id, {1}, {"worker-1"}, now_)).has_value());
     return wanted.id;
   }
 

@@ -24,10 +24,7 @@ constexpr Statement kCancel{
     "cancel", "SELECT " ZKP_TASK_COLUMNS
               ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
 constexpr Statement kTakeLeadership{"take_leadership", "SELECT take_leadership($1)"};
-constexpr Statement kClaim{"claim", "SELECT " ZKP_TASK_COLUMNS
-                                    ", c.key_memory_bytes FROM claim_tasks($1, $2, $3) c, "
-                                    "LATERAL (SELECT (c.task).*) t ORDER BY t.queue_rank, t.id"};
-constexpr Statement kAssign{"assign", "SELECT assign_task($1, $2, $3, $4, $5)"};
+constexpr Statement kClaim{"claim", "SELECT claim_task($1, $2, $3, $4, $5)"};
 constexpr Statement kStart{"start", "SELECT start_task($1, $2, $3, $4)"};
 constexpr Statement kComplete{"complete", "SELECT complete_task($1, $2, $3, $4, $5, $6, $7)"};
 constexpr Statement kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
@@ -107,10 +104,7 @@ base::Result<SubmitAnswer> read_submitted(const Rows& rows) {
     ZKP_TRY(const TaskId earlier, read_id(rows, 0, 1));
     return SubmitAnswer{earlier, false};
   }
-  if (outcome == "full") {
-    return Error{ErrorCode::resource_exhausted,
-                 fmt::format("the queue is full: {} tasks are waiting", rows.number(0, 2))};
-  }
+  if (outcome == "full") return queue_is_full(rows.unsigned_number(0, 2));
   if (outcome == "project_full") return quota_is_used_up();
   return Error{ErrorCode::conflict, outcome == "key_taken"
                                         ? "the idempotency key was used for another request"
@@ -139,23 +133,8 @@ Call take_leadership(Term term) {
   return call;
 }
 
-Call claim(Term term, std::size_t limit, Time now) {
-  Call call{&kClaim, {}, Call::Turn::many_tasks, {}};
-  call.params.count(term.value).count(limit).time(now);
-  return call;
-}
-
-base::Result<std::vector<ClaimedTask>> read_claimed(const Rows& rows) {
-  std::vector<ClaimedTask> tasks;
-  for (int row = 0; row < rows.count(); ++row) {
-    ZKP_TRY(Task task, read_task(rows, row));
-    tasks.push_back({std::move(task), rows.unsigned_number(row, kTaskColumns)});
-  }
-  return tasks;
-}
-
-Call assign(const Step& step, const WorkerId& worker) {
-  Call call = one_task(kAssign, step);
+Call claim(const Step& step, const WorkerId& worker) {
+  Call call = one_task(kClaim, step);
   call.params.text(worker.value).time(step.now);
   return call;
 }
@@ -178,7 +157,7 @@ Call complete(const Step& step, const task::Proof& proof) {
 Call release(const Step& step, const Store::Release& release) {
   Call call = one_task(kRelease, step);
   call.params.time(release.not_before)
-      .number(release.failure ? 1 : 0)
+      .number(release.counts() ? 1 : 0)
       .count(release.memory_floor_bytes)
       .text(release.failure ? task::name_of(release.failure->code) : "released")
       .time(step.now);

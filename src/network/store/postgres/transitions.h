@@ -5,7 +5,7 @@
 #include "network/store/postgres/writer.h"
 #include "network/store/store.h"
 
-// The writes: calls to the functions of api/sql/postgres/0002_transitions.sql, and functions that
+// The writes: calls to the functions of api/sql/postgres, and functions that
 // read their results. store.h describes the effects.
 namespace zkp::network::store::postgres {
 
@@ -28,9 +28,6 @@ Call take_leadership(Term term);
 // Terminates the connections of a previous leader that block a new one.
 extern const Statement kEvictLeaders;
 
-Call claim(Term term, std::size_t limit, base::Time now);
-base::Result<std::vector<ClaimedTask>> read_claimed(const Rows& rows);
-
 // The leader's term, the attempt and the time of a transition.
 struct Step {
   Term term;
@@ -38,7 +35,7 @@ struct Step {
   Attempt attempt;
   base::Time now;
 };
-Call assign(const Step& step, const WorkerId& worker);
+Call claim(const Step& step, const WorkerId& worker);
 Call start(const Step& step);
 Call complete(const Step& step, const task::Proof& proof);
 Call release(const Step& step, const Store::Release& release);

@@ -1,6 +1,6 @@
 #include "network/store/postgres/unconverted.h"
 
-#include "network/store/postgres/connection.h"
+#include "network/store/postgres/primary.h"
 
 namespace zkp::network::store {
 namespace {
@@ -65,7 +65,7 @@ class PostgresUnconverted final : public Unconverted {
 
 base::Result<std::unique_ptr<Unconverted>> open_postgres_unconverted(
     const PostgresOptions& options) {
-  ZKP_TRY(auto connection, postgres::Connection::open(options));
+  ZKP_TRY(auto connection, postgres::Primary::of(options)->connect());
   return std::unique_ptr<Unconverted>(std::make_unique<PostgresUnconverted>(std::move(connection)));
 }
 

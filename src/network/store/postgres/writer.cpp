@@ -16,6 +16,16 @@ constexpr std::size_t kMostBytesInBatch = 8 << 20;
 constexpr int kMostTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
+// Each transaction ends with these two.
+constexpr Statement kObeyReadOnly{
+    "obey_read_only",
+    "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
+// A repeated call writes nothing, but acknowledges the first one, which the standby may still lack. A lock is
+// written to the log, so the commit waits until the standby has everything before it.
+constexpr Statement kAwaitStandby{
+    "await_standby",
+    "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
+
 }  // namespace
 
 Writer::Writer(PostgresOptions options)
@@ -62,13 +72,14 @@ void Writer::serve(const std::stop_token& stop) {
 
 // Opens a connection if necessary. Waits after each failure, up to kLongestReconnect.
 base::Status Writer::connect(const std::stop_token& stop) {
+  ZKP_CHECK(primary_->check_commits());
   if (connection_ != nullptr && connection_->alive()) return {};
   connection_.reset();
   {
     std::unique_lock lock(mutex_);
     changed_.wait_until(lock, stop, connect_at_, [] { return false; });
   }
-  auto opened = Connection::open(options_);
+  auto opened = primary_->connect();
   if (!opened) {
     pause_ = std::clamp(2 * pause_, kFirstReconnect, kLongestReconnect);
     connect_at_ = Clock::now() + pause_;
@@ -120,6 +131,8 @@ void Writer::execute(Batch batch) {
   while (!batch.empty()) {
     std::vector<Connection::Step> steps;
     for (const Job& job : batch) steps.push_back({job.call.statement, &job.call.params});
+    const Params none;
+    steps.insert(steps.end(), {{&kObeyReadOnly, &none}, {&kAwaitStandby, &none}});
     Connection::Outcome outcome = connection_->transact(steps, deadline);
     if (!outcome.error) {
       ++commits_;
@@ -128,7 +141,7 @@ void Writer::execute(Batch batch) {
       }
       return;
     }
-    if (!outcome.failed_step) {
+    if (!outcome.failed_step || *outcome.failed_step >= batch.size()) {
       connection_.reset();
       for (Job& job : batch) job.done.set_value(*outcome.error);
       return;

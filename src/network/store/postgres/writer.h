@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "network/store/postgres/connection.h"
+#include "network/store/postgres/primary.h"
 
 namespace zkp::network::store::postgres {
 
@@ -66,6 +66,7 @@ class Writer {
   void execute(Batch batch);
 
   const PostgresOptions options_;
+  const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   std::unique_ptr<Connection> connection_;  // only for the writer's thread, like the next two
   std::chrono::milliseconds pause_{0};
   Clock::time_point connect_at_{};

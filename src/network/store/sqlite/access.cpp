@@ -84,6 +84,26 @@ base::Status revoke_api_key(Connection& connection, const std::string& id, const
 
 #undef API_KEY_COLUMNS
 
+base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connection& connection) {
+  std::map<statement::ProjectId, task::Allowance> all;
+  Query query(connection, "SELECT project, weight, most_slots FROM allowances");
+  while (true) {
+    ZKP_TRY(const bool there, query.next());
+    if (!there) return all;
+    all[{query.text(0)}] = {query.count(1), query.count(2)};
+  }
+}
+
+base::Status set_allowance(Connection& connection, const statement::ProjectId& project,
+                           const task::Allowance& allowance, const Author& author, base::Time now) {
+  Query query(connection,
+              "INSERT INTO allowances VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE "
+              "SET weight = ?2, most_slots = ?3 WHERE (weight, most_slots) <> (?2, ?3)");
+  ZKP_CHECK(query.bind(project.value).bind(allowance.weight).bind(allowance.most_slots).run());
+  if (!connection.changed()) return {};
+  return log_change(connection, {now, author, project, text_of_allowance(allowance)});
+}
+
 base::Status log_change(Connection& connection, const AuditEntry& entry) {
   return Query(connection,
                "INSERT INTO audit_log (at, author, project, change) VALUES (?, ?, ?, ?)")

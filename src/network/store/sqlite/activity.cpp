@@ -1,17 +1,9 @@
 #include "network/store/sqlite/activity.h"
 
+#include "network/store/sqlite/rows.h"
+
 namespace zkp::network::store::sqlite {
 namespace {
-
-base::Result<std::uint64_t> count_submitted(Connection& connection,
-                                            const statement::ProjectId& project,
-                                            const Interval& interval) {
-  const std::string first = task::TaskId::first_at(interval.from).to_string();
-  const std::string end = task::TaskId::first_at(interval.end()).to_string();
-  Query query(connection, "SELECT count(*) FROM tasks WHERE project = ? AND id >= ? AND id < ?");
-  ZKP_CHECK(query.bind(project.value).bind(first).bind(end).next());
-  return query.count(0);
-}
 
 base::Status add_tasks(Query& query, const Interval& interval, Activity& activity) {
   while (true) {
@@ -30,16 +22,23 @@ base::Status add_tasks(Query& query, const Interval& interval, Activity& activit
 // Without INDEXED BY, SQLite would read all tasks of the project.
 base::Result<Activity> activity(Connection& connection, const statement::ProjectId& project,
                                 const Interval& interval) {
-  Activity activity;
-  ZKP_TRY(activity.submitted, count_submitted(connection, project, interval));
+  const std::string first = task::TaskId::first_at(interval.from).to_string();
+  const std::string end = task::TaskId::first_at(interval.end()).to_string();
+  // While this query is open, the others read the same snapshot.
+  Query submitted(connection,
+                  "SELECT count(*) FROM tasks WHERE project = ? AND id >= ? AND id < ?");
+  ZKP_CHECK(submitted.bind(project.value).bind(first).bind(end).next());
+  Activity activity{.submitted = submitted.count(0)};
   Query ended(connection, TIMES
               "INDEXED BY tasks_by_end WHERE finished_at >= ? AND finished_at < ? AND project = ?");
   ended.bind(interval.from).bind(interval.end()).bind(project.value);
   ZKP_CHECK(add_tasks(ended, interval, activity));
   if (interval.until) return activity;
-  Query unfinished(connection,
-                   TIMES "WHERE project = ? AND status IN ('pending', 'assigned', 'running')");
-  ZKP_CHECK(add_tasks(unfinished.bind(project.value), interval, activity));
+  ZKP_TRY(activity.waiting, pending_of(connection, project));
+  Query in_flight(
+      connection,
+      TIMES "INDEXED BY tasks_in_flight WHERE project = ? AND status IN ('assigned', 'running')");
+  ZKP_CHECK(add_tasks(in_flight.bind(project.value), interval, activity));
   return activity;
 }
 

@@ -112,6 +112,20 @@ base::Result<std::vector<Task>> read_tasks(Query& query) {
   }
 }
 
+base::Status read_queued(Query& query, std::vector<task::QueuedTask>& heads) {
+  constexpr int kAt = kTaskColumns;
+  while (true) {
+    ZKP_TRY(const bool there, query.next());
+    if (!there) return {};
+    ZKP_TRY(Task task, read_task(query));
+    heads.push_back({std::move(task),
+                     query.number(kAt) != 0,
+                     query.text(kAt + 1),
+                     query.count(kAt + 2),
+                     {query.count(kAt + 3), query.count(kAt + 4)}});
+  }
+}
+
 base::Result<std::vector<Circuit>> read_circuits(Query& query) {
   std::vector<Circuit> circuits;
   while (true) {
@@ -192,23 +206,33 @@ base::Result<std::vector<Task>> tasks_in_flight(Connection& connection) {
   return read_tasks(query);
 }
 
-base::Result<std::vector<ClaimedTask>> claimable(Connection& connection, std::size_t limit,
-                                                 Time now) {
-  // CROSS JOIN makes SQLite scan the queue in its order, and stop at the limit.
-  Query query(connection, "SELECT " TASK_COLUMNS
-                          ", c.memory_bytes FROM tasks t "
-                          "CROSS JOIN circuits c ON c.id = t.circuit_id "
-                          "WHERE t.status = 'pending' AND t.not_before <= ? AND c.ready = 1 "
-                          "AND (t.deadline_at IS NULL OR t.deadline_at > ?) "
-                          "ORDER BY t.queue_rank, t.id LIMIT ?");
-  query.bind(now).bind(now).bind(row_limit(limit));
-  std::vector<ClaimedTask> tasks;
+base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
+                                                        base::Time now) {
+#define QUEUED "FROM tasks t INDEXED BY queued_in_order WHERE t.status = 'pending' AND "
+#define QUEUE "t.project, t.circuit_id, t.memory_floor_bytes"
+  std::vector<task::QueuedTask> heads;
+  std::string project, circuit;
+  std::int64_t floor = 0;
   while (true) {
-    ZKP_TRY(const bool there, query.next());
-    if (!there) return tasks;
-    ZKP_TRY(Task task, read_task(query));
-    tasks.push_back({std::move(task), query.count(kTaskColumns)});
+    {  // Jumps to the next queue in the index.
+      Query next(connection, "SELECT " QUEUE " " QUEUED "(" QUEUE
+                             ") >= (?, ?, ? + 1) ORDER BY " QUEUE " LIMIT 1");
+      ZKP_TRY(const bool there, next.bind(project).bind(circuit).bind(floor).next());
+      if (!there) break;
+      std::tie(project, circuit, floor) = std::tuple(next.text(0), next.text(1), next.number(2));
+    }
+    Query first(connection, "SELECT " TASK_COLUMNS
+                ", c.ready, c.key_digest, c.memory_bytes, ifnull(a.weight, 1), ifnull(a.most_slots, 0) "
+                "FROM (SELECT * " QUEUED "(" QUEUE ") = (?1, ?2, ?3) AND " ZKP_IS_DUE("?4")
+                " ORDER BY t.queue_rank, t.id LIMIT ?5) t "
+                "JOIN circuits c ON c.id = ?2 LEFT JOIN allowances a ON a.project = ?1");
+    first.bind(project).bind(circuit).bind(floor).bind(now).bind(row_limit(limit));
+    ZKP_CHECK(read_queued(first, heads));
   }
+#undef QUEUE
+#undef QUEUED
+  std::ranges::sort(heads, {}, [](const task::QueuedTask& head) { return place_of(head.task); });
+  return heads;
 }
 
 base::Result<std::optional<Time>> next_due(Connection& connection, Time now) {
@@ -235,24 +259,17 @@ base::Result<Counts> count_tasks(Connection& connection) {
 // The order of the ids is the order of submission.
 base::Result<std::optional<Time>> oldest_pending(Connection& connection) {
   Query query(connection,
-              "SELECT created_at FROM tasks WHERE status = 'pending' ORDER BY id LIMIT 1");
+              "SELECT created_at FROM tasks INDEXED BY queued_by_id "
+              "WHERE status = 'pending' ORDER BY id LIMIT 1");
   ZKP_TRY(const bool there, query.next());
   if (!there) return std::optional<Time>();
   return query.optional_time(0);
 }
 
-base::Result<MemoryShortage> memory_shortage(Connection& connection, std::uint64_t most_bytes,
-                                             Time since) {
-  Query query(
-      connection,
-      "SELECT count(*), coalesce(max(max(c.memory_bytes, t.memory_floor_bytes)), 0) FROM "
-      "(SELECT circuit_id, memory_floor_bytes FROM tasks WHERE status = 'pending' UNION ALL "
-      "SELECT circuit_id, memory_floor_bytes FROM tasks "
-      "WHERE failure_code = 'out_of_memory' AND finished_at >= ?) t "
-      "JOIN circuits c ON c.id = t.circuit_id "
-      "WHERE c.memory_bytes > ? OR t.memory_floor_bytes >= ?");
-  ZKP_CHECK(query.bind(since).bind(most_bytes).bind(most_bytes).next());
-  return MemoryShortage{query.count(0), query.count(1)};
+base::Result<std::uint64_t> pending_of(Connection& connection, const ProjectId& project) {
+  Query query(connection, "SELECT ifnull(sum(tasks), 0) FROM queued_counts WHERE project = ?");
+  ZKP_CHECK(query.bind(project.value).next());
+  return query.count(0);
 }
 
 base::Result<base::Bytes> find_inputs(Connection& connection, const TaskId& id) {

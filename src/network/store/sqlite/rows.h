@@ -9,6 +9,11 @@
 // The queries that only read, and the conversion of rows to the store's types.
 namespace zkp::network::store::sqlite {
 
+// For a pending task `t`, the same as task::is_claimable().
+#define ZKP_IS_DUE(now)   \
+  "(t.not_before <= " now \
+  " OR t.not_before = t.created_at) AND (t.deadline_at IS NULL OR t.deadline_at > " now ")"
+
 base::Result<task::Task> find_task(Connection& connection, const TaskId& id);
 // A task that was submitted with an idempotency key, and the digest of its request.
 struct Earlier {
@@ -19,14 +24,12 @@ base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const 
                                                   const std::string& idempotency_key);
 base::Result<std::vector<task::Task>> list_tasks(Connection& connection, const TaskFilter& filter);
 base::Result<std::vector<task::Task>> tasks_in_flight(Connection& connection);
-// The pending tasks that claim() would take now.
-base::Result<std::vector<ClaimedTask>> claimable(Connection& connection, std::size_t limit,
-                                                 base::Time now);
+base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
+                                                        base::Time now);
 base::Result<std::optional<base::Time>> next_due(Connection& connection, base::Time now);
 base::Result<Counts> count_tasks(Connection& connection);
 base::Result<std::optional<base::Time>> oldest_pending(Connection& connection);
-base::Result<MemoryShortage> memory_shortage(Connection& connection, std::uint64_t most_bytes,
-                                             base::Time since);
+base::Result<std::uint64_t> pending_of(Connection& connection, const ProjectId& project);
 base::Result<base::Bytes> find_inputs(Connection& connection, const TaskId& id);
 base::Result<statement::ExpectedSignals> find_expected(Connection& connection, const TaskId& id);
 base::Result<std::vector<Store::AttemptRecord>> attempts_of(Connection& connection,

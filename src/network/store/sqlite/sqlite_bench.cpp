@@ -2,6 +2,9 @@
 
 #include <benchmark/benchmark.h>
 
+#include "base/test_files.h"
+#include "network/store/backlog_benchmark.h"
+#include "network/store/sqlite/connection.h"
 #include "network/store/sqlite/sqlite_store.h"
 
 // Measures submissions with durable commits, by one thread and by 16.
@@ -41,6 +44,23 @@ BENCHMARK_DEFINE_F(SubmitBenchmark, Submit)(benchmark::State& state) {
   state.SetItemsProcessed(state.iterations());
 }
 BENCHMARK_REGISTER_F(SubmitBenchmark, Submit)->Threads(1)->Threads(16)->UseRealTime();
+
+void backlog(benchmark::State& state) {
+  const base::TemporaryFolder folder;
+  compare_backlogs(state, [&](int waiting) {
+    const auto place = folder.path() / std::to_string(waiting);
+    auto store = open_sqlite_store(place).value();
+    ZKP_ASSERT(store->publish_circuit({}, {.id = {"test/1"}}).ok());
+    const BacklogSql sql{"printf('%08x-%04x-7000-8000-000000000000', ms >> 16, ms & 65535)", "ms"};
+    const std::string script =
+        insert_backlog(sql, 11 * waiting, waiting, true) + insert_backlog(sql, waiting, 0, false);
+    const auto connection =
+        sqlite::Connection::open(place / kSqliteFile, sqlite::Connection::Mode::write).value();
+    ZKP_ASSERT(connection->execute(script.c_str()).ok() && connection->empty_log().ok());
+    return store;
+  });
+}
+BENCHMARK(backlog)->Iterations(201);
 
 }  // namespace
 }  // namespace zkp::network::store

@@ -87,9 +87,9 @@ class SqliteStore final : public Store {
   base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
     return readers_.use([&](Connection& c) { return sqlite::activity(c, project, interval); });
   }
-  base::Result<MemoryShortage> memory_shortage(std::uint64_t most_bytes, Time since) override {
-    return readers_.use(
-        [&](Connection& c) { return sqlite::memory_shortage(c, most_bytes, since); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
+                                                          base::Time now) override {
+    return readers_.use([&](Connection& c) { return sqlite::queue_heads(c, limit, now); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     return writer_.write([&](Connection& connection, Notifications& notifications) {
@@ -153,6 +153,15 @@ class SqliteStore final : public Store {
       return sqlite::revoke_api_key(connection, id, author, now);
     });
   }
+  base::Result<std::map<ProjectId, Allowance>> allowances() override {
+    return readers_.use(sqlite::allowances);
+  }
+  base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
+                             const Author& author, base::Time now) override {
+    return writer_.write([&](Connection& connection, Notifications&) {
+      return sqlite::set_allowance(connection, project, allowance, author, now);
+    });
+  }
   base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) override {
     return readers_.use([&](Connection& c) { return sqlite::audit_log(c, filter); });
   }
@@ -171,18 +180,13 @@ class SqliteStore final : public Store {
   }
   base::Result<Term> last_term() override { return readers_.use(sqlite::last_term); }
 
-  base::Result<std::vector<ClaimedTask>> claim(Term term, std::size_t limit, Time now) override {
-    return lead(term, [&](Connection& connection, Notifications& notifications) {
-      return sqlite::claim(connection, notifications, limit, now);
-    });
-  }
   // Reads the inputs outside of the write transaction, because they are large and other transitions
   // would wait.
-  base::Result<std::optional<base::Bytes>> assign(Term term, const TaskId& id, Attempt attempt,
-                                                  const WorkerId& worker, Time now) override {
+  base::Result<std::optional<base::Bytes>> claim(Term term, const TaskId& id, Attempt attempt,
+                                                 const WorkerId& worker, Time now) override {
     ZKP_TRY(const Outcome outcome,
             lead(term, [&](Connection& connection, Notifications& notifications) {
-              return sqlite::assign(connection, notifications, {term, id, attempt, now}, worker);
+              return sqlite::claim(connection, notifications, {term, id, attempt, now}, worker);
             }));
     if (outcome == Outcome::superseded) return std::optional<base::Bytes>();
     auto inputs = sealed_inputs(id);

@@ -77,8 +77,7 @@ TEST_F(SqliteTest, AReopenedStoreHasTheSameContent) {
     circuit.id = wanted.statement.circuit;
     circuit.key_digest = "sha256:a";
     ASSERT_TRUE(store->publish_circuit({5}, circuit).ok());
-    ASSERT_EQ(store->claim({5}, 1, now_)->size(), 1U);
-    ASSERT_TRUE(store->assign({5}, wanted.id, {1}, {"w"}, now_)->has_value());
+    ASSERT_TRUE(store->claim({5}, wanted.id, {1}, {"w"}, now_)->has_value());
     ASSERT_EQ(*store->complete({5}, wanted.id, {1}, {"{}", "[]"}, now_), Outcome::applied);
     ASSERT_TRUE(store->submit(waiting, 10).ok());
   }
@@ -89,7 +88,7 @@ TEST_F(SqliteTest, AReopenedStoreHasTheSameContent) {
   EXPECT_EQ(store->attempts_of(wanted.id)->at(0).outcome, "completed");
   EXPECT_EQ(store->find_circuit_by_key(statement::kDefaultProject, "sha256:a")->id,
             CircuitId("test/1"));
-  EXPECT_EQ(store->claim({5}, 1, now_)->at(0).task.id, waiting.id);
+  EXPECT_EQ(store->queue_heads(1, now_)->at(0).task.id, waiting.id);
   EXPECT_EQ(store->counts()->completed, 1U);
 }
 
@@ -146,7 +145,7 @@ TEST_F(SqliteTest, ADatabaseWithOtherTablesIsRejected) {
   const auto store = open_sqlite_store(folder_);
   ASSERT_FALSE(store.ok());
   EXPECT_EQ(store.error().code, base::ErrorCode::failed_precondition);
-  EXPECT_NE(store.error().message.find("version 3, but not from"), std::string::npos);
+  EXPECT_NE(store.error().message.find(", but not from"), std::string::npos);
 }
 
 TEST_F(SqliteTest, CheckReportsAnotherSchema) {

@@ -85,15 +85,6 @@ base::Status insert_task(Connection& connection, const Submission& submission) {
       .run();
 }
 
-base::Result<bool> fits_quota(Connection& connection, const Submission& submission) {
-  const std::uint64_t most = submission.most_pending_of_project;
-  if (most == 0) return true;
-  Query query(connection,
-              "SELECT 1 FROM tasks WHERE project = ? AND status = 'pending' LIMIT 1 OFFSET ?");
-  ZKP_TRY(const bool is_reached, query.bind(submission.project.value).bind(most - 1).next());
-  return !is_reached;
-}
-
 // Records the end of the task's running attempts.
 base::Status end_attempts(Connection& connection, const std::string& id, const char* outcome,
                           Time now) {
@@ -188,12 +179,8 @@ base::Result<Submitted> submit(Connection& connection, Notifications& notificati
     }
   }
   ZKP_TRY(const Counts counts, count_tasks(connection));
-  if (counts.pending >= most_pending) {
-    return Error{ErrorCode::resource_exhausted,
-                 fmt::format("the queue is full: {} tasks are waiting", counts.pending)};
-  }
-  ZKP_TRY(const bool fits, fits_quota(connection, submission));
-  if (!fits) return quota_is_used_up();
+  ZKP_TRY(const std::uint64_t of_project, pending_of(connection, submission.project));
+  ZKP_CHECK(check_room(submission, {counts.pending, of_project}, most_pending));
   ZKP_CHECK(want_circuit(connection, notifications, submission));
   ZKP_CHECK(insert_task(connection, submission));
   notifications.push_back({Notification::Kind::submitted, submission.id, Status::pending});
@@ -237,32 +224,17 @@ base::Status fence(Connection& connection, Term term) {
                fmt::format("term {} has ended: term {} has taken over", term.value, last.value)};
 }
 
-base::Result<std::vector<ClaimedTask>> claim(Connection& connection, Notifications& notifications,
-                                             std::size_t limit, Time now) {
-  ZKP_TRY(std::vector<ClaimedTask> claimed, claimable(connection, limit, now));
-  for (ClaimedTask& next : claimed) {
-    const std::string id = next.task.id.to_string();
-    ZKP_CHECK(Query(connection,
-                    "UPDATE tasks SET status = 'assigned', attempt = attempt + 1, worker_id = '', "
-                    "assigned_at = ? WHERE id = ? AND status = 'pending'")
-                  .bind(now)
-                  .bind(id)
-                  .run());
-    ZKP_TRY(next.task, find_task(connection, next.task.id));
-    note(notifications, next.task.id, Status::assigned);
-  }
-  return claimed;
-}
-
-base::Result<Outcome> assign(Connection& connection, Notifications& notifications, const Step& step,
-                             const WorkerId& worker) {
+base::Result<Outcome> claim(Connection& connection, Notifications& notifications, const Step& step,
+                            const WorkerId& worker) {
   const std::string id = step.id.to_string();
   ZKP_CHECK(Query(connection,
-                  "UPDATE tasks SET worker_id = ? "
-                  "WHERE id = ? AND attempt = ? AND status = 'assigned' AND worker_id = ''")
+                  "UPDATE tasks AS t SET status = 'assigned', worker_id = ?1, attempt = ?2, "
+                  "assigned_at = ?3 "
+                  "WHERE id = ?4 AND attempt = ?2 - 1 AND status = 'pending' AND " ZKP_IS_DUE("?3"))
                 .bind(worker.value)
-                .bind(id)
                 .bind(step.attempt.value)
+                .bind(step.now)
+                .bind(id)
                 .run());
   if (!connection.changed()) return is_assigned(connection, step, worker);
   ZKP_CHECK(Query(connection,
@@ -339,7 +311,7 @@ base::Result<Outcome> release(Connection& connection, Notifications& notificatio
                   "assigned_at = NULL, started_at = NULL "
                   "WHERE id = ? AND attempt = ? AND status IN ('assigned', 'running')")
                 .bind(release.not_before)
-                .bind(release.failure ? 1 : 0)
+                .bind(release.counts() ? 1 : 0)
                 .bind(release.memory_floor_bytes)
                 .bind(id)
                 .bind(step.attempt.value)

@@ -19,9 +19,6 @@ base::Status take_leadership(Connection& connection, Term term);
 // failed_precondition if a newer term has taken over. Every operation of the leader calls it first.
 base::Status fence(Connection& connection, Term term);
 
-base::Result<std::vector<ClaimedTask>> claim(Connection& connection, Notifications& notifications,
-                                             std::size_t limit, base::Time now);
-
 // The leader's term, the attempt and the time of a transition.
 struct Step {
   Term term;
@@ -29,8 +26,8 @@ struct Step {
   Attempt attempt;
   base::Time now;
 };
-base::Result<Outcome> assign(Connection& connection, Notifications& notifications, const Step& step,
-                             const WorkerId& worker);
+base::Result<Outcome> claim(Connection& connection, Notifications& notifications, const Step& step,
+                            const WorkerId& worker);
 base::Result<Outcome> start(Connection& connection, Notifications& notifications, const Step& step);
 base::Result<Outcome> complete(Connection& connection, Notifications& notifications,
                                const Step& step, const task::Proof& proof);

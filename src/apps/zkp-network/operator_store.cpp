@@ -1,0 +1,40 @@
+#include "apps/zkp-network/operator_store.h"
+
+#include <pwd.h>
+#include <unistd.h>
+
+#include <fmt/format.h>
+
+#include "apps/cluster/database.h"
+#include "apps/program/program.h"
+#include "network/store/sqlite/sqlite_store.h"
+
+namespace zkp::apps {
+
+void declare_store(CLI::App& command, StoreOptions& options) {
+  add_setting(
+      command, "database", options.database,
+      "PostgreSQL connection of a cluster. Put a password into PGPASSFILE or this setting's "
+      "environment variable, because other users can see command lines");
+  add_insecure_switch(command, options.insecure);
+  add_setting(command, "data-dir", options.data_dir, "Without --database: the folder of `zkp dev`");
+}
+
+base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptions& options,
+                                                                const Environment& environment) {
+  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
+  if (!options.database.empty()) {
+    ZKP_CHECK(check_database(options.database, options.insecure));
+    return open_database(options.database, environment.stop);
+  }
+  auto store = network::store::open_sqlite_store(options.data_dir);
+  if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
+  return network::store::open_used_sqlite_store(options.data_dir);  // by a running `zkp dev`
+}
+
+network::store::Author author() {
+  const passwd* const user = getpwuid(geteuid());
+  return {fmt::format("operator {}", user != nullptr ? user->pw_name : std::to_string(geteuid()))};
+}
+
+}  // namespace zkp::apps

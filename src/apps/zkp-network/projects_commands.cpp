@@ -1,0 +1,97 @@
+// zkp projects: how projects share the workers.
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "apps/command/network_commands.h"
+#include "apps/output/page.h"
+#include "apps/views/views.h"
+#include "apps/zkp-network/commands.h"
+#include "apps/zkp-network/operator_store.h"
+
+namespace zkp::apps {
+namespace {
+
+using network::task::Allowance;
+using Allowances = std::map<statement::ProjectId, Allowance>;
+
+struct ProjectsOptions : StoreOptions {
+  std::string project;
+  std::optional<std::uint64_t> weight, most_slots;
+  AnswerFormat format;
+};
+
+// A project exists if it has an API key or an allowance.
+base::Result<Allowances> read_projects(network::store::Store& store) {
+  ZKP_TRY(Allowances projects, store.allowances());
+  ZKP_TRY(const auto keys, store.api_keys(std::nullopt));
+  for (const auto& key : keys) projects.try_emplace(key.project);
+  projects.try_emplace(statement::kDefaultProject);
+  return projects;
+}
+
+void print_projects(const Allowances& projects, const AnswerFormat& format) {
+  Json answer{{"projects", Json::array()}};
+  for (const auto& [project, allowance] : projects) {
+    Json& json = answer["projects"].emplace_back(
+        Json{{"project", project.value}, {"weight", allowance.weight}});
+    if (allowance.most_slots > 0) json["most_slots"] = allowance.most_slots;
+  }
+  print_answer(format, answer, describe_projects);
+}
+
+base::Status list_projects(const ProjectsOptions& options, const Environment& environment) {
+  ZKP_TRY(const auto store, open_store(options, environment));
+  ZKP_TRY(const Allowances projects, read_projects(*store));
+  print_projects(projects, options.format);
+  return {};
+}
+
+base::Status set_project(const ProjectsOptions& options, const Environment& environment) {
+  ZKP_TRY(const auto project, statement::ProjectId::parse(options.project));
+  if (!options.weight && !options.most_slots) {
+    return base::Error{base::ErrorCode::invalid_argument, "want --weight or --most-slots"};
+  }
+  ZKP_TRY(const auto store, open_store(options, environment));
+  ZKP_TRY(Allowances projects, read_projects(*store));
+  if (!projects.contains(project)) {
+    fmt::print(stderr, "The project {} has no API key yet.\n", project.value);
+  }
+  const Allowance allowance{options.weight.value_or(projects[project].weight),
+                            options.most_slots.value_or(projects[project].most_slots)};
+  ZKP_TRY(const base::Time now, store->now());
+  ZKP_CHECK(store->set_allowance(project, allowance, author(), now));
+  print_projects({{project, allowance}}, options.format);
+  return {};
+}
+
+void declare_projects(CLI::App& command, ProjectsOptions& options) {
+  add_answer_format(command, options.format);
+  declare_store(command, options);
+}
+
+void declare_allowance(CLI::App& command, ProjectsOptions& options) {
+  command.add_option("project", options.project, "Its name")->required();
+  command
+      .add_option("--weight", options.weight,
+                  "Busy projects get worker time in proportion to their weights. At first 1")
+      ->check(CLI::Range(1, 1'000'000));
+  command
+      .add_option("--most-slots", options.most_slots,
+                  "How many of its tasks may run at the same time. At first 0: no limit")
+      ->check(CLI::Range(0, 1'000'000));
+  declare_projects(command, options);
+}
+
+}  // namespace
+
+void add_projects_commands(CLI::App& app, Chosen& chosen) {
+  CLI::App* group = add_command_group(app, kProjectsCommand.name, kProjectsCommand.description);
+  add_command<ProjectsOptions>(*group, chosen, "list",
+                               "List the projects with their weights and limits", declare_projects,
+                               list_projects);
+  add_command<ProjectsOptions>(*group, chosen, "set", "Change a project's weight or limit",
+                               declare_allowance, set_project);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,17 @@
+#include <cstdint>
+
+#include "network/store/postgres/servers.h"
+
+// Whatever a password in a URL contains, no error repeats it.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string text(data, data + size);
+  (void)zkp::network::store::servers_of(text);
+  const auto servers =
+      zkp::network::store::servers_of("postgresql://ann:hunter2" + text + "@db/zkp");
+  if (!servers.ok()) {
+    ZKP_ASSERT(servers.error().message.find("hunter2") == std::string::npos);
+  } else {
+    ZKP_ASSERT(!servers->each.empty());
+  }
+  return 0;
+}

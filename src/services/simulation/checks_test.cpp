@@ -1,0 +1,140 @@
+#include "services/simulation/simulation.h"
+
+// The numbers are those of the list in simulation.h.
+namespace zkp::services::simulation {
+namespace {
+
+using task::Status;
+
+// How long something may be wrong while a leader is able to act.
+constexpr auto kToNotice = 2s;  // that a lease has ended, and to tell the store
+constexpr auto kToFindAttempts = network::scheduler::Options{}.compare;
+constexpr auto kWithoutAnEnd = 10min;  // longer than any back-off
+
+}  // namespace
+
+void Simulation::run_until_all_ended() {  // 1
+  std::size_t ended = 0;
+  Schedule::Moment since = schedule_.now();
+  while (violation_.empty() && promises_.ended.size() < promises_.accepted.size()) {
+    if (std::exchange(ended, promises_.ended.size()) != promises_.ended.size())
+      since = schedule_.now();
+    if (schedule_.now() - since > kWithoutAnEnd) {
+      violate(fmt::format("{} tasks do not end", promises_.accepted.size() - ended));
+    }
+    schedule_.run_for(500ms);
+    check();
+  }
+}
+
+void Simulation::check() {
+  const auto leader = find_leader();
+  if (!leader) {
+    unattended_.clear();
+    idle_since_.clear();
+    return;
+  }
+  check_attempts(*leader);
+  check_queue(*leader);
+}
+
+std::optional<Simulation::Leader> Simulation::find_leader() {
+  const auto machine = std::ranges::find(machines_, raft_.leader(), &Machine::id);
+  if (machine == machines_.end() || !machine->coordinator) return std::nullopt;
+  coordinator::ClusterState state = machine->coordinator->cluster();
+  if (!state.problem.empty() || state.raft.role != consensus::Role::leader) return std::nullopt;
+  if (std::exchange(leaders_term_, state.raft.term) != state.raft.term) {
+    leader_since_ = schedule_.now();
+  }
+  return Leader{std::move(state), leader_since_};
+}
+
+void Simulation::check_attempts(const Leader& leader) {  // 2
+  std::map<AttemptRef, Schedule::Moment> unattended;
+  const auto in_flight = store_->in_flight().value();
+  for (const task::Task& task : in_flight) {
+    const AttemptRef ref{task.id, task.attempt};
+    const bool attended = std::ranges::any_of(workers_, [&](const SimulatedWorker& worker) {
+      return worker.has(ref) || (worker.name() == task.worker.value && worker.is_receiving());
+    });
+    if (attended) continue;
+    const auto known = unattended_.find(ref);
+    const Schedule::Moment since = known == unattended_.end() ? schedule_.now() : known->second;
+    unattended[ref] = since;
+    if (schedule_.now() - std::max(since, leader.since) > kToFindAttempts + kToNotice) {
+      violate(fmt::format("no worker has {}#{}, which is {}", task.id.to_string(),
+                          task.attempt.value, name_of(task.status)));
+    }
+  }
+  unattended_ = std::move(unattended);
+}
+
+void Simulation::check_queue(const Leader& leader) {  // 3
+  for (const auto& view : leader.state.workers) {
+    const SimulatedWorker& worker =
+        *std::ranges::find(workers_, view.id.value, &SimulatedWorker::name);
+    const bool is_quarantined = view.health == network::scheduler::Health::quarantined;
+    if (is_quarantined && worker.traits().honest) violate(worker.name() + " is quarantined");  // 4
+    if (is_quarantined || worker.is_receiving() || !could_run_more(worker)) {
+      idle_since_.erase(worker.name());
+      continue;
+    }
+    const auto since = idle_since_.try_emplace(worker.name(), schedule_.now()).first->second;
+    if (schedule_.now() - std::max(since, leader.since) > kToNotice) {
+      violate(worker.name() + " idles beside a task that it could run");
+    }
+  }
+}
+
+bool Simulation::could_run_more(const SimulatedWorker& worker) const {
+  std::size_t slots = 0;
+  std::uint64_t bytes = 0;
+  std::map<statement::ProjectId, std::size_t> slots_of;
+  const auto in_flight = store_->in_flight().value();
+  for (const task::Task& task : in_flight) {
+    slots_of[task.project] += 1;
+    if (task.worker.value != worker.name()) continue;
+    slots += 1;
+    bytes += store_->find_circuit(task.statement.circuit)->memory_bytes;
+  }
+  if (slots >= SimulatedWorker::kSlots) return false;
+  bool could = false;
+  const auto heads = store_->queue_heads(1, store_time_.now()).value();
+  for (const task::QueuedTask& head : heads) {
+    const std::uint64_t limit = head.allowance.most_slots, most = worker.traits().memory_bytes;
+    if (!head.has_key || head.memory_bytes > most) continue;
+    if (limit != 0 && slots_of[head.task.project] >= limit) continue;
+    if (bytes + head.memory_bytes > most) return false;  // it may keep its memory for this one
+    could = true;
+  }
+  return could;
+}
+
+void Simulation::check_end(const task::Task& task) {
+  const auto attempts = store_->attempts_of(task.id).value();
+  const auto proofs = std::ranges::count(attempts, "completed", &task::AttemptRecord::outcome);
+  // A proof can come from an attempt that the backup does not have.
+  const bool has_its_proof = proofs == 1 || (proofs == 0 && was_restored_ && task.proof);
+  if (may_end_so(task) && (task.status == Status::completed ? has_its_proof : proofs == 0)) return;
+  violate(fmt::format("{} is {} after {} proofs and {} failures: {}", task.id.to_string(),
+                      name_of(task.status), proofs, task.failures,
+                      task.failure ? task.failure->message : ""));
+}
+
+bool Simulation::may_end_so(const task::Task& task) const {
+  switch (task.status) {
+    case Status::completed:
+      return true;
+    case Status::cancelled:
+      return promises_.cancelled.contains(task.id);
+    case Status::failed:
+      return task.failure->code == task::FailureCode::deadline_exceeded
+                 ? task.deadline_at <= task.finished_at
+                 : task.failure->code == task::FailureCode::attempts_exhausted &&
+                       task.failures + 1 == task.max_attempts;
+    default:
+      return false;
+  }
+}
+
+}  // namespace zkp::services::simulation
