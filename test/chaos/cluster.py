@@ -34,7 +34,7 @@ def start(node):
         try:
             return command("start", node)
         except ClusterError:
-            if node != "postgres" or time.monotonic() > until:
+            if not node.startswith("postgres") or time.monotonic() > until:
                 raise
 
 

@@ -4,6 +4,8 @@ import dataclasses
 import time
 
 import cluster
+import isolated
+import switch_over
 
 FAULTS = ("kill", "freeze", "stop")
 # What happens to the proxy between a coordinator and PostgreSQL: connections break, or calls hang.
@@ -24,20 +26,30 @@ class Fault:
         return f"{self.kind} {self.role}{f' {self.node}' if self.node not in ('', self.role) else ''}"
 
 
-def choose(random, cuts=False):
+def choose(random, cuts=False, standby=False):
     """The next fault; with `cuts`, it may be a cut between a coordinator and PostgreSQL. A frozen leader sleeps long enough
     for another to be elected."""
-    role = random.choice(ROLES)
-    kind = random.choice(FAULTS + (tuple(CUTS) if cuts and role in ("leader", "coordinator") else ()))
+    role = random.choice(ROLES + (("primary",) * 2 if standby else ()))
+    coordinates = role in ("leader", "coordinator")
+    kinds = FAULTS + (tuple(CUTS) if cuts and coordinates else ())
+    if standby and isolated.AVAILABLE and role != "api-gateway":
+        kinds += ("fill", "partition") if coordinates else ("fill",)
+    kind = random.choice(switch_over.KINDS if role == "primary" else kinds)
     nodes = {"leader": ("",), "coordinator": cluster.COORDINATORS, "worker": cluster.WORKERS}
+    if standby:
+        nodes["postgres"] = sorted(switch_over.SERVERS)
     node = random.choice(nodes.get(role, (role,)))
-    return Fault(role, node, kind, random.uniform(2, 5) if kind == "freeze" else random.uniform(0.2, 3))
+    return Fault(role, node, kind, random.uniform(2, 5) if kind in ("freeze", "fill") else random.uniform(0.2, 3))
 
 
 def strike(kind, node):
     """Does it."""
     if kind == "stop":
         cluster.command("stop", node)
+    elif kind == "partition":
+        isolated.partition(node, "add")
+    elif kind == "fill":
+        isolated.set_disk(node, is_full=True)
     elif kind in CUTS:
         strike(CUTS[kind], f"proxy-{node}")
     else:
@@ -48,6 +60,11 @@ def cure(kind, node):
     """Undoes it."""
     if kind in CUTS:
         cure(CUTS[kind], f"proxy-{node}")
+    elif kind == "partition":
+        isolated.partition(node, "del")
+    elif kind == "fill":
+        isolated.set_disk(node, is_full=False)
+        cluster.wait_until(60, f"{node} runs", lambda: not cluster.start(node) and cluster.is_ready())  # it may have ended
     elif kind == "freeze":
         cluster.command("kill", node, "CONT")
     else:
@@ -56,6 +73,8 @@ def cure(kind, node):
 
 def carry_out(fault):
     """Does it, waits, undoes it, and waits until the cluster is well. What happened, in words."""
+    if fault.role == "primary":
+        return switch_over.carry_out(fault.kind, fault.seconds)
     led = cluster.leader()
     node = fault.node or led
     if node is None:
@@ -65,7 +84,7 @@ def carry_out(fault):
     begin = time.monotonic()
     strike(fault.kind, node)
     try:
-        if node == led:
+        if node == led and fault.kind != "fill":
             taken = cluster.wait_until(10, f"another coordinator than {node} assigns tasks", lambda: cluster.number(
                 f"SELECT count(*) FROM attempts WHERE term > {term}"))
             words.append(f"another one assigns after {taken:.2f} s")

@@ -1,0 +1,26 @@
+"""Faults of the network and of disks. They need the namespaces that `scripts/ci chaos` makes as root."""
+
+import os
+import shutil
+import subprocess
+
+import cluster
+
+AVAILABLE = "CHAOS_DISK_SIZE" in os.environ
+
+
+def partition(coordinator, action):
+    """Nobody reaches the coordinator, but it still reaches the others. `action`: add or del."""
+    index = cluster.COORDINATORS.index(coordinator)
+    for port in (7000 + index, 9090 + index):
+        subprocess.run(["ip", "rule", action, "priority", "1", "dport", str(port), "blackhole"], check=True)
+
+
+def set_disk(node, is_full):
+    folder = os.path.join(os.environ["ZKP_CLUSTER_DIR"], node)
+
+    def resize():  # fails if the node has just written more
+        size = max(shutil.disk_usage(folder).used, 1) if is_full else os.environ["CHAOS_DISK_SIZE"]
+        return subprocess.run(["mount", "-o", f"remount,size={size}", folder], capture_output=True, check=False).returncode == 0
+
+    cluster.wait_until(10, f"the disk of {node} has its size", resize)
