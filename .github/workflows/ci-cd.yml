@@ -55,8 +55,10 @@ jobs:
             groups: dashboard
             run: scripts/ci unit release && scripts/ci clients && scripts/ci dashboard && scripts/ci guides
           - name: cluster
-            groups: deployments
-            run: scripts/ci circuits && scripts/ci deployments && scripts/ci monitoring && scripts/ci upgrade
+            groups: deployments operations
+            run: >-
+              scripts/ci circuits && scripts/ci operations && scripts/ci deployments &&
+              scripts/ci monitoring && scripts/ci upgrade
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz

@@ -1,0 +1,162 @@
+"""A cluster for each test, and what operators and clients do with it."""
+
+import contextlib
+import functools
+import json
+import os
+import shutil
+import socket
+import struct
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+
+from networks import COORDINATORS, TOP, Api, Cluster, Service, attempt, program, run, wait_until
+
+TREE = TOP / "build/releases" / os.environ["RELEASE"] if os.environ.get("RELEASE") else TOP
+ZKP = program("zkp", TREE)
+TINY = {"circuit_type": "test", "public_inputs": ["1"]}
+AS_POSTGRES = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"] if os.geteuid() == 0 else []
+FILES = tempfile.TemporaryDirectory()
+
+
+def vote(rounds=1, name="vote", **options):
+    """A task. Many rounds keep a worker busy."""
+    return {"circuit_type": name, "inputs": {"a": "2", "b": "3", "rounds": str(rounds)}, "options": options}
+
+
+@functools.cache
+def compiled():
+    work = Path(FILES.name)
+    shutil.copy(TOP / "test/releases/vote.circom", work)
+    run("node", TOP / "test/interop/node_modules/circom2/cli.js", "vote.circom", "--r1cs", "--wasm", cwd=work)
+    return work
+
+
+@functools.cache
+def circuit_files(key):
+    """The arguments of `zkp circuit add`. Each name has another key."""
+    work = compiled()
+    run(ZKP, "groth16", "setup", work / "vote.r1cs", work / f"{key}.zkey")
+    return ["--wasm", work / "vote_js/vote.wasm", "--zkey", work / f"{key}.zkey"]
+
+
+@functools.cache
+def large_witness():
+    """4.8 MB. Most of it is a third section, which readers ignore."""
+    work = compiled()
+    (work / "input.json").write_text(json.dumps(vote()["inputs"]))
+    run(ZKP, "wtns", "calculate", "vote_js/vote.wasm", "input.json", "large.wtns", cwd=work)
+    witness = bytearray((work / "large.wtns").read_bytes())
+    witness[8] = 3
+    (work / "large.wtns").write_bytes(witness + struct.pack("<IQ", 3, 4_800_000) + bytes(4_800_000))
+    return work / "large.wtns"
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+@contextlib.contextmanager
+def relay(connect, pause=lambda _bytes: None):
+    """Listens on a port, and passes each client on to connect(client). Calls `pause` after each piece."""
+
+    def copy(source, target):
+        with contextlib.suppress(OSError):
+            while piece := source.recv(16384):
+                target.sendall(piece)
+                pause(len(piece))
+        with contextlib.suppress(OSError):
+            target.shutdown(socket.SHUT_RDWR)
+        source.close()
+
+    def accept():
+        with contextlib.suppress(OSError):
+            while True:
+                client = listener.accept()[0]
+                server = connect(client)
+                for way in ((client, server), (server, client)):
+                    threading.Thread(target=copy, args=way, daemon=True).start()
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        threading.Thread(target=accept, daemon=True).start()
+        yield listener.getsockname()[1]
+        listener.shutdown(socket.SHUT_RDWR)
+
+
+class Operated(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/var/tmp")))
+        self.folder.chmod(0o755)
+        settings = {"ZKP_BIN_DIR": str(ZKP.parent), "ZKP_IDLE_GRACE_MS": "0"}
+        self.cluster = self.enterContext(Cluster(self.folder / "cluster", settings=settings))
+
+    def up(self, **settings):
+        self.cluster.settings.update(settings)
+        self.cluster("up")
+        self.api = self.cluster.api()
+
+    def each(self, command, *nodes):
+        for node in nodes:
+            self.cluster(command, node)
+
+    def sql(self, statements, server="postgres"):
+        return self.cluster.sql(statements, f"user=postgres host={self.cluster.folder / server}")
+
+    def operator(self, *command):
+        return run(ZKP, *command, "--database", self.cluster.database).strip()
+
+    def project(self, name):
+        return Api(self.api.url, self.operator("keys", "create", "--project", name, "--role", "admin", "--most-pending", "0"))
+
+    def zkp(self, api, *command, **settings):
+        return attempt(ZKP, *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key, **settings})
+
+    def register(self, api, name="vote", key="first"):
+        added = self.zkp(api, "circuit", "add", name, *circuit_files(key))
+        self.assertEqual(added.returncode, 0, added.stderr)
+
+    def post(self, task=TINY, key=""):
+        status, text = self.api.send("POST", "/api/v1/proof", json.dumps(task).encode(), {"Idempotency-Key": key} if key else {})
+        return status, json.loads(text)
+
+    def accepted(self, task=TINY, key=""):
+        """Repeats a submission while it gets 503."""
+        return wait_until("a task is accepted", lambda: self.post(task, key)[1].get("task_id"))
+
+    def completes(self, task, api=None):
+        api = api or self.api
+        wait_until("the gateway answers", lambda: api.send("GET", f"/api/v1/proof/{task}")[0] != 503)
+        result = api.result_of(task)
+        self.assertEqual(result["status"], "completed", result)
+        return result
+
+    def waits_for(self, task, code):
+        def says_so():
+            found = self.api.get(f"/api/v1/proof/{task}")
+            self.assertNotIn("error", found)
+            return found.get("waiting", {}).get("code") == code and found
+
+        return wait_until(f"the task waits with {code}", says_so)
+
+    def leader(self):
+        return wait_until("somebody leads", lambda: self.api.get("/api/v1/cluster")["leader_id"])
+
+    def port_of_leader(self):
+        return 9090 + COORDINATORS.index(self.leader())
+
+    def worker(self, *arguments, port=None, before=(), **settings):
+        """Starts worker-1, which the cluster must have stopped."""
+        coordinators = ",".join(f"127.0.0.1:{each}" for each in ([port] if port else range(9090, 9093)))
+        command = [*before, program("zkp-worker", TREE), "--id", "worker-1", "--coordinators", coordinators, *arguments]
+        command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--data-dir", self.folder / "worker"]
+        return self.enterContext(Service(self.folder / "worker.log", *command, settings=settings))
+
+    def certificate(self, name):
+        """Self-signed."""
+        files = self.folder / "proofs.crt", self.folder / "proofs.key"
+        request = f"req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN={name} -days 1"
+        run("openssl", *request.split(), "-addext", f"subjectAltName=DNS:{name},DNS:localhost", "-out", files[0], "-keyout", files[1])
+        return files

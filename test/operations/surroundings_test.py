@@ -1,0 +1,135 @@
+"""nginx, HTTP proxies, containers and revoked keys."""
+
+import http.client
+import os
+import socket
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+
+from networks import TOP, Api, Service, attempt, wait_until
+from operated import TINY, ZKP, Operated, large_witness, listens, relay
+
+DEFAULTS = "server { listen 127.0.0.1:8443; location / { proxy_pass http://127.0.0.1:8080; } }"
+SUBMIT = ["proof", "submit", "test", "--public", "1", "--wait"]
+
+
+def open_events(port, api, task):
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+    connection.request("GET", f"/api/v1/proof/{task}/events", headers={"Authorization": f"Bearer {api.key}", "Connection": "close"})
+    return connection.getresponse()
+
+
+class Nginx(Operated):
+    def setUp(self):
+        super().setUp()
+        self.up(ZKP_PUBLIC_URL="https://proofs.example")
+        self.large = ["proof", "submit", "vote", "--witness", large_witness()]
+
+    def nginx(self, site):
+        folders = "".join(f"{kind}_temp_path {self.folder}/{kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        file = self.folder / "nginx.conf"
+        main = f"daemon off; master_process off; pid {self.folder}/pid; error_log stderr warn; events {{}}"
+        file.write_text(f"{main} http {{ access_log off; {folders}\n{site} }}")
+        server = self.enterContext(Service(self.folder / "nginx.log", "nginx", "-e", "stderr", "-c", file))
+        wait_until("nginx listens", lambda: listens(8443) or server.process.poll() is not None)
+        return server
+
+    def as_documented(self):
+        self.trust = {"SSL_CERT_FILE": self.certificate("proofs.example")[0]}
+        site = (TOP / "deployments/nginx/zkp.conf").read_text()
+        return self.nginx(site.replace("listen 443", "listen 127.0.0.1:8443").replace("/etc/nginx", str(self.folder)))
+
+    def test_the_documented_site_takes_uploads_below_a_path_and_stores_none(self):
+        server = self.as_documented()
+        self.register(self.api)
+        for url in ("https://localhost:8443", "https://localhost:8443/prover/"):
+            proved = self.zkp(Api(url, self.api.key), *self.large, "--output", self.folder, **self.trust)
+            self.assertEqual(proved.returncode, 0, proved.stderr)
+        self.assertNotIn("temporary file", server.log.read_text())
+
+    def test_with_its_defaults_events_arrive_and_413_is_explained(self):
+        self.nginx(DEFAULTS)
+        self.each("stop", "worker-1", "worker-2")
+        with open_events(8443, self.api, self.api.submit(TINY)) as events:
+            self.assertEqual(events.readline(), b"event: status\n")
+        self.register(self.api)
+        refused = self.zkp(Api("http://127.0.0.1:8443", self.api.key), *self.large)
+        self.assertIn("client_max_body_size", refused.stderr)
+
+    def test_zkp_repeats_a_request_after_502(self):
+        server = self.nginx(DEFAULTS)
+        self.each("stop", "api-gateway", "listener")
+        with ThreadPoolExecutor() as pool:
+            proved = pool.submit(self.zkp, Api("http://127.0.0.1:8443", self.api.key), *SUBMIT)
+            server.says("Connection refused")
+            self.cluster("start", "api-gateway")
+            self.assertEqual(proved.result().returncode, 0, proved.result().stderr)
+
+    def test_zkp_uses_https_proxy_but_not_for_this_machine(self):
+        self.as_documented()
+        asked = set()
+
+        def tunnel(client):
+            asked.add(client.recv(4096).split(b" HTTP/")[0])
+            client.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+            return socket.create_connection(("127.0.0.1", 8443))
+
+        proxy = f"http://127.0.0.1:{self.enterContext(relay(tunnel))}"
+        for url in ("https://proofs.example", self.api.url):
+            proved = self.zkp(Api(url, self.api.key), *SUBMIT, https_proxy=proxy, http_proxy=proxy, no_proxy="", NO_PROXY="", **self.trust)
+            self.assertEqual(proved.returncode, 0, proved.stderr)
+        self.assertEqual(asked, {b"CONNECT proofs.example:443"})
+
+
+class Machines(Operated):
+    def setUp(self):
+        super().setUp()
+        self.up()
+        self.each("stop", "worker-1", "worker-2")
+
+    def joins(self, **how):
+        worker = self.worker(port=self.port_of_leader(), **how)
+        said = worker.says("registration successful|(?s:no connection to a leader.*){5}")
+        self.assertEqual(said and said[0], "registration successful", worker.log.read_text()[-500:])
+        return next(found for found in self.api.get("/api/v1/cluster")["workers"] if found["id"] == "worker-1")
+
+    def after_mounting(self, commands):
+        namespace = ["unshare", "--map-root-user", "--mount"]
+        if attempt(*namespace, "true").returncode != 0:
+            self.skipTest("this user cannot make namespaces")
+        return [*namespace, "sh", "-ec", f'{commands}; exec "$@"', "-"]
+
+    def test_a_worker_keeps_to_its_cpu_affinity(self):
+        self.assertEqual(self.joins(before=["taskset", "-c", str(min(os.sched_getaffinity(0)))])["slots"], 1)
+
+    def test_a_worker_keeps_to_the_limits_of_its_container(self):
+        limits = "mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup; echo 50000 100000 >cpu.max; echo 536870912 >memory.max"
+        worker = self.joins(before=self.after_mounting(limits))
+        self.assertEqual((worker["slots"], worker["memory_bytes"]), (1, 512 << 20))
+
+    def test_a_worker_ignores_https_proxy(self):
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            self.joins(https_proxy=f"http://127.0.0.1:{closed.getsockname()[1]}", no_proxy="")
+
+    def test_a_worker_needs_no_public_cas(self):
+        self.joins(before=self.after_mounting("mount -t tmpfs none /etc/ssl/certs; mount -t tmpfs none /usr/share"))
+        self.completes(self.accepted())
+
+    def test_a_revoked_key_gets_no_proof_on_its_open_requests(self):
+        shop = self.project("shop")
+        task = shop.submit(TINY)
+        with ThreadPoolExecutor() as pool, open_events(8080, shop, task) as events:
+            poll = pool.submit(shop.send, "GET", f"/api/v1/proof/{task}?wait=60s")
+            self.operator("keys", "revoke", shop.key.split("_")[1])
+            wait_until("the key is refused", lambda: shop.send("GET", "/api/v1/proof")[0] == 401)
+            self.cluster("start", "worker-1")
+            self.assertNotIn(b"pi_a", events.read())
+            self.assertNotIn("pi_a", poll.result()[1])
+
+
+class Start(Operated):
+    def test_commands_for_files_do_not_load_libcurl(self):
+        loaded = subprocess.run([ZKP, "groth16", "verify"], env={"LD_DEBUG": "files"}, capture_output=True, text=True, check=False).stderr
+        self.assertIn("libcrypto", loaded)
+        self.assertNotIn("libcurl", loaded)
