@@ -24,6 +24,9 @@ navigation:
     kubernetes: docs/guides/kubernetes.md
     certificates: docs/guides/certificates.md
     api-keys: docs/guides/api-keys.md
+    projects: docs/guides/projects.md
+    standby: docs/guides/standby.md
+    reverse-proxy: docs/guides/reverse-proxy.md
     operations: docs/guides/operations.md
     sizing: docs/guides/sizing.md
     upgrade: docs/guides/upgrade.md
@@ -32,6 +35,7 @@ navigation:
     coordinators: docs/guides/coordinators.md
   How it works:
     architecture: docs/ARCHITECTURE.md
+    failures: docs/FAILURES.md
     raft: docs/RAFT_INTEGRATION_GUIDE.md
     security: docs/SECURITY.md
     private-proving-protocol: docs/PRIVATE_PROVING.md
