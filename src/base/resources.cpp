@@ -46,8 +46,9 @@ Resources within_cgroups(Resources machine, const std::filesystem::path& root) {
   std::string number, controllers, group;  // "4:cpu,cpuacct:/docker/ID", or "0::/zkp.service"
   while (std::getline(groups, number, ':') && std::getline(groups, controllers, ':') &&
          std::getline(groups, group)) {
-    if (!controllers.empty() && !controllers.starts_with("cpu") && controllers != "memory")
+    if (!controllers.empty() && !controllers.starts_with("cpu") && controllers != "memory") {
       continue;
+    }
     // In a container, the top can be the process's own group, whatever its name is.
     std::filesystem::path folder = root / "sys/fs/cgroup" / controllers;
     apply_cgroup(folder, machine);

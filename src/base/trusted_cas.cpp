@@ -1,7 +1,7 @@
 #include "base/trusted_cas.h"
 
 #include <cstdlib>
-#include <unistd.h>
+#include <fstream>
 
 #include <openssl/x509.h>
 
@@ -12,7 +12,7 @@ TrustedCas trusted_cas() {
   const char* const folder = std::getenv(X509_get_default_cert_dir_env());
   TrustedCas cas{.file = file != nullptr ? file : X509_get_default_cert_file(),
                  .folder = folder != nullptr ? folder : X509_get_default_cert_dir()};
-  if (file == nullptr && ::access(cas.file.c_str(), R_OK) != 0) {
+  if (file == nullptr && !std::ifstream(cas.file).is_open()) {
     cas.file = cas.folder + "/ca-certificates.crt";
   }
   return cas;

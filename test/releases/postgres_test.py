@@ -114,6 +114,7 @@ class Postgres(FixtureTest):
         # An administrator converts it, in a schema of its own. Then it is like a new one, with the same owner and grants.
         cluster.sql('DROP VIEW report; CREATE ROLE "A reader"; CREATE DATABASE new OWNER zkp_user', "user=postgres")
         run(*convert, f"{cluster.database} dbname=new")
+        cluster.sql('GRANT SELECT ON allowances, origin, queued_counts, queued_tasks TO "A reader"', "dbname=new")  # like tasks
         for name in ("zkp_network", "new"):
             changes = f"""GRANT SELECT ON tasks TO "A reader"; CREATE TABLE other AS SELECT 7 AS number;
                 ALTER SCHEMA public RENAME TO "Proofs"; CREATE SCHEMA public;

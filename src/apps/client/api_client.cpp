@@ -42,8 +42,9 @@ ErrorCode code_of(long status) {
 // For a status that is not from a gateway.
 const char* advice_after(long status) {
   if (status < 400) return "It redirects: put the final address into --url, perhaps with https://";
-  if (status == 413)
+  if (status == 413) {
     return "A proxy limits the size of requests; in nginx, raise client_max_body_size";
+  }
   if (status == 502 || status == 504) return "A proxy gets no answer from the gateway";
   return "`zkp doctor` says more";
 }

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <cstring>
 #include <deque>
+#include <fstream>
 #include <memory>
 #include <unistd.h>
 
@@ -137,18 +138,20 @@ class Exchange {
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
     if (server_.is_this_machine) set(CURLOPT_PROXY, "");
     const base::TrustedCas cas = base::trusted_cas();
-    const char* const file = ::access(cas.file.c_str(), R_OK) == 0 ? cas.file.c_str() : nullptr;
+    const char* const file = std::ifstream(cas.file).is_open() ? cas.file.c_str() : nullptr;
     for (const auto option : {CURLOPT_CAINFO, CURLOPT_PROXY_CAINFO}) set(option, file);
-    for (const auto option : {CURLOPT_CAPATH, CURLOPT_PROXY_CAPATH})
+    for (const auto option : {CURLOPT_CAPATH, CURLOPT_PROXY_CAPATH}) {
       set(option, cas.folder.c_str());
+    }
   }
 
   void set_request() {
     add_header("Accept: application/json");
     add_header("User-Agent: zkp/" + version());
     if (!server_.key.empty()) add_header("Authorization: Bearer " + server_.key);
-    if (!request_.idempotency_key.empty())
+    if (!request_.idempotency_key.empty()) {
       add_header("Idempotency-Key: " + request_.idempotency_key);
+    }
     if (!request_.parts.empty()) {
       set_parts();
     } else if (request_.method != "GET") {
@@ -178,8 +181,9 @@ class Exchange {
   static std::size_t receive(const char* data, std::size_t /*one*/, std::size_t size, void* self) {
     auto& exchange = *static_cast<Exchange*>(self);
     std::string& body = exchange.response_.body;
-    if (body.empty() && exchange.request_.facts != nullptr)
+    if (body.empty() && exchange.request_.facts != nullptr) {
       *exchange.request_.facts = exchange.facts();
+    }
     body.append(data, size);
     exchange.progressed_at_ = steady_clock::now();
     return body.size() <= kMostAnswerBytes ? size : 0;

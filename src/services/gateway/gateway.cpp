@@ -276,8 +276,8 @@ class HttpGateway final : public Gateway {
     if (!store.ok()) {
       return unavailable("the database cannot be used", store.error().message,
                          "Check that it and its synchronous standby run, that the gateway can "
-                         "reach it, and that its disk is "
-                         "not full. The gateway's log has the details");
+                         "reach it, and that its disk is not full. "
+                         "The gateway's log has the details");
     }
     const ClusterState state = ports_.cluster.cluster();
     if (state.leader_id.empty()) {

@@ -32,8 +32,8 @@ class Gateway {
     std::string listen = "127.0.0.1:8080";  // HOST:PORT, with an IPv6 host in brackets; port 0: any
     std::optional<int> listen_socket;       // replaces `listen`; see network::http::Server
     std::optional<network::http::CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
-    std::chrono::milliseconds idle_timeout{
-        620'000};  // load balancers keep connections for up to 600 s
+    // Load balancers keep connections for up to 600 s.
+    std::chrono::milliseconds idle_timeout{620'000};
     // During stop(), idle connections stay open for this time, because a request can be on its way.
     std::chrono::milliseconds idle_grace{0};
     // The gateway's URLs for clients. Not needed for IP addresses and localhost. See

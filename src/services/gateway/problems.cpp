@@ -159,8 +159,7 @@ void check_memory(const NetworkState& state, Problems& problems) {
   problems.push_back(
       {"task_needs_more_memory", Severity::error,
        fmt::format("A waiting task needs more memory than any connected worker has: the proof "
-                   "needs {}, and the largest "
-                   "worker, {}, has {}.",
+                   "needs {}, and the largest worker, {}, has {}.",
                    size_text(state.wanted_memory_bytes), largest->id, size_text(most)),
        fmt::format(
            "Start a worker on a machine with more than {} of memory. A worker uses as much as "

@@ -17,8 +17,9 @@ void Simulation::run_until_all_ended() {  // 1
   std::size_t ended = 0;
   Schedule::Moment since = schedule_.now();
   while (violation_.empty() && promises_.ended.size() < promises_.accepted.size()) {
-    if (std::exchange(ended, promises_.ended.size()) != promises_.ended.size())
+    if (std::exchange(ended, promises_.ended.size()) != promises_.ended.size()) {
       since = schedule_.now();
+    }
     if (schedule_.now() - since > kWithoutAnEnd) {
       violate(fmt::format("{} tasks do not end", promises_.accepted.size() - ended));
     }

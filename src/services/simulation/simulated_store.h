@@ -41,8 +41,9 @@ class Connection final : public store::FaultyStore {
                                                  store::Attempt attempt,
                                                  const store::WorkerId& worker,
                                                  base::Time now) override {
-    if (!schedule_.chance(faults_.late_claim))
+    if (!schedule_.chance(faults_.late_claim)) {
       return FaultyStore::claim(term, id, attempt, worker, now);
+    }
     schedule_.after(schedule_.draw(10ms, 3s), [=, this] {
       const auto inputs = store_.claim(term, id, attempt, worker, now);
       schedule_.note("late claim of {}: {}", id.to_string(), inputs.ok() && inputs->has_value());

@@ -186,8 +186,9 @@ class SimulatedWorker {
     auto made = prover_.prove({statement, open_inputs}, get_key, {});
     if (!made.ok()) return world_.violate("a task came with the files of another circuit");
     task::Proof proof = *std::move(made);
-    if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof))
+    if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
+    }
     feed(worker::AttemptEnded{ref, std::move(proof)});
   }
   void carry_out(worker::ForgetAttempt& e) { assignments_.erase(e.ref); }

@@ -310,8 +310,9 @@ void Simulation::run_without_faults() {
 void Simulation::run_behind_a_backlog() {
   constexpr auto kToHear = 50ms;
   std::vector<task::TaskId> backlog;
-  for (int i = 0; i < 16; ++i)
+  for (int i = 0; i < 16; ++i) {
     backlog.push_back(submit({{"backlog"}, i % 4 == 0 ? "large" : "small"}));
+  }
   schedule_.run_for(schedule_.draw(0us, 1s));
   const task::TaskId id = submit({{"new"}, "small"});
   run_until_all_ended();

@@ -29,10 +29,9 @@ constexpr Statement kRevokeApiKey{
 constexpr Statement kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
 constexpr Statement kSetAllowance{
     "set_allowance",
-    "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) ON CONFLICT (project) DO "
-    "UPDATE "
-    "SET weight = $2, most_slots = $3 WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING "
-    "project) "
+    "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
+    "ON CONFLICT (project) DO UPDATE SET weight = $2, most_slots = $3 "
+    "WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING project) "
     "INSERT INTO audit_log (at, author, project, change) "
     "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
 constexpr Statement kAuditLog{
@@ -105,7 +104,8 @@ base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connect
   ZKP_TRY(const Rows rows, connection.query(kAllowances));
   std::map<statement::ProjectId, task::Allowance> all;
   for (int row = 0; row < rows.count(); ++row) {
-    all[{rows.text(row, 0)}] = {rows.unsigned_number(row, 1), rows.unsigned_number(row, 2)};
+    all[statement::ProjectId{rows.text(row, 0)}] = {rows.unsigned_number(row, 1),
+                                                    rows.unsigned_number(row, 2)};
   }
   return all;
 }

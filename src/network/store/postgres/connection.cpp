@@ -79,8 +79,9 @@ Error error_of(const PGresult* result) {
   const std::string_view state = field(result, PG_DIAG_SQLSTATE);
   const char* message = field(result, PG_DIAG_MESSAGE_PRIMARY);
   if (state == kFenced) return {ErrorCode::failed_precondition, message};
-  if (state == "42P05" || state == "26000")
+  if (state == "42P05" || state == "26000") {
     return sessions_are_shared();  // prepared twice, or never
+  }
   const auto* const known =
       std::ranges::find_if(kCodes, [&](const auto& code) { return state.starts_with(code.first); });
   const ErrorCode code = known == kCodes.end() ? ErrorCode::internal : known->second;
@@ -206,8 +207,9 @@ base::Result<Rows> Connection::query(const Statement& statement, const Params& p
   const bool was_read_only = reports_read_only(handle_.get());
   Outcome outcome = run(steps, false, steady_clock::now() + call_timeout_);
   if (outcome.error) return *std::move(outcome.error);
-  if (reports_read_only(handle_.get()) && !was_read_only)
+  if (reports_read_only(handle_.get()) && !was_read_only) {
     return give_up("the server has become read-only");
+  }
   return std::move(outcome.rows.front());
 }
 

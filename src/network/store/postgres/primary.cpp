@@ -87,7 +87,10 @@ void Primary::watch(std::size_t index, const std::stop_token& stop) {
     const bool is_new = connection == nullptr;
     if (is_new) {
       auto opened = Connection::open(quick, settings);
-      if (opened.ok()) (connection = *std::move(opened))->break_on(stop);
+      if (opened.ok()) {
+        connection = *std::move(opened);
+        connection->break_on(stop);
+      }
     }
     if (!ask(index, connection.get(), is_new) || asked % kQuestionsOfAConnection == 0) {
       connection.reset();

@@ -53,8 +53,9 @@ PostgresSettings settings_in(PQconninfoOption* list) {
 base::Result<PostgresSettings> written_in(const std::string& connection) {
   if (connection.find_first_of("=:@") == std::string::npos) return PostgresSettings();  // a name
   PQconninfoOption* const parsed = PQconninfoParse(connection.c_str(), nullptr);
-  if (parsed == nullptr)
+  if (parsed == nullptr) {
     return malformed("the connection string is malformed, or has an unknown keyword");
+  }
   PostgresSettings written = settings_in(parsed);
   if (connection.starts_with("postgres")) {
     // An @ or / in the password ends it early, and libpq takes the rest for the host or the database.

@@ -90,7 +90,7 @@ base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connect
   while (true) {
     ZKP_TRY(const bool there, query.next());
     if (!there) return all;
-    all[{query.text(0)}] = {query.count(1), query.count(2)};
+    all[statement::ProjectId{query.text(0)}] = {query.count(1), query.count(2)};
   }
 }
 

@@ -229,8 +229,8 @@ base::Result<Outcome> claim(Connection& connection, Notifications& notifications
   const std::string id = step.id.to_string();
   ZKP_CHECK(Query(connection,
                   "UPDATE tasks AS t SET status = 'assigned', worker_id = ?1, attempt = ?2, "
-                  "assigned_at = ?3 "
-                  "WHERE id = ?4 AND attempt = ?2 - 1 AND status = 'pending' AND " ZKP_IS_DUE("?3"))
+                  "assigned_at = ?3 WHERE id = ?4 AND attempt = ?2 - 1 "
+                  "AND status = 'pending' AND " ZKP_IS_DUE("?3"))
                 .bind(worker.value)
                 .bind(step.attempt.value)
                 .bind(step.now)
