@@ -1,6 +1,8 @@
 """Workers of different sizes, slow links, and projects that compete."""
 
 import json
+import resource
+import select
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -93,6 +95,31 @@ class Projects(Operated):
         self.completes(self.shop.submit(TINY), self.shop)
         self.assertEqual(self.sql("SELECT sum(attempt) FROM tasks WHERE project = 'batch'"), "1")
         self.assertIn("limit of slots is 1", self.batch.get(f"/api/v1/proof/{tasks[-1]}")["waiting"]["message"])
+
+    def open_many(self, target, keys, answers):
+        """Sends a GET with each key on a connection of its own, and waits until so many have an answer."""
+        most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        if most_files < 2 * len(keys):
+            self.skipTest("this user cannot open enough files")
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
+        answered = select.poll()
+        for key in keys:
+            client = self.enterContext(socket.create_connection(("127.0.0.1", 8080)))
+            client.sendall(f"GET {target} HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {key}\r\n\r\n".encode())
+            answered.register(client, select.POLLIN)
+        wait_until("the gateway has answered", lambda: len(answered.poll(0)) >= answers)
+
+    def test_long_polls_of_one_project_leave_connections_to_the_others(self):
+        task = self.batch.submit(vote(ENDLESS))
+        self.open_many(f"/api/v1/proof/{task}?wait=60s", [self.batch.key] * 5000, answers=800)  # the refused ones
+        self.completes(self.shop.submit(TINY), self.shop)
+
+    def test_event_streams_of_one_project_leave_streams_to_the_others(self):
+        task = self.batch.submit(vote(ENDLESS))
+        keys = [self.project("batch").key for _ in range(9)] * 256
+        self.open_many(f"/api/v1/proof/{task}/events", keys, answers=len(keys))
+        self.assertEqual(self.batch.send("GET", f"/api/v1/proof/{task}/events")[0], 429)
+        self.assertIn("pi_a", self.shop.send("GET", f"/api/v1/proof/{self.shop.submit(TINY)}/events")[1])
 
     def test_a_registration_does_not_wait_for_that_of_another_project(self):
         circuit_files("second")

@@ -10,7 +10,7 @@
 
 #include "base/hex.h"
 #include "base/sha256.h"
-#include "network/http/memory_budget.h"
+#include "network/http/budget.h"
 #include "network/http/multipart_reader.h"
 #include "network/http/server.h"
 #include "network/http/test_client.h"
@@ -332,9 +332,9 @@ TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
   EXPECT_EQ(slow.read().body, std::to_string(body.size()));
 }
 
-TEST(MemoryBudget, KeepsTheLastEighthForOtherOwners) {
-  MemoryBudget budget(80);
-  MemoryBudget::Share first(budget), second(budget), other(budget);
+TEST(Budget, KeepsTheLastEighthForOtherOwners) {
+  Budget budget(80);
+  Budget::Share first(budget), second(budget), other(budget);
   first.set_owner("a");
   second.set_owner("a");
   other.set_owner("b");

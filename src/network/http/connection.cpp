@@ -132,6 +132,11 @@ Request request_of(const Message& message, const std::string& request_id, base::
   return request;
 }
 
+Response overloaded(const Request& request) {
+  return problem(503, "overloaded", "too many connections are open; try again later",
+                 request.request_id);
+}
+
 // Rejected requests are not logged by default, so that nobody can fill the log with them.
 base::LogLevel level_of(const Exchange& exchange, const std::string& error) {
   if (!error.empty()) return base::LogLevel::error;
@@ -265,7 +270,8 @@ Task<bool> Connection::serve(RequestParser& parser, Terms& terms) {
   exchange.status = response.status;
   const std::string error = std::move(response.log_error);
   const bool is_reusable = body.finished() || body.worth_finishing();
-  terms.keep_alive = message.keep_alive() && is_reusable && !only_probes_ && !context_.stopping;
+  terms.keep_alive =
+      message.keep_alive() && is_reusable && !only_probes_ && !closing_ && !context_.stopping;
   const bool sent = co_await send(std::move(response), terms);
   exchange.duration = time_passed();
   serving_ = false;
@@ -292,10 +298,7 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
     if (auto refusal = context_.options.sites.refusal(request)) co_return *std::move(refusal);
     if (auto preflight = context_.options.sites.preflight(request)) co_return *std::move(preflight);
     request.is_cross_origin = context_.options.sites.is_cross_origin(request);
-    if (only_probes_) {
-      co_return problem(503, "overloaded", "too many connections are open; try again later",
-                        request.request_id);
-    }
+    if (only_probes_) co_return overloaded(request);
   }
   if (found->route == nullptr && found->allow.empty()) {
     co_return problem(404, "not_found", "no such path: " + request.path, request.request_id);
@@ -316,7 +319,8 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
       auto refusal = co_await context_.options.admit(request, *found->route);
       if (refusal) co_return *std::move(refusal);
     }
-    body.set_owner(request.memory_owner);
+    if (!found->route->is_probe && !take_place(request.owner)) co_return overloaded(request);
+    body.set_owner(request.owner);
     auto response = co_await handle(*found->route, request, body);
     co_return response.ok() ? *std::move(response)
                             : problem_of(response.error(), request.request_id);
@@ -324,6 +328,15 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
     thrown = exception.what();
   }
   co_return problem_of({base::ErrorCode::internal, thrown}, request.request_id);
+}
+
+// The place is kept while the connection is idle. Without one, the connection ends after the response.
+bool Connection::take_place(const std::string& owner) {
+  place_.release();
+  place_.set_owner(owner);
+  if (place_.grow(1)) return true;
+  closing_ = true;
+  return false;
 }
 
 Task<base::Result<Response>> Connection::handle(const Router::Route& route, Request& request,

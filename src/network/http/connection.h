@@ -6,6 +6,7 @@
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
+#include "network/http/budget.h"
 #include "network/http/request_body.h"
 #include "network/http/server.h"
 #include "network/http/server_certificate.h"
@@ -19,7 +20,8 @@ struct ServerContext {
   Router router;
   std::unique_ptr<ServerCertificate> certificate;  // null: HTTP without TLS
   base::Random& random;
-  MemoryBudget memory{options.most_memory_bytes};
+  Budget memory{options.most_memory_bytes};
+  Budget connections{options.most_connections};
   std::atomic<bool> stopping = false;
   std::atomic<bool> is_crowded = false;  // see Server::Options::idle_timeout
 };
@@ -48,6 +50,7 @@ class Connection {
   Task<bool> serve(RequestParser& parser, Terms& terms);
   Task<Response> respond(Request& request, std::string_view target, RequestBody& body,
                          Terms& terms);
+  bool take_place(const std::string& owner);
   Task<base::Result<Response>> handle(const Router::Route& route, Request& request,
                                       RequestBody& body);
   Task<bool> send(Response response, const Terms& terms);
@@ -56,6 +59,7 @@ class Connection {
   Transport stream_;
   ServerContext& context_;
   const bool only_probes_;
+  Budget::Share place_{context_.connections};  // for the owner of the latest request
   ReadBuffer buffer_;
   bool serving_ = false;  // from the request's first byte to the response's last one
   bool has_served_ = false;

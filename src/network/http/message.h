@@ -36,8 +36,8 @@ struct Request {
   base::Trace trace;             // from the client's `traceparent`, or a new one
   bool is_cross_origin = false;  // see Sites
   // Set by Server::Options::admit:
-  std::any sender;           // who sent the request, for the handlers
-  std::string memory_owner;  // whose part of the memory it uses (MemoryBudget)
+  std::any sender;    // who sent the request, for the handlers
+  std::string owner;  // whose part of the memory and of the connections it uses (Budget)
 
   // The first header or query parameter with this name. Header names are case-insensitive.
   [[nodiscard]] std::optional<std::string_view> header(std::string_view name) const;

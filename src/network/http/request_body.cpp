@@ -19,7 +19,7 @@ using std::chrono::steady_clock;
 }  // namespace
 
 RequestBody::RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser,
-                         MemoryBudget& memory, const Limits& limits)
+                         Budget& memory, const Limits& limits)
     : stream_(stream),
       buffer_(buffer),
       parser_(parser),

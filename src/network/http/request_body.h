@@ -9,7 +9,7 @@
 #include <boost/beast/http/parser.hpp>
 
 #include "base/secret.h"
-#include "network/http/memory_budget.h"
+#include "network/http/budget.h"
 #include "network/http/message.h"
 #include "network/http/transport.h"
 
@@ -70,7 +70,7 @@ class RequestBody final : public BodySource {
   };
 
   // REQUIRES: the arguments outlive this object, and nothing else reads from the stream.
-  RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser, MemoryBudget& memory,
+  RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser, Budget& memory,
               const Limits& limits);
   ~RequestBody() override;  // the buffer keeps only what was received after the body
 
@@ -104,7 +104,7 @@ class RequestBody final : public BodySource {
   Limits limits_;
   bool must_ask_;  // Expect: 100-continue
   std::uint64_t received_ = 0;
-  MemoryBudget::Share memory_;
+  Budget::Share memory_;
   std::chrono::nanoseconds time_left_;
   std::optional<base::Error> failure_;
   bool deserted_ = false;

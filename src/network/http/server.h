@@ -36,7 +36,7 @@ class Server {
     std::optional<CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
     std::size_t threads = 2;
     Sites sites;
-    std::size_t most_connections = 4096;
+    std::size_t most_connections = 4800;  // one Request::owner gets seven eighths of them
     // Further connections, which serve one probe each and answer 503 to other requests. Clients
     // beyond these wait in the kernel's queue.
     std::size_t probe_connections = 64;

@@ -2,6 +2,7 @@
 
 #include <future>
 #include <iostream>
+#include <list>
 #include <sstream>
 #include <thread>
 #include <unistd.h>
@@ -339,6 +340,24 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   EXPECT_EQ(second.wait_for(30ms), std::future_status::timeout);
   first.reset();
   EXPECT_EQ(second.get(), 200U);
+}
+
+TEST_F(ServerTest, KeepsTheLastConnectionsForOtherOwners) {
+  options_.most_connections = 16;
+  options_.admit = [](Request& request, const Router::Route&) -> Task<std::optional<Response>> {
+    request.owner = request.parameters.empty() ? "" : request.parameter("name");
+    co_return std::nullopt;
+  };
+  start();
+  std::list<TestClient> clients;
+  const auto connect = [&]() -> TestClient& { return clients.emplace_back(server_->address()); };
+  for (int i = 0; i < 14; ++i) EXPECT_EQ(connect().get("/hello/batch").status, 200U);
+  const auto refused = connect().get("/hello/batch");
+  EXPECT_EQ(refused.status, 503U);
+  EXPECT_EQ(refused.header("Connection"), "close");
+  EXPECT_TRUE(clients.back().closed());
+  EXPECT_EQ(connect().get("/hello/shop").status, 200U);
+  EXPECT_EQ(clients.back().get("/health").status, 200U);
 }
 
 TEST_F(ServerTest, ServesProbesWhenAllConnectionsAreTaken) {

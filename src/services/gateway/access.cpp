@@ -143,7 +143,7 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
     caller.circuits = grant->limits->circuits;
     caller.most_request_bytes = grant->limits->most_request_bytes;
   }
-  request.memory_owner = key.project.value;
+  request.owner = key.project.value;
   request.sender = std::move(caller);
   co_return std::nullopt;
 }

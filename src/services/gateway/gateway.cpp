@@ -49,7 +49,7 @@ base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options)
   constexpr std::uint64_t kUsualMib = 384;
   const std::uint64_t largest = std::max(options.most_body_bytes * http::kMemoryPerJsonByte,
                                          options.most_witness_bytes * kMemoryPerWitnessByte);
-  const std::uint64_t least_mib = (largest / 7 * 8 >> 20) + 1;  // see http::MemoryBudget
+  const std::uint64_t least_mib = (largest / 7 * 8 >> 20) + 1;  // see http::Budget
   if (options.most_memory_bytes == 0) return std::max(kUsualMib, least_mib) << 20;
   if (options.most_memory_bytes / 8 * 7 >= largest) return options.most_memory_bytes;
   return Error{ErrorCode::invalid_argument,

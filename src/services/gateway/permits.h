@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -13,7 +14,7 @@ namespace zkp::services::gateway {
 class Permits {
  public:
   struct Limits {
-    std::size_t all, of_owner;
+    std::size_t all = SIZE_MAX, of_owner;
   };
   explicit Permits(const Limits& limits) : limits_(limits) {}
 

@@ -235,13 +235,17 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
   const Caller& caller = caller_of(request);
   const auto task = co_await find(caller, *id);
   if (!task.ok()) co_return task.error();
-  const auto permit = streams_.try_take(caller.is_visitor() ? caller.visitor : caller.key_id);
-  if (!permit) {
+  const std::string& project = caller.project.value;
+  const std::pair permits(
+      project_streams_.try_take(project),
+      caller_streams_.try_take(caller.is_visitor() ? project + " " + caller.visitor
+                                                   : caller.key_id));
+  if (!permits.first || !permits.second) {
     co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
   }
   co_return http::Response{.content_type = "text/event-stream",
                            .headers = {{"X-Accel-Buffering", "no"}},  // for nginx
-                           .stream = [this, caller, id = *id, permit](http::StreamWriter& out) {
+                           .stream = [this, caller, id = *id, permits](http::StreamWriter& out) {
                              return follow(caller, id, out);
                            }};
 }

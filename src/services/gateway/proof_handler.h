@@ -87,8 +87,9 @@ class ProofHandler {
 
   const Options options_;
   const Ports ports_;
-  // For each API key and each visitor. The other connections of the gateway remain for requests.
-  Permits streams_{{.all = 2048, .of_owner = 256}};
+  // The project's other connections remain for requests.
+  Permits project_streams_{{.of_owner = 2048}};
+  Permits caller_streams_{{.of_owner = 256}};  // for each API key and each visitor
 };
 
 }  // namespace zkp::services::gateway

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <utility>
+
+namespace zkp::network::http {
+
+// Limits what all clients use together: bytes of memory, or connections. The last eighth is for owners
+// that use less than this, so that no owner can take everything. Thread-safe.
+class Budget {
+ public:
+  explicit Budget(std::uint64_t amount) : eighth_(amount / 8), free_(amount) {}
+
+  // What one request or connection has reserved. The destructor releases it. Not thread-safe.
+  // REQUIRES: the budget outlives it.
+  class Share {
+   public:
+    explicit Share(Budget& budget) : budget_(budget) {}
+    ~Share() { release(); }
+    Share(const Share&) = delete;
+    Share& operator=(const Share&) = delete;
+
+    // REQUIRES: nothing is reserved.
+    void set_owner(std::string owner) { owner_ = std::move(owner); }
+    // Reserves more. Returns false and changes nothing if too little is free.
+    [[nodiscard]] bool grow(std::uint64_t amount) {
+      if (!budget_.take(owner_, amount)) return false;
+      held_ += amount;
+      return true;
+    }
+    void release() {
+      if (held_ > 0) budget_.give_back(owner_, std::exchange(held_, 0));
+    }
+
+   private:
+    Budget& budget_;
+    std::string owner_;
+    std::uint64_t held_ = 0;
+  };
+
+ private:
+  bool take(const std::string& owner, std::uint64_t amount) {
+    const std::lock_guard lock(mutex_);
+    const auto used = used_.find(owner);
+    const std::uint64_t then_used = (used == used_.end() ? 0 : used->second) + amount;
+    if (free_ < amount + (then_used > eighth_ ? eighth_ : 0)) return false;
+    free_ -= amount;
+    used_[owner] = then_used;
+    return true;
+  }
+  void give_back(const std::string& owner, std::uint64_t amount) {
+    const std::lock_guard lock(mutex_);
+    free_ += amount;
+    const auto used = used_.find(owner);
+    used->second -= amount;
+    if (used->second == 0) used_.erase(used);
+  }
+
+  const std::uint64_t eighth_;
+  std::mutex mutex_;
+  std::uint64_t free_;
+  std::map<std::string, std::uint64_t> used_;  // by owner
+};
+
+}  // namespace zkp::network::http
