@@ -70,11 +70,14 @@ class LargeTables(Operated):
 
         self.each("stop", *COORDINATORS)
         self.sql(FILL)
+        # The planner believes that all tasks have one circuit.
+        without_key = self.api.submit({"circuit_type": "addition", "private_inputs": ["1", "2"]})
+        self.api.call("DELETE", f"/api/v1/proof/{without_key}")
         before = rows_read()
         self.each("start", *COORDINATORS, "api-gateway")
         leader = self.leader()
         self.api.submit(TINY)
-        for path in ("statistics?period=15m", "proof", "proof?status=completed", "proof?circuit_type=other"):
+        for path in ("statistics?period=15m", "proof", "proof?status=completed", "proof?circuit_type=other", "cluster"):
             self.api.get(f"/api/v1/{path}")
         wait_until("the leader has counted", lambda: " 5001\n" in self.cluster("curl", leader, "/metrics"))
         self.assertLess(rows_read() - before, 2000)

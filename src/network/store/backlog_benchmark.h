@@ -39,19 +39,20 @@ inline void compare_backlogs(benchmark::State& state,
   base::SeededRandom random(1);
   const base::Time now = kBacklogEnd;
   const ProjectId project = statement::kDefaultProject;
+  const auto submit = [&](Store& store, const CircuitId& circuit) {
+    return store
+        .submit({.id = TaskId::make(now, random),
+                 .project = project,
+                 .statement = {circuit},
+                 .sealed_inputs = base::Bytes(200),
+                 .most_pending_of_project = 500'000,
+                 .now = now},
+                1'000'000)
+        .ok();
+  };
+  for (const auto& store : stores) ZKP_ASSERT(submit(*store, {"test/2"}));  // waits for its key
   const std::map<std::string, std::function<bool(Store&)>> calls{
-      {"submit",
-       [&](Store& store) {
-         return store
-             .submit({.id = TaskId::make(now, random),
-                      .project = project,
-                      .statement = {{"test/1"}},
-                      .sealed_inputs = base::Bytes(200),
-                      .most_pending_of_project = 500'000,
-                      .now = now},
-                     1'000'000)
-             .ok();
-       }},
+      {"submit", [&](Store& store) { return submit(store, {"test/1"}); }},
       {"claim", [&](Store& store) { return claim_first(store, {}, 1, now).ok(); }},
       {"list",
        [&](Store& store) {

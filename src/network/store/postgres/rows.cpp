@@ -93,11 +93,14 @@ constexpr Statement kRegisteredCircuits{
     "(SELECT max(l.version) FROM circuits l "
     "WHERE l.project = c.project AND l.circuit_type = c.circuit_type)) "
     "ORDER BY c.circuit_type COLLATE \"C\" LIMIT $3"};
+// The minimum of a range is one look into an index. With EXISTS, the planner reads all pending tasks if
+// most have the same circuit.
 constexpr Statement kWantedCircuits{
-    "wanted_circuits", "SELECT " CIRCUIT_COLUMNS
-                       " FROM circuits c WHERE NOT ready AND failure = '' AND EXISTS "
-                       "(SELECT FROM tasks t WHERE t.circuit_id = c.id AND t.status = 'pending') "
-                       "ORDER BY id COLLATE \"C\""};
+    "wanted_circuits",
+    "SELECT " CIRCUIT_COLUMNS
+    " FROM circuits c WHERE NOT ready AND failure = '' AND (SELECT min(t.circuit_id) FROM tasks t "
+    "WHERE t.status = 'pending' AND t.circuit_id BETWEEN c.id AND c.id) IS NOT NULL "
+    "ORDER BY id COLLATE \"C\""};
 constexpr Statement kFilesOfCircuits{
     "files_of_circuits",
     "SELECT DISTINCT digest FROM circuits "
