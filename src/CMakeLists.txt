@@ -163,6 +163,8 @@ zkp_module(apps/command DEPS apps/program)
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
   DEPS apps/command apps/certificates apps/doctor apps/private_proving apps/views prover/ceremony prover/witness)
+# For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
+target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network
   DEPS apps/command apps/certificates apps/cluster apps/views prover/groth16_system prover/groth16_prover services/gateway services/coordinator
        services/worker services/format_1 network/store/sqlite network/consensus/solo)
