@@ -15,6 +15,7 @@ import urllib.request
 
 TREES = (128, 256, 256, 512)  # leaves; the largest takes some seconds
 RARE_TREES = 0.05  # of them have another number of leaves, whose key nobody has made yet
+MOST_TREES = 3  # unfinished ones. On a slow machine, the queue would otherwise grow without end
 
 if "ZKP_API_KEY" in os.environ:
     opener = urllib.request.build_opener()
@@ -66,7 +67,7 @@ class Load:
         self._record.close()
 
     def _run(self, kind, per_second, choices):
-        number, due = 0, time.monotonic()
+        number, due, trees = 0, time.monotonic(), []
         while not self._ending.wait(max(0, due - time.monotonic())):
             due = max(due + choices.expovariate(per_second), time.monotonic() - 1)
             number += 1
@@ -74,12 +75,21 @@ class Load:
             if kind == "test":
                 inputs = [str(choices.randrange(10**9)) for _ in range(choices.choice((1, 1, 2)))]
             else:
+                trees = [tree for tree in trees if not self._has_ended(tree)]
+                if len(trees) >= MOST_TREES:
+                    continue
                 leaves = choices.randint(2, 200) if choices.random() < RARE_TREES else choices.choice(TREES)
                 inputs = [str(choices.randrange(10**9)) for _ in range(leaves)]
             task = self._submit(key, kind, inputs)
+            if task and kind != "test":
+                trees.append(task)
             if task and choices.random() < self._share:
                 self._ending.wait(choices.choice((0, 0.01, 0.03, 0.1, 0.5)))  # to race with its completion
                 self._cancel(task)
+
+    def _has_ended(self, task):
+        status, answer = call("GET", f"{self._api}/api/v1/proof/{task}")
+        return status == 200 and "completed_at" in answer
 
     def _submit(self, key, kind, inputs):
         while True:
