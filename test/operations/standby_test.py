@@ -1,9 +1,10 @@
 """PostgreSQL with a synchronous standby."""
 
+import socket
 from concurrent.futures import ThreadPoolExecutor
 
 from networks import wait_until
-from operated import Operated
+from operated import Operated, relay
 
 HANGING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 
@@ -80,3 +81,23 @@ class Standby(Operated):
         self.completes(self.before)
         self.cluster("start", "postgres-2")
         self.completes(self.accepted())
+
+
+class OneAddress(Operated):
+    def test_all_leave_a_frozen_primary_when_its_address_leads_to_the_standby(self):
+        primary = "postgres"
+
+        def connect(_client):
+            server = socket.socket(socket.AF_UNIX)
+            server.connect_ex(f"{self.cluster.folder / primary}/.s.PGSQL.5432")
+            return server
+
+        self.cluster("standby")
+        self.up(ZKP_CLUSTER_DATABASE=f"{self.cluster.database} host=127.0.0.1 port={self.enterContext(relay(connect))}")
+        before = self.accepted()
+        self.cluster("kill", "postgres", "STOP")
+        self.addCleanup(self.cluster, "kill", "postgres", "CONT")
+        self.cluster("promote", "postgres-2")
+        primary = "postgres-2"
+        self.completes(self.accepted())
+        self.completes(before)
