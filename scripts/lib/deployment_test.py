@@ -38,6 +38,7 @@ class FakeCluster:
         self.nodes = dict.fromkeys(("coordinator-1", "coordinator-2", "coordinator-3", "worker-1",
                                     "worker-2", "api-gateway"), OLD)
         self.stopped = set()
+        self.batches = 0  # of tasks
         self.numbers = itertools.count(3)
         self.seen = []  # after each change: the versions of the running nodes by kind
 
@@ -89,6 +90,11 @@ class FakeCluster:
                        for name in self.nodes if name.startswith("worker")]
             return json.dumps({"leader_id": "coordinator-1", "capacity": {"available": 1},
                                "workers": workers})
+        if path.startswith("/api/v1/proof#"):
+            self.batches += 1
+            return '{"task_id":"1","status":"pending"}'
+        if path == "/api/v1/proof/1":
+            return json.dumps({"status": "pending" if "keyless" in self.faults else "running"})
         if path == "/health":
             return json.dumps({"version": versions[node], "raft": {
                 "leader_id": "coordinator-1", "commit_index": 7,
@@ -164,6 +170,11 @@ class DeploymentTest(unittest.TestCase):
                 self.assertRegex(message, "injected; 1.0.0 serves again")
                 self.assertEqual(cluster.running(), FakeCluster().running())
             self.assertGreater(change, 10)
+
+    def test_no_tasks_pile_up_while_their_key_is_made(self):
+        """Slots are free meanwhile. The tasks of clients would wait behind them all."""
+        self.assertGreater(self.deploy("canary")[2].batches, 8)
+        self.assertEqual(self.deploy("canary", faults=["keyless"])[2].batches, 1)
 
     def test_faults_are_found(self):
         """Each by its own test."""

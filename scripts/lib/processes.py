@@ -49,6 +49,7 @@ class Processes:
     def __init__(self, steps, surge=1, cluster=run_cluster, test=smoke_test):
         self.steps, self.surge, self.cluster, self.test = steps, surge, cluster, test
         self.size = {kind: len(self._nodes(kind)) for kind in KINDS}
+        self.last_task = ""  # of _fill_slots()
 
     def versions(self):
         """{kind: folder}"""
@@ -181,10 +182,16 @@ class Processes:
 
     def _fill_slots(self):
         """Submits several tasks for each free slot at the same time. The leader prefers workers that
-        have loaded the circuit's key, so a new worker gets a task only while the others are busy."""
+        have loaded the circuit's key, so a new worker gets a task only while the others are busy.
+        Submits none while earlier ones wait, as they do until their key is made."""
+        if self.last_task:
+            task = json.loads(self._ask("api-gateway", f"/api/v1/proof/{self.last_task}"))
+            if task["status"] == "pending":
+                return
         if free := self._describe()["capacity"]["available"]:
             # curl sends a request for each number. The fragment is not a part of the request.
-            self._ask("api-gateway", f"/api/v1/proof#[1-{4 * free}]", "--parallel", "--json", TASK)
+            tasks = self._ask("api-gateway", f"/api/v1/proof#[1-{4 * free}]", "--parallel", "--json", TASK)
+            self.last_task = max(re.findall(r'"task_id":"([^"]+)"', tasks), default="")
 
     def _wait_for_worker(self, worker, version):
         self._wait(worker, f"registers as {version}",
