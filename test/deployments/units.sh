@@ -88,7 +88,7 @@ boot() {
   mkdir -p /srv/etc /srv/work /srv/lib /srv/usr /srv/usr-work /srv/packages /srv/scripts /srv/cluster
   cp "$packages"/*_"$architecture".deb /srv/packages/
   cp "$escape" /srv/
-  cp "$top/scripts/cluster" /srv/scripts/
+  cp -r "$top"/scripts/{cluster,lib} /srv/scripts/
   cp -r /var/lib/dpkg /srv/lib/
   mount -t overlay overlay -o lowerdir=/etc,upperdir=/srv/etc,workdir=/srv/work /etc
   mount -t overlay overlay -o lowerdir=/usr,upperdir=/srv/usr,workdir=/srv/usr-work /usr
