@@ -178,6 +178,7 @@ TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   const network::task::Proof answer{R"("AAAA")", "[]"};
   const auto id = submit_share();
   succeed(*coordinator, worker, next_assignment(worker), answer);
+  worker->next(v1::Instruction::kAck);
   EXPECT_EQ(wait_for(id, Status::completed).proof, answer);
 
   submit_share();
