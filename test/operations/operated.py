@@ -154,6 +154,12 @@ class Operated(unittest.TestCase):
         command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--data-dir", self.folder / "worker"]
         return self.enterContext(Service(self.folder / "worker.log", *command, settings=settings))
 
+    def after_mounting(self, commands):
+        namespace = ["unshare", "--map-root-user", "--mount"]
+        if attempt(*namespace, "true").returncode != 0:
+            self.skipTest("this user cannot make namespaces")
+        return [*namespace, "sh", "-ec", f'{commands}; exec "$@"', "-"]
+
     def certificate(self, name):
         """Self-signed."""
         files = self.folder / "proofs.crt", self.folder / "proofs.key"

@@ -6,7 +6,7 @@ import socket
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from networks import TOP, Api, Service, attempt, wait_until
+from networks import TOP, Api, Service, wait_until
 from operated import TINY, ZKP, Operated, large_witness, listens, relay
 
 DEFAULTS = "server { listen 127.0.0.1:8443; location / { proxy_pass http://127.0.0.1:8080; } }"
@@ -93,12 +93,6 @@ class Machines(Operated):
         self.assertEqual(said and said[0], "registration successful", worker.log.read_text()[-500:])
         return next(found for found in self.api.get("/api/v1/cluster")["workers"] if found["id"] == "worker-1")
 
-    def after_mounting(self, commands):
-        namespace = ["unshare", "--map-root-user", "--mount"]
-        if attempt(*namespace, "true").returncode != 0:
-            self.skipTest("this user cannot make namespaces")
-        return [*namespace, "sh", "-ec", f'{commands}; exec "$@"', "-"]
-
     def test_a_worker_keeps_to_its_cpu_affinity(self):
         self.assertEqual(self.joins(before=["taskset", "-c", str(min(os.sched_getaffinity(0)))])["slots"], 1)
 
@@ -133,3 +127,10 @@ class Start(Operated):
         loaded = subprocess.run([ZKP, "groth16", "verify"], env={"LD_DEBUG": "files"}, capture_output=True, text=True, check=False).stderr
         self.assertIn("libcrypto", loaded)
         self.assertNotIn("libcurl", loaded)
+
+    def test_zkp_dev_needs_no_folder_for_temporary_files(self):
+        read_only = f"mount --bind {self.folder} /mnt; mount --bind '{ZKP.parent}' /srv;"  # both may be below /tmp
+        read_only += "for t in /tmp /var/tmp; do mount -t tmpfs -o ro none $t; done; cd /tmp"
+        command = [*self.after_mounting(read_only), "/srv/zkp", "dev", "--data-dir", "/mnt/data", "--listen", "127.0.0.1:0"]
+        self.api = self.enterContext(Service(self.folder / "log", *command, settings={"TMPDIR": "/tmp"})).api()
+        self.completes(self.api.submit(TINY))

@@ -32,10 +32,13 @@ ErrorCode code_of(int sqlite_code) {
 // synchronous = FULL: a commit returns when it is on disk.
 // secure_delete: deleted content is overwritten with zeros.
 // journal_size_limit = 0: when the log restarts, old pages after its new end are cut off.
+// temp_store: a container may have no writable folder for temporary files.
 constexpr const char* kWriterSettings =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
-    "PRAGMA secure_delete = ON; PRAGMA journal_size_limit = 0; PRAGMA trusted_schema = OFF;";
-constexpr const char* kReaderSettings = "PRAGMA query_only = ON; PRAGMA trusted_schema = OFF;";
+    "PRAGMA secure_delete = ON; PRAGMA journal_size_limit = 0; PRAGMA trusted_schema = OFF;"
+    "PRAGMA temp_store = MEMORY;";
+constexpr const char* kReaderSettings =
+    "PRAGMA query_only = ON; PRAGMA trusted_schema = OFF; PRAGMA temp_store = MEMORY;";
 constexpr int kBusyTimeoutMs = 5000;
 
 }  // namespace
