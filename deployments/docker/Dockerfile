@@ -76,7 +76,7 @@ LABEL org.opencontainers.image.title=zkp-worker \
 
 # With `zkp keys`, for operators.
 FROM runtime AS zkp-api-gateway
-COPY --from=builder /out/zkp-api-gateway.packages /out/zkp-network.packages /usr/local/share/zkp/
+COPY --from=builder /out/zkp-api-gateway.packages /out/zkp.packages /out/zkp-network.packages /usr/local/share/zkp/
 RUN apt-get update && sort -u /usr/local/share/zkp/*.packages | \
     xargs apt-get install -y --no-install-recommends && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
 COPY --from=builder /out/zkp-api-gateway /out/zkp /out/zkp-network /usr/local/bin/
@@ -90,9 +90,9 @@ LABEL org.opencontainers.image.title=zkp-api-gateway \
       org.opencontainers.image.revision=$REVISION
 
 FROM runtime AS zkp
-COPY --from=builder /out/zkp-network.packages /usr/local/share/zkp/packages
-RUN apt-get update && xargs -a /usr/local/share/zkp/packages apt-get install -y --no-install-recommends && \
-    rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
+COPY --from=builder /out/zkp.packages /out/zkp-network.packages /usr/local/share/zkp/
+RUN apt-get update && sort -u /usr/local/share/zkp/*.packages | \
+    xargs apt-get install -y --no-install-recommends && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
 COPY --from=builder /out/zkp /out/zkp-network /usr/local/bin/
 USER 10001:10001
 VOLUME /var/lib/zkp
