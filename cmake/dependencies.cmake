@@ -12,7 +12,7 @@ find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(gRPC CONFIG REQUIRED)
 find_package(prometheus-cpp REQUIRED)
-find_package(CURL 7.87 REQUIRED)  # only its header: see src/apps/client/libcurl.h
+find_package(CURL 7.87 REQUIRED)  # only its header: see src/cli/client/libcurl.h
 find_package(ZLIB REQUIRED)
 find_package(LibLZMA REQUIRED)
 find_package(BZip2 REQUIRED)

@@ -135,41 +135,43 @@ add_custom_command(
   COMMENT "Building the documentation" VERBATIM)
 zkp_files(services/gateway embedded_files.h documentation_files ${site})
 
-# The front doors: read the configuration, wire, run.
-zkp_module(apps/output DEPS base nlohmann_json::nlohmann_json CLI11::CLI11)
-zkp_module(apps/views DEPS apps/output)
-zkp_module(apps/program DEPS apps/output files prover/backend CLI11::CLI11)
-target_compile_definitions(apps_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
+# What the programs share.
+zkp_module(cli/output DEPS base nlohmann_json::nlohmann_json CLI11::CLI11)
+zkp_module(cli/views DEPS cli/output)
+zkp_module(cli/program DEPS cli/output files prover/backend CLI11::CLI11)
+target_compile_definitions(cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DOUTPUT=${CMAKE_BINARY_DIR}/revision/revision.h
     -P ${CMAKE_SOURCE_DIR}/cmake/revision.cmake
   BYPRODUCTS ${CMAKE_BINARY_DIR}/revision/revision.h VERBATIM)
-add_dependencies(apps_program revision)
+add_dependencies(cli_program revision)
 # Alone, so that a new commit compiles nothing else.
-set_source_files_properties(apps/program/version.cpp PROPERTIES
+set_source_files_properties(cli/program/version.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${CMAKE_BINARY_DIR}/revision)
-zkp_module(apps/certificates DEPS apps/program network/certificates services/input_seal)
-zkp_module(apps/sandbox DEPS base TEST_DEPS escape)
-target_link_libraries(apps_sandbox PUBLIC ${ZKP_SECCOMP})
-zkp_module(apps/cluster DEPS apps/program network/consensus network/store/postgres)
-zkp_module(apps/client
-  DEPS apps/program base/json network/certificates nlohmann_json::nlohmann_json
+zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
+zkp_module(cli/sandbox DEPS base TEST_DEPS escape)
+target_link_libraries(cli_sandbox PUBLIC ${ZKP_SECCOMP})
+zkp_module(cli/cluster DEPS cli/program network/consensus network/store/postgres)
+zkp_module(cli/client
+  DEPS cli/program base/json network/certificates nlohmann_json::nlohmann_json
   TEST_DEPS prover_circuit network_http)
-zkp_module(apps/private_proving
-  DEPS apps/client prover/private_proving prover/iden3 services/input_seal services/receipts
+zkp_module(cli/private_proving
+  DEPS cli/client prover/private_proving prover/iden3 services/input_seal services/receipts
   TEST_DEPS network_http)
-zkp_module(apps/doctor DEPS apps/client TEST_DEPS network_http)
-zkp_module(apps/command DEPS apps/program)
+zkp_module(cli/doctor DEPS cli/client TEST_DEPS network_http)
+zkp_module(cli/command DEPS cli/program)
+
+# The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS apps/command apps/certificates apps/doctor apps/private_proving apps/views prover/ceremony prover/witness)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/ceremony prover/witness)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network
-  DEPS apps/command apps/certificates apps/cluster apps/views prover/groth16_system prover/groth16_prover services/gateway services/coordinator
+  DEPS cli/command cli/certificates cli/cluster cli/views prover/groth16_system prover/groth16_prover services/gateway services/coordinator
        services/worker services/format_1 network/store/sqlite network/consensus/solo)
 add_dependencies(zkp zkp-network)
 zkp_program(zkp-coordinator
-  DEPS apps/certificates apps/cluster prover/groth16_system services/coordinator network/consensus/raft)
-zkp_program(zkp-worker DEPS apps/certificates apps/sandbox prover/groth16_prover services/worker)
-zkp_program(zkp-api-gateway DEPS apps/certificates apps/cluster prover/groth16_system services/format_1 services/gateway)
+  DEPS cli/certificates cli/cluster prover/groth16_system services/coordinator network/consensus/raft)
+zkp_program(zkp-worker DEPS cli/certificates cli/sandbox prover/groth16_prover services/worker)
+zkp_program(zkp-api-gateway DEPS cli/certificates cli/cluster prover/groth16_system services/format_1 services/gateway)

@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "apps/certificates/certificate_settings.h"
-#include "apps/certificates/key_file.h"
-#include "apps/cluster/database.h"
-#include "apps/cluster/members.h"
-#include "apps/program/machine.h"
-#include "apps/program/program.h"
-#include "apps/program/version.h"
 #include "base/log.h"
+#include "cli/certificates/certificate_settings.h"
+#include "cli/certificates/key_file.h"
+#include "cli/cluster/database.h"
+#include "cli/cluster/members.h"
+#include "cli/program/machine.h"
+#include "cli/program/program.h"
+#include "cli/program/version.h"
 #include "network/consensus/raft/raft.h"
 #include "network/rpc/coordinator_server.h"
 #include "network/store/postgres/postgres_artifacts.h"

@@ -1,14 +1,14 @@
 // zkp cluster, zkp worker: ask the coordinators, and have the leader change something.
 #include <fmt/format.h>
 
-#include "apps/certificates/certificate_settings.h"
-#include "apps/cluster/members.h"
-#include "apps/command/network_commands.h"
-#include "apps/output/answer.h"
-#include "apps/output/compatibility.h"
-#include "apps/program/program.h"
-#include "apps/views/views.h"
 #include "apps/zkp-network/commands.h"
+#include "cli/certificates/certificate_settings.h"
+#include "cli/cluster/members.h"
+#include "cli/command/network_commands.h"
+#include "cli/output/answer.h"
+#include "cli/output/compatibility.h"
+#include "cli/program/program.h"
+#include "cli/views/views.h"
 #include "network/rpc/administration_client.h"
 #include "network/rpc/channel.h"
 #include "services/gateway/cluster_handler.h"

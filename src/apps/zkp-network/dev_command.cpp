@@ -3,15 +3,15 @@
 
 #include <fmt/format.h>
 
-#include "apps/certificates/key_file.h"
-#include "apps/command/network_commands.h"
-#include "apps/program/data_folder.h"
-#include "apps/program/machine.h"
-#include "apps/program/program.h"
-#include "apps/program/version.h"
-#include "apps/program/witness_settings.h"
 #include "apps/zkp-network/commands.h"
 #include "base/time.h"
+#include "cli/certificates/key_file.h"
+#include "cli/command/network_commands.h"
+#include "cli/program/data_folder.h"
+#include "cli/program/machine.h"
+#include "cli/program/program.h"
+#include "cli/program/version.h"
+#include "cli/program/witness_settings.h"
 #include "network/certificates/authority.h"
 #include "network/consensus/solo/solo.h"
 #include "network/rpc/coordinator_server.h"

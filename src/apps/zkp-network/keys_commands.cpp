@@ -1,11 +1,11 @@
 // zkp keys: manages API keys.
 #include <fmt/format.h>
 
-#include "apps/command/network_commands.h"
-#include "apps/output/page.h"
-#include "apps/views/views.h"
 #include "apps/zkp-network/commands.h"
 #include "apps/zkp-network/operator_store.h"
+#include "cli/command/network_commands.h"
+#include "cli/output/page.h"
+#include "cli/views/views.h"
 #include "services/gateway/api_key_handler.h"
 
 namespace zkp::apps {

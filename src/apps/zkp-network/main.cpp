@@ -1,6 +1,6 @@
 // zkp-network: carries out those commands of `zkp` that need gRPC or a database.
-#include "apps/program/program.h"
 #include "apps/zkp-network/commands.h"
+#include "cli/program/program.h"
 
 int main(int argc, char** argv) {
   zkp::apps::return_freed_memory();

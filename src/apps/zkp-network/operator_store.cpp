@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "apps/cluster/database.h"
-#include "apps/program/program.h"
+#include "cli/cluster/database.h"
+#include "cli/program/program.h"
 #include "network/store/sqlite/sqlite_store.h"
 
 namespace zkp::apps {

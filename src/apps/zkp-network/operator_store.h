@@ -3,8 +3,8 @@
 #include <memory>
 #include <string>
 
-#include "apps/command/command.h"
-#include "apps/program/data_folder.h"
+#include "cli/command/command.h"
+#include "cli/program/data_folder.h"
 #include "network/store/store.h"
 
 // For the commands that work directly on the database. Whoever can write to it needs no API key.

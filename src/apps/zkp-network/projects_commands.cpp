@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "apps/command/network_commands.h"
-#include "apps/output/page.h"
-#include "apps/views/views.h"
 #include "apps/zkp-network/commands.h"
 #include "apps/zkp-network/operator_store.h"
+#include "cli/command/network_commands.h"
+#include "cli/output/page.h"
+#include "cli/views/views.h"
 
 namespace zkp::apps {
 namespace {

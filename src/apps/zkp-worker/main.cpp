@@ -4,14 +4,14 @@
 
 #include <fmt/ranges.h>
 
-#include "apps/certificates/certificate_settings.h"
-#include "apps/certificates/key_file.h"
-#include "apps/program/machine.h"
-#include "apps/program/program.h"
-#include "apps/program/version.h"
-#include "apps/program/witness_settings.h"
-#include "apps/sandbox/sandbox.h"
 #include "base/log.h"
+#include "cli/certificates/certificate_settings.h"
+#include "cli/certificates/key_file.h"
+#include "cli/program/machine.h"
+#include "cli/program/program.h"
+#include "cli/program/version.h"
+#include "cli/program/witness_settings.h"
+#include "cli/sandbox/sandbox.h"
 #include "network/rpc/channel.h"
 #include "prover/groth16_prover/groth16_prover.h"
 #include "services/worker/status_pages.h"

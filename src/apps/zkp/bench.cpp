@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "apps/output/table.h"
+#include "cli/output/table.h"
 
 namespace zkp::apps {
 namespace {

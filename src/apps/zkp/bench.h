@@ -2,10 +2,10 @@
 
 #include <chrono>
 
-#include "apps/command/command.h"
-#include "apps/output/answer.h"
-#include "apps/program/machine.h"
 #include "base/json/json_text.h"
+#include "cli/command/command.h"
+#include "cli/output/answer.h"
+#include "cli/program/machine.h"
 
 // What the subcommands of `zkp bench` share.
 namespace zkp::apps {

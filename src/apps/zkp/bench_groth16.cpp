@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "apps/program/machine.h"
-#include "apps/program/program.h"
 #include "apps/zkp/bench.h"
 #include "apps/zkp/files.h"
 #include "base/new_file.h"
+#include "cli/program/machine.h"
+#include "cli/program/program.h"
 #include "prover/circuit/inputs_json.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "apps/certificates/key_file.h"
-#include "apps/output/answer.h"
-#include "apps/output/table.h"
 #include "apps/zkp/commands.h"
 #include "base/file.h"
 #include "base/new_file.h"
 #include "base/secret_file.h"
+#include "cli/certificates/key_file.h"
+#include "cli/output/answer.h"
+#include "cli/output/table.h"
 #include "network/certificates/authority.h"
 #include "network/certificates/in_file.h"
 #include "services/input_seal/input_seal.h"

@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
-#include "apps/output/progress_line.h"
-#include "apps/views/views.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
+#include "cli/output/progress_line.h"
+#include "cli/views/views.h"
 #include "prover/ceremony/verify_key.h"
 #include "prover/iden3/formats.h"
 #include "statement/statement.h"

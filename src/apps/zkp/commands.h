@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/command/command.h"
+#include "cli/command/command.h"
 
 namespace zkp::apps {
 

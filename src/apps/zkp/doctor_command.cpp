@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <iterator>
 
-#include "apps/doctor/machine_checks.h"
-#include "apps/doctor/network_checks.h"
-#include "apps/program/data_folder.h"
 #include "apps/zkp/commands.h"
+#include "cli/doctor/machine_checks.h"
+#include "cli/doctor/network_checks.h"
+#include "cli/program/data_folder.h"
 
 namespace zkp::apps {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "apps/command/output_files.h"
-#include "apps/output/progress_line.h"
 #include "base/result.h"
+#include "cli/command/output_files.h"
+#include "cli/output/progress_line.h"
 #include "files/user_file.h"
 
 namespace zkp::apps {

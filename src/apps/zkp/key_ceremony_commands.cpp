@@ -2,11 +2,11 @@
 // Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
-#include "apps/output/table.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "base/hex.h"
+#include "cli/output/table.h"
 #include "prover/ceremony/contribute.h"
 #include "prover/ceremony/verify_key.h"
 #include "prover/iden3/formats.h"

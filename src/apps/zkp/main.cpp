@@ -1,9 +1,9 @@
 // zkp: works with proof files, and calls the HTTP API. Other commands are in zkp-network.
-#include "apps/command/network_commands.h"
-#include "apps/program/program.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/network_program.h"
+#include "cli/command/network_commands.h"
+#include "cli/program/program.h"
 
 namespace {
 

@@ -4,7 +4,7 @@
 #include <cctype>
 #include <string_view>
 
-#include "apps/client/api_client.h"
+#include "cli/client/api_client.h"
 
 namespace zkp::apps {
 namespace {

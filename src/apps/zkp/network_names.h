@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "apps/command/completion.h"
+#include "cli/command/completion.h"
 
 namespace zkp::apps {
 

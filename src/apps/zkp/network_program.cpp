@@ -9,9 +9,9 @@
 
 #include <fmt/format.h>
 
-#include "apps/command/completion.h"
-#include "apps/command/network_commands.h"
-#include "apps/program/program.h"
+#include "cli/command/completion.h"
+#include "cli/command/network_commands.h"
+#include "cli/program/program.h"
 
 namespace zkp::apps {
 

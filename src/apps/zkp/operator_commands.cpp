@@ -1,15 +1,15 @@
 // zkp operator: prints an entry for operators.json, and tests the operators of that file.
 #include <fmt/format.h>
 
-#include "apps/certificates/key_file.h"
-#include "apps/command/output_files.h"
-#include "apps/output/table.h"
-#include "apps/private_proving/canary.h"
 #include "apps/zkp/commands.h"
 #include "base/base64.h"
 #include "base/folder.h"
 #include "base/hpke_pem.h"
 #include "base/secret_file.h"
+#include "cli/certificates/key_file.h"
+#include "cli/command/output_files.h"
+#include "cli/output/table.h"
+#include "cli/private_proving/canary.h"
 #include "network/certificates/authority.h"
 
 namespace zkp::apps {

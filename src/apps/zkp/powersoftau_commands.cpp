@@ -1,10 +1,10 @@
 // zkp powersoftau verify: phase 1 of a ceremony.
 #include <fmt/format.h>
 
-#include "apps/output/table.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "cli/output/table.h"
 #include "prover/ceremony/verify_powers.h"
 
 namespace zkp::apps {

@@ -1,10 +1,10 @@
 // zkp proof status | wait | calldata | cancel | list: calls the HTTP API.
 #include <fmt/format.h>
 
-#include "apps/views/views.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
+#include "cli/views/views.h"
 
 namespace zkp::apps {
 namespace {

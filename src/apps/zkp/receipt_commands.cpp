@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "apps/private_proving/canary.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "base/base64.h"
+#include "cli/private_proving/canary.h"
 #include "prover/iden3/formats.h"
 #include "services/receipts/receipt.h"
 

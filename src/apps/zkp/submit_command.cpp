@@ -1,15 +1,15 @@
 // zkp proof submit
 #include <fmt/format.h>
 
-#include "apps/client/task_request.h"
-#include "apps/output/progress_line.h"
-#include "apps/private_proving/prove_privately.h"
-#include "apps/views/views.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
+#include "cli/client/task_request.h"
+#include "cli/output/progress_line.h"
+#include "cli/private_proving/prove_privately.h"
+#include "cli/views/views.h"
 
 namespace zkp::apps {
 namespace {

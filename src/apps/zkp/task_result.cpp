@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "apps/output/progress_line.h"
-#include "apps/views/views.h"
 #include "apps/zkp/files.h"
 #include "base/folder.h"
+#include "cli/output/progress_line.h"
+#include "cli/views/views.h"
 #include "prover/iden3/formats.h"
 
 namespace zkp::apps {

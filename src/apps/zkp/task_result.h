@@ -2,10 +2,10 @@
 
 #include <string>
 
-#include "apps/client/api_client.h"
-#include "apps/command/command.h"
-#include "apps/output/answer.h"
 #include "base/new_file.h"
+#include "cli/client/api_client.h"
+#include "cli/command/command.h"
+#include "cli/output/answer.h"
 
 namespace zkp::apps {
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "apps/client/api_client.h"
-#include "apps/output/live_screen.h"
-#include "apps/output/table.h"
-#include "apps/views/views.h"
 #include "apps/zkp/commands.h"
+#include "cli/client/api_client.h"
+#include "cli/output/live_screen.h"
+#include "cli/output/table.h"
+#include "cli/views/views.h"
 
 namespace zkp::apps {
 namespace {

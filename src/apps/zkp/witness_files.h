@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "apps/command/command.h"
+#include "cli/command/command.h"
 #include "files/user_file.h"
 #include "prover/circuit/constraint_system.h"
 #include "prover/witness/circom/inputs.h"

@@ -50,7 +50,7 @@ base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
 
 // The peak memory of a process that proves on this many threads, including the key. The sizes are
 // in the header of a .zkey.
-// REQUIRES: the process called return_freed_memory() of apps/program/program.h.
+// REQUIRES: the process called return_freed_memory() of cli/program/program.h.
 struct KeySizes {
   std::uint64_t wire_count, public_count, domain_size, coefficient_count;
 };

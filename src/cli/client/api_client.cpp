@@ -1,0 +1,235 @@
+#include "cli/client/api_client.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <thread>
+
+#include <fmt/format.h>
+
+#include "base/hex.h"
+#include "base/secret_file.h"
+#include "cli/output/table.h"
+
+namespace zkp::apps {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+
+ErrorCode code_of(long status) {
+  switch (status) {
+    case 401:
+    case 403:
+      return ErrorCode::permission_denied;
+    case 404:
+      return ErrorCode::not_found;
+    case 409:
+      return ErrorCode::conflict;
+    case 413:
+      return ErrorCode::too_large;
+    case 429:
+      return ErrorCode::resource_exhausted;
+    case 502:  // of a proxy, like 504
+    case 503:
+    case 504:
+      return ErrorCode::unavailable;
+    default:
+      return status < 500 ? ErrorCode::invalid_argument : ErrorCode::internal;
+  }
+}
+
+// For a status that is not from a gateway.
+const char* advice_after(long status) {
+  if (status < 400) return "It redirects: put the final address into --url, perhaps with https://";
+  if (status == 413) {
+    return "A proxy limits the size of requests; in nginx, raise client_max_body_size";
+  }
+  if (status == 502 || status == 504) return "A proxy gets no answer from the gateway";
+  return "`zkp doctor` says more";
+}
+
+Error error_of(long status, const Json& problem) {
+  std::string message = text_at(problem, "detail");
+  if (message.empty()) message = text_at(problem, "title");
+  if (message.empty()) {
+    message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
+                          status, advice_after(status));
+  }
+  Error error{code_of(status), message, {}};
+  if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
+    for (const Json& place : problem["errors"]) {
+      error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});
+    }
+  }
+  return error;
+}
+
+base::Result<std::string> read_key(const ApiOptions& options) {
+  const std::string& file = options.key_file;
+  std::string key;
+  if (!file.empty()) {
+    ZKP_TRY(const auto content, base::read_secret_file(file));
+    key = base::to_string(content.reveal());
+    while (key.ends_with('\n') || key.ends_with('\r')) key.pop_back();
+  } else if (const char* const variable = std::getenv("ZKP_API_KEY");
+             options.use_environment && variable != nullptr) {
+    key = variable;
+  }
+  if (std::ranges::all_of(key, [](char c) { return c > ' ' && c <= '~'; })) return key;
+  return Error{ErrorCode::invalid_argument,
+               "API key: want zkp_ID_SECRET, without spaces and line breaks"};
+}
+
+bool is_under_way(const Json& task) {
+  const std::string status = text_at(task, "status");
+  return status == "pending" || status == "assigned" || status == "running";
+}
+
+// Why the task waits, unless that passes by itself.
+std::string hindrance_of(const Json& task) {
+  const Json& waiting = member_at(task, "waiting");
+  const std::string code = text_at(waiting, "code");
+  return code == "queued" || code == "retry" || code == "no_key" ? "" : text_at(waiting, "message");
+}
+
+}  // namespace
+
+void declare_api(CLI::App& command, ApiOptions& options) {
+  command.add_option("--url", options.url, "Address of the API (default http://127.0.0.1:8080)")
+      ->envname("ZKP_URL");
+  command
+      .add_option("--api-key-file", options.key_file,
+                  "File with the API key, which only you can read. By default, the key is in the "
+                  "environment variable ZKP_API_KEY")
+      ->envname("ZKP_API_KEY_FILE");
+  command
+      .add_flag("--allow-http", options.allow_http,
+                "Send the API key over http:// to other machines, because the network is encrypted")
+      ->envname("ZKP_ALLOW_HTTP");
+}
+
+base::Result<ApiClient> ApiClient::open(const ApiOptions& options) {
+  ApiClient client;
+  HttpServer& server = client.server_;
+  ZKP_TRY(server, HttpServer::parse(options.url));
+  ZKP_TRY(server.key, read_key(options));
+  if (server.key.empty() || server.https || options.allow_http || server.is_this_machine) {
+    return client;
+  }
+  return Error{ErrorCode::failed_precondition,
+               fmt::format("everybody between here and {} could read the API key: use https://, or "
+                           "--allow-http if the network is encrypted",
+                           server.url)};
+}
+
+base::Result<Json> ApiClient::call_once(const Request& request) const {
+  ZKP_TRY(const HttpResponse response, send_request(server_, request));
+  Json body = Json::parse(response.body, nullptr, false);
+  if (response.status >= 300) return error_of(response.status, body);
+  if (!body.is_object()) {
+    return Error{ErrorCode::internal,
+                 fmt::format("the response of {} is no JSON object", server_.url)};
+  }
+  return body;
+}
+
+base::Result<Json> ApiClient::call(const Request& request) const {
+  if (request.method != "GET" && request.idempotency_key.empty()) {
+    (void)call({.target = "/health", .stop = request.stop});
+    return call_once(request);
+  }
+  using std::chrono::steady_clock;
+  constexpr std::chrono::seconds kPatience{10};
+  constexpr std::chrono::milliseconds kPause{100};
+  steady_clock::time_point end;
+  for (bool first = true;; first = false) {
+    auto answer = call_once(request);
+    if (first) end = steady_clock::now() + kPatience;  // it may have waited long for a task
+    const bool again = !answer.ok() && answer.error().code == ErrorCode::unavailable &&
+                       steady_clock::now() < end && !request.stop.stop_requested();
+    if (!again) return answer;
+    if (first)
+      fmt::print(stderr, "Waiting for the network: {}\n", printable(answer.error().message));
+    std::this_thread::sleep_for(kPause);
+  }
+}
+
+base::Result<Json> ApiClient::submit_task(Request request, base::Random& random) const {
+  request.method = "POST";
+  request.target = "/api/v1/proof";
+  request.needs_answer = true;
+  if (request.idempotency_key.find_first_of("\r\n") != std::string::npos) {
+    return Error{ErrorCode::invalid_argument, "idempotency key: want a text without line breaks"};
+  }
+  if (request.idempotency_key.empty()) request.idempotency_key = base::random_id(random);
+  auto task = call(request);
+  if (task.ok() || task.error().code != ErrorCode::unavailable || !request.stop.stop_requested()) {
+    return task;
+  }
+  return Error{
+      ErrorCode::cancelled,
+      fmt::format("interrupted without an answer. If there is a task, the same command with "
+                  "--idempotency-key {} finds it",
+                  request.idempotency_key)};
+}
+
+base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int timeout_s,
+                                            const std::stop_token& stop,
+                                            const std::function<void(const Json&)>& watch) const {
+  std::int64_t longest_step_s = watch ? 1 : 3;
+  std::string told;
+  const std::string how_to_go_on = fmt::format(
+      "`zkp proof wait {0}` waits for it again, and `zkp proof cancel {0}` cancels it", task_id);
+  using std::chrono::steady_clock;
+  const auto end = steady_clock::now() + std::chrono::seconds(timeout_s);
+  while (!stop.stop_requested()) {
+    const auto left = std::chrono::duration_cast<std::chrono::seconds>(end - steady_clock::now());
+    const int step = static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, longest_step_s));
+    auto task =
+        call({.target = fmt::format("/api/v1/proof/{}?wait={}s", encode_path(task_id), step),
+              .timeout_s = step + 30,
+              .stop = stop});
+    if (!task.ok() && task.error().code == ErrorCode::cancelled) break;
+    if (!task.ok() || !is_under_way(*task)) return task;
+    if (const std::string why = hindrance_of(*task);
+        std::exchange(told, why) != why && !why.empty()) {
+      fmt::print(stderr, "{}Task {} waits: {}\n", watch ? "\n" : "", printable(task_id),
+                 printable(why));
+    }
+    if (watch) watch(*task);
+    if (!watch) longest_step_s = 30;
+    if (steady_clock::now() >= end) {
+      return Error{ErrorCode::deadline_exceeded,
+                   fmt::format("task {} is still {} after {} s, and continues. {}", task_id,
+                               text_at(*task, "status"), timeout_s, how_to_go_on)};
+    }
+  }
+  return Error{ErrorCode::cancelled,
+               fmt::format("interrupted; task {} continues. {}", task_id, how_to_go_on)};
+}
+
+std::string encode_path(const std::string& text) {
+  std::string encoded;
+  for (const char c : text) {
+    const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0 ||
+                       std::string_view("-._~,:").find(c) != std::string_view::npos;
+    encoded += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  }
+  return encoded;
+}
+
+std::string circuit_path(const std::string& name) {
+  // Some proxies refuse an encoded slash.
+  const std::size_t slash = name.find('/');
+  const bool has_sizes = slash != std::string::npos && slash > 0 && slash + 1 < name.size() &&
+                         name.find_first_not_of("0123456789,", slash + 1) == std::string::npos;
+  return "/api/v1/circuits/" +
+         (has_sizes ? encode_path(name.substr(0, slash)) + name.substr(slash) : encode_path(name));
+}
+
+std::string page_query(const PageOptions& options) {
+  return fmt::format("limit={}&cursor={}", options.limit, encode_path(options.cursor));
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,77 @@
+#include "cli/command/command.h"
+
+#include <fmt/format.h>
+
+#include "cli/command/snarkjs_words.h"
+#include "cli/output/table.h"
+#include "cli/program/command_line.h"
+#include "cli/program/machine.h"
+#include "cli/program/program.h"
+#include "cli/program/version.h"
+
+namespace zkp::apps {
+
+CLI::App* add_command_group(CLI::App& parent, const std::string& name,
+                            const std::string& description) {
+  CLI::App* const group = parent.add_subcommand(name, description)->group("Commands");
+  group->require_subcommand(1);
+  return group;
+}
+
+void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
+                       const std::string& description) {
+  command.add_option(name, path, description)
+      ->type_name("FILE")
+      ->capture_default_str()
+      ->transform(
+          [usual = path](const std::string& given) { return given.empty() ? usual : given; });
+}
+
+std::string refuse_empty(const std::string& argument) {
+  return argument.empty() ? "must not be empty" : "";
+}
+
+void warn(const base::ErrorDetail& warning) {
+  fmt::print(stderr, "warning: {}: {}\n", printable(warning.pointer), printable(warning.detail));
+}
+
+int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chosen&)>& declare,
+                const NamesOf& names_of) {
+  CLI::App app(
+      "A distributed zero-knowledge proof network: Groth16 over BN254, compatible with snarkjs",
+      "zkp");
+  app.set_version_flag("--version", version_line("zkp"));
+  app.require_subcommand(1);
+  app.formatter(help_format());
+  Chosen chosen;
+  declare(app, chosen);
+  if (argc > 1 && argv[1] == kCompleteCommand) {
+    fmt::print("{}", completion_text(complete(app, {argv + 2, argv + argc}, names_of)));
+    return 0;
+  }
+  auto translation = translate_snarkjs({argv + 1, argv + argc});
+  if (!translation.ok()) {
+    report_error("zkp", translation.error());
+    return kWrongCommandLine;
+  }
+  for (const std::string& option : translation->ignored)
+    warn({option, "this option has no effect"});
+  std::vector<char*> words = {argv[0]};
+  for (std::string& word : translation->words) words.push_back(word.data());
+  const int count = static_cast<int>(words.size());
+  try {
+    app.parse(count, words.data());
+  } catch (const CLI::ParseError& error) {
+    return end_parsing(app, count, words.data(), error);
+  }
+
+  std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
+  const auto kernels = choose_kernels();
+  if (!kernels.ok()) return report_error("zkp", kernels.error());
+  base::SystemRandom random;
+  const SignalStop signals;
+  const auto status = chosen.run({.kernels = **kernels, .random = random, .stop = signals.token()});
+  return status.ok() ? 0 : report_error("zkp", status.error());
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,108 @@
+#include "cli/command/output_files.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <fcntl.h>
+
+#include <fmt/format.h>
+
+#include "base/file_calls.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool is_same_file(const fs::path& a, const fs::path& b) {
+  std::error_code missing;
+  return fs::equivalent(a, b, missing);
+}
+
+// Also for files that do not exist yet.
+bool is_same_name(const fs::path& a, const fs::path& b) {
+  return a.filename() == b.filename() && is_same_file("." / a.parent_path(), "." / b.parent_path());
+}
+
+}  // namespace
+
+base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output) {
+  if (output.path == "-") return Target{.path = "standard output", .descriptor = STDOUT_FILENO};
+  fs::path path = output.path;
+  std::error_code error;
+  // Fails for a circle of links, and for a link that the system forbids to follow.
+  const fs::file_status status = fs::status(path, error);
+  if (error && error.value() != ENOENT) return base::file_error(path, "create", error.value());
+  while (fs::is_symlink(path, error)) {
+    if (is_same_file(path.parent_path(), "/proc/self/fd")) {
+      return Target{.path = output.path, .descriptor = std::stoi(path.filename())};
+    }
+    path = path.parent_path() / fs::read_symlink(path, error);
+  }
+  if (fs::is_fifo(status) || fs::is_character_file(status)) return Target{.path = output.path};
+  if (fs::is_directory(status) || !path.has_filename())
+    return base::file_error(output.path, "create", EISDIR);
+  if (fs::exists(status)) ZKP_CHECK(check_replaceable(output));
+  ZKP_TRY(base::NewFile file, base::NewFile::create_unlisted(path, output.mode));
+  return Target{.path = path, .file = std::move(file)};
+}
+
+base::Result<OutputFiles> OutputFiles::open(const std::vector<Output>& outputs,
+                                            const std::vector<std::string>& inputs,
+                                            std::stop_token stop) {
+  OutputFiles opened;
+  opened.stop_ = std::move(stop);
+  for (const Output& output : outputs) {
+    ZKP_TRY(Target target, open_target(output));
+    const bool is_input = std::ranges::any_of(inputs, [&](const std::string& input) {
+      return is_same_file(input == "-" ? "/dev/stdin" : input, target.path);
+    });
+    const bool is_repeated = std::ranges::any_of(opened.targets_, [&](const Target& other) {
+      return is_same_name(other.path, target.path);
+    });
+    if (target.file && (is_input || is_repeated)) {
+      return base::Error{
+          base::ErrorCode::conflict,
+          fmt::format(
+              "{} is also {} of this command, and would be overwritten. Choose another name",
+              output.path, is_input ? "an input" : "another output")};
+    }
+    opened.targets_.push_back(std::move(target));
+  }
+  return opened;
+}
+
+base::Status OutputFiles::save(const std::vector<base::ByteView>& contents) {
+  ZKP_ASSERT(contents.size() == targets_.size());
+  return save_pieces(
+      [&](std::size_t i, const base::Append& append) { return append(contents[i]); });
+}
+
+base::Status OutputFiles::save_pieces(
+    const std::function<base::Status(std::size_t, const base::Append&)>& write) {
+  std::vector<base::NewFile*> complete;
+  for (std::size_t i = 0; i < targets_.size(); ++i) {
+    Target& target = targets_[i];
+    if (target.file) {
+      ZKP_CHECK(write(i, [&](base::ByteView bytes) { return target.file->append(bytes); }));
+      complete.push_back(&*target.file);
+      continue;
+    }
+    // Not opened earlier: the reader of a pipe may wait for the end of the output before it.
+    const base::Descriptor stream(
+        target.descriptor ? ::dup(*target.descriptor)
+                          : ::open(target.path.c_str(), O_WRONLY | O_NOCTTY | O_CLOEXEC));
+    if (stream.get() < 0) return base::file_error(target.path, "open", errno);
+    ZKP_CHECK(write(
+        i, [&](base::ByteView bytes) { return base::write_all(stream, bytes, target.path); }));
+  }
+  if (stop_.stop_requested()) return base::Error{base::ErrorCode::cancelled, "interrupted"};
+  return base::NewFile::save_together(complete);
+}
+
+std::FILE* OutputFiles::messages() const {
+  const bool is_taken = std::ranges::any_of(
+      targets_, [](const Target& target) { return target.descriptor == STDOUT_FILENO; });
+  return is_taken ? stderr : stdout;
+}
+
+}  // namespace zkp::apps

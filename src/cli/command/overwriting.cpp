@@ -1,0 +1,65 @@
+#include "cli/command/overwriting.h"
+
+#include <algorithm>
+#include <array>
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include "files/user_file.h"
+
+namespace zkp::apps {
+namespace {
+
+using files::Kind;
+
+bool is_precious(Kind kind) {
+  constexpr std::array kPrecious = {
+      Kind::ptau, Kind::zkey,      Kind::zkey_chunk,    Kind::r1cs, Kind::wasm,
+      Kind::wtns, Kind::sym,       Kind::circom_source, Kind::pem,  Kind::zip,
+      Kind::tar,  Kind::seven_zip, Kind::executable};
+  return std::ranges::count(kPrecious, kind) > 0;
+}
+
+bool holds_verification_key(const std::string& path) {
+  const auto file = files::UserFile::open(path, Kind::json);
+  return file.ok() && file->text().find("\"vk_delta_2\"") != std::string_view::npos;
+}
+
+base::Error not_replaced(const Output& output, std::string_view what) {
+  return {base::ErrorCode::conflict,
+          fmt::format("{} is {}, which zkp does not overwrite with another kind of file. Check the "
+                      "order of the arguments, or remove the file first",
+                      output.path, what)};
+}
+
+}  // namespace
+
+Kind kind_by_name(const std::filesystem::path& path) {
+  constexpr std::pair<std::string_view, Kind> kExtensions[] = {
+      {".ptau", Kind::ptau}, {".zkey", Kind::zkey}, {".r1cs", Kind::r1cs},
+      {".wasm", Kind::wasm}, {".sym", Kind::sym},   {".circom", Kind::circom_source}};
+  // The last extension that is known counts.
+  for (auto name = path.filename(); name.has_extension(); name = name.stem()) {
+    const std::string last = CLI::detail::to_lower(name.extension());
+    if (last == ".json" || last == ".wtns" || last == ".sol") break;
+    for (const auto& [extension, kind] : kExtensions) {
+      if (last == extension) return kind;
+    }
+  }
+  return Kind::unknown;
+}
+
+base::Status check_replaceable(const Output& output) {
+  ZKP_TRY(const Kind found, files::kind_of_file(output.path));
+  if (found == Kind::json && !output.is_verification_key && holds_verification_key(output.path)) {
+    return not_replaced(output, "a verification key");
+  }
+  if (found == output.kind || found == Kind::empty) return {};
+  // The name speaks for a file that is damaged, or a pointer of Git LFS.
+  const Kind kind = is_precious(found) ? found : kind_by_name(output.path);
+  if (kind == output.kind || kind == Kind::unknown) return {};
+  return not_replaced(output, files::describe(kind));
+}
+
+}  // namespace zkp::apps

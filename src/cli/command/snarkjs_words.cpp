@@ -1,0 +1,221 @@
+#include "cli/command/snarkjs_words.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <span>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "cli/program/command_line.h"
+
+namespace zkp::apps {
+namespace {
+
+using Words = std::vector<std::string>;
+
+// '|' separates the names of one thing. The first is the one that zkp uses.
+struct SnarkjsCommand {
+  std::string_view names;
+  std::string_view options = {};  // those with a value
+  std::string_view files = {};    // the options of early versions for the arguments, in their order
+};
+
+constexpr SnarkjsCommand kSharedCommands[] = {
+    {.names = "groth16 setup|g16s|zkn|zkey new"},
+    {.names = "groth16 prove|g16p|zpw|zksnark proof|proof",
+     .options = "threads",
+     .files = "provingkey|pk witness|wt proof|p public|pub"},
+    {.names = "groth16 fullprove|g16f|g16i", .options = "threads"},
+    {.names = "groth16 verify|g16v|verify", .files = "verificationkey|vk public|pub proof|p"},
+    {.names = "powersoftau verify|ptv"},
+    {.names = "r1cs info|ri|info", .files = "r1cs|r|circuit|c"},
+    {.names = "wtns calculate|wc|calculatewitness", .files = "wasm|ws input|i witness|wt"},
+    {.names = "wtns check|wchk"},
+    {.names = "wtns export json|wej"},
+    {.names = "zkey beacon|zkb", .options = "name|n"},
+    {.names = "zkey contribute|zkc", .options = "name|n entropy|e"},
+    {.names = "zkey export soliditycalldata|zkesc|generatecall", .files = "public|pub proof|p"},
+    {.names = "zkey export solidityverifier|zkesv|generateverifier",
+     .files = "verificationkey|vk verifier"},
+    {.names = "zkey export verificationkey|zkev"},
+    {.names = "zkey verify"},
+    // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
+    {.names = "zkey verify --allow-insecure-setup|zkey verify r1cs|zkv|zkvr"},
+};
+
+constexpr SnarkjsCommand kMissingCommands[] = {
+    {"fflonk fullprove|fff"},
+    {"fflonk prove|ffp"},
+    {"fflonk setup|ffs"},
+    {"fflonk verify|ffv"},
+    {"fflonk"},
+    {"file info|fi"},
+    {"plonk fullprove|pkf"},
+    {"plonk prove|pkp"},
+    {"plonk setup|pks"},
+    {"plonk verify|pkv"},
+    {"plonk"},
+    {"powersoftau beacon|ptb"},
+    {"powersoftau challenge contribute|ptcc"},
+    {"powersoftau contribute|ptc"},
+    {"powersoftau convert|ptcv"},
+    {"powersoftau export challenge|ptec"},
+    {"powersoftau export json|ptej"},
+    {"powersoftau import response|ptir"},
+    {"powersoftau new|ptn"},
+    {"powersoftau prepare phase2|pt2"},
+    {"powersoftau truncate|ptt"},
+    {"r1cs export json|rej"},
+    {"r1cs print|rp|print"},
+    {"wtns debug|wd"},
+    {"zkey bellman contribute|zkbc"},
+    {"zkey export bellman|zkeb"},
+    {"zkey export json|zkej"},
+    {"zkey import bellman|zkib"},
+    {"zkey verify init|zkvi"},
+};
+
+// snarkjs ignores each option that a command does not have, and scripts rely on that. zkp ignores
+// these and single letters. Others are taken for typing errors.
+constexpr std::string_view kIgnoredOptions =
+    "entropy|name|protocol|nocheck|nopoints|get|set|trigger|sym";
+
+Words parts_of(std::string_view text, char separator) {
+  return text.empty() ? Words() : CLI::detail::split(std::string(text), separator);
+}
+
+bool is_one_of(std::string_view names, const std::string& name) {
+  return std::ranges::count(parts_of(names, '|'), name) > 0;
+}
+
+// Which of these options has the name.
+std::optional<std::size_t> index_of(std::string_view options, const std::string& name) {
+  const Words all = parts_of(options, ' ');
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (is_one_of(all[i], name)) return i;
+  }
+  return {};
+}
+
+std::string first_of(std::string_view names) {
+  return std::string(names.substr(0, names.find('|')));
+}
+
+struct Match {
+  const SnarkjsCommand* command = nullptr;
+  std::size_t length = 0;  // of its name, in words
+  Words rest = {};         // all other words
+};
+
+// The command with the longest name that the words begin with, apart from options.
+Match find_match(std::span<const SnarkjsCommand> commands, const Words& words) {
+  Match best;
+  for (const SnarkjsCommand& command : commands) {
+    for (const std::string& name : parts_of(command.names, '|')) {
+      const Words wanted = parts_of(name, ' ');
+      Match match{.command = &command};
+      for (const std::string& word : words) {
+        if (match.length == wanted.size() || is_option(word)) {
+          match.rest.push_back(word);
+        } else if (CLI::detail::to_lower(word) == wanted[match.length]) {
+          ++match.length;
+        } else {
+          break;
+        }
+      }
+      if (match.length == wanted.size() && match.length > best.length) best = std::move(match);
+    }
+  }
+  return best;
+}
+
+// `proof` is an alias of snarkjs, and a group of zkp's own commands. A file tells them apart.
+bool is_own_proof_command(const Words& words) {
+  const auto first = std::ranges::find_if_not(words, is_option);
+  if (first == words.end() || *first != "proof") return false;
+  const auto second = std::find_if_not(first + 1, words.end(), is_option);
+  return (second == words.end() ? words.back() : *second).find_first_of("./") == std::string::npos;
+}
+
+struct WrittenOption {
+  std::string name;
+  std::optional<std::string> value;
+};
+
+WrittenOption read_option(const std::string& word, const SnarkjsCommand& command) {
+  const std::string text = word.substr(std::min(word.find_first_not_of('-'), word.size()));
+  const std::string name = text.substr(0, text.find('='));
+  const bool is_joined = !word.starts_with("--") && !index_of(command.options, name) &&
+                         !is_one_of(kIgnoredOptions, name) &&
+                         index_of(command.options, text.substr(0, 1));
+  if (is_joined) return {text.substr(0, 1), text.substr(1)};  // -nAnn
+  if (name == text) return {name, {}};
+  return {name, text.substr(name.size() + 1)};
+}
+
+// Puts the files that options name at their places. An empty argument stands for the default.
+Words with_files(Words arguments, const std::map<std::size_t, std::string>& files) {
+  for (const auto& [place, file] : files) {
+    arguments.resize(std::max(arguments.size(), place));
+    arguments.insert(arguments.begin() + static_cast<std::ptrdiff_t>(place), file);
+  }
+  return arguments;
+}
+
+Translation translate(const SnarkjsCommand& command, const Words& rest) {
+  Translation result{parts_of(first_of(command.names), ' ')};
+  Words arguments;
+  std::map<std::size_t, std::string> values, files;  // of a repeated option, the last counts
+  const auto end = std::ranges::find(rest, "--");
+  for (auto word = rest.begin(); word != end; ++word) {
+    if (!is_option(*word)) {
+      arguments.push_back(*word);
+      continue;
+    }
+    const WrittenOption option = read_option(*word, command);
+    const auto take_value = [&] {
+      if (option.value) return *option.value;
+      return word + 1 == end ? std::string() : *++word;
+    };
+    if (is_one_of("verbose|v", option.name)) continue;  // zkp always shows its progress
+    if (is_one_of("help|h", option.name)) {
+      result.words.emplace_back("--help");
+    } else if (const auto index = index_of(command.options, option.name)) {
+      values[*index] = take_value();
+    } else if (const auto place = index_of(command.files, option.name)) {
+      files[*place] = take_value();
+    } else if (option.name.size() == 1 || is_one_of(kIgnoredOptions, option.name)) {
+      result.ignored.push_back(word->substr(0, word->find('=')));
+    } else {
+      result.words.push_back(*word);  // for CLI11 to take or refuse
+    }
+  }
+  const Words options = parts_of(command.options, ' ');
+  for (const auto& [index, value] : values) {
+    if (!value.empty())
+      result.words.push_back(fmt::format("--{}={}", first_of(options[index]), value));
+  }
+  std::ranges::copy(with_files(std::move(arguments), files), std::back_inserter(result.words));
+  result.words.insert(result.words.end(), end, rest.end());
+  return result;
+}
+
+}  // namespace
+
+base::Result<Translation> translate_snarkjs(const Words& words) {
+  if (is_own_proof_command(words)) return Translation{words};
+  const Match shared = find_match(kSharedCommands, words);
+  const Match missing = find_match(kMissingCommands, words);
+  if (missing.length > shared.length) {
+    return base::Error{
+        base::ErrorCode::not_found,
+        fmt::format(
+            "`{0}` is a command of snarkjs that zkp does not have yet. Use `npx snarkjs {0}`",
+            first_of(missing.command->names))};
+  }
+  return shared.command == nullptr ? Translation{words} : translate(*shared.command, shared.rest);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,106 @@
+#include "cli/output/table.h"
+
+#include <algorithm>
+#include <unistd.h>
+
+#include <sys/ioctl.h>
+
+#include "base/control_characters.h"
+
+namespace zkp::apps {
+namespace {
+
+constexpr std::size_t kLeastWidth = 24;  // a narrower last column is not broken into lines
+constexpr std::string_view kGap = "  ";
+
+// The letters of a text in UTF-8: all bytes but those that continue a letter.
+std::size_t letters(std::string_view text) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
+}
+
+}  // namespace
+
+std::string printable(std::string_view text) {
+  std::string shown;
+  while (!text.empty()) {
+    const std::size_t control = base::control_character_bytes(text);
+    const bool is_space = text[0] == '\n' || text[0] == '\t';
+    shown += is_space ? ' ' : control > 0 ? '?' : text[0];
+    text.remove_prefix(std::max<std::size_t>(control, 1));
+  }
+  return shown;
+}
+
+std::vector<std::string> wrap(std::string_view text, std::size_t width) {
+  std::vector<std::string> lines(1);
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
+    const std::string_view word = text.substr(0, end);
+    std::string& line = lines.back();
+    const bool fits = width == kAnyWidth || letters(line) + 1 + letters(word) <= width;
+    if (line.empty())
+      line = word;
+    else if (fits)
+      line.append(" ").append(word);
+    else
+      lines.emplace_back(word);
+    if (end < text.size() && text[end] == '\n') lines.emplace_back();
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return lines;
+}
+
+std::size_t output_width() {
+  winsize size{};
+  if (isatty(STDOUT_FILENO) != 1 || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return kAnyWidth;
+  return size.ws_col;
+}
+
+void Table::add(std::vector<std::string> row) {
+  for (std::string& cell : row) cell = printable(cell);
+  rows_.push_back(std::move(row));
+}
+
+void Table::add_value(std::string name, const std::string& value) {
+  if (!value.empty()) add({std::move(name), value});
+}
+
+std::string Table::text(std::size_t width) const {
+  // The width of each column, or 0 if it has no values.
+  std::vector<std::size_t> widths;
+  for (const auto& row : rows_) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], letters(row[i]));
+  }
+  std::size_t last = 0, before_last = 0;
+  for (std::size_t i = 0; i < widths.size(); ++i) {
+    if (widths[i] == 0) continue;
+    if (i < titles_.size()) widths[i] = std::max(widths[i], letters(titles_[i]));
+    last = i;
+  }
+  for (std::size_t i = 0; i < last; ++i)
+    before_last += widths[i] == 0 ? 0 : widths[i] + kGap.size();
+  const std::size_t left = width >= before_last + kLeastWidth ? width - before_last : kAnyWidth;
+
+  std::string text;
+  const auto write = [&](const std::vector<std::string>& row) {
+    std::string line;
+    for (std::size_t i = 0; i < last; ++i) {
+      if (widths[i] == 0) continue;
+      const std::string& cell = i < row.size() ? row[i] : std::string();
+      line.append(cell).append(widths[i] - letters(cell), ' ').append(kGap);
+    }
+    for (const std::string& part : wrap(last < row.size() ? row[last] : "", left)) {
+      line.append(part);
+      line.erase(line.find_last_not_of(' ') + 1);
+      text.append(line).append("\n");
+      line.assign(before_last, ' ');
+    }
+  };
+  if (!titles_.empty() && !rows_.empty()) write(titles_);
+  for (const auto& row : rows_) write(row);
+  return text;
+}
+
+}  // namespace zkp::apps

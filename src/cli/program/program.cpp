@@ -1,0 +1,236 @@
+#include "cli/program/program.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cctype>
+#include <cstdio>
+#include <cstdlib>
+#include <malloc.h>
+#include <string_view>
+#include <unistd.h>
+
+#include <arpa/inet.h>
+#include <fmt/format.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+
+#include "base/log.h"
+#include "cli/output/compatibility.h"
+#include "cli/output/table.h"
+#include "cli/program/command_line.h"
+#include "cli/program/version.h"
+
+namespace zkp::apps {
+namespace {
+
+constexpr int kFailed = 1, kUsage = 2;
+
+// The system sends SIGBUS with BUS_ADRERR if a mapped file was truncated or its disk fails. Other
+// causes are bugs or broken memory, and end the process as if there were no handler.
+void explain_lost_file(int signal, siginfo_t* info, void* /*context*/) {
+  if (info->si_code != BUS_ADRERR) {
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);  // takes effect when the handler returns
+    return;
+  }
+  constexpr std::string_view kMessage =
+      "a file cannot be read any more: it was truncated while it was in use, or its disk fails\n";
+  [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kMessage.data(), kMessage.size());
+  std::_Exit(kFailed);
+}
+
+}  // namespace
+
+SignalStop::SignalStop() {
+  struct sigaction lost_file{};
+  lost_file.sa_sigaction = explain_lost_file;
+  lost_file.sa_flags = SA_SIGINFO;
+  sigaction(SIGBUS, &lost_file, nullptr);
+  sigemptyset(&signals_);
+  sigaddset(&signals_, SIGINT);
+  sigaddset(&signals_, SIGTERM);
+  sigaddset(&signals_, SIGUSR1);  // sent by the destructor to end the thread
+  pthread_sigmask(SIG_BLOCK, &signals_, nullptr);
+  thread_ = std::thread([this] {
+    int signal = 0;
+    sigwait(&signals_, &signal);
+    stop_.request_stop();
+    if (!over_) sigwait(&signals_, &signal);
+    if (!over_) std::_Exit(128 + signal);
+  });
+}
+
+SignalStop::~SignalStop() {
+  over_ = true;
+  pthread_kill(thread_.native_handle(), SIGUSR1);
+  thread_.join();
+}
+
+void serve_until(const std::stop_token& stop, ReadyNotification ready) {
+  ready.send();
+  std::mutex mutex;
+  std::condition_variable_any changed;
+  std::unique_lock lock(mutex);
+  changed.wait(lock, stop, [] { return false; });
+}
+
+// A fixed threshold. By default, the C library raises it to the size of freed blocks, up to 32 MiB.
+void return_freed_memory(int kept_bytes) {
+  constexpr int kLargeBlock = 512 << 10;
+  mallopt(M_MMAP_THRESHOLD, kLargeBlock);
+  mallopt(M_TRIM_THRESHOLD, kept_bytes);
+}
+
+void begin_service(bool core_dumps) {
+  rlimit files{};
+  if (getrlimit(RLIMIT_NOFILE, &files) == 0) {
+    files.rlim_cur = files.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &files);
+  }
+  // RLIMIT_CORE is not enough, because it does not apply if core dumps are piped to a program.
+  if (!core_dumps) prctl(PR_SET_DUMPABLE, 0);
+}
+
+void add_core_dumps_switch(CLI::App& app, bool& core_dumps) {
+  add_switch(app, "core-dumps", core_dumps,
+             "Allow core dumps and debuggers. They expose private inputs and keys");
+}
+
+std::vector<std::string> lines_of(const base::Error& error) {
+  std::vector<std::string> lines = {error.message};
+  for (const auto& [pointer, detail] : error.details) {
+    // "/zkey" and "zkey: has 3 bytes" name the same place.
+    const bool names_place = pointer.empty() || detail.starts_with(pointer.substr(1) + ":");
+    const std::string line = names_place ? detail : pointer + ": " + detail;
+    if (lines.front().find(line) != std::string::npos) continue;
+    if (line.find(lines.front()) != std::string::npos) {
+      lines.front() = line;  // says the same, and where
+    } else {
+      lines.push_back("  " + line);
+    }
+  }
+  return lines;
+}
+
+int report_error(const std::string& program, const base::Error& error) {
+  std::vector<std::string> lines = lines_of(error);
+  for (std::string& line : lines) line = printable(line);  // a server may have written it
+  fmt::print(stderr, "{}: {}\n", program, fmt::join(lines, "\n"));
+  return kFailed;
+}
+
+std::string environment_name(const std::string& name) {
+  std::string variable = "ZKP_" + name;
+  std::ranges::transform(variable, variable.begin(), [](unsigned char letter) {
+    return letter == '-' ? '_' : static_cast<char>(std::toupper(letter));
+  });
+  return variable;
+}
+
+CLI::Option* add_switch(CLI::App& app, const std::string& name, bool& value,
+                        const std::string& description) {
+  return app.add_flag("--" + name, value, description)->envname(environment_name(name));
+}
+
+void add_log_settings(CLI::App& app, LogSettings& settings) {
+  add_setting(app, "log-level", settings.log_level, "debug, info, warning or error")
+      ->check(CLI::IsMember({"debug", "info", "warning", "error"}));
+  add_switch(app, "log-json", settings.log_json, "Write log lines as JSON");
+}
+
+base::Status start_logging(const LogSettings& settings, const std::string& component) {
+  ZKP_TRY(const auto level, base::parse_log_level(settings.log_level));
+  base::start_logging({.level = level, .json = settings.log_json, .component = component});
+  return {};
+}
+
+// The name of a host could start with "127." as well.
+bool is_loopback(std::string_view address) {
+  const std::string host(address.substr(0, address.rfind(':')));
+  in_addr number{};
+  return host == "localhost" || host == "[::1]" ||
+         (host.starts_with("127.") && inet_pton(AF_INET, host.c_str(), &number) == 1);
+}
+
+base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed) {
+  if (is_loopback(listen) || allowed.http || allowed.insecure) return {};
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("--listen {}: other machines could reach this address, and there is no TLS. Use "
+                  "--tls-certificate, or --allow-http if a proxy or the network encrypts the "
+                  "connections. --insecure also turns off API keys",
+                  listen)};
+}
+
+void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed) {
+  add_switch(
+      app, "allow-http", allowed.http,
+      "Serve the API without TLS on addresses that other machines can reach, because a proxy "
+      "or the network encrypts the connections. Clients still need API keys");
+  add_insecure_switch(app, allowed.insecure);
+}
+
+void add_insecure_switch(CLI::App& app, bool& insecure) {
+  add_switch(app, "insecure", insecure,
+             "Allow addresses that other machines can reach, without authentication and TLS");
+}
+
+void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1) {
+  add_compatibility_setting(app,
+                            "list all circuits at once, and call each `setup` with contributions "
+                            "`ceremony`",
+                            std::move(as_release_1));
+}
+
+void add_retention_setting(CLI::App& app, unsigned& days) {
+  add_setting(app, "retention-days", days, "Days until finished tasks are deleted")
+      ->check(CLI::Range(1, 36'500));
+}
+
+void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls) {
+  add_setting(
+      app, "public-url", urls,
+      "URLs under which clients reach the API, such as https://proofs.example; separated by "
+      "commas. localhost and IP addresses always work")
+      ->delimiter(',');
+}
+
+void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins) {
+  add_setting(app, "cors-origin", origins,
+              "Other websites whose pages may use the API with a token, such as "
+              "https://shop.example; separated by commas")
+      ->delimiter(',');
+}
+
+int run_service(int argc, char** argv, const std::string& name, const std::string& description,
+                const std::function<void(CLI::App&)>& declare,
+                const std::function<base::Status(SignalStop&)>& run,
+                const std::function<base::Status()>& prepare) {
+  return_freed_memory();
+  CLI::App app(description, name);
+  app.set_version_flag("--version", version_line(name));
+  app.formatter(help_format());
+  app.set_config("--config", "", "File with settings, one `name = value` per line")
+      ->envname(environment_name("config"));
+  app.allow_config_extras(CLI::config_extras_mode::error);
+  bool core_dumps = false;
+  add_core_dumps_switch(app, core_dumps);
+  declare(app);
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return end_parsing(app, argc, argv, error);
+  }
+  begin_service(core_dumps);
+  const auto prepare_and_run = [&]() -> base::Status {
+    ZKP_CHECK(prepare());
+    SignalStop signals;
+    return run(signals);
+  };
+  const base::Status status = prepare_and_run();
+  if (status.ok()) return 0;
+  const int failed = report_error(name, status.error());
+  return status.error().code == base::ErrorCode::invalid_argument ? kUsage : failed;
+}
+
+}  // namespace zkp::apps

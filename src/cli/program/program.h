@@ -1,0 +1,105 @@
+#pragma once
+
+#include <condition_variable>
+#include <csignal>
+#include <functional>
+#include <mutex>
+#include <stop_token>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <vector>
+
+#include <CLI/CLI.hpp>
+
+#include "base/result.h"
+#include "cli/program/ready_notification.h"
+
+// Shared by all programs: settings, signals, error reports and logging.
+namespace zkp::apps {
+
+// Turns SIGINT and SIGTERM into a stop request, so that commands can end cleanly. A second signal
+// ends the process immediately. Uses its own thread. REQUIRES: created before all other threads.
+class SignalStop {
+ public:
+  SignalStop();
+  ~SignalStop();
+  SignalStop(const SignalStop&) = delete;
+  SignalStop& operator=(const SignalStop&) = delete;
+  [[nodiscard]] std::stop_token token() const { return stop_.get_token(); }
+  // Has the same effect as a signal. Thread-safe.
+  void request_stop() { stop_.request_stop(); }
+
+ private:
+  sigset_t signals_{};
+  std::stop_source stop_;
+  std::atomic<bool> over_ = false;
+  std::thread thread_;
+};
+
+// The service is ready: tells systemd so, and waits for `stop`.
+void serve_until(const std::stop_token& stop, ReadyNotification ready = {});
+
+// Configures malloc to return large blocks to the operating system when they are freed, and small
+// ones once `kept_bytes` of them are free at the end of the heap. A command that soon ends is faster
+// if it keeps them. Call this first in main().
+void return_freed_memory(int kept_bytes = 128 << 10);
+
+// Prepares a process that will hold secrets. Raises the limit on open files to the maximum. Unless
+// `core_dumps` is set, it also prevents core dumps, and debugging by users other than root.
+void begin_service(bool core_dumps);
+void add_core_dumps_switch(CLI::App& app, bool& core_dumps);
+
+// The message, and those details that it does not contain.
+std::vector<std::string> lines_of(const base::Error& error);
+// Writes the error to standard error and returns the exit status.
+int report_error(const std::string& program, const base::Error& error);
+
+// Declares a setting. Its value comes from the first of these sources that has one: --NAME on the
+// command line, the environment variable ZKP_NAME (upper case, '_' instead of '-'), or a line `NAME
+// = value` in the file given by --config.
+std::string environment_name(const std::string& name);
+template <class T>
+CLI::Option* add_setting(CLI::App& app, const std::string& name, T& value,
+                         const std::string& description) {
+  return app.add_option("--" + name, value, description)
+      ->envname(environment_name(name))
+      ->capture_default_str();
+}
+CLI::Option* add_switch(CLI::App& app, const std::string& name, bool& value,
+                        const std::string& description);
+
+struct LogSettings {
+  std::string log_level = "info";
+  bool log_json = false;
+};
+void add_log_settings(CLI::App& app, LogSettings& settings);
+base::Status start_logging(const LogSettings& settings, const std::string& component);
+
+// Whether only this machine can reach HOST:PORT.
+bool is_loopback(std::string_view address);
+void add_insecure_switch(CLI::App& app, bool& insecure);
+
+// What the HTTP API may do on addresses other than loopback.
+struct ApiExposure {
+  bool http = false;      // serve without TLS
+  bool insecure = false;  // serve without TLS and without API keys
+};
+// invalid_argument if other machines could reach `listen` and neither is allowed.
+base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed);
+void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed);
+void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1);
+void add_retention_setting(CLI::App& app, unsigned& days);
+void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls);
+void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins);
+
+// The main() of a service: parses the settings and calls `run`. Returns the exit status: 0, 1 after
+// an error, or 2 for invalid settings. Before `run`, it calls `prepare`, while the process has only
+// one thread.
+int run_service(
+    int argc, char** argv, const std::string& name, const std::string& description,
+    const std::function<void(CLI::App&)>& declare,
+    const std::function<base::Status(SignalStop&)>& run,
+    const std::function<base::Status()>& prepare = [] { return base::Status(); });
+
+}  // namespace zkp::apps

@@ -1,0 +1,25 @@
+#include "cli/program/version.h"
+
+#include "revision.h"  // written by cmake/revision.cmake
+
+namespace zkp::apps {
+namespace {
+
+// test/deploy/run replaces this section with `objcopy --update-section`, to get another version of
+// the programs without a build. `volatile` prevents the compiler from copying the text elsewhere.
+[[gnu::section(".zkp_version"), gnu::used]] const volatile char kVersion[32] = ZKP_VERSION;
+
+}  // namespace
+
+std::string version() {
+  std::string text;
+  for (const volatile char* letter = kVersion; *letter != '\0'; ++letter) text += *letter;
+  return text;
+}
+
+std::string version_line(const std::string& program) {
+  const std::string revision = ZKP_REVISION;
+  return program + " " + version() + (revision.empty() ? "" : " (" + revision + ")");
+}
+
+}  // namespace zkp::apps

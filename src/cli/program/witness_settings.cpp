@@ -1,0 +1,16 @@
+#include "cli/program/witness_settings.h"
+
+#include "cli/program/program.h"
+
+namespace zkp::apps {
+
+void add_witness_settings(CLI::App& app, WitnessSettings& settings) {
+  add_setting(app, "witness-time-s", settings.time_s,
+              "Maximum run time of a circuit's witness program, in seconds")
+      ->check(CLI::Range(1, 86'400));
+  add_setting(app, "witness-memory-mib", settings.memory_mib,
+              "Maximum memory of a circuit's witness program, in MiB")
+      ->check(CLI::Range(1, 4096));
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,126 @@
+#include "cli/sandbox/sandbox.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <iterator>
+#include <unistd.h>
+
+#include <arpa/inet.h>
+#include <fmt/format.h>
+#include <openssl/crypto.h>
+#include <sys/prctl.h>
+
+#include "base/folder.h"
+#include "base/log.h"
+#include "cli/sandbox/landlock.h"
+#include "cli/sandbox/system_calls.h"
+
+namespace zkp::apps {
+namespace {
+
+using base::ErrorCode;
+using std::filesystem::path;
+
+struct Endpoint {
+  std::uint16_t port = 0;
+  bool has_name = false;  // instead of an IP address
+};
+
+base::Result<Endpoint> read_endpoint(const std::string& address) {
+  const std::size_t colon = std::min(address.rfind(':'), address.size());
+  std::string host = address.substr(0, colon);
+  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+  Endpoint endpoint;
+  const char* const end = address.data() + address.size();
+  const char* const digits = std::min(address.data() + colon + 1, end);
+  const auto [stopped, fault] = std::from_chars(digits, end, endpoint.port);
+  if (host.empty() || fault != std::errc() || stopped != end) {
+    return base::Error{ErrorCode::invalid_argument,
+                       fmt::format("expected HOST:PORT, got '{}'", address)};
+  }
+  in6_addr ignored{};
+  endpoint.has_name = inet_pton(AF_INET, host.c_str(), &ignored) != 1 &&
+                      inet_pton(AF_INET6, host.c_str(), &ignored) != 1;
+  return endpoint;
+}
+
+base::Status check_threads() {
+  std::error_code hidden;
+  const std::filesystem::directory_iterator threads("/proc/self/task", hidden);
+  const auto count = std::distance(begin(threads), end(threads));
+  if (::gettid() != ::getpid() || count <= 1) return {};
+  return base::Error{ErrorCode::internal,
+                     fmt::format("sandbox: expected a process with one thread, got {}", count)};
+}
+
+// What the C library and gRPC read while the process runs.
+constexpr std::array kReadByLibraries{"/sys/devices/system/cpu/online",
+                                      "/proc/sys/vm/overcommit_memory"};
+
+// What the resolvers of gRPC and the C library read.
+std::vector<path> files_for_names() {
+  std::vector<path> files;
+  for (const char* name :
+       {"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/host.conf"}) {
+    std::error_code missing;
+    const path file = std::filesystem::canonical(name, missing);
+    if (missing) continue;
+    // systemd-resolved and NetworkManager replace their file, so its folder is allowed.
+    files.push_back(file.parent_path() == "/etc" ? file : file.parent_path());
+  }
+  return files;
+}
+
+}  // namespace
+
+base::Status enter_sandbox(const Needs& needs) {
+  ZKP_CHECK(check_threads());
+  ZKP_TRY(const Endpoint listen, read_endpoint(needs.listen));
+  bool has_names = listen.has_name;
+  Access access{.writable = needs.folder, .readable = {}, .listen_port = listen.port};
+  std::ranges::copy(kReadByLibraries, std::back_inserter(access.readable));
+  std::ranges::copy(needs.readable, std::back_inserter(access.readable));
+  for (const std::string& peer : needs.peers) {
+    ZKP_TRY(const Endpoint endpoint, read_endpoint(peer));
+    access.connect_ports.push_back(endpoint.port);
+    has_names |= endpoint.has_name;
+  }
+  if (has_names) std::ranges::copy(files_for_names(), std::back_inserter(access.readable));
+  ZKP_CHECK(base::make_folder(needs.folder));
+  // OpenSSL reads its configuration once, and may load modules that this names.
+  OPENSSL_init_crypto(OPENSSL_INIT_LOAD_CONFIG, nullptr);
+
+  // From here on, the process cannot start a program with more rights, such as sudo.
+  ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+  const Landlocked landlocked = restrict_access(access);
+  const bool has_filter = restrict_system_calls({.udp = has_names});
+  if (!landlocked.files) {
+    base::log_warning(
+        "Sandbox: this kernel, or the container's seccomp profile, has no Landlock. This process "
+        "can use all files that its user can use");
+  }
+  if (!landlocked.ports) {
+    base::log_warning(
+        "Sandbox: Landlock cannot restrict ports here (it needs Linux 6.7). Only systemd, the "
+        "container's network or a firewall restrict the connections of this process");
+  }
+  if (!has_filter) {
+    base::log_warning("Sandbox: this kernel has no seccomp filters. All system calls are allowed");
+  }
+  return {};
+}
+
+bool allows(const Needs& needs, const std::string& address) {
+  const auto wanted = read_endpoint(address);
+  bool has_port = false, has_names = false;
+  for (const std::string& peer : needs.peers) {
+    const auto endpoint = read_endpoint(peer);
+    if (!endpoint.ok()) continue;
+    has_port |= wanted.ok() && endpoint->port == wanted->port;
+    has_names |= endpoint->has_name;
+  }
+  return has_port && (has_names || !wanted->has_name);
+}
+
+}  // namespace zkp::apps

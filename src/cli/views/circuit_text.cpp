@@ -1,0 +1,113 @@
+#include <fmt/format.h>
+
+#include "cli/output/table.h"
+#include "cli/views/views.h"
+
+namespace zkp::apps {
+namespace {
+
+std::string count_at(const Json& object, const char* name) {
+  const auto count = number_at(object, name);
+  return count ? count_text(*count) : "";
+}
+
+std::string joined(const Json& list) {
+  std::string text;
+  for (const Json& one : list) {
+    if (one.is_string()) text += (text.empty() ? "" : ", ") + one.get<std::string>();
+  }
+  return text;
+}
+
+// Who could forge proofs with a key. The words are those of `setup` in api/openapi.yaml.
+std::string meaning_of(const std::string& setup) {
+  if (setup == "development") return "development: whoever made the key can forge proofs";
+  if (setup == "insecure") return "insecure: everybody can forge proofs";
+  if (setup == "contributed")
+    return "contributed: from a ceremony, which this network did not verify";
+  if (setup == "verified") return "verified: from a ceremony that was verified";
+  return setup;
+}
+
+// "[20][2]" for a list of 20 lists of 2 values.
+std::string dimensions_of(const Json& schema) {
+  const auto size = number_at(schema, "maxItems");
+  return size ? fmt::format("[{:.0f}]", *size) + dimensions_of(member_at(schema, "items")) : "";
+}
+
+void add_inputs(const Json& circuit, Table& table) {
+  std::string title = "Inputs";  // of the first one only
+  for (const Json& input : list_at(circuit, "inputs")) {
+    table.add({std::exchange(title, ""), fmt::format("{}{}: {}", text_at(input, "name"),
+                                                     flag_at(input, "private") ? " (private)" : "",
+                                                     text_at(input, "description"))});
+  }
+  const Json& schema = member_at(circuit, "input_schema");
+  const Json& properties = member_at(schema, "properties");
+  for (const auto& [name, input] : properties.items()) {
+    const std::string description = text_at(input, "description");
+    table.add({std::exchange(title, ""),
+               name + dimensions_of(input) + (description.empty() ? "" : ": " + description)});
+  }
+  if (properties.empty()) table.add_value(title, text_at(schema, "description"));
+}
+
+// A built-in family, for example merkle_tree.
+void add_family(const Json& family, Table& table) {
+  table.add_value("Circuit", text_at(family, "circuit_type") + ", built-in");
+  table.add_value("Proves", text_at(family, "statement"));
+  table.add_value("Public signals", joined(list_at(family, "public_signals")));
+  add_inputs(family, table);
+  std::string title = "Keys";
+  for (const Json& circuit : list_at(family, "circuits")) {
+    table.add({std::exchange(title, ""), fmt::format("{}: {}", text_at(circuit, "circuit"),
+                                                     meaning_of(text_at(circuit, "setup")))});
+  }
+}
+
+}  // namespace
+
+std::string describe_circuit(const Json& circuit, std::size_t width) {
+  Table table;
+  if (circuit.contains("statement")) {
+    add_family(circuit, table);
+    return table.text(width);
+  }
+  const std::string name = text_at(circuit, "circuit"), type = text_at(circuit, "circuit_type");
+  table.add_value("Circuit", name);
+  table.add_value("State", text_at(circuit, "status"));
+  table.add_value("Why", text_at(circuit, "failure"));
+  if (!type.empty()) {
+    const bool current = flag_at(circuit, "current");
+    table.add_value("Name",
+                    fmt::format("`{}` refers to {}", type, current ? "it" : "another version"));
+  }
+  table.add_value("Versions", joined(list_at(circuit, "versions")));
+  table.add_value("Key", meaning_of(text_at(circuit, "setup")));
+  table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
+  table.add_value("Constraints", count_at(circuit, "constraint_count"));
+  table.add_value("Not checked", text_at(circuit, "not_checked"));
+  add_inputs(circuit, table);
+  table.add_value("Trial task", text_at(circuit, "trial_task"));
+  table.add_value("Trial", text_at(circuit, "trial_problem"));
+  table.add_value("Failed task", text_at(member_at(circuit, "failed_task"), "task_id"));
+  table.add_value("Notice", text_at(circuit, "notice"));
+  return table.text(width);
+}
+
+std::string describe_circuits(const Json& list, std::size_t width) {
+  Table table({"CIRCUIT", "STATE", "KEY", "CONSTRAINTS", "DESCRIPTION"});
+  for (const Json& circuit : list_at(list, "circuits")) {
+    if (circuit.contains("statement")) {
+      const Json& example = member_at(circuit, "example");
+      table.add({text_at(circuit, "circuit_type"), "built-in", "development",
+                 count_at(example, "constraint_count"), text_at(circuit, "statement")});
+    } else {
+      table.add({text_at(circuit, "circuit"), text_at(circuit, "status"), text_at(circuit, "setup"),
+                 count_at(circuit, "constraint_count"), text_at(circuit, "failure")});
+    }
+  }
+  return table.text(width);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,75 @@
+#include <fmt/format.h>
+
+#include "cli/output/table.h"
+#include "cli/views/views.h"
+
+namespace zkp::apps {
+namespace {
+
+std::string duration_at(const Json& object, const char* name) {
+  const auto ms = number_at(object, name);
+  return ms ? duration_text(*ms) : "";
+}
+
+std::string moment_at(const Json& object, const char* name) {
+  const std::string time = time_text(text_at(object, name));
+  return time.empty() ? "" : time + " UTC";
+}
+
+std::string state_of(const Json& task) {
+  const std::string status = text_at(task, "status");
+  const double progress = number_at(task, "progress").value_or(0);
+  return status == "running" ? fmt::format("running, {:.0f}%", progress * 100) : status;
+}
+
+std::string signals_of(const Json& task) {
+  std::string signals;
+  for (const Json& signal : list_at(member_at(task, "result"), "public_signals")) {
+    if (signal.is_string()) signals += (signals.empty() ? "" : ", ") + signal.get<std::string>();
+  }
+  return signals;
+}
+
+void add_attempts(const Json& task, Table& table) {
+  const Json& history = list_at(task, "history");
+  if (history.size() < 2) return;  // the rest of the text is about it
+  for (const Json& attempt : history) {
+    const std::string outcome = text_at(attempt, "outcome");
+    table.add({fmt::format("Attempt {:.0f}", number_at(attempt, "attempt").value_or(0)),
+               fmt::format("{}: {} {}", text_at(attempt, "worker_id"),
+                           outcome.empty() ? "under way since" : outcome,
+                           moment_at(attempt, outcome.empty() ? "assigned_at" : "ended_at"))});
+  }
+}
+
+}  // namespace
+
+std::string describe_task(const Json& task, std::size_t width) {
+  const Json& error = member_at(task, "error");
+  Table table;
+  table.add_value("Task", text_at(task, "task_id"));
+  table.add_value("State", state_of(task));
+  table.add_value("Why", text_at(member_at(task, "waiting"), "message"));
+  table.add_value("Error", text_at(error, "message"));
+  table.add_value("What to do", text_at(error, "advice"));
+  table.add_value("Circuit", text_at(task, "circuit"));
+  table.add_value("Submitted", moment_at(task, "created_at"));
+  table.add_value("Waited", duration_at(task, "queue_ms"));
+  table.add_value("Proved in", duration_at(task, "prove_ms"));
+  table.add_value("Worker", text_at(task, "worker_id"));
+  add_attempts(task, table);
+  table.add_value("Public signals", signals_of(task));
+  return table.text(width);
+}
+
+std::string describe_tasks(const Json& page, std::size_t width) {
+  Table table({"TASK", "STATE", "CIRCUIT", "SUBMITTED (UTC)", "WAITED", "PROVED IN", "ERROR"});
+  for (const Json& task : list_at(page, "tasks")) {
+    table.add({text_at(task, "task_id"), state_of(task), text_at(task, "circuit"),
+               time_text(text_at(task, "created_at")), duration_at(task, "queue_ms"),
+               duration_at(task, "prove_ms"), text_at(member_at(task, "error"), "message")});
+  }
+  return table.empty() ? "There are no tasks.\n" : table.text(width);
+}
+
+}  // namespace zkp::apps
