@@ -37,7 +37,7 @@ function(zkp_precompile target)
     <fmt/format.h> ${CMAKE_SOURCE_DIR}/cmake/instances.h)
   set(libraries fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json)
   # These headers have static objects, so they are only for targets that use their libraries.
-  if(target MATCHES "^(services_(worker|coordinator|gateway|second_system|simulation)|zkp-(network|coord|worker|api))")
+  if(target MATCHES "^(services_(worker|coordinator|gateway)|testing_(second_system|simulation)|zkp-(network|coord|worker|api))")
     list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
   elseif(target MATCHES "^(cli_|zkp$|zkp-load)" AND NOT target MATCHES "^cli_sandbox")

@@ -62,13 +62,12 @@ zkp_module(network/task DEPS statement)
 zkp_module(network/scheduler DEPS network/task)
 zkp_module(network/worker DEPS network/scheduler)
 zkp_module(network/store DEPS network/task)
-zkp_module(network/store/memory DEPS network/store)
-zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS network_store_memory)
+zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing_memory_store)
 file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/*.sql)
 zkp_texts(network/store/sqlite migrations.h migrations ${migrations})
 file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/format_1/*.sql)
 zkp_texts(network/store/sqlite migrations.h format_1_conversion ${conversion})
-zkp_module(network/store/postgres DEPS network/store PostgreSQL::PostgreSQL)
+zkp_module(network/store/postgres DEPS network/store PostgreSQL::PostgreSQL TEST_DEPS testing_store)
 file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/*.sql)
 zkp_texts(network/store/postgres migrations.h migrations ${migrations})
 file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
@@ -82,7 +81,7 @@ zkp_module(network/consensus/raft DEPS network/certificates network/consensus ne
 target_link_libraries(network_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 zkp_module(network/rpc
   DEPS network/certificates network/store network_protocol gRPC::grpc++
-  TEST_DEPS network_store_memory)
+  TEST_DEPS testing_memory_store)
 # Asio and Beast, compiled once. As headers only, each of their users would compile them again.
 file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/texts/asio.cpp
   CONTENT "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
@@ -99,24 +98,26 @@ zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
 zkp_module(services/worker
   DEPS prover services/input_seal services/receipts services/status network/worker network/rpc
-  TEST_DEPS prover_groth16_prover network_store_memory)
+  TEST_DEPS prover_groth16_prover testing_memory_store)
 zkp_module(services/coordinator
   DEPS prover services/status network/scheduler network/store network/consensus network/rpc
        asio nlohmann_json::nlohmann_json
-  TEST_DEPS prover_groth16_system network_store_memory network_consensus_solo)
+  TEST_DEPS prover_groth16_system testing_memory_store network_consensus_solo)
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(services/gateway
   DEPS prover base/json files services/input_seal services/status network/store network/rpc
-  TEST_DEPS prover_groth16_system network_store_memory)
+  TEST_DEPS prover_groth16_system testing_memory_store)
 
-# Only tests: the services with a proof system that is not Groth16.
-zkp_module(services/second_system
+# What only tests use. No program depends on it.
+zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
+zkp_module(testing/memory_store DEPS testing/store)
+# The services with a proof system that is not Groth16.
+zkp_module(testing/second_system
   DEPS services/coordinator services/gateway services/worker
-  TEST_DEPS network_store_memory network_consensus_solo)
-
-# A cluster in one thread, with virtual time. Tests only.
-zkp_module(services/simulation DEPS services/second_system network/worker network/store/memory)
+  TEST_DEPS testing_memory_store network_consensus_solo)
+# A cluster in one thread, with virtual time.
+zkp_module(testing/simulation DEPS testing/second_system network/worker testing/memory_store)
 
 file(GLOB dashboard CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/*)
 zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/share/javascript/chart.js/chart.min.js)

@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "base/sha256.h"
 #include "network/rpc/coordinator_server.h"
-#include "network/store/memory/memory_artifacts.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 // A client that sends any bytes to the methods of both gRPC services. Each call ends.
 //

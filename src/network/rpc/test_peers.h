@@ -8,7 +8,7 @@
 
 #include "network/rpc/coordinator_link.h"
 #include "network/rpc/coordinator_server.h"
-#include "network/store/memory/memory_artifacts.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 // For tests: both sides of the protocols, which store what they receive.
 namespace zkp::network::rpc {

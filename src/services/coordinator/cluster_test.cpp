@@ -1,11 +1,11 @@
 #include "network/rpc/protocol.h"
-#include "network/store/random_faults.h"
 #include "prover/circuit/inputs_json.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"
 #include "prover/iden3/formats.h"
 #include "services/coordinator/setup_check.h"
 #include "services/coordinator/test_cluster.h"
+#include "testing/store/random_faults.h"
 
 namespace zkp::services::coordinator {
 namespace {

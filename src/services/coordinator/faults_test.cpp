@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "network/store/random_faults.h"
 #include "services/coordinator/test_cluster.h"
+#include "testing/store/random_faults.h"
 
 // Leaders that stop at the worst moment, workers that misbehave, and lost answers of the store.
 namespace zkp::services::coordinator {

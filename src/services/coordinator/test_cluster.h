@@ -10,12 +10,12 @@
 
 #include "base/test_timeout.h"
 #include "network/consensus/solo/solo.h"
-#include "network/store/faulty_store.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
 #include "prover/circuit/catalogue.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "services/coordinator/coordinator.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::coordinator {
 

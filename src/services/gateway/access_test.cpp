@@ -3,11 +3,11 @@
 #include <iostream>
 #include <map>
 
-#include "network/store/faulty_store.h"
 #include "services/gateway/operations.h"
 #include "services/gateway/permits.h"
 #include "services/gateway/test_gateway.h"
 #include "services/gateway/token_handler.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {
 namespace {

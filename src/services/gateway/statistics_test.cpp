@@ -1,6 +1,6 @@
-#include "network/store/faulty_store.h"
 #include "services/gateway/history.h"
 #include "services/gateway/test_gateway.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {
 namespace {

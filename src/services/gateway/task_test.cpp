@@ -3,8 +3,8 @@
 #include <semaphore>
 #include <thread>
 
-#include "network/store/faulty_store.h"
 #include "services/gateway/test_gateway.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {
 namespace {

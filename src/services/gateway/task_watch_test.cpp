@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/random.h"
-#include "network/store/memory/memory_store.h"
+#include "testing/memory_store/memory_store.h"
 
 namespace zkp::services::gateway {
 namespace {

@@ -10,15 +10,15 @@
 
 #include "base/sha256.h"
 #include "network/http/test_client.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
-#include "network/store/test_claims.h"
 #include "prover/circuit/catalogue.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/formats.h"
 #include "services/gateway/gateway.h"
 #include "services/input_seal/test_keys.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
+#include "testing/store/test_claims.h"
 
 // The fixture of the gateway's tests: a gateway with a memory store. The test itself acts as the
 // leader and its workers.

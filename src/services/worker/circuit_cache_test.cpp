@@ -7,8 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "network/store/memory/memory_artifacts.h"
 #include "services/worker/test_leader.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 namespace zkp::services::worker {
 namespace {

@@ -4,9 +4,9 @@
 #include <benchmark/benchmark.h>
 
 #include "base/log.h"
-#include "network/store/memory/memory_artifacts.h"
 #include "services/worker/test_leader.h"
 #include "services/worker/worker.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 // A whole worker over gRPC's in-process channel.
 namespace zkp::services::worker {

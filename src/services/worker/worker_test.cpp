@@ -13,13 +13,13 @@
 #include "base/sha256.h"
 #include "network/certificates/test_certificates.h"
 #include "network/rpc/coordinator_server.h"
-#include "network/store/memory/memory_artifacts.h"
 #include "prover/circuit/catalogue.h"
 #include "prover/groth16/verify.h"
 #include "prover/iden3/formats.h"
 #include "prover/private_proving/encoding.h"
 #include "services/worker/failure.h"
 #include "services/worker/test_leader.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 namespace zkp::services::worker {
 namespace {

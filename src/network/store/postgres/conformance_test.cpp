@@ -1,9 +1,9 @@
-#include "network/store/conformance.h"
+#include "testing/store/conformance.h"
 
-#include "network/store/conformance_repeated.h"
 #include "network/store/postgres/postgres_artifacts.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_environment.h"
+#include "testing/store/conformance_repeated.h"
 
 namespace zkp::network::store {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <benchmark/benchmark.h>
 
-#include "network/store/backlog_benchmark.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_server.h"
+#include "testing/store/backlog_benchmark.h"
 
 // Measures submissions with durable commits, from 1 to 64 threads and one or four gateways.
 namespace zkp::network::store {

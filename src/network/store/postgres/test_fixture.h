@@ -10,7 +10,7 @@
 #include "base/test_timeout.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_environment.h"
-#include "network/store/test_claims.h"
+#include "testing/store/test_claims.h"
 
 namespace zkp::network::store::postgres {
 

@@ -3,9 +3,9 @@
 #include <benchmark/benchmark.h>
 
 #include "base/test_files.h"
-#include "network/store/backlog_benchmark.h"
 #include "network/store/sqlite/connection.h"
 #include "network/store/sqlite/sqlite_store.h"
+#include "testing/store/backlog_benchmark.h"
 
 // Measures submissions with durable commits, by one thread and by 16.
 namespace zkp::network::store {

@@ -6,11 +6,11 @@
 #include <sys/wait.h>
 
 #include "base/test_files.h"
-#include "network/store/conformance.h"
-#include "network/store/conformance_repeated.h"
 #include "network/store/sqlite/file_artifacts.h"
 #include "network/store/sqlite/migrations.h"
 #include "network/store/sqlite/sqlite_store.h"
+#include "testing/store/conformance.h"
+#include "testing/store/conformance_repeated.h"
 
 namespace zkp::network::store {
 namespace {

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "services/coordinator/event_loop.h"
-#include "services/simulation/schedule.h"
+#include "testing/simulation/schedule.h"
 
 namespace zkp::services::simulation {
 

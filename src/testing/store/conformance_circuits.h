@@ -2,7 +2,7 @@
 
 #include <thread>
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for built-in and registered circuits.
 namespace zkp::network::store {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "network/consensus/consensus.h"
-#include "services/simulation/schedule.h"
+#include "testing/simulation/schedule.h"
 
 namespace zkp::services::simulation {
 

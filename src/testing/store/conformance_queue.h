@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for submissions, lists, claims, deadlines and the removal of old tasks.
 namespace zkp::network::store {

@@ -5,14 +5,14 @@
 #include "network/consensus/solo/solo.h"
 #include "network/http/test_client.h"
 #include "network/rpc/coordinator_server.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
 #include "services/coordinator/coordinator.h"
 #include "services/gateway/gateway.h"
 #include "services/gateway/remote_cluster.h"
 #include "services/input_seal/test_keys.h"
-#include "services/second_system/square_system.h"
 #include "services/worker/worker.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
+#include "testing/second_system/square_system.h"
 
 // The whole network with another proof system than Groth16: nothing in the services depends on it.
 namespace zkp::services::second_system {

@@ -1,4 +1,4 @@
-#include "services/simulation/simulation.h"
+#include "testing/simulation/simulation.h"
 
 #include <csignal>
 #include <cstdio>
@@ -10,8 +10,8 @@
 #include <gtest/gtest.h>
 
 #include "base/log_to_stream.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
 
 namespace zkp::services::simulation {
 namespace {

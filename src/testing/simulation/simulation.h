@@ -10,10 +10,10 @@
 
 #include "services/coordinator/coordinator.h"
 #include "services/input_seal/test_keys.h"
-#include "services/simulation/simulated_loop.h"
-#include "services/simulation/simulated_raft.h"
-#include "services/simulation/simulated_store.h"
-#include "services/simulation/simulated_worker.h"
+#include "testing/simulation/simulated_loop.h"
+#include "testing/simulation/simulated_raft.h"
+#include "testing/simulation/simulated_store.h"
+#include "testing/simulation/simulated_worker.h"
 
 namespace zkp::services::simulation {
 

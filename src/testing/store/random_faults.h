@@ -8,7 +8,7 @@
 #include <thread>
 
 #include "base/random.h"
-#include "network/store/faulty_store.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::network::store {
 

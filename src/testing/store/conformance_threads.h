@@ -5,7 +5,7 @@
 #include <mutex>
 #include <thread>
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for concurrent calls and for notifications.
 namespace zkp::network::store {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "network/rpc/coordinator_server.h"
-#include "services/simulation/schedule.h"
+#include "testing/simulation/schedule.h"
 
 namespace zkp::services::simulation {
 

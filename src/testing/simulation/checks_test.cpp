@@ -1,4 +1,4 @@
-#include "services/simulation/simulation.h"
+#include "testing/simulation/simulation.h"
 
 // The numbers are those of the list in simulation.h.
 namespace zkp::services::simulation {

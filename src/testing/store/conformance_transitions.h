@@ -1,6 +1,6 @@
 #pragma once
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for the transitions of tasks, their attempts, and the leader's term.
 namespace zkp::network::store {

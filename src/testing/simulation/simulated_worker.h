@@ -10,9 +10,9 @@
 #include "network/rpc/statement_message.h"
 #include "network/worker/state_machine.h"
 #include "services/input_seal/input_seal.h"
-#include "services/second_system/square_system.h"
-#include "services/simulation/link.h"
 #include "services/worker/messages.h"
+#include "testing/second_system/square_system.h"
+#include "testing/simulation/link.h"
 
 namespace zkp::services::simulation {
 

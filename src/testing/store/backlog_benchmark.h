@@ -7,7 +7,7 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "network/store/test_claims.h"
+#include "testing/store/test_claims.h"
 
 // Compares a store with 1,000,000 finished and 100,000 waiting tasks to one with a tenth of them. The
 // tasks have arrived at 100 a second, until now.

@@ -1,4 +1,4 @@
-#include "network/store/memory/memory_store.h"
+#include "testing/memory_store/memory_store.h"
 
 #include <algorithm>
 #include <map>

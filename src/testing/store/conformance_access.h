@@ -1,6 +1,6 @@
 #pragma once
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for API keys and the audit log.
 namespace zkp::network::store {

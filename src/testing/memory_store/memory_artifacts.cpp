@@ -1,4 +1,4 @@
-#include "network/store/memory/memory_artifacts.h"
+#include "testing/memory_store/memory_artifacts.h"
 
 #include <algorithm>
 #include <map>

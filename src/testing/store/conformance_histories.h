@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Compares a store with the transitions of network/task, over random sequences of calls.
 namespace zkp::network::store {

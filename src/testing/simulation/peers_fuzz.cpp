@@ -4,13 +4,13 @@
 #include <ostream>
 
 #include "base/log_to_stream.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
 #include "services/coordinator/coordinator.h"
-#include "services/second_system/square_system.h"
-#include "services/simulation/simulated_loop.h"
-#include "services/simulation/simulated_raft.h"
-#include "services/simulation/simulated_store.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
+#include "testing/second_system/square_system.h"
+#include "testing/simulation/simulated_loop.h"
+#include "testing/simulation/simulated_raft.h"
+#include "testing/simulation/simulated_store.h"
 
 // Workers and operators that send a coordinator any messages in any order, in virtual time. Each
 // request of an operator gets one answer, and tasks complete only with valid proofs.

@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "network/store/store.h"
-#include "network/store/test_claims.h"
+#include "testing/store/test_claims.h"
 
 // The fixture of the conformance tests: a new store, and functions for common steps.
 namespace zkp::network::store {

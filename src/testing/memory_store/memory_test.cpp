@@ -1,7 +1,7 @@
-#include "network/store/conformance.h"
-#include "network/store/conformance_repeated.h"
-#include "network/store/memory/memory_artifacts.h"
-#include "network/store/memory/memory_store.h"
+#include "testing/memory_store/memory_artifacts.h"
+#include "testing/memory_store/memory_store.h"
+#include "testing/store/conformance.h"
+#include "testing/store/conformance_repeated.h"
 
 namespace zkp::network::store {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "network/store/conformance_fixture.h"
+#include "testing/store/conformance_fixture.h"
 
 // Tests for the data of statistics.
 namespace zkp::network::store {

@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "network/store/faulty_store.h"
-#include "services/simulation/schedule.h"
+#include "testing/simulation/schedule.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::simulation {
 

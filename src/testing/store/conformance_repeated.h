@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "network/store/conformance_fixture.h"
-#include "network/store/faulty_store.h"
+#include "testing/store/conformance_fixture.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::network::store {
 

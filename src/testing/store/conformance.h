@@ -1,0 +1,17 @@
+#pragma once
+
+// Tests that every driver must pass. One source file of the driver's test program includes this
+// header, and defines how to open a store:
+//
+//   INSTANTIATE_TEST_SUITE_P(Memory, StoreConformance, testing::Values(Driver{"memory", ...}));
+//   INSTANTIATE_TEST_SUITE_P(Memory, ActivityConformance, testing::Values(...));
+//   INSTANTIATE_TEST_SUITE_P(Memory, ArtifactConformance, testing::Values(...));
+
+#include "testing/store/conformance_access.h"       // IWYU pragma: export
+#include "testing/store/conformance_activity.h"     // IWYU pragma: export
+#include "testing/store/conformance_artifacts.h"    // IWYU pragma: export
+#include "testing/store/conformance_circuits.h"     // IWYU pragma: export
+#include "testing/store/conformance_histories.h"    // IWYU pragma: export
+#include "testing/store/conformance_queue.h"        // IWYU pragma: export
+#include "testing/store/conformance_threads.h"      // IWYU pragma: export
+#include "testing/store/conformance_transitions.h"  // IWYU pragma: export
