@@ -105,8 +105,17 @@ zkp_module(services/coordinator
   TEST_DEPS prover_groth16_system testing_memory_store network_consensus_solo)
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+zkp_module(services/gateway/requests
+  DEPS prover base/json files services/input_seal services/status network/store network/rpc)
+zkp_module(services/gateway/access DEPS services/gateway/requests)
+zkp_module(services/gateway/lookup DEPS services/gateway/requests TEST_DEPS testing_memory_store)
+zkp_module(services/gateway/tasks
+  DEPS services/gateway/access services/gateway/lookup
+  TEST_DEPS prover_groth16_system testing_memory_store)
+zkp_module(services/gateway/circuits DEPS services/gateway/tasks)
+zkp_module(services/gateway/cluster DEPS services/gateway/tasks)
 zkp_module(services/gateway
-  DEPS prover base/json files services/input_seal services/status network/store network/rpc
+  DEPS services/gateway/circuits services/gateway/cluster
   TEST_DEPS prover_groth16_system testing_memory_store)
 
 # What only tests use. No program depends on it.

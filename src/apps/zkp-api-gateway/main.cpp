@@ -16,7 +16,7 @@
 #include "prover/groth16_system/groth16_system.h"
 #include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
-#include "services/gateway/remote_cluster.h"
+#include "services/gateway/lookup/remote_cluster.h"
 #include "services/status/process_metrics.h"
 
 namespace zkp::apps {

@@ -11,8 +11,8 @@
 #include "cli/views/views.h"
 #include "network/rpc/administration_client.h"
 #include "network/rpc/channel.h"
-#include "services/gateway/cluster_handler.h"
-#include "services/gateway/remote_cluster.h"
+#include "services/gateway/cluster/cluster_handler.h"
+#include "services/gateway/lookup/remote_cluster.h"
 
 namespace zkp::apps {
 namespace {

@@ -24,7 +24,7 @@
 #include "services/coordinator/status_pages.h"
 #include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
-#include "services/gateway/remote_cluster.h"
+#include "services/gateway/lookup/remote_cluster.h"
 #include "services/worker/status_pages.h"
 #include "services/worker/worker.h"
 

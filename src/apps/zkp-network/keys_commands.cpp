@@ -6,7 +6,7 @@
 #include "cli/command/network_commands.h"
 #include "cli/output/page.h"
 #include "cli/views/views.h"
-#include "services/gateway/api_key_handler.h"
+#include "services/gateway/access/api_key_handler.h"
 
 namespace zkp::apps {
 namespace {

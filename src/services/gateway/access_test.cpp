@@ -3,10 +3,10 @@
 #include <iostream>
 #include <map>
 
-#include "services/gateway/operations.h"
-#include "services/gateway/permits.h"
+#include "services/gateway/access/token_handler.h"
+#include "services/gateway/requests/operations.h"
+#include "services/gateway/requests/permits.h"
 #include "services/gateway/test_gateway.h"
-#include "services/gateway/token_handler.h"
 #include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {

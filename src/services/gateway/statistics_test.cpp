@@ -1,4 +1,4 @@
-#include "services/gateway/history.h"
+#include "services/gateway/cluster/history.h"
 #include "services/gateway/test_gateway.h"
 #include "testing/store/faulty_store.h"
 

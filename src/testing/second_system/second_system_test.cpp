@@ -7,7 +7,7 @@
 #include "network/rpc/coordinator_server.h"
 #include "services/coordinator/coordinator.h"
 #include "services/gateway/gateway.h"
-#include "services/gateway/remote_cluster.h"
+#include "services/gateway/lookup/remote_cluster.h"
 #include "services/input_seal/test_keys.h"
 #include "services/worker/worker.h"
 #include "testing/memory_store/memory_artifacts.h"

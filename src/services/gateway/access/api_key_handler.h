@@ -1,0 +1,41 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "base/random.h"
+#include "network/http/message.h"
+#include "services/gateway/access/access.h"
+
+namespace zkp::services::gateway {
+
+// The key without its secret, and without its project.
+nlohmann::ordered_json api_key_json(const network::store::ApiKey& key);
+
+// Lets administrators manage the API keys of their own project. Calls block. Thread-safe.
+//
+// Nobody gets more than he has: a new key has no higher limits than the key that creates it. A key
+// cannot revoke itself, so each project that has an administrator keeps one.
+class ApiKeyHandler {
+ public:
+  // REQUIRES: the references outlive the handler.
+  ApiKeyHandler(network::store::Store& store, base::Random& random)
+      : store_(store), random_(random) {}
+
+  using Request = network::http::Request;
+  using Reply = base::Result<network::http::Response>;
+  Reply list(const Request& request) const;
+  Reply create(const Request& request) const;
+  Reply revoke(const Request& request) const;
+
+ private:
+  // The keys of the caller's project, before he changes them. conflict if the gateway needs no keys.
+  // permission_denied if his own key was revoked: unlike Access, this does not rely on keys in memory,
+  // so a revoked key cannot create another one.
+  [[nodiscard]] base::Result<std::vector<network::store::ApiKey>> keys_to_change(
+      const Caller& caller) const;
+
+  network::store::Store& store_;
+  base::Random& random_;
+};
+
+}  // namespace zkp::services::gateway

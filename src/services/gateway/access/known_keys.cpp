@@ -1,0 +1,77 @@
+#include "services/gateway/access/known_keys.h"
+
+#include <boost/asio.hpp>
+
+#include "base/log.h"
+#include "network/http/awaiting.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+constexpr std::chrono::seconds kLongestReading{5};
+constexpr std::chrono::milliseconds kShortestPause{20};
+
+}  // namespace
+
+KnownKeys::KnownKeys(network::store::Store& store, const Times& times)
+    : store_(store),
+      times_(times),
+      thread_([this](const std::stop_token& stop) { keep_reading(stop); }) {}
+
+network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::find(
+    const std::string& id) {
+  const auto asked_at = Clock::now();
+  while (true) {
+    const auto now = Clock::now();
+    auto again_at = now + kShortestPause;
+    std::shared_ptr<Key> key;
+    {
+      const std::lock_guard lock(mutex_);
+      const auto found = keys_.find(id);
+      if (found != keys_.end()) key = found->second;
+      if (as_of_ > asked_at || (key && now < as_of_ + times_.longest_trust)) co_return key;
+      again_at = std::max(again_at, next_reading_);
+    }
+    if (key || now > asked_at + times_.interval + kLongestReading) {
+      co_return base::Error{base::ErrorCode::unavailable,
+                            "cannot check the API key: the database does not answer"};
+    }
+    boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor, again_at);
+    co_await timer.async_wait(network::http::kNoThrow);
+  }
+}
+
+void KnownKeys::keep_reading(const std::stop_token& stop) {
+  bool is_readable = true;
+  std::unique_lock lock(mutex_);
+  while (!stop.stop_requested()) {
+    const auto began = Clock::now();
+    lock.unlock();
+    auto keys = store_.api_keys(std::nullopt);
+    lock.lock();
+    const bool was_readable = std::exchange(is_readable, keys.ok());
+    if (is_readable) {
+      replace(*std::move(keys));
+      as_of_ = began;
+    } else if (was_readable) {
+      base::log_error("The API keys cannot be read: {}. The known ones work for {} s",
+                      keys.error().message, times_.longest_trust.count() / 1000);
+    }
+    next_reading_ = Clock::now() + times_.interval;
+    stopped_.wait_until(lock, stop, next_reading_, [] { return false; });
+  }
+}
+
+// Keeps the objects of known keys, because they count requests.
+void KnownKeys::replace(std::vector<network::store::ApiKey> keys) {
+  std::map<std::string, std::shared_ptr<Key>> current;
+  for (auto& key : keys) {
+    if (key.revoked_at) continue;
+    std::shared_ptr<Key>& entry = current[key.id];
+    const auto known = keys_.find(key.id);
+    entry = known != keys_.end() ? known->second : std::make_shared<Key>(std::move(key));
+  }
+  keys_ = std::move(current);
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,95 @@
+#include "services/gateway/access/request_parameters.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+#include "services/gateway/access/access.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+namespace http = network::http;
+using base::Error;
+using base::ErrorCode;
+using network::task::TaskId;
+using std::chrono::milliseconds;
+
+constexpr milliseconds kLongestWait{60'000};
+constexpr std::size_t kUsuallyListed = 50, kMostListed = 200;
+constexpr std::size_t kMostKeyCharacters = 255;
+
+template <class Number>
+std::optional<Number> number_of(std::string_view digits) {
+  Number number{};
+  const char* const end = digits.data() + digits.size();
+  const auto [stopped, error] = std::from_chars(digits.data(), end, number);
+  if (error != std::errc() || stopped != end) return std::nullopt;
+  return number;
+}
+
+}  // namespace
+
+base::Result<TaskId> task_id(const http::Request& request) {
+  auto id = TaskId::parse(request.parameter("id"));
+  if (!id.ok()) return Error{ErrorCode::not_found, "there is no such task: the id is not a UUID"};
+  return id;
+}
+
+base::Result<milliseconds> wait_of(const http::Request& request) {
+  const auto text = request.query_value("wait");
+  if (!text) return milliseconds{0};
+  const bool in_ms = text->ends_with("ms");
+  const std::size_t unit = in_ms ? 2 : 1;
+  if (in_ms || text->ends_with('s')) {
+    const auto count = number_of<std::uint32_t>(text->substr(0, text->size() - unit));
+    const milliseconds wait = milliseconds(in_ms ? 1 : 1000) * std::uint64_t{count.value_or(0)};
+    if (count && wait <= kLongestWait) return wait;
+  }
+  return Error{ErrorCode::invalid_argument, "wait: want a time from 0s to 60s, such as 30s"};
+}
+
+base::Result<std::size_t> limit_of(const http::Request& request) {
+  const auto text = request.query_value("limit");
+  if (!text || text->empty()) return kUsuallyListed;
+  const auto limit = number_of<std::size_t>(*text);
+  if (limit && *limit > 0 && *limit <= kMostListed) return *limit;
+  return Error{ErrorCode::invalid_argument, fmt::format("limit: want 1 to {}", kMostListed)};
+}
+
+std::string cursor_of(const http::Request& request) {
+  return std::string(request.query_value("cursor").value_or(""));
+}
+
+base::Result<network::store::TaskFilter> filter_of(const http::Request& request) {
+  network::store::TaskFilter filter{.project = project_of(request)};
+  filter.circuit_type = request.query_value("circuit_type").value_or("");
+  if (const auto text = request.query_value("status"); text && !text->empty()) {
+    ZKP_TRY(filter.status, network::task::parse_status(*text));
+  }
+  ZKP_TRY(filter.limit, limit_of(request));
+  if (const std::string text = cursor_of(request); !text.empty()) {
+    auto before = TaskId::parse(text);
+    if (!before.ok()) {
+      return Error{ErrorCode::invalid_argument, "cursor: want the next_cursor of a response"};
+    }
+    filter.before = *before;
+  }
+  return filter;
+}
+
+base::Result<std::string> idempotency_key(const http::Request& request) {
+  const auto key = request.header("Idempotency-Key");
+  if (!key) return std::string();
+  const bool fits = !key->empty() && key->size() <= kMostKeyCharacters &&
+                    std::ranges::all_of(*key, [](char c) { return c > ' ' && c <= '~'; });
+  const Caller& caller = caller_of(request);
+  if (fits && caller.is_visitor()) return fmt::format("visitor {} {}", caller.visitor, *key);
+  if (fits) return std::string(*key);
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("Idempotency-Key: want 1 to {} visible ASCII characters without spaces",
+                           kMostKeyCharacters)};
+}
+
+}  // namespace zkp::services::gateway

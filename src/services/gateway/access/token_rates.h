@@ -1,0 +1,48 @@
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <string>
+
+#include "services/gateway/access/tokens.h"
+#include "services/gateway/requests/rate_limit.h"
+
+namespace zkp::services::gateway {
+
+// Counts the requests with each token at this gateway. Thread-safe.
+class TokenRates {
+ public:
+  // REQUIRES: `grant` is that of the token. It has limits, and has not ended at `now`.
+  bool allows(const std::string& token, const Grant& grant, base::Time now) {
+    const std::lock_guard lock(mutex_);
+    const auto clock_now = RateLimit::Clock::now();
+    auto used = used_.find(token);
+    if (used == used_.end()) {
+      if (used_.size() >= remove_at_) remove_ended(now);
+      used = used_.try_emplace(token, grant, clock_now).first;
+    }
+    return used->second.rate.allows(clock_now);
+  }
+
+ private:
+  struct Used {
+    Used(const Grant& grant, RateLimit::Clock::time_point now)
+        : end(grant.end), rate(grant.limits->most_requests_per_second, now) {}
+    base::Time end;
+    RateLimit rate;
+  };
+
+  // Runs rarely enough to cost little for each new token.
+  void remove_ended(base::Time now) {
+    std::erase_if(used_, [&](const auto& entry) { return entry.second.end <= now; });
+    remove_at_ = 2 * used_.size() + kFewTokens;
+  }
+
+  static constexpr std::size_t kFewTokens = 1000;
+
+  std::mutex mutex_;
+  std::map<std::string, Used> used_;
+  std::size_t remove_at_ = kFewTokens;
+};
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,173 @@
+#include "services/gateway/circuits/circuit_handler.h"
+
+#include <algorithm>
+
+#include "services/gateway/access/access.h"
+#include "services/gateway/access/request_parameters.h"
+#include "services/gateway/circuits/circuit_json.h"
+#include "services/gateway/circuits/input_schema.h"
+#include "services/gateway/requests/replies.h"
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+namespace http = network::http;
+using network::store::Circuit;
+using nlohmann::ordered_json;
+
+constexpr std::size_t kMostVersions = 100;  // of a name, and keys of a family
+constexpr std::size_t kWholeList = std::numeric_limits<std::int32_t>::max();
+
+// The name of the family or circuit in the request.
+std::string name_of(const http::Request& request) {
+  std::string name = request.parameter("type");
+  if (request.parameters.contains("sizes")) name += "/" + request.parameter("sizes");
+  if (const auto shape = request.query_value("shape"); shape && !shape->empty()) {
+    name = shape->find('/') == std::string_view::npos ? name + "/" + std::string(*shape)
+                                                      : std::string(*shape);
+  }
+  return name;
+}
+
+ordered_json field_json(const statement::InputField& field) {
+  return {{"name", field.name},
+          {"private", field.is_private},
+          {"list", field.is_list},
+          {"optional", field.optional},
+          {"description", field.description}};
+}
+
+// A family without its circuits.
+ordered_json family_json(const prover::Family& family) {
+  const statement::CatalogueEntry& entry = family.entry;
+  ordered_json json{{"circuit_type", entry.name}, {"statement", entry.statement}};
+  json["public_signals"] = ordered_json::array();
+  for (const auto signal : entry.public_signals) json["public_signals"].push_back(signal);
+  json["inputs"] = ordered_json::array();
+  for (const auto& field : entry.fields) json["inputs"].push_back(field_json(field));
+  json["example"] = {{"circuit", entry.example_shape},
+                     {"constraint_count", family.example_constraint_count}};
+  return json;
+}
+
+// Adds the circuit's latest failed task, which shows why the trial has not succeeded yet. Searches
+// only the last 50 failed tasks of all versions.
+base::Status add_failed_task(const Circuit& circuit, network::store::Store& store,
+                             ordered_json& json) {
+  const statement::CircuitName name = circuit.id.name();
+  ZKP_TRY(const auto failed, store.list({.project = name.project,
+                                         .status = network::task::Status::failed,
+                                         .circuit_type = name.name,
+                                         .before = std::nullopt}));
+  const auto task = std::ranges::find_if(failed, [&](const network::task::Task& failed_task) {
+    return failed_task.statement.circuit == circuit.id;
+  });
+  if (task != failed.end()) json["failed_task"] = task_summary_json(*task);
+  return {};
+}
+
+}  // namespace
+
+base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::CircuitName& name) {
+  return store_.circuits_of(
+      name, compatibility_ == Compatibility::release_1 ? kWholeList : kMostVersions);
+}
+
+base::Result<ordered_json> CircuitHandler::family_with_circuits(const prover::Family& family) {
+  ZKP_TRY(const auto circuits,
+          circuits_of({.project = {}, .name = std::string(family.entry.name)}));
+  ordered_json json = family_json(family);
+  json["circuits"] = ordered_json::array();
+  for (const Circuit& circuit : circuits) {
+    json["circuits"].push_back(circuit_json(circuit, compatibility_));
+  }
+  return json;
+}
+
+// In release 1, a family with only one key stands for that key's circuit.
+base::Result<Circuit> CircuitHandler::find_ready(const Request& request) {
+  std::string name = name_of(request);
+  if (compatibility_ == Compatibility::release_1) {
+    ZKP_TRY(auto circuits, circuits_of({.project = {}, .name = name}));
+    std::erase_if(circuits, [](const Circuit& circuit) { return !circuit.ready; });
+    if (circuits.size() == 1) name = circuits.front().id.id_in_project();
+  }
+  return directory_.find_ready(project_of(request), name);
+}
+
+CircuitHandler::Reply CircuitHandler::list(const Request& request) {
+  ZKP_TRY(std::size_t limit, limit_of(request));
+  if (compatibility_ == Compatibility::release_1 && !request.query_value("limit")) {
+    limit = kWholeList;
+  }
+  const std::string last = cursor_of(request);
+  ZKP_TRY(auto circuits, store_.registered_circuits({project_of(request), last}, limit + 1));
+  ordered_json body{{"circuits", ordered_json::array()}};
+  if (network::store::end_page(circuits, limit))
+    body["next_cursor"] = circuits.back().id.name().name;
+  if (last.empty()) {
+    for (const prover::Family& family : proofs_.families()) {
+      ZKP_TRY(body["circuits"].emplace_back(), family_with_circuits(family));
+    }
+  }
+  for (const Circuit& circuit : circuits) {
+    body["circuits"].push_back(circuit_json(circuit, compatibility_));
+  }
+  return json_reply(200, body);
+}
+
+CircuitHandler::Reply CircuitHandler::get(const Request& request) {
+  const std::string name = name_of(request);
+  const prover::Family* family = directory_.find_family(name);
+  if (family == nullptr) return registered(request, name);
+  if (family->entry.name == name) {
+    ZKP_TRY(const ordered_json json, family_with_circuits(*family));
+    return json_reply(200, json);
+  }
+  ZKP_TRY(const auto shape, directory_.find_shape(name));
+  ZKP_TRY(const auto circuit, store_.find_circuit(shape));
+  return json_reply(200, circuit_json(circuit, compatibility_));
+}
+
+// Returns one version, and the names of the latest ones.
+CircuitHandler::Reply CircuitHandler::registered(const Request& request, const std::string& name) {
+  ZKP_TRY(const auto circuit, directory_.find_registered(project_of(request), name));
+  ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
+  ordered_json json = circuit_json(circuit, compatibility_);
+  json["input_schema"] = input_schema(circuit.inputs);
+  json["versions"] = ordered_json::array();
+  for (const Circuit& version : versions) json["versions"].push_back(version.id.id_in_project());
+  if (!circuit.proven) ZKP_CHECK(add_failed_task(circuit, store_, json));
+  return json_reply(200, json);
+}
+
+CircuitHandler::Reply CircuitHandler::verification_key(const Request& request) {
+  ZKP_TRY(const auto circuit, find_ready(request));
+  return http::Response{.body = circuit.verification_key_json};
+}
+
+CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) {
+  ZKP_TRY(const auto circuit, find_ready(request));
+  return solidity_of(circuit);
+}
+
+CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& request) {
+  ZKP_TRY(const auto circuit,
+          store_.find_circuit_by_key(project_of(request), request.parameter("digest")));
+  return http::Response{.body = circuit.verification_key_json};
+}
+
+CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request& request) {
+  ZKP_TRY(const auto circuit,
+          store_.find_circuit_by_key(project_of(request), request.parameter("digest")));
+  return solidity_of(circuit);
+}
+
+CircuitHandler::Reply CircuitHandler::solidity_of(const Circuit& circuit) const {
+  ZKP_TRY(const auto verifier, proofs_.verifier(circuit.verification_key_json));
+  return http::Response{.content_type = "text/plain; charset=utf-8",
+                        .body = verifier->solidity_contract()};
+}
+
+}  // namespace zkp::services::gateway

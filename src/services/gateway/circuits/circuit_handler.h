@@ -1,0 +1,48 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "network/http/message.h"
+#include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/requests/compatibility.h"
+
+namespace zkp::services::gateway {
+
+// Handles the requests for circuits, verification keys and Solidity verifiers. Calls block.
+// Thread-safe.
+class CircuitHandler {
+ public:
+  // REQUIRES: the arguments outlive the handler.
+  CircuitHandler(const CircuitDirectory& directory, network::store::Store& store,
+                 const prover::ProofSystem& proofs, Compatibility compatibility)
+      : directory_(directory), store_(store), proofs_(proofs), compatibility_(compatibility) {}
+
+  using Request = network::http::Request;
+  using Reply = base::Result<network::http::Response>;
+  Reply list(const Request& request);
+  // Returns a family or a circuit. Path parameters: type and, optionally, sizes. The type can also
+  // contain the sizes or a version ("merkle_tree/3,2", "vote@2").
+  Reply get(const Request& request);
+  // These have the same parameters. The sizes can also be in the query: ?shape=3,2.
+  Reply verification_key(const Request& request);
+  Reply solidity_verifier(const Request& request);
+  // These have the path parameter `digest`, the digest of a key.
+  Reply verification_key_of_digest(const Request& request);
+  Reply solidity_verifier_of_digest(const Request& request);
+
+ private:
+  // The latest versions of a name, or keys of a family.
+  base::Result<std::vector<network::store::Circuit>> circuits_of(
+      const statement::CircuitName& name);
+  base::Result<nlohmann::ordered_json> family_with_circuits(const prover::Family& family);
+  base::Result<network::store::Circuit> find_ready(const Request& request);
+  Reply registered(const Request& request, const std::string& name);
+  Reply solidity_of(const network::store::Circuit& circuit) const;
+
+  const CircuitDirectory& directory_;
+  network::store::Store& store_;
+  const prover::ProofSystem& proofs_;
+  const Compatibility compatibility_;
+};
+
+}  // namespace zkp::services::gateway

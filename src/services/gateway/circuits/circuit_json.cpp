@@ -1,0 +1,36 @@
+#include "services/gateway/circuits/circuit_json.h"
+
+#include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+
+nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
+                                    Compatibility compatibility) {
+  nlohmann::ordered_json json{{"circuit", circuit.id.id_in_project()}, {"ready", circuit.ready}};
+  if (const auto* registered = circuit.id.registered()) {
+    json["circuit_type"] = registered->name.name;
+    json["current"] = circuit.current;
+    json["status"] = status_of(circuit);
+    json["program_digest"] = circuit.program_digest;
+  }
+  if (!circuit.failure.empty()) json["failure"] = circuit.failure;
+  if (!circuit.ready) return json;
+  json["constraint_count"] = circuit.constraint_count;
+  if (circuit.circuit_digest.empty()) {
+    json["not_checked"] =
+        "The circuit was registered without its constraint system (.r1cs). So it was not checked "
+        "whether the key was made for the circuit's source code, or from trusted powers of tau.";
+  } else {
+    json["circuit_digest"] = circuit.circuit_digest;
+  }
+  json["key_digest"] = circuit.key_digest;
+  const bool is_ceremony = compatibility == Compatibility::release_1 &&
+                           circuit.setup_kind >= statement::SetupKind::contributed;
+  json["setup"] = is_ceremony ? "ceremony" : name_of(circuit.setup_kind);
+  json["verification_key"] = verification_key_path(circuit.key_digest);
+  json["verifier"] = "/api/v1/keys/" + circuit.key_digest + "/verifier.sol";
+  return json;
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "network/store/store.h"
+#include "services/gateway/requests/compatibility.h"
+
+namespace zkp::services::gateway {
+
+// The JSON of a circuit in the API.
+nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
+                                    Compatibility compatibility);
+
+}  // namespace zkp::services::gateway

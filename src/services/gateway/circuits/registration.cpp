@@ -1,0 +1,150 @@
+#include "services/gateway/circuits/registration.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "services/gateway/requests/body_reader.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::MappedFile;
+using network::store::Circuit;
+
+constexpr std::size_t kPieceBytes = 1 << 20;
+struct Files {
+  MappedFile wasm, zkey;
+  std::optional<MappedFile> r1cs, sym;
+
+  [[nodiscard]] prover::CircuitFiles to_check(const CircuitUpload& upload) const {
+    prover::CircuitFiles files{.constraints = {},
+                               .key = zkey.bytes(),
+                               .program = wasm.bytes(),
+                               .symbols = {},
+                               .example = {}};
+    if (r1cs) files.constraints = r1cs->bytes();
+    if (sym) files.symbols = sym->bytes();
+    if (upload.example) files.example = upload.example->reveal();
+    return files;
+  }
+};
+
+base::Result<Files> files_of(const CircuitUpload& upload) {
+  for (const auto& [name, part] :
+       {std::pair("wasm", &upload.wasm), std::pair("zkey", &upload.zkey)}) {
+    if (*part) continue;
+    return below(fmt::format("/{}", name),
+                 {ErrorCode::invalid_argument,
+                  fmt::format("part {} is missing: want wasm and zkey, and perhaps r1cs", name)});
+  }
+  ZKP_TRY(MappedFile wasm, upload.wasm->map());
+  ZKP_TRY(MappedFile zkey, upload.zkey->map());
+  Files files{std::move(wasm), std::move(zkey), std::nullopt, std::nullopt};
+  if (upload.r1cs) {
+    ZKP_TRY(files.r1cs, upload.r1cs->map());
+  }
+  if (upload.sym) {
+    ZKP_TRY(files.sym, upload.sym->map());
+  }
+  return files;
+}
+
+// The checks that the proof system does not make.
+base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
+  std::string problem;
+  if (!key.forgeable.empty() && !allow_insecure) {
+    problem = key.forgeable + "; for tests, allow_insecure_setup=true accepts such a key";
+  } else if (key.public_signal_count > statement::kMostPublicSignals) {
+    problem = fmt::format("the circuit has {} public signals, want at most {}",
+                          key.public_signal_count, statement::kMostPublicSignals);
+  }
+  if (problem.empty()) return {};
+  return below("/zkey", {ErrorCode::invalid_argument, std::move(problem)});
+}
+
+}  // namespace
+
+base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
+  ZKP_TRY(const Files files, files_of(upload));
+  ZKP_TRY(auto key, ports_.proofs.check_key(files.to_check(upload),
+                                            {.stop = stop, .forget = &MappedFile::forget}));
+  ZKP_CHECK(check_fit(key, upload.allow_insecure_setup));
+
+  Circuit circuit{.verification_key_json = std::move(key.verification_key_json),
+                  .inputs = std::move(key.inputs),
+                  .setup_kind = key.setup_kind,
+                  .constraint_count = key.constraint_count,
+                  .memory_bytes = key.proof_memory_bytes,
+                  .created_at = ports_.clock.now()};
+  if (files.r1cs) {
+    ZKP_TRY(circuit.circuit_digest, store_file(*files.r1cs, upload.r1cs->digest(), stop));
+  }
+  ZKP_TRY(circuit.program_digest, store_file(files.wasm, upload.wasm->digest(), stop));
+  ZKP_TRY(circuit.key_digest, store_file(files.zkey, upload.zkey->digest(), stop));
+
+  Registration registration;
+  ZKP_TRY(registration.circuit, ports_.store.register_circuit({upload.caller.project, upload.name},
+                                                              circuit, upload.caller.author()));
+  registration.is_new = registration.circuit.created_at == circuit.created_at;
+  // The same files again, but now with the names of the inputs.
+  if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
+    ZKP_CHECK(ports_.store.set_inputs(registration.circuit.id, circuit.inputs));
+    ZKP_TRY(registration.circuit, ports_.store.find_circuit(registration.circuit.id));
+  }
+  if (upload.example) {
+    const auto submit_trial = [&]() -> base::Result<network::task::Task> {
+      ZKP_TRY(const ProofRequest trial,
+              make_request(registration.circuit, statement::InputKind::signals,
+                           base::SecretBytes::copy_of(upload.example->reveal()), ports_.proofs));
+      return ports_.submissions.submit(upload.caller, upload.trace, trial, {});
+    };
+    registration.trial = submit_trial();
+  }
+  return registration;
+}
+
+// Each file counts once. Files that the project already has are always accepted.
+base::Status Registry::check_quota(const CircuitUpload& upload) const {
+  ZKP_TRY(const Files files, files_of(upload));
+  std::map<std::string, std::uint64_t> wanted_bytes{
+      {upload.wasm->digest(), files.wasm.bytes().size()},
+      {upload.zkey->digest(), files.zkey.bytes().size()}};
+  if (files.r1cs) wanted_bytes.emplace(upload.r1cs->digest(), files.r1cs->bytes().size());
+  ZKP_TRY(const auto stored, ports_.store.files_of_circuits(upload.caller.project));
+  std::uint64_t bytes = 0, more = 0;
+  for (const std::string& digest : stored) {
+    ZKP_TRY(const std::uint64_t size, ports_.artifacts.size_bytes(digest));
+    bytes += size;
+  }
+  for (const auto& [digest, size] : wanted_bytes) more += stored.contains(digest) ? 0 : size;
+  if (more == 0 || bytes + more <= most_project_bytes_) return {};
+  return Error{
+      ErrorCode::resource_exhausted,
+      fmt::format("the files of the project's circuits may have {} bytes; they have {}, and "
+                  "this circuit needs {} more",
+                  most_project_bytes_, bytes, more)};
+}
+
+// Stores a file, unless it exists. Returns its digest.
+base::Result<std::string> Registry::store_file(const MappedFile& file, const std::string& digest,
+                                               const std::stop_token& stop) {
+  const base::Status known = ports_.artifacts.touch(digest);
+  if (known.ok()) return digest;
+  if (known.error().code != ErrorCode::not_found) return known.error();
+  ZKP_TRY(const auto upload, ports_.artifacts.begin());
+  base::ByteView rest = file.bytes();
+  while (!rest.empty()) {
+    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
+    const base::ByteView piece = rest.first(std::min(rest.size(), kPieceBytes));
+    ZKP_CHECK(upload->append(piece));
+    MappedFile::forget(piece);
+    rest = rest.subspan(piece.size());
+  }
+  return upload->finish();
+}
+
+}  // namespace zkp::services::gateway

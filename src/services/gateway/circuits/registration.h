@@ -1,0 +1,71 @@
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <stop_token>
+#include <string>
+
+#include "network/store/artifact_store.h"
+#include "network/store/store.h"
+#include "prover/proof_system.h"
+#include "services/gateway/requests/temporary_file.h"
+#include "services/gateway/tasks/proof_request.h"
+#include "services/gateway/tasks/submission.h"
+
+namespace zkp::services::gateway {
+
+// The files and options of a registration. Missing files are nullopt; r1cs and sym may be missing.
+struct CircuitUpload {
+  Caller caller;
+  base::Trace trace;  // of the client's HTTP request
+  std::string name;
+  std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
+  std::optional<base::GrowingSecret<std::uint8_t>> example;  // circom's input.json
+  // Accepts a key with which anybody can forge proofs. The circuit then has the set-up `insecure`.
+  bool allow_insecure_setup = false;
+};
+
+struct Registration {
+  network::store::Circuit circuit;
+  bool is_new = false;  // false if a version with the same files exists
+  // If there is an example: the task that proves it, or the error of its submission. The
+  // registration succeeds in both cases.
+  std::optional<base::Result<network::task::Task>> trial;
+};
+
+// Checks and stores the files of circuits, and registers the circuits. Thread-safe.
+class Registry {
+ public:
+  // REQUIRES: all of these objects outlive the registry.
+  struct Ports {
+    network::store::Store& store;
+    network::store::ArtifactStore& artifacts;
+    const prover::ProofSystem& proofs;
+    const base::Clock& clock;
+    Submissions& submissions;
+  };
+  // most_project_bytes: the quota of each project for the files of its circuits.
+  Registry(const Ports& ports, std::uint64_t most_project_bytes)
+      : ports_(ports), most_project_bytes_(most_project_bytes) {}
+
+  // resource_exhausted if the project's quota has no space for the files, and the errors of add() for
+  // missing files. Uploads at the same time can exceed the quota. Blocks.
+  [[nodiscard]] base::Status check_quota(const CircuitUpload& upload) const;
+
+  // Stores the files as artifacts, and registers the next version of the circuit. The version
+  // becomes available when a proof for the example, or for another task, has been verified.
+  //
+  // Blocks. Needs memory for the witness program and a few MiB more, whatever the size of the key.
+  // invalid_argument with a pointer to the wrong part, cancelled after a stop request, and the errors
+  // of the store.
+  base::Result<Registration> add(const CircuitUpload& upload, std::stop_token stop);
+
+ private:
+  base::Result<std::string> store_file(const base::MappedFile& file, const std::string& digest,
+                                       const std::stop_token& stop);
+
+  const Ports ports_;
+  const std::uint64_t most_project_bytes_;
+};
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <mutex>
+#include <stop_token>
+
+#include "files/unpack.h"
+#include "network/http/blocking_pool.h"
+#include "network/http/multipart_reader.h"
+#include "services/gateway/access/access.h"
+#include "services/gateway/circuits/registration.h"
+#include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/requests/compatibility.h"
+#include "services/gateway/requests/permits.h"
+
+namespace zkp::services::gateway {
+
+// PUT /api/v1/circuits/{name}: registers a circuit. The body is multipart/form-data with the files
+// wasm and zkey, and optionally r1cs, sym and an example, `input`. The files are written to disk while
+// they arrive. Thread-safe.
+class RegistrationHandler {
+ public:
+  static constexpr std::size_t kMostUploads = 8;
+
+  struct Options {
+    std::filesystem::path upload_folder;
+    std::size_t most_example_bytes;
+    std::uint64_t most_circuit_bytes;  // of all files together, unpacked
+    Compatibility compatibility;
+  };
+  // REQUIRES: all of these objects outlive the handler.
+  struct Ports {
+    Access& access;
+    const CircuitDirectory& directory;
+    Registry& registry;
+    network::http::BlockingPool& pool;  // with a thread for each upload
+  };
+  RegistrationHandler(Options options, const Ports& ports)
+      : options_(std::move(options)), ports_(ports) {}
+
+  using Request = network::http::Request;
+  using Reply = base::Result<network::http::Response>;
+  network::http::Task<Reply> put(const Request& request, network::http::BodySource& body);
+
+  // Cancels the running checks.
+  void stop() { stop_.request_stop(); }
+
+ private:
+  network::http::Task<base::Status> receive(network::http::MultipartReader& parts,
+                                            CircuitUpload& upload);
+  // Replaces packed files by their content, so that a circuit is the same however it was sent.
+  base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
+  base::Status unpack_file(std::optional<TemporaryFile>& file, const files::Wanted& wanted) const;
+  Reply registered(const CircuitUpload& upload);
+
+  const Options options_;
+  const Ports ports_;
+  Permits uploads_{{.all = kMostUploads, .of_owner = 2}};  // of each project
+  std::mutex mutex_;                                       // protects the map below
+  std::map<statement::ProjectId, std::mutex> checks_;      // a project waits only for its own
+  std::stop_source stop_;
+};
+
+}  // namespace zkp::services::gateway

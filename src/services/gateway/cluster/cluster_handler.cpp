@@ -1,0 +1,140 @@
+#include "services/gateway/cluster/cluster_handler.h"
+
+#include <algorithm>
+
+#include "network/certificates/x509.h"
+#include "services/gateway/access/access.h"
+#include "services/gateway/requests/replies.h"
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using network::store::Circuit;
+using nlohmann::ordered_json;
+
+constexpr std::size_t kMostCircuits = 1000;
+
+ordered_json coordinators_json(const ClusterState& cluster) {
+  ordered_json json = ordered_json::array();
+  for (const auto& node : cluster.coordinators) {
+    json.push_back({{"id", node.id},
+                    {"address", node.address},
+                    {"role", node.role},
+                    {"problem", node.problem}});
+    if (!node.version.empty()) json.back()["version"] = node.version;
+  }
+  return json;
+}
+
+ordered_json capacity_json(const ClusterState& cluster) {
+  std::uint64_t total = 0, used = 0;
+  for (const auto& worker : cluster.workers) {
+    if (worker.state != "active") continue;
+    total += worker.slots;
+    used += worker.used;
+  }
+  return {{"total", total}, {"used", used}, {"available", total - std::min(used, total)}};
+}
+
+ordered_json problems_json(const NetworkState& state) {
+  ordered_json json = ordered_json::array();
+  for (const Problem& problem : find_problems(state)) {
+    json.push_back({{"code", problem.code},
+                    {"severity", name_of(problem.severity)},
+                    {"message", problem.message},
+                    {"advice", problem.advice}});
+  }
+  return json;
+}
+
+// How far a clock is ahead that showed `time` at some moment between `before` and `after`. 0 if it may
+// be right.
+base::Duration ahead(base::Time time, base::Time before, base::Time after) {
+  return time < before ? time - before : std::max(time - after, base::Duration(0));
+}
+
+std::optional<ClusterState::Certificate> read_certificate(const std::filesystem::path& file) {
+  if (file.empty()) return std::nullopt;
+  const auto expires = network::certificates::expiry_of(file);
+  if (!expires.ok()) return std::nullopt;  // the server has logged it
+  return ClusterState::Certificate{"this gateway for HTTPS", *expires};
+}
+
+}  // namespace
+
+ordered_json workers_json(const ClusterState& cluster) {
+  ordered_json json = ordered_json::array();
+  for (const auto& worker : cluster.workers) {
+    json.push_back({{"id", worker.id},
+                    {"state", worker.state},
+                    {"slots", worker.slots},
+                    {"used", worker.used},
+                    {"version", worker.version},
+                    {"kernels", worker.kernels},
+                    {"memory_bytes", worker.memory_bytes}});
+    if (!worker.reason.empty()) json.back()["reason"] = worker.reason;
+  }
+  return json;
+}
+
+ClusterHandler::Reply ClusterHandler::get(const network::http::Request& request,
+                                          std::chrono::steady_clock::time_point arrived) {
+  const statement::ProjectId& project = project_of(request);
+  Answer& answer = answers_[project];
+  if (!answer.reply || answer.begun_at < arrived) {
+    answer.begun_at = std::chrono::steady_clock::now();
+    answer.reply = read(project);
+  }
+  return *answer.reply;
+}
+
+ClusterHandler::Reply ClusterHandler::read(const statement::ProjectId& project) {
+  ZKP_TRY(const NetworkState state, read_state(project));
+  const ClusterState& cluster = state.cluster;
+  return json_reply(200, {{"leader_id", cluster.leader_id},
+                          {"term", cluster.term},
+                          {"problems", problems_json(state)},
+                          {"coordinators", coordinators_json(cluster)},
+                          {"workers", workers_json(cluster)},
+                          {"capacity", capacity_json(cluster)},
+                          {"queue_depth", state.tasks.pending},
+                          {"tasks", counts_json(state.tasks)}});
+}
+
+base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId& project) {
+  NetworkState state{.most_pending = options_.most_pending,
+                     .store_problem = ports_.submissions.store_problem(),
+                     .version = options_.version,
+                     .https_certificate = read_certificate(options_.https_certificate)};
+  const auto now = [&] { return ports_.clock.now(); };
+  base::Time before = now();
+  state.cluster = ports_.cluster.cluster();
+  for (const auto& node : state.cluster.coordinators) {
+    if (node.time) state.clocks.push_back({node.id, ahead(*node.time, before, now())});
+  }
+  before = now();
+  ZKP_TRY(const base::Time database, ports_.store.now());
+  state.now = now();
+  state.clocks.push_back({"the database", ahead(database, before, state.now)});
+
+  ZKP_TRY(state.tasks, ports_.store.counts());
+  ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));
+  for (const auto& head : heads) {
+    state.wanted_memory_bytes = std::max(
+        state.wanted_memory_bytes,
+        network::task::least_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
+  }
+  // This may write, so it can fail while the rest can be read.
+  const auto restored_at = ports_.store.restored_at();
+  if (restored_at.ok()) state.restored_at = *restored_at;
+  if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
+  // A version that was replaced is no problem.
+  ZKP_TRY(state.failed_circuits,
+          ports_.store.registered_circuits({.project = project, .name = ""}, kMostCircuits));
+  std::erase_if(state.failed_circuits,
+                [](const Circuit& circuit) { return circuit.failure.empty(); });
+  return state;
+}
+
+}  // namespace zkp::services::gateway

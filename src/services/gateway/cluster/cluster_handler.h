@@ -1,0 +1,58 @@
+#pragma once
+
+#include <chrono>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "base/time.h"
+#include "network/http/message.h"
+#include "network/store/store.h"
+#include "services/gateway/lookup/cluster_view.h"
+#include "services/gateway/lookup/problems.h"
+#include "services/gateway/tasks/submission.h"
+
+namespace zkp::services::gateway {
+
+nlohmann::ordered_json workers_json(const ClusterState& cluster);
+
+// Serves GET /api/v1/cluster. Requests that wait at the same time get the same response, so many viewers
+// cost little more than one. Single-threaded. Calls block.
+class ClusterHandler {
+ public:
+  using Reply = base::Result<network::http::Response>;
+  struct Options {
+    std::size_t most_pending;
+    std::string version;
+    std::filesystem::path https_certificate;  // empty if there is none
+  };
+  // REQUIRES: all of them outlive this object.
+  struct Ports {
+    network::store::Store& store;
+    const ClusterView& cluster;
+    const Submissions& submissions;
+    const base::Clock& clock;
+  };
+  ClusterHandler(Options options, const Ports& ports)
+      : options_(std::move(options)), ports_(ports) {}
+
+  // The state at some time since the request arrived.
+  Reply get(const network::http::Request& request, std::chrono::steady_clock::time_point arrived);
+
+ private:
+  struct Answer {
+    std::optional<Reply> reply;
+    std::chrono::steady_clock::time_point begun_at;
+  };
+  Reply read(const statement::ProjectId& project);
+  base::Result<NetworkState> read_state(const statement::ProjectId& project);
+
+  const Options options_;
+  const Ports ports_;
+  std::map<statement::ProjectId, Answer> answers_;
+};
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,146 @@
+#include "services/gateway/cluster/history.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace zkp::services::gateway {
+namespace {
+
+using namespace std::chrono_literals;
+using network::store::Activity;
+using network::store::Durations;
+using nlohmann::ordered_json;
+
+// The end of a task can reach the database late, because the leader repeats writes that failed.
+constexpr base::Duration kUnsettled = 30s;
+// The length of the intervals that the store reads depends on how long its last call took. The maximum
+// keeps a call from taking too long when a busy time follows a quiet one.
+constexpr auto kQuick = 100ms, kSlow = 300ms;
+constexpr base::Duration kLeastRead = 1s, kMostRead = 5min;
+
+ordered_json percentile_of(const Durations& durations, unsigned percent) {
+  const auto value = network::store::percentile(durations, percent);
+  return value ? ordered_json(*value) : ordered_json();
+}
+
+}  // namespace
+
+base::Status History::read(base::Time from, std::optional<base::Time> until, Steps& steps) {
+  const auto asked_at = std::chrono::steady_clock::now();
+  const auto activity = store_.activity(project_, {from, until, step_});
+  const auto took = std::chrono::steady_clock::now() - asked_at;
+  if (!activity.ok() || took > kSlow) {
+    most_read_ = std::max(most_read_ / 2, kLeastRead);
+  } else if (took < kQuick) {
+    most_read_ = std::min(most_read_ * 2, kMostRead);
+  }
+  if (!activity.ok()) return activity.error();
+  steps[step_of(from)].add(*activity);
+  return {};
+}
+
+base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) {
+  const auto give_up_at = std::chrono::steady_clock::now() + budget;
+  const base::Time first = start_of(step_of(now) - kSteps + 1);
+  const base::Time settled = now - kUnsettled;
+  if (settled_ <= first || settled_ > now) {  // too old, or the clock was set back
+    past_.clear();
+    from_ = settled_ = settled;
+  }
+  now_ = now;
+  while (settled_ < settled) {
+    if (std::chrono::steady_clock::now() >= give_up_at) {  // too much to catch up with
+      past_.clear();
+      from_ = settled_ = settled;
+      break;
+    }
+    const base::Time end =
+        std::min({settled, settled_ + most_read_, start_of(step_of(settled_) + 1)});
+    ZKP_CHECK(read(settled_, end, past_));
+    settled_ = end;
+  }
+
+  latest_.clear();
+  base::Time latest = settled_;
+  while (step_of(latest) < step_of(now)) {
+    const base::Time end = start_of(step_of(latest) + 1);
+    ZKP_CHECK(read(latest, end, latest_));
+    latest = end;
+  }
+  ZKP_CHECK(read(latest, std::nullopt, latest_));
+
+  while (from_ > first && std::chrono::steady_clock::now() < give_up_at) {
+    const base::Time start =
+        std::max(from_ - most_read_, start_of(step_of(from_ - base::Duration(1))));
+    ZKP_CHECK(read(start, from_, past_));
+    from_ = start;
+  }
+  from_ = std::max(from_, first);
+  past_.erase(past_.begin(), past_.lower_bound(step_of(first)));
+  return {};
+}
+
+ordered_json History::json() const {
+  const std::int64_t last = step_of(now_);
+  // The first step that was read completely, or the last one.
+  const std::int64_t first = std::min(step_of(from_ + step_ - base::Duration(1)), last);
+  Steps steps = past_;
+  for (const auto& [step, activity] : latest_) steps[step].add(activity);
+
+  Activity whole;
+  for (std::int64_t step = first; step <= last; ++step) whole.add(steps[step]);
+  std::vector<std::uint64_t> pending(static_cast<std::size_t>(last - first + 1));
+  std::uint64_t waiting = whole.waiting;  // at the end of the step, from now backwards
+  for (auto later = whole.left_queue.upper_bound(last); later != whole.left_queue.end(); ++later) {
+    whole.left_queue[last] += later->second;  // the database's clock is ahead
+  }
+  for (std::int64_t step = last; step >= first; --step) {
+    pending[static_cast<std::size_t>(step - first)] = waiting;
+    waiting += whole.left_queue[step];
+    waiting -= std::min(waiting, steps[step].submitted);
+  }
+
+  ordered_json json{{"from", base::to_rfc3339(start_of(first))},
+                    {"to", base::to_rfc3339(now_)},
+                    {"step_s", std::chrono::duration_cast<std::chrono::seconds>(step_).count()}};
+  // One value for each step.
+  const auto series = [&](auto value_of) {
+    ordered_json values = ordered_json::array();
+    for (std::int64_t step = first; step <= last; ++step) values.push_back(value_of(steps[step]));
+    return values;
+  };
+  const auto sum = [](std::uint64_t Activity::Circuit::* count) {
+    return [count](const Activity& activity) {
+      std::uint64_t all = 0;
+      for (const auto& [type, circuit] : activity.circuits) all += circuit.*count;
+      return all;
+    };
+  };
+  json["submitted"] = series([](const Activity& activity) { return activity.submitted; });
+  json["completed"] = series(sum(&Activity::Circuit::completed));
+  json["failed"] = series(sum(&Activity::Circuit::failed));
+  json["pending"] = pending;
+  for (const auto& [name, percent] : {std::pair("p50", 50U), std::pair("p95", 95U)}) {
+    json["latency_ms"][name] = series([percent](const Activity& activity) {
+      return percentile_of(activity.latency_ms, percent);
+    });
+  }
+  json["circuits"] = ordered_json::array();
+  for (const auto& [type, circuit] : whole.circuits) {
+    json["circuits"].push_back({{"circuit_type", type},
+                                {"completed", circuit.completed},
+                                {"failed", circuit.failed},
+                                {"prove_ms",
+                                 {{"p50", percentile_of(circuit.prove_ms, 50)},
+                                  {"p95", percentile_of(circuit.prove_ms, 95)}}},
+                                {"prove_ms_p50", series([&type](const Activity& activity) {
+                                   const auto found = activity.circuits.find(type);
+                                   return found == activity.circuits.end()
+                                              ? ordered_json()
+                                              : percentile_of(found->second.prove_ms, 50);
+                                 })}});
+  }
+  return json;
+}
+
+}  // namespace zkp::services::gateway

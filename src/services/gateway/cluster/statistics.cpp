@@ -1,0 +1,51 @@
+#include "services/gateway/cluster/statistics.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "services/gateway/access/access.h"
+#include "services/gateway/requests/replies.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct Period {
+  std::string_view name;
+  base::Duration step;
+};
+constexpr Period kPeriods[] = {{"15m", 15s}, {"1h", 1min}, {"6h", 6min}, {"24h", 24min}};
+constexpr std::chrono::milliseconds kBudget = 500ms;  // of one refresh
+constexpr auto kForgetAfter = 10min;                  // without requests
+
+}  // namespace
+
+Statistics::Reply Statistics::refresh(History& history, base::Time now) {
+  ZKP_CHECK(history.refresh(now, kBudget));
+  return json_reply(200, history.json());
+}
+
+Statistics::Reply Statistics::get(const network::http::Request& request) {
+  const std::string name(request.query_value("period").value_or("1h"));
+  const auto* const period = std::ranges::find(kPeriods, name, &Period::name);
+  if (period == std::end(kPeriods)) {
+    return base::Error{base::ErrorCode::invalid_argument, "period: want 15m, 1h, 6h or 24h"};
+  }
+  const SteadyTime now = std::chrono::steady_clock::now();
+  std::erase_if(views_,
+                [&](const auto& entry) { return now - entry.second.used_at > kForgetAfter; });
+
+  const statement::ProjectId& project = project_of(request);
+  View& view = views_.try_emplace({project, name}, View{.history = {store_, project, period->step}})
+                   .first->second;
+  view.used_at = now;
+  if (!view.reply || now - view.made_at >= reuse_) {
+    view.reply = refresh(view.history, clock_.now());
+    view.made_at = std::chrono::steady_clock::now();
+  }
+  return *view.reply;
+}
+
+}  // namespace zkp::services::gateway

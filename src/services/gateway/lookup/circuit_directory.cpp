@@ -1,0 +1,138 @@
+#include "services/gateway/lookup/circuit_directory.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "base/similar_name.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+using network::store::Circuit;
+using statement::ProjectId;
+using statement::Shape;
+
+constexpr std::size_t kMostCharacters = 48;
+
+bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+bool is_allowed_in_name(char c) {
+  return is_letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.';
+}
+
+std::string_view family_of(std::string_view name) { return name.substr(0, name.find('/')); }
+
+}  // namespace
+
+const prover::Family* CircuitDirectory::find_family(std::string_view name) const {
+  const auto families = proofs_.families();
+  const auto found = std::ranges::find(
+      families, family_of(name), [](const prover::Family& family) { return family.entry.name; });
+  return found == families.end() ? nullptr : &*found;
+}
+
+Result<Shape> CircuitDirectory::find_shape(std::string_view name) const {
+  const std::string_view family = family_of(name);
+  const bool names_sizes = family.size() < name.size();
+  auto shape = Shape::parse(name);
+  // An unknown family is reported before wrong sizes.
+  const Shape checked = shape.ok() ? *shape : Shape{std::string(family), {}};
+  base::Status status = proofs_.check_shape(checked);
+  if (status.ok() && !shape.ok()) status = shape.error();
+  if (status.ok()) return shape;
+  Error error = std::move(status).error();
+  if (names_sizes) error.code = ErrorCode::not_found;
+  return error;
+}
+
+Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
+                                                  std::string_view name) const {
+  const auto no_such_circuit = [&]() -> Error {
+    if (find_family(name) != nullptr) {
+      return {ErrorCode::not_found, fmt::format("'{}' is not a registered circuit", name)};
+    }
+    const std::string similar = similar_name(project, name.substr(0, name.find_first_of("@/")));
+    // The name could be a private input in the wrong place, so the message does not quote it.
+    return {ErrorCode::not_found,
+            "there is no circuit of this name" +
+                (similar.empty() ? "" : fmt::format(". Did you mean '{}'?", similar))};
+  };
+  if (name.starts_with("sha256:")) {
+    auto circuit = store_.find_circuit_by_key(project, std::string(name));
+    if (!circuit.ok() || circuit->id.registered() != nullptr) return circuit;
+    return Error{ErrorCode::not_found,
+                 fmt::format("{} is the key of a built-in circuit: use the name {}", name,
+                             circuit->id.to_string())};
+  }
+  const auto reference = statement::CircuitReference::parse(project, name);
+  if (!reference.ok()) return no_such_circuit();
+  if (reference->version) {
+    auto circuit =
+        store_.find_circuit(statement::RegisteredCircuit{reference->name, *reference->version});
+    if (circuit.ok() || circuit.error().code != ErrorCode::not_found) return circuit;
+    return Error{ErrorCode::not_found, fmt::format("there is no circuit '{}'", name)};
+  }
+  auto current = store_.current_circuit(reference->name);
+  if (current.ok() || current.error().code != ErrorCode::not_found) return current;
+  ZKP_TRY(const auto versions, store_.circuits_of(reference->name, 1));
+  if (versions.empty()) return no_such_circuit();
+  return Error{
+      ErrorCode::conflict,
+      fmt::format("'{}' has no current version, because all its keys are insecure: anybody "
+                  "can forge proofs; name a version, such as {}",
+                  name, versions.back().id.id_in_project())};
+}
+
+std::string CircuitDirectory::similar_name(const ProjectId& project, std::string_view name) const {
+  constexpr std::size_t kMostCompared = 200;
+  std::vector<std::string> names;
+  for (const prover::Family& family : proofs_.families()) {
+    names.emplace_back(family.entry.name);
+  }
+  const auto registered = store_.registered_circuits({project, ""}, kMostCompared);
+  if (registered.ok()) {
+    for (const Circuit& circuit : *registered) names.push_back(circuit.id.name().name);
+  }
+  return base::similar_name(name, names);
+}
+
+Result<Circuit> CircuitDirectory::find_ready(const ProjectId& project,
+                                             std::string_view name) const {
+  if (find_family(name) == nullptr) return find_registered(project, name);
+  ZKP_TRY(const Shape shape, find_shape(name));
+  auto found = store_.find_circuit(shape);
+  const bool has_no_key = found.ok() ? !found->ready : found.error().code == ErrorCode::not_found;
+  if (!has_no_key) return found;
+  return Error{ErrorCode::not_found,
+               fmt::format("{} has no key yet: submit a task for it first", shape.id())};
+}
+
+base::Status CircuitDirectory::check_new_name(std::string_view name) const {
+  const bool fits = !name.empty() && name.size() <= kMostCharacters && is_letter(name.front()) &&
+                    std::ranges::all_of(name, is_allowed_in_name);
+  if (!fits) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("the name of a circuit must have 1 to {} letters, digits, '_', '-' or "
+                             "'.', and begin with a letter",
+                             kMostCharacters)};
+  }
+  if (find_family(name) == nullptr) return {};
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("'{}' is a built-in circuit: choose another name", name)};
+}
+
+base::Status check_takes_tasks(const Circuit& circuit) {
+  if (circuit.proven || circuit.failure.empty()) return {};
+  return Error{ErrorCode::conflict, fmt::format("circuit {} does not work: {}",
+                                                circuit.id.id_in_project(), circuit.failure)};
+}
+
+const char* status_of(const Circuit& circuit) {
+  if (circuit.proven) return "available";
+  return circuit.failure.empty() ? "trial" : "rejected";
+}
+
+}  // namespace zkp::services::gateway

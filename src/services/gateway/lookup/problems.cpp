@@ -1,0 +1,341 @@
+#include "services/gateway/lookup/problems.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "network/certificates/x509.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using Severity = Problem::Severity;
+using Problems = std::vector<Problem>;
+using Worker = ClusterState::Worker;
+
+constexpr base::Duration kMostClockDifference = std::chrono::seconds(2);
+
+// A suspect worker has been silent for a few seconds only.
+bool may_take_tasks(const Worker& worker) {
+  return worker.state == "active" || worker.state == "suspect";
+}
+
+// Whether the worker should be connected. A dead worker that was drained has left for good. A new leader
+// knows the version of a worker only once it has connected; until then, it has a little time.
+bool is_lost(const Worker& worker) {
+  return worker.state == "suspect" ? !worker.version.empty()
+                                   : worker.state == "dead" && !worker.draining;
+}
+
+// --- coordinators -----------------------------------------------------------------------------
+
+void check_leader(const ClusterState& cluster, Problems& problems) {
+  if (cluster.leader_id.empty()) {
+    const auto silent =
+        std::ranges::count(cluster.coordinators, "unreachable", &ClusterState::Coordinator::role);
+    const auto all = static_cast<std::ptrdiff_t>(cluster.coordinators.size());
+    problems.push_back(
+        {"no_leader", Severity::error,
+         all == 0
+             ? "No coordinator answers, so nobody assigns tasks to workers."
+             : fmt::format("No coordinator leads, so nobody assigns tasks to workers. {} of {} "
+                           "coordinators answer, and a leader needs {}.",
+                           all - silent, all, all / 2 + 1),
+         all == 0 ? "Start the coordinators. If they run, their logs say whether they refuse this "
+                    "gateway's certificate, and `zkp cluster status` shows what each of them says."
+                  : "Start the coordinators that do not run. `zkp cluster status` shows what each "
+                    "of them says, and their logs say why they do not elect a leader."});
+  } else if (!cluster.leader_problem.empty()) {
+    problems.push_back(
+        {"leader_unable", Severity::error,
+         fmt::format("{} leads, but is not able to assign tasks: {}.", cluster.leader_id,
+                     cluster.leader_problem),
+         fmt::format("Check that {} reaches the database. If another coordinator does, hand over: "
+                     "`zkp cluster transfer`.",
+                     cluster.leader_id)});
+  }
+}
+
+void check_coordinators(const ClusterState& cluster, Problems& problems) {
+  for (const auto& coordinator : cluster.coordinators) {
+    if (coordinator.role == "unreachable") {
+      problems.push_back(
+          {"coordinator_unreachable", Severity::warning,
+           fmt::format("{} does not answer at {}.", coordinator.id, coordinator.address),
+           fmt::format("Start it, or look into its log. If it will not come back, remove it: `zkp "
+                       "cluster remove {}`.",
+                       coordinator.id)});
+    } else if (!coordinator.problem.empty() && coordinator.id != cluster.leader_id) {
+      problems.push_back({"leader_unable", Severity::warning,
+                          fmt::format("{} could not take over from the leader: {}.", coordinator.id,
+                                      coordinator.problem),
+                          fmt::format("Check that {} reaches the database, and look into its log.",
+                                      coordinator.id)});
+    }
+    for (const std::string& reason : coordinator.rejections) {
+      problems.push_back({"connection_rejected", Severity::warning,
+                          fmt::format("{} rejected a connection: {}.", coordinator.id, reason),
+                          "If it came from one of your programs, correct its certificate, id or "
+                          "version. `zkp certs show` prints who a certificate is for, and when it "
+                          "expires."});
+    }
+  }
+}
+
+// --- workers ----------------------------------------------------------------------------------
+
+// Without a leader, the states of workers are unknown.
+void check_workers(const NetworkState& state, Problems& problems) {
+  const std::vector<Worker>& workers = state.cluster.workers;
+  if (state.cluster.leader_id.empty()) return;
+  if (std::ranges::none_of(workers, may_take_tasks)) {
+    std::string others;
+    for (const char* name : {"draining", "quarantined"}) {
+      const auto count = std::ranges::count(workers, name, &Worker::state);
+      if (count > 0) others += fmt::format("{}{} {}", others.empty() ? "" : ", ", count, name);
+    }
+    problems.push_back(
+        {"no_worker", Severity::error,
+         fmt::format("No worker takes tasks{}. {} waiting.",
+                     others.empty() ? "" : " (" + others + ")",
+                     state.tasks.pending == 1 ? "1 task is"
+                                              : fmt::format("{} tasks are", state.tasks.pending)),
+         fmt::format("Start a worker: `zkp-worker --id ID --coordinators HOST:PORT,...`. {}.",
+                     others.empty()
+                         ? "If one runs, its log says why it is not connected"
+                         : "Quarantined ones work again after `zkp worker release ID`")});
+  }
+  for (const Worker& worker : workers) {
+    if (worker.state == "quarantined") {
+      problems.push_back(
+          {"worker_quarantined", Severity::warning,
+           fmt::format("{} gets no tasks, because it sent wrong results{}.", worker.id,
+                       worker.reason.empty() ? "" : ": " + worker.reason),
+           fmt::format("Look for a faulty version, a damaged key or faulty memory on its machine. "
+                       "Then run `zkp worker release {}`.",
+                       worker.id)});
+    } else if (is_lost(worker)) {
+      problems.push_back(
+          {"worker_suspect", Severity::warning,
+           fmt::format("{} does not answer. Other workers get its tasks.", worker.id),
+           "Check that it runs, and that it reaches the coordinators. Its log says why it is not "
+           "connected."});
+    }
+  }
+}
+
+// --- tasks ------------------------------------------------------------------------------------
+
+// The store can be read, else nobody would see this. So its disk is usually full.
+void check_store(const NetworkState& state, Problems& problems) {
+  if (state.store_problem.empty()) return;
+  problems.push_back(
+      {"database_unable", Severity::error,
+       fmt::format("A new task could not be stored: {}.", state.store_problem),
+       "Free space on the disk of the database if it is full. The logs of the gateway "
+       "and of the database say more."});
+}
+
+void check_queue(const NetworkState& state, Problems& problems) {
+  const std::size_t pending = state.tasks.pending;
+  if (state.most_pending == 0 || 10 * pending < 9 * state.most_pending) return;
+  const bool is_full = pending >= state.most_pending;
+  problems.push_back(
+      {"queue_full", is_full ? Severity::error : Severity::warning,
+       fmt::format("The queue is {}: {} of at most {} tasks are waiting.{}",
+                   is_full ? "full" : "almost full", pending, state.most_pending,
+                   is_full ? " New tasks are refused with status 429." : ""),
+       "Start more workers. To let more tasks wait, raise --most-pending of the gateways."});
+}
+
+void check_memory(const NetworkState& state, Problems& problems) {
+  const std::uint64_t most = most_memory_bytes(state.cluster);
+  if (state.wanted_memory_bytes <= most || most == 0) return;
+  const auto largest = std::ranges::find_if(
+      state.cluster.workers, [&](const Worker& worker) { return worker.memory_bytes == most; });
+  problems.push_back(
+      {"task_needs_more_memory", Severity::error,
+       fmt::format("A waiting task needs more memory than any connected worker has: the proof "
+                   "needs {}, and the largest worker, {}, has {}.",
+                   size_text(state.wanted_memory_bytes), largest->id, size_text(most)),
+       fmt::format(
+           "Start a worker on a machine with more than {} of memory. A worker uses as much as "
+           "its setting --memory-mib allows. The task waits for it until its deadline.",
+           size_text(state.wanted_memory_bytes))});
+}
+
+void check_circuits(const NetworkState& state, Problems& problems) {
+  for (const auto& circuit : state.failed_circuits) {
+    const std::string id = circuit.id.id_in_project();
+    const std::string name = circuit.id.name().name;
+    problems.push_back(
+        {"circuit_failed", Severity::warning,
+         fmt::format("The circuit {} makes no valid proofs: {}.", id, circuit.failure),
+         fmt::format("Check that its .wasm and .zkey are from the same circuit, and register them "
+                     "again: `zkp circuit add {} --wasm {}.wasm --zkey {}.zkey`.",
+                     name, name, name)});
+  }
+}
+
+// --- machines ---------------------------------------------------------------------------------
+
+struct Release {
+  int major = 0, minor = 0;
+};
+// "0.2.1" is release 0.2.
+std::optional<Release> parse_release(const std::string& version) {
+  const char* const end = version.data() + version.size();
+  Release release;
+  const auto major = std::from_chars(version.data(), end, release.major);
+  if (major.ec != std::errc() || major.ptr == end || *major.ptr != '.') return std::nullopt;
+  const auto minor = std::from_chars(major.ptr + 1, end, release.minor);
+  return minor.ec == std::errc() ? std::optional(release) : std::nullopt;
+}
+
+// Whether there was certainly a release between them.
+bool are_apart(const std::string& a, const std::string& b) {
+  const auto first = parse_release(a), second = parse_release(b);
+  if (!first || !second) return false;
+  if (first->major != second->major) return std::abs(first->major - second->major) > 1;
+  return std::abs(first->minor - second->minor) > 1;
+}
+
+// Only neighbouring versions work together: docs/decisions/0007.
+void check_versions(const NetworkState& state, Problems& problems) {
+  std::map<std::string, std::vector<std::string>> programs{{state.version, {"this gateway"}}};
+  for (const auto& coordinator : state.cluster.coordinators) {
+    if (!coordinator.version.empty()) programs[coordinator.version].push_back(coordinator.id);
+  }
+  for (const Worker& worker : state.cluster.workers) {
+    if (worker.state != "dead" && !worker.version.empty()) {
+      programs[worker.version].push_back(worker.id);
+    }
+  }
+  bool differ = programs.size() > 2;
+  for (const auto& [version, holders] : programs) {
+    differ = differ || are_apart(version, state.version);
+  }
+  if (!differ) return;
+  std::string list;
+  for (const auto& [version, holders] : programs) {
+    list += fmt::format("{}{} ({})", list.empty() ? "" : ", ", version, fmt::join(holders, ", "));
+  }
+  problems.push_back(
+      {"versions_differ", Severity::warning,
+       fmt::format("The programs have versions that do not work together: {}.", list),
+       "Only neighbouring versions work together. Upgrade the oldest programs: first "
+       "workers, then coordinators, then gateways."});
+}
+
+// Whether all others agree that this gateway's clock is wrong.
+bool is_own_clock_wrong(const std::vector<NetworkState::OtherClock>& clocks) {
+  const auto is_ahead = [](const auto& clock) { return clock.ahead > kMostClockDifference; };
+  const auto is_behind = [](const auto& clock) { return clock.ahead < -kMostClockDifference; };
+  return clocks.size() > 2 &&
+         (std::ranges::all_of(clocks, is_ahead) || std::ranges::all_of(clocks, is_behind));
+}
+
+void check_clocks(const NetworkState& state, Problems& problems) {
+  if (is_own_clock_wrong(state.clocks)) {
+    const base::Duration ahead = state.clocks.front().ahead;
+    problems.push_back({"clock_differs", Severity::warning,
+                        fmt::format("The clock of this gateway is {:.0f} s {} all others.",
+                                    std::chrono::duration<double>(std::chrono::abs(ahead)).count(),
+                                    ahead > base::Duration(0) ? "behind" : "ahead of"),
+                        "Start the time service on its machine: `timedatectl set-ntp true`."});
+    return;
+  }
+  for (const auto& clock : state.clocks) {
+    if (std::chrono::abs(clock.ahead) <= kMostClockDifference) continue;
+    problems.push_back(
+        {"clock_differs", Severity::warning,
+         fmt::format("The clock of {} is {:.0f} s {} this gateway's.", clock.owner,
+                     std::chrono::duration<double>(std::chrono::abs(clock.ahead)).count(),
+                     clock.ahead > base::Duration(0) ? "ahead of" : "behind"),
+         "Compare both with the right time, and start the time service where it does not run: "
+         "`timedatectl set-ntp true`. Wrong clocks delay tasks, and make valid certificates "
+         "fail."});
+  }
+}
+
+void check_certificate(const ClusterState::Certificate& certificate, base::Time now,
+                       const std::string& advice, Problems& problems) {
+  const base::Duration left = certificate.expires - now;
+  if (left > network::certificates::kWarnBeforeExpiry) return;
+  const bool has_expired = left <= base::Duration(0);
+  problems.push_back({"certificate_expires", has_expired ? Severity::error : Severity::warning,
+                      fmt::format("The certificate of {} {} on {}.", certificate.holder,
+                                  has_expired ? "expired" : "expires",
+                                  base::to_rfc3339(certificate.expires).substr(0, 10)),
+                      advice});
+}
+
+void check_certificates(const NetworkState& state, Problems& problems) {
+  for (const auto& certificate : state.cluster.certificates) {
+    check_certificate(
+        certificate, state.now,
+        fmt::format("Renew it in the folder of `zkp certs init`: `zkp certs renew FOLDER "
+                    "{}`. Then copy its node.crt to its machine. No restart is needed.",
+                    certificate.holder),
+        problems);
+  }
+  if (!state.https_certificate) return;
+  check_certificate(*state.https_certificate, state.now,
+                    "Get a new one from the CA that issued it, and replace the files of "
+                    "--tls-certificate and --tls-key. No restart is needed.",
+                    problems);
+}
+
+}  // namespace
+
+const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
+
+std::uint64_t most_memory_bytes(const ClusterState& cluster) {
+  std::uint64_t most = 0;
+  for (const Worker& worker : cluster.workers) {
+    if (may_take_tasks(worker)) most = std::max(most, worker.memory_bytes);
+  }
+  return most;
+}
+
+std::string size_text(std::uint64_t bytes) {
+  constexpr std::uint64_t kMib = 1 << 20, kGib = 1 << 30;
+  return bytes < kGib ? fmt::format("{} MiB", (bytes + kMib - 1) / kMib)
+                      : fmt::format("{:.1f} GiB", static_cast<double>(bytes) / kGib);
+}
+
+std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now) {
+  if (!restored_at || now - *restored_at > std::chrono::days(1)) return std::nullopt;
+  return Problem{
+      "database_restored", Severity::warning,
+      fmt::format("The database was restored from a dump before {}. API keys that were revoked "
+                  "after the dump work again.",
+                  base::to_rfc3339(*restored_at)),
+      "Look through `zkp keys list`, and repeat `zkp keys revoke`. This warning ends after a day."};
+}
+
+Problems find_problems(const NetworkState& state) {
+  Problems problems;
+  check_certificates(state, problems);  // first, because an expired one causes other problems
+  check_leader(state.cluster, problems);
+  check_workers(state, problems);
+  check_store(state, problems);
+  if (auto restore = find_restore(state.restored_at, state.now)) problems.push_back(*restore);
+  check_queue(state, problems);
+  check_memory(state, problems);
+  check_circuits(state, problems);
+  check_coordinators(state.cluster, problems);
+  check_versions(state, problems);
+  check_clocks(state, problems);
+  Problems sorted;
+  for (const Severity severity : {Severity::error, Severity::warning}) {
+    std::ranges::copy_if(problems, std::back_inserter(sorted),
+                         [&](const Problem& problem) { return problem.severity == severity; });
+  }
+  return sorted;
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "network/store/store.h"
+#include "services/gateway/lookup/cluster_view.h"
+
+// What is wrong with the network, and what to do about it. Pure functions.
+namespace zkp::services::gateway {
+
+struct Problem {
+  // error: the network makes no proofs, or some tasks cannot succeed. warning: it works, but somebody
+  // should look at it.
+  enum class Severity { error, warning };
+  // A stable name. docs/guides/troubleshooting.md has a section for each code.
+  const char* code;
+  Severity severity;
+  std::string message;  // what is wrong, with names and numbers
+  std::string advice;   // what to do, with the command
+};
+const char* name_of(Problem::Severity severity);
+
+struct NetworkState {
+  ClusterState cluster;
+  network::store::Counts tasks;
+  std::size_t most_pending = 0;  // the limit of the queue
+  std::string store_problem;     // why the last task could not be stored; empty if it could
+  std::uint64_t wanted_memory_bytes = 0;                 // by the largest pending task
+  std::optional<base::Time> restored_at;                 // see Store
+  std::vector<network::store::Circuit> failed_circuits;  // registered ones of the project
+  base::Time now;
+  // How far other clocks are ahead of this gateway's, without the time of the question.
+  struct OtherClock {
+    std::string owner;  // such as "coordinator-1"
+    base::Duration ahead;
+  };
+  std::vector<OtherClock> clocks;
+  std::string version;                                         // of this gateway
+  std::optional<ClusterState::Certificate> https_certificate;  // of this gateway, for its clients
+};
+
+// The memory of the largest worker that can get tasks. 0 if there is none.
+std::uint64_t most_memory_bytes(const ClusterState& cluster);
+
+// Such as "40 MiB" or "1.5 GiB".
+std::string size_text(std::uint64_t bytes);
+
+// A warning for one day after the database was restored.
+std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now);
+
+// The most important problems first.
+std::vector<Problem> find_problems(const NetworkState& state);
+
+}  // namespace zkp::services::gateway

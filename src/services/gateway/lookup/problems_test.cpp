@@ -1,0 +1,228 @@
+#include "services/gateway/lookup/problems.h"
+
+#include <gmock/gmock.h>
+
+namespace zkp::services::gateway {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+constexpr std::uint64_t kGib = std::uint64_t{1} << 30;
+
+class ProblemsTest : public testing::Test {
+ protected:
+  // A network without problems.
+  ProblemsTest() {
+    state_.cluster.leader_id = "coordinator-1";
+    for (const char* id : {"coordinator-1", "coordinator-2", "coordinator-3"}) {
+      state_.cluster.coordinators.push_back(
+          {.id = id, .address = "10.0.0.1:9090", .role = "follower", .version = "0.2.0"});
+      state_.clocks.push_back({id, 1500ms});
+      state_.cluster.certificates.push_back({id, kNow + 31 * 24h});
+    }
+    for (const char* id : {"worker-1", "worker-2"}) {
+      state_.cluster.workers.push_back(
+          {.id = id, .version = "0.1.0", .state = "active", .slots = 4, .memory_bytes = 8 * kGib});
+    }
+    state_.cluster.workers[1].memory_bytes = 16 * kGib;
+    state_.tasks.pending = 89;
+    state_.most_pending = 100;
+    state_.now = kNow;
+    state_.version = "0.2.0";
+  }
+  // "error no_worker: MESSAGE ADVICE"
+  std::vector<std::string> problems() {
+    std::vector<std::string> found;
+    for (const Problem& problem : find_problems(state_)) {
+      EXPECT_THAT(problem.message, testing::EndsWith("."));
+      EXPECT_THAT(problem.advice, testing::EndsWith("."));
+      found.push_back(std::string(name_of(problem.severity)) + " " + problem.code + ": " +
+                      problem.message + " " + problem.advice);
+    }
+    return found;
+  }
+  ClusterState::Worker& worker(std::size_t index) { return state_.cluster.workers.at(index); }
+  ClusterState::Coordinator& coordinator(std::size_t index) {
+    return state_.cluster.coordinators.at(index);
+  }
+
+  static constexpr base::Time kNow{1'800'000'000s};  // 2027-01-15
+  NetworkState state_;
+};
+
+TEST_F(ProblemsTest, AHealthyNetworkHasNone) { EXPECT_THAT(problems(), IsEmpty()); }
+
+TEST_F(ProblemsTest, NoLeader) {
+  state_.cluster.leader_id = "";
+  coordinator(0).role = coordinator(1).role = "unreachable";
+  for (auto& worker : state_.cluster.workers) worker.state = "unknown";
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("error no_leader: "),
+                                HasSubstr("1 of 3 coordinators answer, and a leader needs 2"),
+                                HasSubstr("`zkp cluster status`")),
+                          HasSubstr("warning coordinator_unreachable: coordinator-1"),
+                          HasSubstr("warning coordinator_unreachable: coordinator-2")));
+}
+
+TEST_F(ProblemsTest, NoCoordinatorAnswers) {
+  state_.cluster = {};
+  EXPECT_THAT(problems(), ElementsAre(HasSubstr("error no_leader: No coordinator answers")));
+  state_.cluster.certificates = {{"gateway-1", kNow}};
+  EXPECT_THAT(problems(), ElementsAre(HasSubstr("certificate_expires"), HasSubstr("no_leader")))
+      << "the cause comes first";
+}
+
+TEST_F(ProblemsTest, TheLeaderIsNotAbleToAct) {
+  coordinator(0).problem = state_.cluster.leader_problem = "the store has not answered";
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error leader_unable: coordinator-1 leads"),
+                                            HasSubstr("the store has not answered"),
+                                            HasSubstr("`zkp cluster transfer`"))));
+}
+
+TEST_F(ProblemsTest, AnotherCoordinatorCouldNotLead) {
+  coordinator(1).problem = "the store has not answered";
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning leader_unable: coordinator-2"),
+                                            HasSubstr("the store has not answered"))));
+}
+
+TEST_F(ProblemsTest, ACoordinatorIsUnreachable) {
+  coordinator(2).role = "unreachable";
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("warning coordinator_unreachable: coordinator-3"),
+                                HasSubstr("10.0.0.1:9090"),
+                                HasSubstr("`zkp cluster remove coordinator-3`"))));
+}
+
+TEST_F(ProblemsTest, AConnectionWasRejected) {
+  coordinator(0).rejections = {"zkp://worker/worker-3: the certificate has expired"};
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("warning connection_rejected: coordinator-1 "),
+                                HasSubstr("worker-3: the certificate has expired"))));
+}
+
+TEST_F(ProblemsTest, NoWorker) {
+  state_.cluster.workers.clear();
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error no_worker: No worker takes tasks. 89"),
+                                            HasSubstr("`zkp-worker "))));
+}
+
+TEST_F(ProblemsTest, NoActiveWorker) {
+  worker(0).state = "draining";
+  worker(1).state = "dead";
+  worker(1).draining = true;  // it was stopped, which is no problem of its own
+  state_.tasks.pending = 1;
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error no_worker: "),
+                                            HasSubstr("(1 draining). 1 task is waiting"))));
+}
+
+TEST_F(ProblemsTest, AWorkerIsQuarantined) {
+  worker(1).state = "quarantined";
+  worker(1).reason = "it sent a wrong proof";
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_quarantined: worker-2"),
+                                            HasSubstr("it sent a wrong proof"),
+                                            HasSubstr("`zkp worker release worker-2`"))));
+}
+
+TEST_F(ProblemsTest, AWorkerDoesNotAnswer) {
+  for (const char* state : {"suspect", "dead"}) {
+    worker(0).state = state;
+    EXPECT_THAT(problems(), ElementsAre(HasSubstr("warning worker_suspect: worker-1")));
+  }
+}
+
+TEST_F(ProblemsTest, AfterAChangeOfLeaderWorkersHaveTimeToConnect) {
+  for (auto& worker : state_.cluster.workers) worker = {.id = worker.id, .state = "suspect"};
+  EXPECT_THAT(problems(), IsEmpty());
+  for (auto& worker : state_.cluster.workers) worker.state = "dead";
+  EXPECT_THAT(problems(), ElementsAre(HasSubstr("no_worker"), HasSubstr("worker_suspect"),
+                                      HasSubstr("worker_suspect")));
+}
+
+TEST_F(ProblemsTest, TasksCannotBeStored) {
+  state_.store_problem = "the database's disk is full";
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("error database_unable: "),
+                                HasSubstr("could not be stored: the database's disk is full."))));
+}
+
+TEST_F(ProblemsTest, TheQueueIsFull) {
+  state_.tasks.pending = 90;
+  EXPECT_THAT(problems(),
+              ElementsAre(HasSubstr("warning queue_full: The queue is almost full: 90 of "
+                                    "at most 100 tasks")));
+  state_.tasks.pending = 100;
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error queue_full: The queue is full"),
+                                            HasSubstr("429"), HasSubstr("--most-pending"))));
+}
+
+TEST_F(ProblemsTest, TasksNeedMoreMemory) {
+  state_.wanted_memory_bytes = 20 * kGib;
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("error task_needs_more_memory: A waiting task"),
+                                HasSubstr("20.0 GiB"), HasSubstr("worker-2, has 16.0 GiB"),
+                                HasSubstr("--memory-mib"))));
+  state_.wanted_memory_bytes = (100 << 20) + 1;
+  worker(0).memory_bytes = worker(1).memory_bytes = 100 << 20;
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("needs 101 MiB"), HasSubstr("has 100 MiB"))));
+}
+
+TEST_F(ProblemsTest, MemoryIsThatOfWorkersThatCanGetTasks) {
+  EXPECT_EQ(most_memory_bytes(state_.cluster), 16 * kGib);
+  for (const char* state : {"quarantined", "draining", "dead", "unknown"}) {
+    worker(1).state = state;
+    EXPECT_EQ(most_memory_bytes(state_.cluster), 8 * kGib) << state;
+  }
+  EXPECT_EQ(most_memory_bytes({}), 0U);
+}
+
+TEST_F(ProblemsTest, ACircuitHasFailed) {
+  network::store::Circuit vote;
+  vote.id = statement::CircuitId::parse("shop:vote@2").value();
+  vote.failure = "the proof does not verify";
+  state_.failed_circuits = {vote};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning circuit_failed: The circuit vote@2"),
+                                            HasSubstr("the proof does not verify"),
+                                            HasSubstr("`zkp circuit add vote "))));
+}
+
+TEST_F(ProblemsTest, VersionsDiffer) {
+  worker(0).version = "0.3.0";
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("warning versions_differ: "),
+                                HasSubstr("0.1.0 (worker-2), "), HasSubstr("0.3.0 (worker-1)"),
+                                HasSubstr("0.2.0 (this gateway, coordinator-1"))));
+  worker(0).version = worker(1).version = "0.4.1";
+  EXPECT_THAT(problems(), ElementsAre(HasSubstr("versions_differ"))) << "0.3 is between them";
+  worker(0).version = worker(1).version = "1.0.0";
+  EXPECT_THAT(problems(), IsEmpty()) << "it may be the next release";
+}
+
+TEST_F(ProblemsTest, AClockDiffers) {
+  state_.clocks = {{"the database", 12s}, {"coordinator-2", -3s}};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning clock_differs: "),
+                                            HasSubstr("the database is 12 s ahead of"),
+                                            HasSubstr("timedatectl")),
+                                      HasSubstr("coordinator-2 is 3 s behind")));
+  state_.clocks = {{"the database", 60s}, {"coordinator-1", 60s}, {"coordinator-2", 60s}};
+  EXPECT_THAT(problems(), ElementsAre(HasSubstr("this gateway is 60 s behind all others")));
+}
+
+TEST_F(ProblemsTest, ACertificateExpires) {
+  state_.cluster.certificates = {{"coordinator-2", kNow + 10 * 24h}, {"gateway-1", kNow}};
+  state_.https_certificate = {"this gateway for HTTPS", kNow + 24h};
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("error certificate_expires: The certificate of gateway-1 "
+                                          "expired on 2027-01-15"),
+                                HasSubstr("`zkp certs renew FOLDER gateway-1`")),
+                          AllOf(HasSubstr("warning certificate_expires: "),
+                                HasSubstr("coordinator-2 expires on 2027-01-25")),
+                          AllOf(HasSubstr("warning certificate_expires: "), HasSubstr("for HTTPS"),
+                                HasSubstr("--tls-certificate"))));
+}
+
+}  // namespace
+}  // namespace zkp::services::gateway

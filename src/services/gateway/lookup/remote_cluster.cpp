@@ -1,0 +1,64 @@
+#include "services/gateway/lookup/remote_cluster.h"
+
+#include <map>
+
+namespace zkp::services::gateway {
+
+ClusterState RemoteCluster::cluster() const {
+  ClusterState state = merge_descriptions(client_.describe_each());
+  if (own_ != nullptr) {
+    const auto own = own_->current();
+    state.certificates.push_back({own->identity.id, own->expires});
+  }
+  return state;
+}
+
+ClusterState merge_descriptions(
+    const std::vector<base::Result<zkp::v1::ClusterDescription>>& descriptions) {
+  std::map<std::string, const zkp::v1::ClusterDescription*> known;
+  const zkp::v1::ClusterDescription* best = network::rpc::leaders_description(descriptions);
+  for (const auto& description : descriptions) {
+    if (!description.ok()) continue;
+    known[description->coordinator_id()] = &*description;
+    if (best == nullptr) best = &*description;  // there is no leader: use the first description
+  }
+  ClusterState state;
+  if (best == nullptr) return state;
+  if (best->role() == "leader") {
+    state.leader_id = best->coordinator_id();
+    state.leader_problem = best->problem();
+  }
+  state.term = best->term();
+  for (const auto& member : best->coordinators()) {
+    const auto found = known.find(member.id());
+    auto& coordinator = state.coordinators.emplace_back();
+    coordinator.id = member.id();
+    coordinator.address = member.worker_address();
+    coordinator.role = "unreachable";
+    if (found == known.end()) continue;
+    const zkp::v1::ClusterDescription& reply = *found->second;
+    coordinator.role = reply.role();
+    coordinator.problem = reply.problem();
+    coordinator.version = reply.version();
+    coordinator.rejections.assign(reply.rejections().begin(), reply.rejections().end());
+    if (reply.unix_time_ms() != 0) coordinator.time = base::from_unix_ms(reply.unix_time_ms());
+    if (reply.certificate_expires_ms() != 0) {
+      state.certificates.push_back(
+          {member.id(), base::from_unix_ms(reply.certificate_expires_ms())});
+    }
+  }
+  for (const auto& worker : best->workers()) {
+    state.workers.push_back({.id = worker.id(),
+                             .version = worker.version(),
+                             .kernels = worker.kernels(),
+                             .state = worker.state().empty() ? "unknown" : worker.state(),
+                             .slots = worker.slots(),
+                             .used = worker.used(),
+                             .memory_bytes = worker.memory_bytes(),
+                             .reason = worker.reason(),
+                             .draining = worker.draining()});
+  }
+  return state;
+}
+
+}  // namespace zkp::services::gateway

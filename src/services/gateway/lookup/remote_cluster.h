@@ -1,0 +1,28 @@
+#pragma once
+
+#include "network/rpc/administration_client.h"
+#include "services/gateway/lookup/cluster_view.h"
+
+namespace zkp::services::gateway {
+
+// Queries all coordinators at each call.
+class RemoteCluster final : public ClusterView {
+ public:
+  // `own`: the certificate of this gateway, if connections are encrypted.
+  explicit RemoteCluster(const network::rpc::AdministrationClient::Options& options,
+                         network::rpc::Certificates own = nullptr)
+      : client_(options), own_(std::move(own)) {}
+
+  [[nodiscard]] ClusterState cluster() const override;
+
+ private:
+  network::rpc::AdministrationClient client_;
+  const network::rpc::Certificates own_;
+};
+
+// Combines the replies of the coordinators. The leader describes the cluster, and each coordinator
+// reports its own role. A coordinator without a reply is "unreachable".
+ClusterState merge_descriptions(
+    const std::vector<base::Result<zkp::v1::ClusterDescription>>& descriptions);
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,72 @@
+#include "services/gateway/requests/body_reader.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace zkp::services::gateway {
+
+using nlohmann::json;
+
+bool BodyReader::is_object(const json& value, const std::string& pointer,
+                           std::initializer_list<std::string_view> known) {
+  if (!value.is_object()) {
+    refuse(pointer, fmt::format("want an object, got {}", value.type_name()));
+    return false;
+  }
+  for (const auto& [name, member] : value.items()) {
+    if (std::ranges::find(known, name) == known.end()) {
+      refuse(base::pointer_to(pointer, name), "there is no such field");
+    }
+  }
+  return true;
+}
+
+std::string BodyReader::name(const json& object, const char* member) {
+  constexpr std::size_t kMostCharacters = 71;  // of a key's digest
+  const std::string pointer = std::string("/") + member;
+  const auto found = object.find(member);
+  if (found == object.end()) {
+    refuse(pointer, "is missing");
+  } else if (!found->is_string()) {
+    refuse(pointer, fmt::format("want a text, got {}", found->type_name()));
+  } else if (found->get_ref<const std::string&>().empty() ||
+             found->get_ref<const std::string&>().size() > kMostCharacters) {
+    refuse(pointer, fmt::format("want 1 to {} characters", kMostCharacters));
+  } else {
+    return found->get<std::string>();
+  }
+  return {};
+}
+
+std::optional<std::int64_t> BodyReader::number(const json& object, const std::string& pointer,
+                                               const char* member, std::int64_t least,
+                                               std::int64_t most) {
+  const auto found = object.find(member);
+  if (found == object.end()) return std::nullopt;
+  // parse_json() returns whole numbers beyond 64 bits as `binary`, so they are rejected here.
+  const bool fits = found->is_number_unsigned()
+                        ? found->get<std::uint64_t>() <= static_cast<std::uint64_t>(most)
+                        : found->is_number_integer() && found->get<std::int64_t>() <= most;
+  if (fits && found->get<std::int64_t>() >= least) return found->get<std::int64_t>();
+  refuse(pointer + "/" + member, fmt::format("want a whole number from {} to {}", least, most));
+  return std::nullopt;
+}
+
+bool BodyReader::flag(const json& object, const char* member) {
+  const auto found = object.find(member);
+  if (found == object.end()) return false;
+  if (found->is_boolean()) return found->get<bool>();
+  refuse(std::string("/") + member, fmt::format("want true or false, got {}", found->type_name()));
+  return false;
+}
+
+base::Error below(const std::string& member, base::Error error) {
+  const std::string first = error.details.empty() ? "" : error.details.front().pointer;
+  if (!first.empty() && error.message.starts_with(first)) error.message.insert(0, member);
+  for (auto& place : error.details) place.pointer = member + place.pointer;
+  if (error.details.empty()) error.details.push_back({member, error.message});
+  return error;
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,22 @@
+#include "services/gateway/requests/request_metrics.h"
+
+namespace zkp::services::gateway {
+
+void RequestMetrics::count(const network::http::Exchange& exchange) {
+  // Labels never contain text from the client. Requests without a matching route share one label.
+  const bool matched = !exchange.route.empty();
+  const std::string method(matched ? exchange.method : "any");
+  const std::string route(matched ? exchange.route : "none");
+  requests_.Add({{"method", method}, {"route", route}, {"status", std::to_string(exchange.status)}})
+      .Increment();
+  durations_.observe(exchange.duration, {{"method", method}, {"route", route}});
+}
+
+status::Metrics RequestMetrics::metrics() const {
+  status::Metrics metrics;
+  metrics.add(requests_.Collect());
+  metrics.add(durations_.collect());
+  return metrics;
+}
+
+}  // namespace zkp::services::gateway

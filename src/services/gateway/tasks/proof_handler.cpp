@@ -1,0 +1,283 @@
+#include "services/gateway/tasks/proof_handler.h"
+
+#include <algorithm>
+
+#include <boost/asio/this_coro.hpp>
+#include <fmt/format.h>
+
+#include "base/log.h"
+#include "services/gateway/access/access.h"
+#include "services/gateway/access/request_parameters.h"
+#include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/plain_content.h"
+#include "services/gateway/requests/replies.h"
+#include "services/gateway/requests/witness_upload.h"
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+namespace http = network::http;
+using base::Error;
+using base::ErrorCode;
+using network::task::TaskId;
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+constexpr std::size_t kMostTaskBytes = 64 << 10;  // of a task whose inputs are in a witness
+
+std::string event(const char* name, const nlohmann::ordered_json& data) {
+  return fmt::format("event: {}\ndata: {}\n\n", name,
+                     data.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
+}  // namespace
+
+http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
+                                                     http::BodySource& body) {
+  const auto wait = wait_of(request);
+  if (!wait.ok()) co_return wait.error();
+  base::Result<Accepted> accepted = Error{ErrorCode::internal, ""};
+  if (has_json_body(request)) {
+    accepted = co_await submit_inputs(request, body);
+  } else {
+    auto parts = http::MultipartReader::open(request, body);
+    if (!parts.ok()) {
+      co_return unsupported_media_type(request,
+                                       "application/json, or multipart/form-data with task "
+                                       "and witness");
+    }
+    accepted = co_await submit_witness(request, body, *parts);
+  }
+  if (!accepted.ok()) co_return accepted.error();
+  Submitted task = std::move(accepted->task);
+  if (wait->count() > 0) task = co_await wait_for_end(caller_of(request), task->id, *wait);
+  if (!task.ok()) co_return task.error();
+  base::Result<nlohmann::ordered_json> json = task_json(*task, {});
+  if (wait->count() > 0 || task->attempt.value > 0) json = co_await describe(*task);
+  if (!json.ok()) co_return json.error();
+  for (const auto& [pointer, detail] : accepted->warnings) {
+    (*json)["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
+  }
+  auto reply = json_reply(wait->count() > 0 && is_terminal(task->status) ? 200 : 202, *json);
+  reply.headers.emplace_back("Location", "/api/v1/proof/" + task->id.to_string());
+  co_return reply;
+}
+
+http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_inputs(
+    const Request& request, http::BodySource& body) {
+  const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_body_bytes);
+  auto whole = co_await http::read_whole(body, most_bytes);
+  if (!whole.ok()) co_return whole.error();
+  co_return co_await ports_.pool.run([&]() -> base::Result<Accepted> {
+    ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
+    ZKP_TRY(const auto proof,
+            parse_proof_request(base::as_text(whole->reveal()), circuits_for(request)));
+    return submit(request, proof, ports_.fingerprints.of_parts({whole->reveal()}));
+  });
+}
+
+http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_witness(
+    const Request& request, http::BodySource& body, http::MultipartReader& parts) {
+  const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_witness_bytes);
+  auto upload = co_await receive_witness(parts, {.task = kMostTaskBytes, .witness = most_bytes});
+  if (!upload.ok()) co_return upload.error();
+  co_return co_await ports_.pool.run([&]() -> base::Result<Accepted> {
+    base::Status plain = make_plain(upload->task, {files::Kind::json, kMostTaskBytes}, body);
+    if (!plain.ok()) return below("/task", plain.error());
+    // A share is encrypted, so it can begin like any file.
+    if (upload->kind == statement::InputKind::witness) {
+      plain = make_plain(upload->witness, {files::Kind::wtns, most_bytes}, body);
+      if (!plain.ok()) return below("/witness", plain.error());
+    }
+    const auto fingerprints =
+        ports_.fingerprints.of_parts({upload->task.reveal(), upload->witness.reveal()});
+    ZKP_TRY(const auto proof,
+            parse_witness_request(base::as_text(upload->task.reveal()), upload->kind,
+                                  upload->witness.take(), circuits_for(request)));
+    return submit(request, proof, fingerprints);
+  });
+}
+
+base::Result<ProofHandler::Accepted> ProofHandler::submit(
+    const Request& request, const ProofRequest& proof,
+    const std::vector<std::string>& fingerprints) {
+  ZKP_TRY(auto key, idempotency_key(request));
+  const auto submit_with = [&](const std::string& fingerprint) {
+    return ports_.submissions.submit(caller_of(request), request.trace, proof,
+                                     {key, key.empty() ? "" : fingerprint});
+  };
+  auto task = submit_with(fingerprints.front());
+  if (!task.ok() && task.error().code == ErrorCode::conflict && fingerprints.size() > 1) {
+    task = submit_with(fingerprints.back());
+  }
+  if (!task.ok()) return std::move(task).error();
+  return Accepted{*std::move(task), proof.warnings};
+}
+
+KnownCircuits ProofHandler::circuits_for(const Request& request) const {
+  return {ports_.proofs,
+          [&, project = project_of(request)](
+              const std::string& name) -> base::Result<network::store::Circuit> {
+            ZKP_TRY(auto circuit, ports_.directory.find_registered(project, name));
+            if (!caller_of(request).may_use(circuit.id.name().name)) {
+              return Error{ErrorCode::not_found, fmt::format("there is no key {}", name)};
+            }
+            ZKP_CHECK(check_takes_tasks(circuit));
+            return circuit;
+          },
+          caller_of(request)};
+}
+
+ProofHandler::Reply ProofHandler::cancel(const Request& request) {
+  ZKP_TRY(const auto id, task_id(request));
+  ZKP_CHECK(find_task(caller_of(request), id));
+  ZKP_TRY(const auto task, ports_.store.cancel(id, ports_.clock.now()));
+  base::log_info(log_fields(task), "Task cancelled");
+  // The task is cancelled, also if this call fails.
+  const auto history = ports_.store.attempts_of(id);
+  return json_reply(200, history.ok() ? task_json(task, *history) : task_summary_json(task));
+}
+
+ProofHandler::Reply ProofHandler::list(const Request& request) {
+  ZKP_TRY(auto filter, filter_of(request));
+  const std::size_t limit = filter.limit++;  // one more shows whether there is another page
+  ZKP_TRY(auto tasks, ports_.store.list(filter));
+  nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
+  if (network::store::end_page(tasks, limit)) body["next_cursor"] = tasks.back().id.to_string();
+  for (const auto& task : tasks) body["tasks"].push_back(task_summary_json(task));
+  return json_reply(200, body);
+}
+
+// The tasks of other projects do not exist for the client.
+base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
+                                                          const TaskId& id) const {
+  ZKP_TRY(auto task, ports_.store.find(id));
+  if (task.project == caller.project && caller.may_use(task.statement.circuit.name().name)) {
+    return task;
+  }
+  return Error{ErrorCode::not_found, fmt::format("there is no task {}", id.to_string())};
+}
+
+http::Task<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
+                                                                 const TaskId& id) {
+  auto task = co_await ports_.pool.run([&] { return find_task(caller, id); });
+  // The request may have waited for minutes.
+  const base::Status allowed = co_await ports_.access.check_again(caller);
+  if (!allowed.ok()) co_return allowed.error();
+  co_return task;
+}
+
+http::Task<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
+    const network::task::Task& task) {
+  co_return co_await ports_.pool.run([&]() -> base::Result<nlohmann::ordered_json> {
+    std::vector<network::task::AttemptRecord> history;
+    if (task.attempt.value > 0) {
+      ZKP_TRY(history, ports_.store.attempts_of(task.id));
+    }
+    auto json = task_json(task, history);
+    if (const auto why = ports_.wait_reasons.find(task, history)) {
+      json["waiting"] = {{"code", why->code}, {"message", why->message}};
+    }
+    return json;
+  });
+}
+
+http::Task<ProofHandler::Reply> ProofHandler::get(const Request& request) {
+  const auto id = task_id(request);
+  if (!id.ok()) co_return id.error();
+  const auto wait = wait_of(request);
+  if (!wait.ok()) co_return wait.error();
+  const auto task = co_await wait_for_end(caller_of(request), *id, *wait);
+  if (!task.ok()) co_return task.error();
+  const auto json = co_await describe(*task);
+  if (!json.ok()) co_return json.error();
+  co_return json_reply(200, *json);
+}
+
+http::Task<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& caller,
+                                                               const TaskId& id,
+                                                               milliseconds wait) {
+  const auto until = steady_clock::now() + wait;
+  // Created before the first read, so that no notification is missed.
+  std::unique_ptr<TaskWatch::Watcher> watcher;
+  if (wait.count() > 0) {
+    watcher = ports_.watch.watch(id, co_await boost::asio::this_coro::executor);
+  }
+  while (true) {
+    auto task = co_await find(caller, id);
+    const auto left = std::chrono::ceil<milliseconds>(until - steady_clock::now());
+    if (!task.ok() || is_terminal(task->status) || left.count() <= 0 || ports_.watch.closed()) {
+      co_return task;
+    }
+    co_await watcher->wait(std::min(left, options_.reread));
+  }
+}
+
+ProofHandler::Reply ProofHandler::calldata(const Request& request) {
+  ZKP_TRY(const auto id, task_id(request));
+  ZKP_TRY(const auto task, find_task(caller_of(request), id));
+  if (task.statement.inputs == statement::InputKind::share) {
+    return Error{ErrorCode::conflict,
+                 "this task is for a share, so only its client can put the proof together"};
+  }
+  if (!task.proof) {
+    return Error{ErrorCode::conflict,
+                 fmt::format("there is no proof: the task is {}", name_of(task.status))};
+  }
+  ZKP_TRY(const std::string arguments, ports_.proofs.solidity_calldata(*task.proof));
+  return http::Response{.content_type = "text/plain; charset=utf-8", .body = arguments + "\n"};
+}
+
+http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
+  const auto id = task_id(request);
+  if (!id.ok()) co_return id.error();
+  const Caller& caller = caller_of(request);
+  const auto task = co_await find(caller, *id);
+  if (!task.ok()) co_return task.error();
+  const std::string& project = caller.project.value;
+  const std::pair permits(
+      project_streams_.try_take(project),
+      caller_streams_.try_take(caller.is_visitor() ? project + " " + caller.visitor
+                                                   : caller.key_id));
+  if (!permits.first || !permits.second) {
+    co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
+  }
+  co_return http::Response{.content_type = "text/event-stream",
+                           .headers = {{"X-Accel-Buffering", "no"}},  // for nginx
+                           .stream = [this, caller, id = *id, permits](http::StreamWriter& out) {
+                             return follow(caller, id, out);
+                           }};
+}
+
+// Writes an event for each new state or progress of the task, until the task or the time has ended.
+http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
+  const auto watcher = ports_.watch.watch(id, co_await boost::asio::this_coro::executor);
+  std::optional<network::task::Task> told;
+  auto told_at = steady_clock::now();
+  const auto end = told_at + options_.longest_stream;
+  while (!ports_.watch.closed() && steady_clock::now() < end) {
+    const auto task = co_await find(caller, id);
+    if (!task.ok()) co_return;  // the task or the key is gone, or the store is unreachable
+    const bool new_state = !told || told->status != task->status || told->attempt != task->attempt;
+    std::string text;
+    if (new_state) {
+      const auto json = co_await describe(*task);
+      if (!json.ok()) co_return;
+      text = event("status", *json);
+    } else if (told->progress != task->progress) {
+      text = event("progress", {{"task_id", id.to_string()}, {"progress", task->progress}});
+    } else if (steady_clock::now() - told_at >= options_.heartbeat) {
+      text = ": nothing new\n\n";
+    }
+    if (!text.empty()) {
+      told_at = steady_clock::now();
+      if (!co_await out.write(text)) co_return;
+    }
+    if (is_terminal(task->status)) co_return;
+    told = *task;
+    co_await watcher->wait(std::min(options_.reread, options_.heartbeat));
+  }
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,95 @@
+#pragma once
+
+#include <chrono>
+
+#include <nlohmann/json.hpp>
+
+#include "base/time.h"
+#include "network/http/blocking_pool.h"
+#include "network/http/message.h"
+#include "network/http/multipart_reader.h"
+#include "network/store/store.h"
+#include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/requests/fingerprints.h"
+#include "services/gateway/requests/permits.h"
+#include "services/gateway/tasks/submission.h"
+#include "services/gateway/tasks/task_watch.h"
+#include "services/gateway/tasks/wait_reason.h"
+
+namespace zkp::services::gateway {
+
+// Handles the requests for tasks: submit, read, follow, cancel and list. Thread-safe.
+class ProofHandler {
+ public:
+  struct Options {
+    std::size_t most_body_bytes = 5 << 20;
+    std::size_t most_witness_bytes = 32 << 20;
+    std::chrono::milliseconds reread{2'000};            // see Gateway::Options
+    std::chrono::milliseconds heartbeat{15'000};        // see Gateway::Options
+    std::chrono::milliseconds longest_stream{300'000};  // see Gateway::Options
+  };
+  // REQUIRES: all of these objects outlive the handler.
+  struct Ports {
+    network::store::Store& store;
+    const prover::ProofSystem& proofs;
+    const CircuitDirectory& directory;
+    const Fingerprints& fingerprints;
+    const base::Clock& clock;
+    Submissions& submissions;
+    network::http::BlockingPool& pool;
+    TaskWatch& watch;
+    Access& access;
+    WaitReasons& wait_reasons;
+  };
+  using Request = network::http::Request;
+  using Reply = base::Result<network::http::Response>;
+
+  ProofHandler(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
+
+  // Submits a task, and waits for its end if the query says so. The body is JSON, or
+  // multipart/form-data with a witness.
+  network::http::Task<Reply> accept(const Request& request, network::http::BodySource& body);
+  // These block.
+  Reply cancel(const Request& request);
+  Reply list(const Request& request);
+  Reply calldata(const Request& request);  // for the circuit's Solidity verifier
+  // These are coroutines that do not block their thread.
+  network::http::Task<Reply> get(const Request& request);
+  network::http::Task<Reply> events(const Request& request);
+
+ private:
+  using Submitted = base::Result<network::task::Task>;
+  struct Accepted {
+    network::task::Task task;
+    std::vector<base::ErrorDetail> warnings;  // not stored: they tell something about the inputs
+  };
+
+  network::http::Task<base::Result<Accepted>> submit_inputs(const Request& request,
+                                                            network::http::BodySource& body);
+  network::http::Task<base::Result<Accepted>> submit_witness(const Request& request,
+                                                             network::http::BodySource& body,
+                                                             network::http::MultipartReader& parts);
+  base::Result<Accepted> submit(const Request& request, const ProofRequest& proof,
+                                const std::vector<std::string>& fingerprints);
+  // Returns the task when it has ended, or when the time is over.
+  network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
+                                              std::chrono::milliseconds wait);
+  [[nodiscard]] KnownCircuits circuits_for(const Request& request) const;
+  [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
+                                                            const network::task::TaskId& id) const;
+  network::http::Task<base::Result<network::task::Task>> find(const Caller& caller,
+                                                              const network::task::TaskId& id);
+  // Returns the task's JSON, with its history and why it waits.
+  network::http::Task<base::Result<nlohmann::ordered_json>> describe(
+      const network::task::Task& task);
+  network::http::Task<void> follow(Caller caller, network::task::TaskId id,
+                                   network::http::StreamWriter& out);
+
+  const Options options_;
+  const Ports ports_;
+  // The project's other connections remain for requests.
+  Permits project_streams_{{.of_owner = 2048}};
+  Permits caller_streams_{{.of_owner = 256}};  // for each API key and each visitor
+};
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,154 @@
+#include "services/gateway/tasks/proof_request.h"
+
+#include <algorithm>
+
+#include "base/json/json_text.h"
+#include "base/json/wiped.h"
+#include "services/gateway/requests/body_reader.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using network::store::Circuit;
+using nlohmann::json;
+using statement::InputKind;
+
+constexpr std::int64_t kLongestDeadlineSeconds = std::int64_t{30} * 24 * 3600;
+
+network::task::Options read_options(BodyReader& reader, const json& body) {
+  using network::task::Options;
+  Options options;
+  const auto found = body.find("options");
+  if (found == body.end()) return options;
+  const std::string place = "/options";
+  if (!reader.is_object(*found, place, {"priority", "deadline_s", "max_attempts"})) return options;
+  const auto priority =
+      reader.number(*found, place, "priority", Options::kLeastPriority, Options::kMostPriority);
+  const auto attempts = reader.number(*found, place, "max_attempts", 1, Options::kMostAttempts);
+  const auto deadline = reader.number(*found, place, "deadline_s", 1, kLongestDeadlineSeconds);
+  if (priority) options.priority = static_cast<int>(*priority);
+  if (attempts) options.max_attempts = static_cast<int>(*attempts);
+  if (deadline) options.deadline = std::chrono::seconds(*deadline);
+  return options;
+}
+
+// The request without its inputs.
+struct Head {
+  std::string circuit_type;
+  network::task::Options options;
+};
+
+base::Result<Head> read_head(const json& body, const Caller& caller,
+                             std::initializer_list<std::string_view> members) {
+  Head head;
+  BodyReader reader;
+  if (reader.is_object(body, "", members)) {
+    head.circuit_type = reader.name(body, "circuit_type");
+    head.options = read_options(reader, body);
+  }
+  ZKP_CHECK(std::move(reader).status());
+  // The circuit of a key's digest is checked when it is known.
+  if (!head.circuit_type.starts_with("sha256:") &&
+      !caller.may_use(head.circuit_type.substr(0, head.circuit_type.find_first_of("/@")))) {
+    return Error{ErrorCode::permission_denied, "this token is for other circuits"};
+  }
+  if (caller.is_visitor() && body.contains("options")) {
+    return Error{ErrorCode::permission_denied, "options need an API key, not a token"};
+  }
+  return head;
+}
+
+bool is_family(const prover::ProofSystem& proofs, std::string_view name) {
+  return std::ranges::any_of(
+      proofs.families(), [&](const prover::Family& family) { return family.entry.name == name; });
+}
+
+base::Result<Circuit> find_registered(const std::string& name, const KnownCircuits& circuits) {
+  auto found = circuits.find_registered(name);
+  if (found.ok() || found.error().code != ErrorCode::not_found) return found;
+  return below("/circuit_type", std::move(found).error());
+}
+
+// Reads the member `inputs`: the values of the circuit's input signals, like circom's input.json.
+base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit,
+                                        const prover::ProofSystem& proofs) {
+  const auto inputs = body.find("inputs");
+  if (inputs == body.end() || body.contains("public_inputs") || body.contains("private_inputs")) {
+    return Error{ErrorCode::invalid_argument,
+                 "want inputs, an object of the circuit's input signals, and no other form",
+                 {{"/inputs", "want an object of the circuit's input signals"}}};
+  }
+  base::SecretBytes signals = base::write_json(*inputs);
+  auto checked = proofs.check_inputs(signals.reveal(), circuit.inputs);
+  if (!checked.ok()) return below("/inputs", std::move(checked).error());
+  ZKP_TRY(ProofRequest request,
+          make_request(circuit, InputKind::signals, std::move(signals), proofs));
+  request.warnings = std::move(checked->warnings);
+  for (base::ErrorDetail& warning : request.warnings) warning.pointer.insert(0, "/inputs");
+  if (checked->signals != circuit.inputs) {
+    request.named_inputs = std::move(checked->signals);
+    for (statement::InputSignal& signal : request.named_inputs) signal.dimensions.reset();
+  }
+  return request;
+}
+
+}  // namespace
+
+base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
+                                        base::SecretBytes inputs,
+                                        const prover::ProofSystem& proofs) {
+  const statement::Statement statement{circuit.id, kind};
+  ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(),
+                                                 {circuit.verification_key_json, circuit.inputs}));
+  return ProofRequest{.statement = statement,
+                      .key_digest = circuit.key_digest,
+                      .program_digest = circuit.program_digest,
+                      .inputs = std::move(inputs),
+                      .expected = std::move(expected)};
+}
+
+base::Result<ProofRequest> parse_proof_request(std::string_view text,
+                                               const KnownCircuits& circuits) {
+  ZKP_TRY(json parsed, base::parse_json(text));
+  const base::Wiped wiped(std::move(parsed));
+  const json& body = *wiped;
+  ZKP_TRY(const Head head,
+          read_head(body, circuits.caller,
+                    {"circuit_type", "public_inputs", "private_inputs", "inputs", "options"}));
+  const auto read = [&]() -> base::Result<ProofRequest> {
+    if (is_family(circuits.proofs, head.circuit_type)) {
+      ZKP_TRY(auto found, circuits.proofs.read_request(head.circuit_type, body));
+      return make_request({.id = std::move(found.circuit)}, InputKind::signals,
+                          std::move(found.inputs), circuits.proofs);
+    }
+    ZKP_TRY(const Circuit circuit, find_registered(head.circuit_type, circuits));
+    return read_signals(body, circuit, circuits.proofs);
+  };
+  ZKP_TRY(ProofRequest request, read());
+  request.options = head.options;
+  return request;
+}
+
+base::Result<ProofRequest> parse_witness_request(std::string_view text, InputKind kind,
+                                                 base::SecretBytes witness,
+                                                 const KnownCircuits& circuits) {
+  ZKP_TRY(const json body, base::parse_json(text));
+  ZKP_TRY(const Head head, read_head(body, circuits.caller, {"circuit_type", "options"}));
+  const auto find_circuit = [&]() -> base::Result<Circuit> {
+    const std::string family = head.circuit_type.substr(0, head.circuit_type.find('/'));
+    if (!is_family(circuits.proofs, family)) return find_registered(head.circuit_type, circuits);
+    auto shape = statement::Shape::parse(head.circuit_type);
+    base::Status status = shape.ok() ? circuits.proofs.check_shape(*shape) : shape.error();
+    if (!status.ok()) return below("/circuit_type", std::move(status).error());
+    return Circuit{.id = *std::move(shape)};
+  };
+  ZKP_TRY(const Circuit circuit, find_circuit());
+  auto request = make_request(circuit, kind, std::move(witness), circuits.proofs);
+  if (!request.ok()) return below(std::string("/") + name_of(kind), std::move(request).error());
+  request->options = head.options;
+  return request;
+}
+
+}  // namespace zkp::services::gateway

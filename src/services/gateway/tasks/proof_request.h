@@ -1,0 +1,57 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "base/secret.h"
+#include "network/store/store.h"
+#include "network/task/task.h"
+#include "prover/proof_system.h"
+#include "services/gateway/access/access.h"
+
+// Parses the bodies of POST /api/v1/proof.
+namespace zkp::services::gateway {
+
+struct ProofRequest {
+  statement::Statement statement;
+  // Of a registered circuit.
+  std::string key_digest, program_digest;
+  base::SecretBytes inputs;  // in the form statement.inputs
+  statement::ExpectedSignals expected;
+  network::task::Options options = {};
+  // The inputs of the registered circuit, if this request is the first with their names. Without
+  // dimensions, because only the names of a registration are final.
+  statement::InputSignals named_inputs = {};
+  std::vector<base::ErrorDetail> warnings = {};  // with pointers into the body
+};
+
+// The circuits that a request can name.
+struct KnownCircuits {
+  const prover::ProofSystem& proofs;
+  // Finds a registered circuit: see CircuitDirectory. Called only for names that are not families.
+  std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
+  Caller caller = {};  // who sends the request
+};
+
+// A request with these inputs, which were checked. Calculates the expected signals. A built-in circuit
+// needs no more than its id. Errors: those of ProofSystem::expected_signals.
+base::Result<ProofRequest> make_request(const network::store::Circuit& circuit,
+                                        statement::InputKind kind, base::SecretBytes inputs,
+                                        const prover::ProofSystem& proofs);
+
+// Parses a JSON body, and checks all that can be checked without calculating the witness.
+// invalid_argument with a pointer for each error. not_found for an unknown circuit; the message
+// suggests a similar name. permission_denied if the caller may not use the circuit or the options;
+// this is checked first, so that visitors learn nothing about other circuits. Messages never contain
+// inputs.
+base::Result<ProofRequest> parse_proof_request(std::string_view body,
+                                               const KnownCircuits& circuits);
+
+// The same for a client that has calculated the witness (a .wtns file), or sends a share of it. The
+// body then has no inputs, and the name of a built-in circuit contains its sizes ("merkle_tree/3,2").
+base::Result<ProofRequest> parse_witness_request(std::string_view body, statement::InputKind kind,
+                                                 base::SecretBytes witness,
+                                                 const KnownCircuits& circuits);
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,49 @@
+#include <string>
+
+#include "base/bytes.h"
+#include "base/json/json_text.h"
+#include "prover/circuit/catalogue.h"
+#include "prover/groth16/setup.h"
+#include "prover/groth16_system/groth16_system.h"
+#include "prover/iden3/formats.h"
+#include "services/gateway/tasks/proof_request.h"
+
+// For any body, the parser returns an error or a request whose inputs can be parsed again.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace zkp;
+  static base::SystemRandom random;
+  static const prover::Groth16System proofs(
+      {.kernels = prover::backend::portable_kernels(), .random = random});
+  static const std::string key = [] {
+    const auto system = prover::circuit::build({"test", {1}}).value();
+    return prover::iden3::write_verification_key_json(
+        prover::groth16::setup(system,
+                               {.kernels = prover::backend::portable_kernels(), .random = random})
+            .value()
+            .verifying);
+  }();
+  const auto any_name = [](const std::string& name) {
+    network::store::Circuit circuit;
+    circuit.verification_key_json = key;
+    circuit.id = statement::RegisteredCircuit{{statement::kDefaultProject, name}, 1};
+    // The hashes of "a" and "b".
+    circuit.inputs = {{0xaf63dc4c8601ec8c, 2, "", {}}, {0xaf63df4c8601f1a5, 1, "", {}}};
+    return base::Result(circuit);
+  };
+  const auto request =
+      services::gateway::parse_proof_request(base::as_text({data, size}), {proofs, any_name});
+  if (!request.ok()) return 0;
+  const statement::CircuitId& circuit = request->statement.circuit;
+  if (circuit.registered() != nullptr) {
+    const auto& named = request->named_inputs;
+    ZKP_ASSERT(named.size() == 2 && !has_unknown_names(named));
+    const auto again = proofs.check_inputs(request->inputs.reveal(), named);
+    ZKP_ASSERT(again.ok() && again->signals == named);
+    return 0;
+  }
+  const auto body = base::parse_json(base::as_text(request->inputs.reveal()));
+  ZKP_ASSERT(body.ok());
+  const auto again = proofs.read_request(circuit.name().name, *body);
+  ZKP_ASSERT(again.ok() && statement::CircuitId(again->circuit) == circuit);
+  return 0;
+}

@@ -1,0 +1,95 @@
+#include <benchmark/benchmark.h>
+#include <fmt/format.h>
+
+#include "prover/circuit/catalogue.h"
+#include "prover/groth16/setup.h"
+#include "prover/groth16_system/groth16_system.h"
+#include "prover/iden3/formats.h"
+#include "services/gateway/tasks/proof_request.h"
+#include "services/input_seal/test_keys.h"
+
+// What a gateway calculates for a submission: `parse` is the whole parse_proof_request(), `expect` the
+// part of it that finds the expected signals, and `encrypt` comes after it.
+namespace zkp::services::gateway {
+namespace {
+
+const prover::ProofSystem& proofs() {
+  static base::SystemRandom random;
+  static const prover::Groth16System proofs(
+      {.kernels = prover::backend::portable_kernels(), .random = random});
+  return proofs;
+}
+
+// A registered circuit with one public signal and the input a.
+network::store::Circuit registered_circuit() {
+  base::SystemRandom random;
+  const auto system = prover::circuit::build({"test", {1}}).value();
+  const auto key = prover::groth16::setup(
+      system, {.kernels = prover::backend::portable_kernels(), .random = random});
+  network::store::Circuit circuit;
+  circuit.id = "default:vote@1";
+  circuit.verification_key_json = prover::iden3::write_verification_key_json(key.value().verifying);
+  circuit.inputs = {{0xaf63dc4c8601ec8c, 1, "a", {}, 1}};
+  return circuit;
+}
+
+struct Submission {
+  std::string body;
+  network::store::Circuit circuit = {};  // if it is registered
+
+  [[nodiscard]] base::Result<ProofRequest> parse() const {
+    return parse_proof_request(
+        body, {proofs(), [this](const std::string&) { return base::Result(circuit); }});
+  }
+};
+
+Submission tree(int leaf_count) {
+  std::string leaves = "1";
+  for (int leaf = 2; leaf <= leaf_count; ++leaf) leaves += fmt::format(",{}", leaf);
+  return {fmt::format(R"({{"circuit_type": "merkle_tree", "private_inputs": [{}]}})", leaves)};
+}
+
+void parse(benchmark::State& state, const Submission& submission) {
+  for (auto _ : state) benchmark::DoNotOptimize(submission.parse().value());
+}
+
+void expect(benchmark::State& state, const Submission& submission) {
+  const ProofRequest request = submission.parse().value();
+  const prover::RegisteredKey key{submission.circuit.verification_key_json,
+                                  submission.circuit.inputs};
+  for (auto _ : state) {
+    benchmark::DoNotOptimize(
+        proofs().expected_signals(request.statement, request.inputs.reveal(), key).value());
+  }
+}
+
+void encrypt(benchmark::State& state, const Submission& submission) {
+  const ProofRequest request = submission.parse().value();
+  const InputSeal seal = test_input_keys().seal();
+  base::SystemRandom random;
+  const InputOwner owner{network::task::TaskId::make(base::from_unix_ms(1), random),
+                         statement::kDefaultProject, request.statement.circuit};
+  for (auto _ : state) {
+    benchmark::DoNotOptimize(seal.close(owner, request.inputs.reveal(), random).value());
+  }
+}
+
+void add(const std::string& name, const Submission& submission) {
+  for (const auto& [part, run] :
+       {std::pair{"parse", &parse}, std::pair{"expect", &expect}, std::pair{"encrypt", &encrypt}}) {
+    benchmark::RegisterBenchmark((name + "/" + part).c_str(), run, submission)
+        ->Unit(benchmark::kMicrosecond);
+  }
+}
+
+}  // namespace
+}  // namespace zkp::services::gateway
+
+int main(int argc, char** argv) {
+  using namespace zkp::services::gateway;  // NOLINT: the entry point stands outside of it
+  add("addition", {R"({"circuit_type": "addition", "inputs": {"a": 3, "b": 4}})"});
+  for (const int leaves : {4, 64, 1024}) add(fmt::format("merkle_tree/{}", leaves), tree(leaves));
+  add("registered", {R"({"circuit_type": "vote", "inputs": {"a": 3}})", registered_circuit()});
+  benchmark::Initialize(&argc, argv);
+  benchmark::RunSpecifiedBenchmarks();
+}

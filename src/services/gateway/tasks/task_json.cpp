@@ -1,0 +1,113 @@
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+using network::task::AttemptRecord;
+using network::task::FailureCode;
+using network::task::Task;
+using nlohmann::ordered_json;
+
+// The proof from the store, which the coordinator has checked, or the answer to a share, which only the
+// client can check.
+ordered_json result_json(const statement::Proof& proof, statement::InputKind kind) {
+  if (kind == statement::InputKind::share) {
+    return {{"answer", ordered_json::parse(proof.proof_json, nullptr, false)}, {"verified", false}};
+  }
+  ordered_json json{
+      {"proof", ordered_json::parse(proof.proof_json, nullptr, false)},
+      {"public_signals", ordered_json::parse(proof.public_signals_json, nullptr, false)},
+      {"verified", true}};
+  if (!proof.receipt.empty()) json["receipt"] = proof.receipt;
+  return json;
+}
+
+void add_time(ordered_json& json, const char* name, const std::optional<base::Time>& time) {
+  if (time) json[name] = base::to_rfc3339(*time);
+}
+
+// What the client can do after a failure.
+const char* advice_after(FailureCode code) {
+  switch (code) {
+    case FailureCode::invalid_input:
+      return "Correct the inputs as the message says, and submit a new task.";
+    case FailureCode::unsatisfied:
+      return "The inputs break a rule of the circuit, so there is no proof for them: correct them, "
+             "and submit a new task.";
+    case FailureCode::witness_error:
+      return "Run the circuit's witness program with the same inputs on your machine "
+             "(`zkp wtns calculate`) to find its error, and register the corrected circuit.";
+    case FailureCode::deadline_exceeded:
+      return "Submit the task again with a longer deadline_s, or without one.";
+    case FailureCode::attempts_exhausted:
+      return "If the message is about the circuit's files, register the correct ones; otherwise "
+             "submit the task again, and if it fails again, tell the operator of the network its "
+             "id.";
+    case FailureCode::out_of_memory:
+      return "Ask the operator of the network for a worker with more memory, and then submit the "
+             "task again.";
+    case FailureCode::declined:
+    case FailureCode::internal:
+      return "Submit the task again, and if it fails again, tell the operator of the network its "
+             "id.";
+  }
+  ZKP_ASSERT(false);
+}
+
+ordered_json attempt_json(const AttemptRecord& attempt) {
+  ordered_json json{{"attempt", attempt.attempt.value}};
+  if (!attempt.worker.value.empty()) json["worker_id"] = attempt.worker.value;
+  add_time(json, "assigned_at", attempt.assigned_at);
+  add_time(json, "started_at", attempt.started_at);
+  add_time(json, "ended_at", attempt.ended_at);
+  if (!attempt.outcome.empty()) json["outcome"] = attempt.outcome;
+  return json;
+}
+
+}  // namespace
+
+std::string verification_key_path(const std::string& key_digest) {
+  return "/api/v1/keys/" + key_digest + "/verification_key.json";
+}
+
+ordered_json task_summary_json(const Task& task) {
+  ordered_json json{{"task_id", task.id.to_string()},
+                    {"status", name_of(task.status)},
+                    {"circuit_type", task.statement.circuit.name().name},
+                    {"circuit", task.statement.circuit.id_in_project()}};
+  if (task.failure) {
+    json["error"] = {{"code", name_of(task.failure->code)},
+                     {"message", task.failure->message},
+                     {"advice", advice_after(task.failure->code)}};
+  }
+  if (!task.circuit_digest.empty()) json["circuit_digest"] = task.circuit_digest;
+  if (!task.key_digest.empty()) json["verification_key"] = verification_key_path(task.key_digest);
+  if (!task.worker.value.empty()) json["worker_id"] = task.worker.value;
+  json["attempts"] = task.attempt.value;
+  json["progress"] = task.progress;
+  json["created_at"] = base::to_rfc3339(task.created_at);
+  add_time(json, "assigned_at", task.assigned_at);
+  add_time(json, "started_at", task.started_at);
+  add_time(json, "completed_at", task.finished_at);
+  if (task.started_at) json["queue_ms"] = (*task.started_at - task.created_at).count();
+  if (task.started_at && task.proof && task.finished_at) {
+    json["prove_ms"] = (*task.finished_at - *task.started_at).count();
+  }
+  return json;
+}
+
+ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history) {
+  ordered_json json = task_summary_json(task);
+  if (task.proof) json["result"] = result_json(*task.proof, task.statement.inputs);
+  json["history"] = ordered_json::array();
+  for (const AttemptRecord& attempt : history) json["history"].push_back(attempt_json(attempt));
+  return json;
+}
+
+ordered_json counts_json(const network::store::Counts& counts) {
+  return {{"pending", counts.pending}, {"assigned", counts.assigned},
+          {"running", counts.running}, {"completed", counts.completed},
+          {"failed", counts.failed},   {"cancelled", counts.cancelled}};
+}
+
+}  // namespace zkp::services::gateway

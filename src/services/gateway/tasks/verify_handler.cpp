@@ -1,0 +1,59 @@
+#include "services/gateway/tasks/verify_handler.h"
+
+#include "base/json/json_text.h"
+#include "services/gateway/access/access.h"
+#include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/replies.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+namespace http = network::http;
+using base::ErrorCode;
+using nlohmann::json;
+
+struct Claim {
+  std::string circuit_type;
+  statement::Proof proof;
+};
+
+base::Result<Claim> read_claim(std::string_view text) {
+  ZKP_TRY(const json body, base::parse_json(text));
+  BodyReader reader;
+  Claim claim;
+  if (reader.is_object(body, "", {"circuit_type", "proof", "public_signals"})) {
+    claim.circuit_type = reader.name(body, "circuit_type");
+    for (const char* member : {"proof", "public_signals"}) {
+      if (!body.contains(member)) reader.refuse(std::string("/") + member, "is missing");
+    }
+  }
+  ZKP_CHECK(std::move(reader).status());
+  claim.proof = {base::to_string(base::write_json(body["proof"]).reveal()),
+                 base::to_string(base::write_json(body["public_signals"]).reveal())};
+  return claim;
+}
+
+}  // namespace
+
+base::Result<http::Response> verify_proof(const http::Request& request, std::string_view body,
+                                          const CircuitDirectory& directory,
+                                          const prover::ProofSystem& proofs) {
+  ZKP_TRY(const Claim claim, read_claim(body));
+  auto circuit = directory.find_ready(project_of(request), claim.circuit_type);
+  if (!circuit.ok()) {
+    const ErrorCode code = circuit.error().code;
+    const bool is_wrong_name = code == ErrorCode::invalid_argument || code == ErrorCode::not_found;
+    return is_wrong_name ? below("/circuit_type", std::move(circuit).error()) : circuit.error();
+  }
+  ZKP_TRY(const auto verifier, proofs.verifier(circuit->verification_key_json));
+  const auto verified = verifier->verify(claim.proof);
+  if (!verified.ok() && verified.error().code != ErrorCode::failed_precondition) {
+    return verified.error();
+  }
+  return json_reply(
+      200, {{"verified", verified.ok()},
+            {"circuit", circuit->id.id_in_project()},
+            {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}});
+}
+
+}  // namespace zkp::services::gateway

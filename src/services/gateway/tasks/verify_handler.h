@@ -1,0 +1,14 @@
+#pragma once
+
+#include "network/http/message.h"
+#include "services/gateway/lookup/circuit_directory.h"
+
+namespace zkp::services::gateway {
+
+// POST /api/v1/verify: verifies a proof with the key of a circuit. Blocks. Thread-safe.
+base::Result<network::http::Response> verify_proof(const network::http::Request& request,
+                                                   std::string_view body,
+                                                   const CircuitDirectory& directory,
+                                                   const prover::ProofSystem& proofs);
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,67 @@
+#include "services/gateway/tasks/wait_reason.h"
+
+#include <fmt/format.h>
+
+#include "services/gateway/lookup/problems.h"
+
+namespace zkp::services::gateway {
+
+// While one request waits for the coordinators, the others use what was read before.
+std::shared_ptr<const WaitReasons::Network> WaitReasons::current() {
+  std::unique_lock lock(mutex_);
+  const bool is_recent =
+      network_ && std::chrono::abs(clock_.now() - network_->read_at) < std::chrono::seconds(1);
+  if (is_recent || std::exchange(is_reading_, true)) return network_;
+  lock.unlock();
+  auto allowances = store_.allowances();
+  std::shared_ptr<const Network> read;
+  if (allowances.ok()) {
+    read = std::make_shared<Network>(
+        Network{cluster_.cluster(), *std::move(allowances), clock_.now()});
+  }
+  lock.lock();
+  is_reading_ = false;
+  return network_ = read;
+}
+
+std::optional<WaitReason> WaitReasons::find(
+    const network::task::Task& task, const std::vector<network::task::AttemptRecord>& history) {
+  if (task.status != network::task::Status::pending) return std::nullopt;
+  const auto known = current();
+  const auto circuit = store_.find_circuit(task.statement.circuit);
+  if (known == nullptr || !circuit.ok()) return std::nullopt;
+
+  if (known->cluster.leader_id.empty() || !known->cluster.leader_problem.empty()) {
+    return WaitReason{"no_leader", "no coordinator assigns tasks at present"};
+  }
+  const std::uint64_t most = most_memory_bytes(known->cluster);
+  if (most == 0) return WaitReason{"no_worker", "no worker takes tasks at present"};
+  if (!circuit->ready) return WaitReason{"no_key", "a worker must make the circuit's key first"};
+  const std::uint64_t least =
+      network::task::least_memory_bytes(circuit->memory_bytes, task.memory_floor_bytes);
+  if (least > most) {
+    return WaitReason{
+        "needs_more_memory",
+        fmt::format("the proof needs a worker with {}{} of memory; the largest has {}",
+                    least > circuit->memory_bytes ? "more than " : "",
+                    size_text(std::max(circuit->memory_bytes, task.memory_floor_bytes)),
+                    size_text(most))};
+  }
+  if (!history.empty() && history.back().outcome == name_of(network::task::FailureCode::declined)) {
+    return WaitReason{
+        "declined",
+        fmt::format("{} lacks a key or disk space for it. Its log says which", task.worker.value)};
+  }
+  if (!history.empty() && task.not_before > clock_.now()) {
+    return WaitReason{"retry", "the next attempt begins at " + base::to_rfc3339(task.not_before)};
+  }
+  const auto allowance = known->allowances.find(task.project);
+  if (allowance == known->allowances.end() || allowance->second.most_slots == 0) {
+    return WaitReason{"queued", "it waits for its turn"};
+  }
+  return WaitReason{"queued",
+                    fmt::format("it waits for its turn. The project's limit of slots is {}",
+                                allowance->second.most_slots)};
+}
+
+}  // namespace zkp::services::gateway
