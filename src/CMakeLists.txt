@@ -1,15 +1,19 @@
 # The modules, ground floor first. A module may depend only on what stands above it here; scripts/check-layering
 # rejects any other include.
-zkp_module(base DEPS fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json OpenSSL::Crypto Threads::Threads)
+zkp_module(base DEPS fmt::fmt OpenSSL::Crypto Threads::Threads)
+zkp_module(base/os DEPS base)
+zkp_module(base/crypto DEPS base/os OpenSSL::Crypto)
+zkp_module(base/log DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
+zkp_module(base/reloaded DEPS base/log base/os)
 zkp_module(base/json DEPS base nlohmann_json::nlohmann_json)
 # Files as users bring them: what they are, and how to unpack them.
-zkp_module(files DEPS base)
+zkp_module(files DEPS base/os)
 target_link_libraries(files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD})
 # What a proof is about: both wings use these types.
 zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
 # The prover's wing: knows proofs; knows nothing of the network.
-zkp_module(prover/field DEPS base)
+zkp_module(prover/field DEPS base/os)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
 zkp_module(prover/backend DEPS prover/field)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
@@ -35,30 +39,34 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
       SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endif()
-zkp_module(prover/parallel DEPS base TBB::tbb)
+zkp_module(prover/parallel DEPS base/os TBB::tbb)
 zkp_module(prover/curve DEPS prover/backend prover/parallel TBB::tbb)
 zkp_module(prover/poly DEPS prover/backend prover/parallel TBB::tbb)
-zkp_module(prover/circuit DEPS prover/field base/json statement)
+zkp_module(prover/circuit DEPS prover/field)
+zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
-file(GLOB families CONFIGURE_DEPENDS prover/circuit/*_family.cpp)
+file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(prover/groth16 DEPS prover/curve prover/poly prover/circuit TBB::tbb)
-zkp_module(prover/iden3 DEPS prover/groth16 nlohmann_json::nlohmann_json)
-zkp_module(prover/private_proving DEPS prover/groth16 TEST_DEPS prover_iden3)
+zkp_module(prover/iden3 DEPS prover/groth16 base/crypto base/json nlohmann_json::nlohmann_json)
+zkp_module(prover/private_proving DEPS prover/groth16 TEST_DEPS prover_iden3 prover_circuit_catalogue)
 zkp_module(prover/ceremony DEPS prover/iden3)
-zkp_module(prover/witness/circom DEPS prover/circuit nlohmann_json::nlohmann_json TEST_DEPS prover_iden3)
+zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover_iden3)
 zkp_module(prover/witness/wasm DEPS prover/witness/circom)
 zkp_module(prover/witness/machine DEPS prover/witness/wasm)
 zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
-zkp_module(prover/witness DEPS prover/witness/unrolled TEST_DEPS prover_iden3)
+zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
+zkp_module(prover/witness DEPS prover/witness/unrolled
+  TEST_DEPS prover_iden3 prover_circuit_catalogue prover_witness_saved)
 
 # What the services use of the prover: the interfaces in prover/, with these implementations.
-zkp_module(prover DEPS statement nlohmann_json::nlohmann_json)
-zkp_module(prover/groth16_system DEPS prover prover/ceremony prover/witness/machine)
-zkp_module(prover/groth16_prover DEPS prover prover/iden3 prover/private_proving prover/witness TBB::tbb)
+zkp_module(prover DEPS base/os statement nlohmann_json::nlohmann_json)
+zkp_module(prover/groth16_system DEPS prover base/log prover/circuit/catalogue prover/ceremony prover/witness/machine)
+zkp_module(prover/groth16_prover
+  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/iden3 prover/private_proving prover/witness TBB::tbb)
 
 # The network's wing: knows tasks, workers and time; knows nothing of proofs.
-zkp_module(network/task DEPS statement)
+zkp_module(network/task DEPS base/crypto base/log statement)
 zkp_module(network/scheduler DEPS network/task)
 zkp_module(network/worker DEPS network/scheduler)
 zkp_module(network/store DEPS network/task)
@@ -72,8 +80,8 @@ file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/*.sq
 zkp_texts(network/store/postgres migrations.h migrations ${migrations})
 file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
 zkp_texts(network/store/postgres migrations.h format_1_conversion ${conversion})
-zkp_module(network/certificates DEPS base OpenSSL::SSL)
-zkp_module(network/consensus DEPS base)
+zkp_module(network/certificates DEPS base/crypto base/reloaded OpenSSL::SSL)
+zkp_module(network/consensus DEPS base/log base/os)
 zkp_module(network/consensus/solo DEPS network/consensus)
 zkp_protocol(network_protocol ${CMAKE_SOURCE_DIR}/api
   zkp/v1/worker.proto zkp/v1/administration.proto zkp/v1/cluster.proto)
@@ -146,9 +154,9 @@ add_custom_command(
 zkp_files(services/gateway embedded_files.h documentation_files ${site})
 
 # What the programs share.
-zkp_module(cli/output DEPS base nlohmann_json::nlohmann_json CLI11::CLI11)
+zkp_module(cli/output DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
 zkp_module(cli/views DEPS cli/output)
-zkp_module(cli/program DEPS cli/output files prover/backend CLI11::CLI11)
+zkp_module(cli/program DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
 target_compile_definitions(cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DOUTPUT=${CMAKE_BINARY_DIR}/revision/revision.h
@@ -159,12 +167,12 @@ add_dependencies(cli_program revision)
 set_source_files_properties(cli/program/version.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${CMAKE_BINARY_DIR}/revision)
 zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
-zkp_module(cli/sandbox DEPS base TEST_DEPS escape)
+zkp_module(cli/sandbox DEPS base/log base/os TEST_DEPS escape)
 target_link_libraries(cli_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(cli/cluster DEPS cli/program network/consensus network/store/postgres)
 zkp_module(cli/client
   DEPS cli/program base/json network/certificates nlohmann_json::nlohmann_json
-  TEST_DEPS prover_circuit network_http)
+  TEST_DEPS prover_circuit_catalogue network_http)
 zkp_module(cli/private_proving
   DEPS cli/client prover/private_proving prover/iden3 services/input_seal services/receipts
   TEST_DEPS network_http)
@@ -174,7 +182,7 @@ zkp_module(cli/command DEPS cli/program)
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/ceremony prover/witness)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/ceremony prover/witness)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

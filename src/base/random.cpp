@@ -3,10 +3,6 @@
 #include <algorithm>
 #include <cstring>
 
-#include <openssl/rand.h>
-
-#include "base/assert.h"
-
 namespace zkp::base {
 
 std::uint64_t Random::next_u64() {
@@ -15,15 +11,6 @@ std::uint64_t Random::next_u64() {
   std::uint64_t value;
   std::memcpy(&value, bytes.data(), sizeof(value));
   return value;
-}
-
-void SystemRandom::fill(std::span<std::uint8_t> out) {
-  constexpr std::size_t kMostPerCall = 1 << 30;
-  while (!out.empty()) {
-    const std::size_t count = std::min(out.size(), kMostPerCall);
-    ZKP_ASSERT(RAND_priv_bytes(out.data(), static_cast<int>(count)) == 1);
-    out = out.subspan(count);
-  }
 }
 
 void SeededRandom::fill(std::span<std::uint8_t> out) {

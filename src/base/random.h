@@ -17,13 +17,6 @@ class Random {
   std::uint64_t next_u64();
 };
 
-// OpenSSL's generator for private values, seeded by the operating system. Use it for all secrets.
-// Aborts the process if it fails.
-class SystemRandom final : public Random {
- public:
-  void fill(std::span<std::uint8_t> out) override;
-};
-
 // SplitMix64 (Steele, Lea, Flood 2014). The same seed gives the same bytes. Only for tests and
 // simulations, because the bytes are predictable. One thread.
 class SeededRandom final : public Random {

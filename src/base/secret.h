@@ -12,9 +12,6 @@ namespace zkp::base {
 // Overwrites memory with zeros. The compiler cannot remove this.
 void wipe(void* memory, std::size_t size_bytes);
 
-// Compares in a time that depends on the length only.
-bool equal_constant_time(ByteView a, ByteView b);
-
 // Holds secrets: private inputs, witnesses, keys, blinding factors. The destructor wipes them, and
 // so does a move. Secrets cannot be copied, compared or printed. All access is through reveal(),
 // which is easy to search for.

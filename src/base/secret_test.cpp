@@ -23,13 +23,6 @@ TEST(Secret, WipesMemory) {
   }
 }
 
-TEST(Secret, ComparesBytes) {
-  EXPECT_TRUE(equal_constant_time(as_bytes("same"), as_bytes("same")));
-  EXPECT_FALSE(equal_constant_time(as_bytes("same"), as_bytes("sama")));
-  EXPECT_FALSE(equal_constant_time(as_bytes("same"), as_bytes("sam")));
-  EXPECT_TRUE(equal_constant_time({}, {}));
-}
-
 TEST(Secret, VectorTakesOverAndLeavesNothingBehind) {
   Bytes source = {1, 2, 3};
   SecretBytes first(std::move(source));

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 
 namespace zkp::files {
 

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "base/file_calls.h"
-#include "base/new_file.h"
+#include "base/os/file_calls.h"
+#include "base/os/new_file.h"
 
 namespace zkp::files {
 namespace {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <variant>
 
-#include "base/file.h"
+#include "base/os/file.h"
 #include "base/result.h"
 #include "base/secret.h"
 #include "files/kind.h"
@@ -18,7 +18,7 @@ namespace zkp::files {
 // memory is wiped. The bytes stay where they are when the object is moved. Any thread.
 class UserFile {
  public:
-  // `path` may be a pipe, or "-" for standard input. Errors name the file: those of base/file.h
+  // `path` may be a pipe, or "-" for standard input. Errors name the file: those of base/os/file.h
   // and of unpack.h.
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "base/bytes.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "base/result.h"
 #include "base/secret.h"
 #include "statement/statement.h"

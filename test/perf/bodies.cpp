@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "base/file.h"
+#include "base/os/file.h"
 
 namespace zkp::test::perf {
 namespace {

@@ -15,7 +15,7 @@ const { checkedValues, readConstraints } = await load("private/r1cs.ts");
 const hex = (bytes) => Buffer.from(bytes).toString("hex");
 const fromHex = (text) => new Uint8Array(Buffer.from(text, "hex"));
 
-// RFC 9180, appendix A.2.1: base mode, sequence number 0. The same as in src/base/hpke_test.cpp.
+// RFC 9180, appendix A.2.1: base mode, sequence number 0. The same as in src/base/crypto/hpke_test.cpp.
 const vector = {
   ephemeral: fromHex("f4ec9b33b792c372c1d2c2063507b684ef925b8c75a42dbcbf57d63ccd381600"),
   recipient: fromHex("8057991eef8f1f1af18f4a9491d16a1ce333f695d4db8e38da75975c4478e0fb"),

@@ -1,6 +1,7 @@
 // zkp-api-gateway: serves the HTTP API and the dashboard of a cluster. Stateless.
-#include "base/file.h"
-#include "base/log.h"
+#include "base/log/log.h"
+#include "base/os/file.h"
+#include "base/os/system_random.h"
 #include "cli/certificates/certificate_settings.h"
 #include "cli/certificates/key_file.h"
 #include "cli/cluster/database.h"

@@ -4,7 +4,8 @@
 
 #include <fmt/ranges.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
+#include "base/os/system_random.h"
 #include "cli/certificates/certificate_settings.h"
 #include "cli/certificates/key_file.h"
 #include "cli/program/machine.h"

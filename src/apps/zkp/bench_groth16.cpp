@@ -7,10 +7,10 @@
 
 #include "apps/zkp/bench.h"
 #include "apps/zkp/files.h"
-#include "base/new_file.h"
+#include "base/os/new_file.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
-#include "prover/circuit/inputs_json.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16/synthetic.h"

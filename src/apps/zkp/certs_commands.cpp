@@ -5,9 +5,10 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "base/file.h"
-#include "base/new_file.h"
-#include "base/secret_file.h"
+#include "base/os/file.h"
+#include "base/os/new_file.h"
+#include "base/os/secret_file.h"
+#include "base/os/system_random.h"
 #include "cli/certificates/key_file.h"
 #include "cli/output/answer.h"
 #include "cli/output/table.h"

@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "base/base64.h"
-#include "base/folder.h"
-#include "base/hpke_pem.h"
-#include "base/secret_file.h"
+#include "base/crypto/base64.h"
+#include "base/crypto/hpke_pem.h"
+#include "base/os/folder.h"
+#include "base/os/secret_file.h"
 #include "cli/certificates/key_file.h"
 #include "cli/command/output_files.h"
 #include "cli/output/table.h"

@@ -5,7 +5,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
-#include "base/base64.h"
+#include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
 #include "prover/iden3/formats.h"
 #include "services/receipts/receipt.h"

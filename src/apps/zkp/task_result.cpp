@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/files.h"
-#include "base/folder.h"
+#include "base/os/folder.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
 #include "prover/iden3/formats.h"

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "base/new_file.h"
+#include "base/os/new_file.h"
 #include "cli/client/api_client.h"
 #include "cli/command/command.h"
 #include "cli/output/answer.h"

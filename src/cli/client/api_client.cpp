@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
-#include "base/secret_file.h"
+#include "base/os/secret_file.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {

@@ -7,7 +7,8 @@
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "cli/client/api_client.h"
 #include "network/certificates/test_certificates.h"
 #include "network/http/multipart_reader.h"

@@ -13,7 +13,7 @@
 #include <openssl/ssl.h>
 #include <sys/uio.h>
 
-#include "base/trusted_cas.h"
+#include "base/crypto/trusted_cas.h"
 #include "cli/client/libcurl.h"
 #include "cli/program/program.h"
 #include "cli/program/version.h"

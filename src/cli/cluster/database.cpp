@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "cli/program/program.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/servers.h"

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/system_random.h"
 #include "cli/command/snarkjs_words.h"
 #include "cli/output/table.h"
 #include "cli/program/command_line.h"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "base/file_calls.h"
+#include "base/os/file_calls.h"
 
 namespace zkp::apps {
 namespace {

@@ -15,7 +15,7 @@ namespace zkp::apps {
 class OutputFiles {
  public:
   // Call this before the calculation. It changes no file. Errors: those of check_replaceable() and
-  // base/file.h, and conflict if an output is another output or one of the `inputs`.
+  // base/os/file.h, and conflict if an output is another output or one of the `inputs`.
   static base::Result<OutputFiles> open(const std::vector<Output>& outputs,
                                         const std::vector<std::string>& inputs,
                                         std::stop_token stop);

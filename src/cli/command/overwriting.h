@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <string>
 
-#include "base/new_file.h"
+#include "base/os/new_file.h"
 #include "files/kind.h"
 
 // Which files a command may replace. Arguments in the wrong order must not destroy a ceremony.

@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "cli/doctor/machine_checks.h"
 #include "cli/doctor/network_checks.h"
 #include "cli/output/table.h"

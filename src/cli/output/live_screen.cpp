@@ -10,7 +10,7 @@
 #include <sys/ioctl.h>
 
 #include "base/assert.h"
-#include "base/descriptor.h"
+#include "base/os/descriptor.h"
 
 namespace zkp::apps {
 namespace {

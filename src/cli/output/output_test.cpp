@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/descriptor.h"
+#include "base/os/descriptor.h"
 #include "cli/output/answer.h"
 #include "cli/output/progress_line.h"
 #include "cli/output/table.h"

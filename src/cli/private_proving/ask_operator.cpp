@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "base/base64.h"
+#include "base/crypto/base64.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/base64.h"
+#include "base/crypto/base64.h"
 #include "base/json/json_text.h"
 #include "files/user_file.h"
 

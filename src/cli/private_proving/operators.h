@@ -3,7 +3,7 @@
 #include <array>
 #include <string>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 #include "cli/client/api_client.h"
 #include "prover/private_proving/client.h"
 #include "services/input_seal/input_seal.h"

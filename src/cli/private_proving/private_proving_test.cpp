@@ -5,7 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/base64.h"
+#include "base/crypto/base64.h"
+#include "base/os/system_random.h"
 #include "cli/private_proving/canary.h"
 #include "cli/private_proving/prove_privately.h"
 #include "network/certificates/test_certificates.h"

@@ -2,7 +2,7 @@
 
 #include <cstdlib>
 
-#include "base/resources.h"
+#include "base/os/resources.h"
 
 namespace zkp::apps {
 

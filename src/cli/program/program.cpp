@@ -14,7 +14,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "cli/output/compatibility.h"
 #include "cli/output/table.h"
 #include "cli/program/command_line.h"

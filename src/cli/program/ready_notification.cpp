@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 
 namespace zkp::apps {
 

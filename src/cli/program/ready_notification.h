@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/descriptor.h"
+#include "base/os/descriptor.h"
 
 namespace zkp::apps {
 

@@ -2,8 +2,8 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 
-#include "base/file.h"
-#include "base/test_files.h"
+#include "base/os/file.h"
+#include "base/os/test_files.h"
 #include "cli/program/program.h"
 
 namespace zkp::apps {

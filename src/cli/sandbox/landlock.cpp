@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
-#include "base/descriptor.h"
+#include "base/os/descriptor.h"
 
 namespace zkp::apps {
 namespace {

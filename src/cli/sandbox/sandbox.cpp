@@ -11,8 +11,8 @@
 #include <openssl/crypto.h>
 #include <sys/prctl.h>
 
-#include "base/folder.h"
-#include "base/log.h"
+#include "base/log/log.h"
+#include "base/os/folder.h"
 #include "cli/sandbox/landlock.h"
 #include "cli/sandbox/system_calls.h"
 

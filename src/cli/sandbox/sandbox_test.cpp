@@ -13,10 +13,10 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 
-#include "base/file.h"
-#include "base/folder.h"
-#include "base/new_file.h"
-#include "base/test_files.h"
+#include "base/os/file.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
+#include "base/os/test_files.h"
 #include "cli/sandbox/landlock.h"
 #include "test/escape/attempts.h"
 

@@ -9,10 +9,10 @@
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 
-#include "base/file.h"
-#include "base/folder.h"
-#include "base/new_file.h"
-#include "base/secret_file.h"
+#include "base/os/file.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
+#include "base/os/secret_file.h"
 #include "network/certificates/in_file.h"
 
 namespace zkp::network::certificates {

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 #include <openssl/err.h>
 
-#include "base/log_to_stream.h"
+#include "base/log/log_to_stream.h"
 #include "network/certificates/credentials.h"
 #include "network/certificates/rejection_log.h"
 #include "network/certificates/test_certificates.h"

@@ -7,7 +7,7 @@
 
 #include <openssl/ssl.h>
 
-#include "base/reloaded.h"
+#include "base/reloaded/reloaded.h"
 #include "base/result.h"
 #include "base/secret.h"
 #include "base/time.h"

@@ -1,6 +1,6 @@
 #include "network/certificates/rejection_log.h"
 
-#include "base/log.h"
+#include "base/log/log.h"
 
 namespace zkp::network::certificates {
 namespace {

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 #include "network/certificates/authority.h"
 
 // For tests: certificates of clusters, also expired ones.

@@ -10,7 +10,7 @@
 #include <openssl/sha.h>
 #include <openssl/x509v3.h>
 
-#include "base/file.h"
+#include "base/os/file.h"
 
 namespace zkp::network::certificates {
 namespace {

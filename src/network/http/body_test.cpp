@@ -8,8 +8,9 @@
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
+#include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/sha256.h"
+#include "base/os/system_random.h"
 #include "network/http/budget.h"
 #include "network/http/multipart_reader.h"
 #include "network/http/server.h"

@@ -9,7 +9,7 @@
 #include <fmt/chrono.h>
 
 #include "base/hex.h"
-#include "base/log.h"
+#include "base/log/log.h"
 #include "base/secret.h"
 #include "network/http/awaiting.h"
 #include "network/http/problem.h"

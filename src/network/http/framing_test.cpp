@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "network/http/server.h"
 #include "network/http/test_client.h"
 

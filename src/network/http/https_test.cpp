@@ -2,7 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "network/certificates/test_certificates.h"
 #include "network/http/server.h"
 

@@ -9,7 +9,7 @@
 
 #include <boost/asio.hpp>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/http/awaiting.h"
 #include "network/http/connection.h"
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <openssl/err.h>
 
-#include "base/file.h"
-#include "base/secret_file.h"
+#include "base/os/file.h"
+#include "base/os/secret_file.h"
 #include "network/certificates/in_file.h"
 #include "network/certificates/x509.h"
 

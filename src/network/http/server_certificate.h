@@ -5,7 +5,7 @@
 
 #include <openssl/ssl.h>
 
-#include "base/reloaded.h"
+#include "base/reloaded/reloaded.h"
 #include "base/result.h"
 
 namespace zkp::network::http {

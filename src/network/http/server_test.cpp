@@ -15,7 +15,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/log_to_stream.h"
+#include "base/log/log_to_stream.h"
+#include "base/os/system_random.h"
 #include "network/http/blocking_pool.h"
 #include "network/http/problem.h"
 #include "network/http/test_client.h"

@@ -5,7 +5,7 @@
 #include <grpcpp/grpcpp.h>
 
 #include "base/assert.h"
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 #include "network/rpc/coordinator_server.h"
 #include "testing/memory_store/memory_artifacts.h"
 

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 #include "network/rpc/administration_client.h"
 #include "network/rpc/protocol.h"
 #include "network/rpc/status.h"

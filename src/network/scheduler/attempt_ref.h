@@ -2,7 +2,7 @@
 
 #include <compare>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "base/trace.h"
 #include "network/task/task.h"
 

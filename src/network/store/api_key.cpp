@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/control_characters.h"
+#include "base/crypto/constant_time.h"
 #include "base/hex.h"
 #include "base/secret.h"
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
+#include "base/crypto/sha256.h"
 #include "base/random.h"
 #include "base/result.h"
-#include "base/sha256.h"
 #include "base/time.h"
 #include "statement/statement.h"
 

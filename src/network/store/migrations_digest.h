@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 
 namespace zkp::network::store {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "base/bytes.h"
-#include "base/log.h"
+#include "base/log/log.h"
 #include "base/time.h"
 #include "base/trace.h"
 #include "network/task/ids.h"

@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
+
 namespace zkp::network::task {
 namespace {
 

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "base/new_file.h"
+#include "base/os/new_file.h"
 #include "prover/ceremony/key_contributions.h"
 #include "prover/groth16/setup.h"
 

@@ -2,8 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/new_file.h"
-#include "base/test_files.h"
+#include "base/os/new_file.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "prover/ceremony/testing.h"
 #include "prover/ceremony/verify_key.h"
 #include "prover/curve/scale.h"

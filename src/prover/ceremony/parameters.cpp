@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <openssl/evp.h>
 
+#include "base/crypto/sha256.h"
 #include "base/secret.h"
-#include "base/sha256.h"
 #include "prover/iden3/transcript.h"
 
 namespace zkp::prover::ceremony {

@@ -3,6 +3,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "base/os/system_random.h"
 #include "prover/ceremony/contribute.h"
 #include "prover/iden3/formats.h"
 #include "prover/iden3/test_files.h"

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "prover/ceremony/testing.h"
 #include "prover/curve/testing_points.h"
 

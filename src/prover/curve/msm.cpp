@@ -4,7 +4,7 @@
 
 #include <tbb/task_arena.h>
 
-#include "base/large_array.h"
+#include "base/os/large_array.h"
 #include "prover/curve/msm_buffers.h"
 #include "prover/parallel/loops.h"
 

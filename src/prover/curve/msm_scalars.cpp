@@ -5,7 +5,7 @@
 #include <numeric>
 #include <utility>
 
-#include "base/large_vector.h"
+#include "base/os/large_vector.h"
 #include "prover/field/field.h"
 #include "prover/parallel/loops.h"
 

@@ -5,6 +5,7 @@
 #include <benchmark/benchmark.h>
 #include <tbb/task_arena.h>
 
+#include "base/os/system_random.h"
 #include "prover/curve/msm.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/synthetic.h"

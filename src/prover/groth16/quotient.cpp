@@ -3,7 +3,7 @@
 #include <atomic>
 #include <bit>
 
-#include "base/large_vector.h"
+#include "base/os/large_vector.h"
 #include "prover/parallel/loops.h"
 #include "prover/poly/domain.h"
 

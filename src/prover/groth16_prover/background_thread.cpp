@@ -2,7 +2,7 @@
 
 #include <sys/resource.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 
 namespace zkp::prover {
 

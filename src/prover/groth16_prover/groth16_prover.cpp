@@ -5,17 +5,17 @@
 
 #include <fmt/format.h>
 
-#include "base/folder.h"
-#include "base/log.h"
-#include "prover/circuit/catalogue.h"
-#include "prover/circuit/inputs_json.h"
+#include "base/log/log.h"
+#include "base/os/folder.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16/verify.h"
 #include "prover/iden3/formats.h"
 #include "prover/parallel/threads.h"
 #include "prover/private_proving/encoding.h"
-#include "prover/witness/unrolled/steps_file.h"
+#include "prover/witness/saved/steps_file.h"
 
 namespace zkp::prover {
 namespace {

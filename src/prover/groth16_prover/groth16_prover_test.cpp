@@ -5,8 +5,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_files.h"
-#include "prover/circuit/catalogue.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16/verify.h"
 #include "prover/iden3/formats.h"

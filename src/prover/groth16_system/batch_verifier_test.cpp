@@ -5,8 +5,9 @@
 
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "base/test_timeout.h"
-#include "prover/circuit/catalogue.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"
 

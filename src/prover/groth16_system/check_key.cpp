@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "prover/ceremony/verify_key.h"
 #include "prover/groth16/verify.h"
 #include "prover/groth16_system/groth16_system.h"

@@ -1,7 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "prover/circuit/catalogue.h"
-#include "prover/circuit/inputs_json.h"
+#include "base/os/system_random.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/formats.h"

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "prover/circuit/catalogue.h"
-#include "prover/circuit/inputs_json.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/groth16_system/groth16_verifier.h"
 #include "prover/iden3/formats.h"
 #include "prover/witness/circom/input_names.h"

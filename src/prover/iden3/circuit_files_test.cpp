@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16/synthetic.h"
 #include "prover/iden3/formats.h"

@@ -12,7 +12,7 @@
 #include "prover/groth16/setup.h"
 
 // Readers and writers for the files of circom and snarkjs. Readers take the bytes of the whole file
-// (see base/file.h for large files), and check every size against the length of the file before
+// (see base/os/file.h for large files), and check every size against the length of the file before
 // they allocate memory.
 // Errors: invalid_argument with the section's number, the expected and the actual value.
 namespace zkp::prover::iden3 {

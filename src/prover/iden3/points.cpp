@@ -6,7 +6,7 @@
 #include <tbb/blocked_range.h>
 #include <tbb/parallel_for.h>
 
-#include "base/random.h"
+#include "base/os/system_random.h"
 #include "prover/curve/msm.h"
 
 namespace zkp::prover::iden3 {

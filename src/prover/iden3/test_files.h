@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "base/bytes.h"
-#include "base/file.h"
+#include "base/os/file.h"
 
 // Shared by the tests of this folder: access to testdata/, and functions that damage files.
 namespace zkp::prover::iden3 {

@@ -5,7 +5,7 @@
 
 #include <tbb/global_control.h>
 
-#include "base/resources.h"
+#include "base/os/resources.h"
 
 namespace zkp::prover::parallel {
 namespace {

@@ -4,6 +4,7 @@
 // services/input_seal/share_attacks_test.cpp.
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "prover/curve/pairing.h"
 #include "prover/groth16/verify.h"
 #include "prover/private_proving/test_operators.h"

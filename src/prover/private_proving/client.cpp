@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/os/system_random.h"
 #include "prover/groth16/verify.h"
 
 namespace zkp::prover::private_proving {

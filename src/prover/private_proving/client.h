@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "base/os/system_random.h"
 #include "base/random.h"
 #include "prover/groth16/keys.h"
 #include "prover/private_proving/encoding.h"

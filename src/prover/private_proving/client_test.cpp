@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "prover/circuit/catalogue.h"
+#include "base/os/system_random.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/curve/testing_points.h"
 #include "prover/groth16/synthetic.h"
 #include "prover/groth16/verify.h"

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/os/system_random.h"
 #include "prover/groth16/test_circuits.h"
 #include "prover/private_proving/client.h"
 

@@ -4,13 +4,13 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "base/new_file.h"
-#include "base/test_files.h"
-#include "prover/circuit/element_text.h"
+#include "base/os/new_file.h"
+#include "base/os/test_files.h"
+#include "prover/circuit/catalogue/element_text.h"
 #include "prover/iden3/formats.h"
 #include "prover/witness/circom/test_module.h"
 #include "prover/witness/program.h"
-#include "prover/witness/unrolled/steps_file.h"
+#include "prover/witness/saved/steps_file.h"
 
 namespace zkp::prover::witness {
 namespace {

@@ -1,5 +1,6 @@
+#include "base/os/system_random.h"
 #include "network/rpc/protocol.h"
-#include "prover/circuit/inputs_json.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16/setup.h"
 #include "prover/iden3/formats.h"

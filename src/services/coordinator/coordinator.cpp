@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/certificates/rejection_log.h"
 #include "network/rpc/protocol.h"
 #include "services/coordinator/cluster_state.h"

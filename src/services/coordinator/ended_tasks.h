@@ -5,7 +5,7 @@
 #include <prometheus/counter.h>
 #include <prometheus/family.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/store/store.h"
 
 namespace zkp::services::coordinator {

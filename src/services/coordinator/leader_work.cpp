@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/rpc/statement_message.h"
 #include "services/coordinator/messages.h"
 #include "services/coordinator/proof_check.h"

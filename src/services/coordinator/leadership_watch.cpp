@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/rpc/administration_client.h"
 
 namespace zkp::services::coordinator {

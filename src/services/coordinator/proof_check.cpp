@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/base64.h"
+#include "base/crypto/base64.h"
 #include "network/store/format_1.h"
 
 namespace zkp::services::coordinator {

@@ -8,9 +8,10 @@
 
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "base/test_timeout.h"
 #include "network/consensus/solo/solo.h"
-#include "prover/circuit/catalogue.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "services/coordinator/coordinator.h"
 #include "testing/memory_store/memory_artifacts.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 
 namespace zkp::services::gateway {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/http/blocking_pool.h"
 #include "network/http/server.h"
 #include "services/gateway/access/api_key_handler.h"

@@ -1,4 +1,4 @@
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 #include "files/test_packing.h"
 #include "prover/iden3/formats.h"
 #include "prover/iden3/zkey_layout.h"

@@ -1,4 +1,4 @@
-#include "prover/circuit/inputs_json.h"
+#include "prover/circuit/catalogue/inputs_json.h"
 #include "services/gateway/test_gateway.h"
 
 namespace zkp::services::gateway {

@@ -8,9 +8,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
+#include "base/os/system_random.h"
 #include "network/http/test_client.h"
-#include "prover/circuit/catalogue.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/prove.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/formats.h"

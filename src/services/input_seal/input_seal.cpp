@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "base/file.h"
-#include "base/format_version.h"
+#include "base/crypto/hpke_pem.h"
 #include "base/hex.h"
-#include "base/hpke_pem.h"
-#include "base/new_file.h"
-#include "base/secret_file.h"
+#include "base/os/file.h"
+#include "base/os/format_version.h"
+#include "base/os/new_file.h"
+#include "base/os/secret_file.h"
 
 namespace zkp::services {
 namespace {

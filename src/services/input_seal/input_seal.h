@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <vector>
 
-#include "base/hpke.h"
-#include "base/sha256.h"
+#include "base/crypto/hpke.h"
+#include "base/crypto/sha256.h"
 #include "base/time.h"
 #include "network/task/ids.h"
 #include "statement/statement.h"

@@ -2,10 +2,10 @@
 
 #include <fstream>
 
+#include "base/crypto/hpke_pem.h"
 #include "base/hex.h"
-#include "base/hpke_pem.h"
-#include "base/random.h"
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 
 namespace zkp::services {
 namespace {

@@ -3,6 +3,7 @@
 // fails against this code. Attacks on the mathematics are in prover/private_proving/attacks_test.cpp.
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "prover/iden3/formats.h"
 #include "prover/private_proving/test_operators.h"
 #include "services/input_seal/input_seal.h"

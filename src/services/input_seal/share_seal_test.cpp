@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.h"
+#include "base/os/system_random.h"
 #include "services/input_seal/test_keys.h"
 
 namespace zkp::services {

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <openssl/evp.h>
 
+#include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/secret_file.h"
-#include "base/sha256.h"
+#include "base/os/secret_file.h"
 
 namespace zkp::services {
 

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <openssl/err.h>
 
-#include "base/base64.h"
-#include "base/file.h"
-#include "base/format_version.h"
+#include "base/crypto/base64.h"
 #include "base/json/json_text.h"
-#include "base/secret_file.h"
+#include "base/os/file.h"
+#include "base/os/format_version.h"
+#include "base/os/secret_file.h"
 #include "network/certificates/authority.h"
 #include "network/certificates/in_file.h"
 

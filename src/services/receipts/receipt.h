@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "base/reloaded.h"
+#include "base/reloaded/reloaded.h"
 #include "base/result.h"
 #include "base/time.h"
 #include "network/certificates/x509.h"

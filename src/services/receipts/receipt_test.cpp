@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/base64.h"
-#include "base/file.h"
+#include "base/crypto/base64.h"
+#include "base/os/file.h"
 #include "network/certificates/credentials.h"
 #include "network/certificates/test_certificates.h"
 

@@ -2,7 +2,8 @@
 
 #include <gmock/gmock.h>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "network/certificates/authority.h"
 #include "network/http/test_client.h"
 #include "services/status/durations.h"

@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "base/folder.h"
+#include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/log.h"
-#include "base/new_file.h"
-#include "base/sha256.h"
+#include "base/log/log.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
 
 namespace zkp::services::worker {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "base/bytes.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "base/result.h"
 
 namespace zkp::services::worker {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "base/file.h"
-#include "base/folder.h"
-#include "base/new_file.h"
+#include "base/os/file.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
 
 namespace zkp::services::worker {
 

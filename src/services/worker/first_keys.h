@@ -16,7 +16,7 @@ class FirstKeys {
  public:
   explicit FirstKeys(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
-  // conflict if the circuit had another key before. Other errors are those of base/file.h.
+  // conflict if the circuit had another key before. Other errors are those of base/os/file.h.
   base::Status check(const statement::Shape& circuit, const std::string& key_digest);
 
  private:

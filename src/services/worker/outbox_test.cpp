@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 
 namespace zkp::services::worker {
 namespace {

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>
 
+#include "base/os/system_random.h"
 #include "network/http/test_client.h"
 
 namespace zkp::services::worker {

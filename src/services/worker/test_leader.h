@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "base/test_timeout.h"
 #include "network/rpc/administration.h"
 #include "network/rpc/coordinator_server.h"

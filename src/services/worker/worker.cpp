@@ -9,9 +9,9 @@
 
 #include <fmt/format.h>
 
-#include "base/base64.h"
-#include "base/format_version.h"
-#include "base/log.h"
+#include "base/crypto/base64.h"
+#include "base/log/log.h"
+#include "base/os/format_version.h"
 #include "network/rpc/statement_message.h"
 #include "services/worker/circuit_cache.h"
 #include "services/worker/failure.h"

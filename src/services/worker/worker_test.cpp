@@ -7,13 +7,14 @@
 
 #include <gtest/gtest.h>
 
-#include "base/base64.h"
-#include "base/file.h"
-#include "base/file_calls.h"
-#include "base/sha256.h"
+#include "base/crypto/base64.h"
+#include "base/crypto/sha256.h"
+#include "base/os/file.h"
+#include "base/os/file_calls.h"
+#include "base/os/system_random.h"
 #include "network/certificates/test_certificates.h"
 #include "network/rpc/coordinator_server.h"
-#include "prover/circuit/catalogue.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/verify.h"
 #include "prover/iden3/formats.h"
 #include "prover/private_proving/encoding.h"

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/os/system_random.h"
 #include "network/consensus/solo/solo.h"
 #include "network/http/test_client.h"
 #include "network/rpc/coordinator_server.h"

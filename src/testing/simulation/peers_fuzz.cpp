@@ -3,7 +3,7 @@
 #include <memory>
 #include <ostream>
 
-#include "base/log_to_stream.h"
+#include "base/log/log_to_stream.h"
 #include "services/coordinator/coordinator.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/log_to_stream.h"
+#include "base/log/log_to_stream.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 

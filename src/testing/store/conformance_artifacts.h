@@ -8,7 +8,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 #include "base/time.h"
 #include "network/store/artifact_store.h"
 

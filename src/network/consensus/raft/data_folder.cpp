@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "base/file.h"
-#include "base/format_version.h"
-#include "base/new_file.h"
+#include "base/os/file.h"
+#include "base/os/format_version.h"
+#include "base/os/new_file.h"
 
 namespace zkp::network::consensus::raft {
 namespace {

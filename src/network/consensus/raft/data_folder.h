@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <string>
 
-#include "base/folder.h"
+#include "base/os/folder.h"
 #include "base/result.h"
 
 namespace zkp::network::consensus::raft {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/random.h"
+#include "base/os/system_random.h"
 #include "network/consensus/raft/failures.h"
 #include "network/consensus/raft/node.h"
 

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/consensus/raft/address.h"
 #include "network/consensus/raft/failures.h"
 

@@ -2,8 +2,8 @@
 
 #include <limits>
 
-#include "base/format_version.h"
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
+#include "base/os/format_version.h"
 #include "zkp/v1/cluster.pb.h"
 
 namespace zkp::network::consensus::raft {

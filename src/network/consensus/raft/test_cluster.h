@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 #include "base/test_timeout.h"
 #include "network/certificates/test_certificates.h"
 #include "network/consensus/raft/raft.h"

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/consensus/raft/address.h"
 
 namespace zkp::network::consensus::raft {

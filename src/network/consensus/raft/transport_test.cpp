@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/descriptor.h"
+#include "base/os/descriptor.h"
 #include "base/random.h"
 #include "network/consensus/raft/test_connection.h"
 

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
+#include "base/os/system_random.h"
 #include "network/store/postgres/test_fixture.h"
 
 // Tests with servers that crash, hang and restart under load.

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/store/migrations_digest.h"
 
 namespace zkp::network::store::postgres {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
 #include "network/store/postgres/migrations.h"
 #include "network/store/postgres/pool.h"
 

@@ -2,6 +2,7 @@
 
 #include <benchmark/benchmark.h>
 
+#include "base/os/system_random.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/test_server.h"
 #include "testing/store/backlog_benchmark.h"

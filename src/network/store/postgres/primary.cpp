@@ -4,7 +4,7 @@
 #include <map>
 #include <tuple>
 
-#include "base/log.h"
+#include "base/log/log.h"
 
 namespace zkp::network::store::postgres {
 namespace {

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <libpq-fe.h>
 
-#include "base/trusted_cas.h"
+#include "base/crypto/trusted_cas.h"
 
 namespace zkp::network::store {
 namespace {

@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "base/file.h"
-#include "base/folder.h"
-#include "base/new_file.h"
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
+#include "base/os/file.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
 
 namespace zkp::network::store {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/store/migrations_digest.h"
 
 namespace zkp::network::store::sqlite {

@@ -2,7 +2,8 @@
 
 #include <benchmark/benchmark.h>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "network/store/sqlite/connection.h"
 #include "network/store/sqlite/sqlite_store.h"
 #include "testing/store/backlog_benchmark.h"

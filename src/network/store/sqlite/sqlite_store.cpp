@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-#include "base/folder.h"
+#include "base/os/folder.h"
 #include "network/store/notifier.h"
 #include "network/store/sqlite/access.h"
 #include "network/store/sqlite/activity.h"

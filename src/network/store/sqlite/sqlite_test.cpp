@@ -5,7 +5,7 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 #include "network/store/sqlite/file_artifacts.h"
 #include "network/store/sqlite/migrations.h"
 #include "network/store/sqlite/sqlite_store.h"

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_files.h"
+#include "base/os/test_files.h"
 
 namespace zkp::network::store::sqlite {
 namespace {

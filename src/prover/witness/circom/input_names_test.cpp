@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/large_vector.h"
+#include "base/os/large_vector.h"
 #include "prover/witness/circom/name_hash.h"
 
 namespace zkp::prover::witness {

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/bytes.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "prover/field/field.h"
 
 // Shared by the tests of this folder: access to testdata/, and hand-assembled modules that look

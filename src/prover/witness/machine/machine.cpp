@@ -34,7 +34,8 @@ Error too_deep() { return {ErrorCode::too_large, "the circuit's program exceeds 
 
 }  // namespace
 
-Machine::Machine(const Image& image, const MachineOptions& options, Pages memory, Pages registers)
+Machine::Machine(const Image& image, const MachineOptions& options, base::Pages memory,
+                 base::Pages registers)
     : image_(&image),
       options_(&options),
       deadline_(std::chrono::steady_clock::now() + options.time),
@@ -48,8 +49,8 @@ Machine::Machine(const Image& image, const MachineOptions& options, Pages memory
 
 base::Result<Machine> Machine::start(const Image& image, const MachineOptions& options) {
   const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(Pages memory, Pages::reserve(most_bytes));
-  ZKP_TRY(Pages registers, Pages::reserve(kMostRegisters * sizeof(std::uint64_t)));
+  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes));
+  ZKP_TRY(base::Pages registers, base::Pages::reserve(kMostRegisters * sizeof(std::uint64_t)));
   return Machine(image, options, std::move(memory), std::move(registers));
 }
 

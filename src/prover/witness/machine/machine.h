@@ -9,10 +9,10 @@
 #include <string>
 #include <string_view>
 
+#include "base/os/pages.h"
 #include "base/result.h"
 #include "prover/witness/machine/element.h"
 #include "prover/witness/machine/image.h"
-#include "prover/witness/machine/memory.h"
 
 namespace zkp::prover::witness {
 
@@ -56,7 +56,8 @@ class Machine {
   }
 
  private:
-  Machine(const Image& image, const MachineOptions& options, Pages memory, Pages registers);
+  Machine(const Image& image, const MachineOptions& options, base::Pages memory,
+          base::Pages registers);
 
   base::Result<std::uint64_t> run(std::uint32_t function, std::uint64_t* registers);
   base::Status check_limits() const;
@@ -70,8 +71,8 @@ class Machine {
   const Image* image_;
   const MachineOptions* options_;
   std::chrono::steady_clock::time_point deadline_;
-  Pages memory_;
-  Pages registers_;
+  base::Pages memory_;
+  base::Pages registers_;
   std::uint64_t memory_bytes_;
   std::vector<std::string> messages_;  // that the program printed before it failed
   std::string line_;                   // what it has logged of the current line

@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
+#include "base/os/pages.h"
 #include "prover/witness/machine/element.h"
-#include "prover/witness/machine/memory.h"
 #include "prover/witness/unrolled/paths.h"
 
 // What registers and memory contain while a program is unrolled. A place can have different contents

@@ -34,7 +34,7 @@ struct Operand {
 
 class Unroller {
  public:
-  Unroller(const Image& image, const UnrollLimits& limits, Pages memory, Pages marks)
+  Unroller(const Image& image, const UnrollLimits& limits, base::Pages memory, base::Pages marks)
       : image_(image),
         code_(image.code),
         limits_(limits),
@@ -679,8 +679,8 @@ class Unroller {
   Paths paths_{graph_, limits_.stop};
   std::vector<NodeId> checks_;
 
-  Pages memory_;
-  Pages marks_;
+  base::Pages memory_;
+  base::Pages marks_;
   std::uint64_t memory_bytes_;
   std::vector<std::uint64_t> registers_;
   std::vector<std::uint32_t> register_marks_;  // numbers in integers_; 0 if the register is known
@@ -706,8 +706,8 @@ class Unroller {
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits) {
   const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(Pages memory, Pages::reserve(most_bytes));
-  ZKP_TRY(Pages marks, Pages::reserve(most_bytes));
+  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes));
+  ZKP_TRY(base::Pages marks, base::Pages::reserve(most_bytes));
   Unroller unroller(image, limits, std::move(memory), std::move(marks));
   return unroller.run(inputs);
 }

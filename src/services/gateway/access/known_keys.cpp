@@ -2,7 +2,7 @@
 
 #include <boost/asio.hpp>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "network/http/awaiting.h"
 
 namespace zkp::services::gateway {

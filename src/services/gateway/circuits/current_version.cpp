@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/json/json_text.h"
-#include "base/log.h"
+#include "base/log/log.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/circuits/circuit_json.h"
 #include "services/gateway/requests/body_reader.h"

@@ -4,9 +4,9 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
+#include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/secret_file.h"
-#include "base/sha256.h"
+#include "base/os/secret_file.h"
 
 namespace zkp::services::gateway {
 namespace {

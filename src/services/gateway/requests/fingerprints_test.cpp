@@ -2,7 +2,8 @@
 
 #include <fstream>
 
-#include "base/test_files.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
 
 namespace zkp::services::gateway {
 namespace {

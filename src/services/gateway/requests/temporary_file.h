@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/new_file.h"
-#include "base/sha256.h"
+#include "base/crypto/sha256.h"
+#include "base/os/new_file.h"
 
 namespace zkp::services::gateway {
 
@@ -13,7 +13,7 @@ namespace zkp::services::gateway {
 // One thread at a time.
 class TemporaryFile {
  public:
-  // Errors: see base/file.h.
+  // Errors: see base/os/file.h.
   static base::Result<TemporaryFile> make(const std::filesystem::path& folder) {
     ZKP_TRY(base::NewFile file, base::NewFile::create_unnamed(folder));
     return TemporaryFile(std::move(file));

@@ -5,7 +5,7 @@
 #include <boost/asio/this_coro.hpp>
 #include <fmt/format.h>
 
-#include "base/log.h"
+#include "base/log/log.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/body_reader.h"

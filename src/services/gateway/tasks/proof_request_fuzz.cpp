@@ -2,7 +2,8 @@
 
 #include "base/bytes.h"
 #include "base/json/json_text.h"
-#include "prover/circuit/catalogue.h"
+#include "base/os/system_random.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/formats.h"

@@ -1,6 +1,6 @@
 #include "services/gateway/tasks/submission.h"
 
-#include "base/log.h"
+#include "base/log/log.h"
 
 namespace zkp::services::gateway {
 namespace {

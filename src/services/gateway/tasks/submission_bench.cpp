@@ -1,7 +1,8 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "prover/circuit/catalogue.h"
+#include "base/os/system_random.h"
+#include "prover/circuit/catalogue/catalogue.h"
 #include "prover/groth16/setup.h"
 #include "prover/groth16_system/groth16_system.h"
 #include "prover/iden3/formats.h"

@@ -3,7 +3,7 @@
 #include <boost/asio.hpp>
 #include <gtest/gtest.h>
 
-#include "base/random.h"
+#include "base/os/system_random.h"
 #include "testing/memory_store/memory_store.h"
 
 namespace zkp::services::gateway {

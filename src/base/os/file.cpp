@@ -1,0 +1,110 @@
+#include "base/os/file.h"
+
+#include <cerrno>
+#include <fcntl.h>
+#include <system_error>
+#include <utility>
+
+#include <fmt/format.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+
+#include "base/os/file_calls.h"
+
+namespace zkp::base {
+
+std::atomic<const FileCalls*> injected_file_calls = nullptr;
+
+Error file_error(const std::filesystem::path& path, const char* step, int number) {
+  // EFBIG: the process may not write larger files.
+  const bool full = number == ENOSPC || number == EDQUOT || number == EFBIG;
+  return {full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
+          fmt::format("{}: cannot {}: {}", path.native(), step,
+                      std::generic_category().message(number))};
+}
+
+Status sync_folder(const std::filesystem::path& folder) {
+  const Descriptor descriptor(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (descriptor.get() < 0) return file_error(folder, "open", errno);
+  if (file_calls().fsync(descriptor.get()) != 0) return file_error(folder, "sync", errno);
+  return {};
+}
+
+Result<File> File::open(const std::filesystem::path& path) {
+  // O_NONBLOCK: opening a pipe must not wait for a writer.
+  Descriptor descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+  if (descriptor.get() < 0) {
+    const bool is_missing = errno == ENOENT || errno == ENOTDIR;
+    Error error = file_error(path, "open", errno);
+    if (is_missing) error.code = ErrorCode::not_found;
+    return error;
+  }
+  struct stat status{};
+  if (::fstat(descriptor.get(), &status) != 0) return file_error(path, "read", errno);
+  if (!S_ISREG(status.st_mode)) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("{}: want a regular file", path.native())};
+  }
+  return File(path, std::move(descriptor), static_cast<std::uint64_t>(status.st_size),
+              status.st_mode & 07777);
+}
+
+Result<std::size_t> File::read(std::uint64_t offset, std::span<std::uint8_t> out) const {
+  std::size_t done = 0;
+  while (done < out.size()) {
+    const ssize_t got = file_calls().pread(descriptor_.get(), out.data() + done, out.size() - done,
+                                           static_cast<off_t>(offset + done));
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return file_error(path_, "read", errno);
+    if (got == 0) break;
+    done += static_cast<std::size_t>(got);
+  }
+  return done;
+}
+
+Result<std::string> read_file(const std::filesystem::path& path, std::uint64_t most_bytes) {
+  ZKP_TRY(const File file, File::open(path));
+  if (file.size_bytes() > most_bytes) {
+    return Error{ErrorCode::too_large, fmt::format("{}: want at most {} bytes, got {}",
+                                                   path.native(), most_bytes, file.size_bytes())};
+  }
+  std::string content(file.size_bytes(), '\0');
+  ZKP_TRY(const std::size_t size,
+          file.read(0, {reinterpret_cast<std::uint8_t*>(content.data()), content.size()}));
+  content.resize(size);
+  return content;
+}
+
+Result<MappedFile> MappedFile::open(const std::filesystem::path& path) {
+  ZKP_TRY(const File file, File::open(path));
+  return map(file.descriptor_, file.size_bytes(), path);
+}
+
+Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_bytes,
+                                   const std::filesystem::path& path) {
+  if (size_bytes == 0) return MappedFile(ByteView{});  // mmap refuses an empty mapping
+  void* memory = ::mmap(nullptr, size_bytes, PROT_READ, MAP_PRIVATE, file.get(), 0);
+  if (memory == MAP_FAILED) return file_error(path, "map", errno);
+  return MappedFile(ByteView{static_cast<const std::uint8_t*>(memory), size_bytes});
+}
+
+MappedFile::MappedFile(MappedFile&& other) noexcept : bytes_(std::exchange(other.bytes_, {})) {}
+
+MappedFile& MappedFile::operator=(MappedFile&& other) noexcept {
+  std::swap(bytes_, other.bytes_);
+  return *this;
+}
+
+MappedFile::~MappedFile() {
+  if (!bytes_.empty()) ::munmap(const_cast<std::uint8_t*>(bytes_.data()), bytes_.size());
+}
+
+void MappedFile::forget(ByteView bytes) {
+  if (bytes.empty()) return;
+  const auto page = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
+  const std::uintptr_t before = reinterpret_cast<std::uintptr_t>(bytes.data()) % page;
+  auto* const from = const_cast<std::uint8_t*>(bytes.data() - before);
+  ::madvise(from, before + bytes.size(), MADV_DONTNEED);
+}
+
+}  // namespace zkp::base

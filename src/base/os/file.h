@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <span>
+#include <string>
+
+#include "base/bytes.h"
+#include "base/os/descriptor.h"
+#include "base/result.h"
+
+// Reads files. new_file.h writes them, folder.h makes and locks folders.
+//
+// Errors name the file, the step that failed and the reason: "/data/owner: cannot write: No space
+// left on device". The codes are not_found (there is no file to read), resource_exhausted (the disk
+// is full) and unavailable (all other failures).
+namespace zkp::base {
+
+// A regular file, open for reading. Any thread.
+class File {
+ public:
+  // invalid_argument if `path` is not a regular file.
+  static Result<File> open(const std::filesystem::path& path);
+
+  // As they were when the file was opened.
+  [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }
+  [[nodiscard]] unsigned mode() const { return mode_; }
+
+  // Reads from `offset` on until `out` is full or the file ends. Returns the number of bytes.
+  [[nodiscard]] Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> out) const;
+
+ private:
+  friend class MappedFile;
+  File(std::filesystem::path path, Descriptor descriptor, std::uint64_t size_bytes, unsigned mode)
+      : path_(std::move(path)),
+        descriptor_(std::move(descriptor)),
+        size_bytes_(size_bytes),
+        mode_(mode) {}
+
+  std::filesystem::path path_;
+  Descriptor descriptor_;
+  std::uint64_t size_bytes_;
+  unsigned mode_;
+};
+
+// The content of a small file. too_large if it has more than `most_bytes`.
+Result<std::string> read_file(const std::filesystem::path& path,
+                              std::uint64_t most_bytes = std::uint64_t{64} << 20);
+
+// A file's content, mapped read-only. The view is valid as long as this object. Any thread.
+// REQUIRES: nobody truncates the file. Reading past a new end would end the process. write_file()
+// is safe, because it replaces the file.
+class MappedFile {
+ public:
+  static Result<MappedFile> open(const std::filesystem::path& path);
+  // Maps `size_bytes` of an open file, which may be closed afterwards. `path` is for errors.
+  static Result<MappedFile> map(const Descriptor& file, std::uint64_t size_bytes,
+                                const std::filesystem::path& path);
+
+  MappedFile(MappedFile&& other) noexcept;
+  MappedFile& operator=(MappedFile&& other) noexcept;
+  ~MappedFile();
+
+  [[nodiscard]] ByteView bytes() const { return bytes_; }
+
+  // Releases the memory of bytes that are not needed soon. The next access reads them from the file
+  // again. REQUIRES: `bytes` is part of a MappedFile's bytes.
+  static void forget(ByteView bytes);
+
+ private:
+  explicit MappedFile(ByteView bytes) : bytes_(bytes) {}
+
+  ByteView bytes_;
+};
+
+}  // namespace zkp::base

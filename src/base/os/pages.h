@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+
+#include "base/result.h"
+
+namespace zkp::base {
+
+// Pages of zeros for values that may be secret. The system provides each page when it is first
+// written, and clears it before anybody else gets it.
+class Pages {
+ public:
+  // resource_exhausted if this machine has not enough memory.
+  static Result<Pages> reserve(std::size_t size_bytes);
+
+  Pages(Pages&& other) noexcept
+      : start_(std::exchange(other.start_, nullptr)), size_(std::exchange(other.size_, 0)) {}
+  Pages& operator=(Pages&&) = delete;
+  Pages(const Pages&) = delete;
+  Pages& operator=(const Pages&) = delete;
+  ~Pages();
+
+  [[nodiscard]] std::uint8_t* data() const { return start_; }
+  [[nodiscard]] std::size_t size_bytes() const { return size_; }
+
+ private:
+  Pages(std::uint8_t* start, std::size_t size) : start_(start), size_(size) {}
+
+  std::uint8_t* start_;
+  std::size_t size_;
+};
+
+}  // namespace zkp::base

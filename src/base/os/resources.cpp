@@ -1,0 +1,67 @@
+#include "base/os/resources.h"
+
+#include <algorithm>
+#include <fstream>
+#include <sched.h>
+#include <string>
+#include <thread>
+#include <unistd.h>
+
+namespace zkp::base {
+namespace {
+
+// The first two numbers of a file. 0 for what is missing, and for "max" and -1, which mean no limit.
+std::pair<std::uint64_t, std::uint64_t> limits_in(const std::filesystem::path& file) {
+  std::int64_t first = 0, second = 0;
+  std::ifstream(file) >> first >> second;
+  return {std::max<std::int64_t>(first, 0), std::max<std::int64_t>(second, 0)};
+}
+
+void apply_cgroup(const std::filesystem::path& group, Resources& resources) {
+  for (const char* name : {"memory.max", "memory.high", "memory.limit_in_bytes"}) {
+    const std::uint64_t bytes = limits_in(group / name).first;
+    if (bytes > 0) resources.memory_bytes = std::min(resources.memory_bytes, bytes);
+  }
+  auto [quota, period] = limits_in(group / "cpu.max");
+  if (quota == 0) quota = limits_in(group / "cpu.cfs_quota_us").first;
+  if (quota > 0 && period == 0) period = limits_in(group / "cpu.cfs_period_us").first;
+  if (quota == 0 || period == 0) return;
+  resources.cores = static_cast<unsigned>(
+      std::min<std::uint64_t>(resources.cores, (quota + period - 1) / period));
+}
+
+Resources of_machine() {
+  cpu_set_t allowed;
+  const bool is_known = sched_getaffinity(0, sizeof allowed, &allowed) == 0;
+  return {.cores = is_known ? static_cast<unsigned>(CPU_COUNT(&allowed))
+                            : std::max(1U, std::thread::hardware_concurrency()),
+          .memory_bytes = static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) *
+                          static_cast<std::uint64_t>(sysconf(_SC_PAGE_SIZE))};
+}
+
+}  // namespace
+
+Resources within_cgroups(Resources machine, const std::filesystem::path& root) {
+  std::ifstream groups(root / "proc/self/cgroup");
+  std::string number, controllers, group;  // "4:cpu,cpuacct:/docker/ID", or "0::/zkp.service"
+  while (std::getline(groups, number, ':') && std::getline(groups, controllers, ':') &&
+         std::getline(groups, group)) {
+    if (!controllers.empty() && !controllers.starts_with("cpu") && controllers != "memory") {
+      continue;
+    }
+    // In a container, the top can be the process's own group, whatever its name is.
+    std::filesystem::path folder = root / "sys/fs/cgroup" / controllers;
+    apply_cgroup(folder, machine);
+    for (const auto& part : std::filesystem::path(group).relative_path()) {
+      apply_cgroup(folder /= part, machine);
+    }
+  }
+  return machine;
+}
+
+const Resources& usable_resources() {
+  static const Resources kUsable = within_cgroups(of_machine(), "/");
+  return kUsable;
+}
+
+}  // namespace zkp::base

@@ -1,0 +1,140 @@
+#pragma once
+
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <string>
+
+#include <gtest/gtest.h>
+#include <sys/stat.h>
+
+#include "base/os/file.h"
+#include "base/os/file_calls.h"
+#include "base/os/new_file.h"
+
+// For tests: temporary folders, and disks that fail.
+namespace zkp::base {
+
+// An empty folder that is removed by the destructor.
+class TemporaryFolder {
+ public:
+  TemporaryFolder() {
+    std::string name = (std::filesystem::temp_directory_path() / "zkp-test-XXXXXX").native();
+    ZKP_ASSERT(::mkdtemp(name.data()) != nullptr);
+    path_ = name;
+  }
+  ~TemporaryFolder() {
+    std::error_code ignored;
+    std::filesystem::remove_all(path_, ignored);
+  }
+  TemporaryFolder(const TemporaryFolder&) = delete;
+  TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+
+  [[nodiscard]] const std::filesystem::path& path() const { return path_; }
+
+ private:
+  std::filesystem::path path_;
+};
+
+// Maps a temporary file with this content.
+inline MappedFile mapped_file(ByteView content) {
+  NewFile file = NewFile::create_unnamed(std::filesystem::temp_directory_path()).value();
+  ZKP_ASSERT(file.append(content).ok());
+  return file.map().value();
+}
+
+// The content of each file in a folder, by its name.
+inline std::map<std::string, std::string> files_in(const std::filesystem::path& folder) {
+  std::map<std::string, std::string> files;
+  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+    if (!entry.is_regular_file()) continue;
+    files[entry.path().filename()] = read_file(entry.path()).value();
+  }
+  return files;
+}
+
+// A way in which writing a file can fail.
+struct FileFault {
+  const char* name;
+  const char* reason;  // what the error says
+  FileCalls calls;
+};
+
+inline const std::vector<FileFault>& file_faults() {
+  static const std::vector<FileFault> faults = {
+      {"the disk is full",
+       "No space left on device",
+       {.write = [](int, const void*, std::size_t) -> ssize_t {
+         errno = ENOSPC;
+         return -1;
+       }}},
+      // Only the last byte does not fit.
+      {"the disk fills up in the middle of a write",
+       "No space left on device",
+       {.write = [](int file, const void* bytes, std::size_t size) -> ssize_t {
+         if (size > 1) return ::write(file, bytes, size - 1);
+         errno = ENOSPC;
+         return -1;
+       }}},
+      {"fsync fails",
+       "Input/output error",
+       {.fsync =
+            [](int) {
+              errno = EIO;
+              return -1;
+            }}},
+      {"the rename fails",
+       "Input/output error",
+       {.rename =
+            [](const char*, const char*) {
+              errno = EIO;
+              return -1;
+            },
+        .link =
+            [](const char*, const char*) {
+              errno = EIO;
+              return -1;
+            }}},
+  };
+  return faults;
+}
+
+// The fault happens to all files that this process uses by base/os/file.h and base/os/new_file.h, until
+// the destructor.
+class InjectedFault {
+ public:
+  // REQUIRES: `fault` outlives this.
+  explicit InjectedFault(const FileFault& fault) { injected_file_calls = &fault.calls; }
+  explicit InjectedFault(const FileFault&&) = delete;
+  ~InjectedFault() { injected_file_calls = nullptr; }
+  InjectedFault(const InjectedFault&) = delete;
+  InjectedFault& operator=(const InjectedFault&) = delete;
+};
+
+// Calls `write` once with each fault. The call must fail with an error that names the folder or a
+// file in it, and the reason. The files in the folder must be as before. Without a fault, the call
+// must succeed.
+inline void expect_harmless_faults(const std::filesystem::path& folder,
+                                   const std::function<Status()>& write) {
+  const auto before = files_in(folder);
+  for (const FileFault& fault : file_faults()) {
+    SCOPED_TRACE(fault.name);
+    Status status;
+    {
+      const InjectedFault injected(fault);
+      status = write();
+    }
+    EXPECT_EQ(files_in(folder), before);
+    ASSERT_FALSE(status.ok());
+    EXPECT_NE(status.error().message.find(folder.native()), std::string::npos)
+        << status.error().message;
+    EXPECT_NE(status.error().message.find(fault.reason), std::string::npos)
+        << status.error().message;
+  }
+  const Status status = write();
+  EXPECT_TRUE(status.ok()) << status.error().message;
+}
+
+}  // namespace zkp::base

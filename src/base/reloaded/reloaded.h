@@ -1,0 +1,63 @@
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "base/log/log.h"
+#include "base/os/file_stamp.h"
+#include "base/result.h"
+
+namespace zkp::base {
+
+// A value that is read from files, and again whenever they have changed: a process can get a new
+// certificate without a restart. Any thread.
+template <class T>
+class Reloaded {
+ public:
+  using Read = std::function<Result<T>()>;
+
+  // Reads the first value. `read` is called by one thread at a time.
+  static Result<std::unique_ptr<Reloaded>> open(std::vector<std::filesystem::path> files,
+                                                Read read) {
+    std::string stamp = stamp_of(files);  // before reading, so that no later change is missed
+    ZKP_TRY(T first, read());
+    return std::unique_ptr<Reloaded>(
+        new Reloaded(std::move(files), std::move(read), std::move(stamp), std::move(first)));
+  }
+
+  // If the files have changed but `read` fails, logs that once and returns the previous value.
+  std::shared_ptr<const T> current() {
+    const std::lock_guard lock(mutex_);
+    std::string stamp = stamp_of(files_);
+    if (stamp == stamp_) return value_;
+    stamp_ = std::move(stamp);
+    Result<T> changed = read_();
+    if (changed.ok()) {
+      value_ = std::make_shared<const T>(std::move(changed).value());
+      log_info("Using the new content of {}", files_.front().native());
+    } else {
+      log_warning("Files have changed, but the previous content stays in use: {}",
+                  changed.error().message);
+    }
+    return value_;
+  }
+
+ private:
+  Reloaded(std::vector<std::filesystem::path> files, Read read, std::string stamp, T first)
+      : files_(std::move(files)),
+        read_(std::move(read)),
+        stamp_(std::move(stamp)),
+        value_(std::make_shared<const T>(std::move(first))) {}
+
+  const std::vector<std::filesystem::path> files_;
+  const Read read_;
+  std::mutex mutex_;
+  std::string stamp_;  // of the files that were read last, also if that failed
+  std::shared_ptr<const T> value_;
+};
+
+}  // namespace zkp::base

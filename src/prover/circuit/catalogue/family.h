@@ -1,0 +1,62 @@
+#pragma once
+
+#include <initializer_list>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "prover/circuit/catalogue/builder.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/circuit/catalogue/input_reader.h"
+
+// The interface between the catalogue and the circuit families, each in its own file x_family.cpp.
+namespace zkp::prover::circuit {
+
+using Sizes = std::span<const std::uint32_t>;
+
+// A parsed request: the shape that it needs, and the values of the circuit's inputs.
+struct Request {
+  std::vector<std::uint32_t> sizes;
+  base::SecretVector<Fr> values;  // in the order in which the circuit creates its input wires
+  std::optional<Fr> output;       // the output that the request expects
+};
+
+// Creates the input wires of a circuit, one after the other.
+class CircuitInputs {
+ public:
+  // `values` is only used in a witness run, and then has one value for each input wire.
+  CircuitInputs(Builder& builder, std::span<const Fr> values)
+      : builder_(builder), values_(values) {}
+
+  Wire next(WireKind kind);
+  std::vector<Linear> next(WireKind kind, std::size_t count);
+
+ private:
+  Builder& builder_;
+  std::span<const Fr> values_;
+  std::size_t taken_ = 0;
+};
+
+// A circuit has at most one output; it is then the first public signal.
+struct Family {
+  CatalogueEntry entry;
+  std::string_view shapes;  // describes the valid sizes, for error messages
+  bool (*has_shape)(Sizes sizes);
+  // Parses a request. The result satisfies has_shape(), or the reader has an error.
+  Request (*read)(InputReader& reader);
+  // REQUIRES: has_shape(sizes).
+  void (*circuit)(Builder& builder, Sizes sizes, CircuitInputs& inputs);
+};
+
+extern const Family kTestFamily;
+extern const Family kMerkleTreeFamily;
+extern const Family kMerkleProofFamily;
+extern const Family kRangeProofFamily;
+extern const Family kAdditionFamily;
+extern const Family kPoseidonPreimageFamily;
+
+// Concatenates the parts.
+base::SecretVector<Fr> concatenate(std::initializer_list<std::span<const Fr>> parts);
+
+}  // namespace zkp::prover::circuit

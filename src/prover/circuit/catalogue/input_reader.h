@@ -1,0 +1,67 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/input_errors.h"
+#include "base/secret.h"
+#include "prover/circuit/catalogue/catalogue.h"
+
+namespace zkp::prover::circuit {
+
+// Reads the inputs of a request by the names of their fields. Accepts the named and the positional
+// form. Collects errors instead of stopping at the first one, so that a client gets all of them at
+// once. A wrong value is read as zero. Errors contain the places of values, but not the values. One
+// thread. REQUIRES: entry and inputs outlive this object.
+class InputReader {
+ public:
+  // `shape`: only the sizes of the circuit are needed, so the caller can skip expensive
+  // computations.
+  enum class Purpose : std::uint8_t { shape, values };
+
+  InputReader(const CatalogueEntry& entry, const Inputs& inputs, Purpose purpose);
+
+  [[nodiscard]] Purpose purpose() const { return purpose_; }
+  [[nodiscard]] bool has(std::string_view name) const;
+
+  // A field element: see field_element_of_text().
+  Fr element(std::string_view name);
+  // The same for an optional input.
+  std::optional<Fr> optional_element(std::string_view name);
+  // A number below 2^64.
+  std::uint64_t integer(std::string_view name);
+  // A list of at most `most` field elements. Empty if the input is missing.
+  base::SecretVector<Fr> elements(std::string_view name, std::size_t most);
+
+  // Adds an error for this input.
+  void note(std::string_view name, std::string detail);
+  // Returns the collected errors, or ok.
+  [[nodiscard]] base::Status status() const;
+
+ private:
+  // The values of a field, and their place in the request.
+  struct Given {
+    const InputField* field;
+    std::string pointer;               // to the value, or to the list that contains the values
+    std::optional<std::size_t> first;  // the index of the first value in that list
+    std::span<const std::string> values;
+    bool present = false;
+  };
+
+  void match_named(std::span<const NamedInput> inputs);
+  void match_positional(bool is_private, std::span<const std::string> values);
+  Given& given(std::string_view name);
+  // Lists the names of the private or the public fields, or of all fields (nullopt).
+  [[nodiscard]] std::string names_of(std::optional<bool> is_private) const;
+  Fr element_at(const Given& given, std::size_t index);
+  const std::string* single(const Given& given);
+
+  const CatalogueEntry& entry_;
+  Purpose purpose_;
+  std::vector<Given> given_;
+  base::InputErrors errors_;
+};
+
+}  // namespace zkp::prover::circuit
