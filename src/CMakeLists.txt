@@ -47,23 +47,28 @@ zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json st
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-zkp_module(prover/groth16 DEPS prover/curve prover/poly prover/circuit TBB::tbb)
-zkp_module(prover/iden3 DEPS prover/groth16 base/crypto base/json nlohmann_json::nlohmann_json)
-zkp_module(prover/private_proving DEPS prover/groth16 TEST_DEPS prover_iden3 prover_circuit_catalogue)
-zkp_module(prover/ceremony DEPS prover/iden3)
-zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover_iden3)
+zkp_module(prover/job DEPS prover/backend)
+zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
+zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
+zkp_module(prover DEPS base/os statement nlohmann_json::nlohmann_json)
+zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
+zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover_systems_groth16_ceremony)
+zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
+  TEST_DEPS prover_systems_groth16_formats prover_circuit_catalogue)
+zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
+zkp_module(prover/systems/groth16/system DEPS prover prover/systems/groth16/formats TEST_DEPS prover_circuit_catalogue)
+zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover_formats)
 zkp_module(prover/witness/wasm DEPS prover/witness/circom)
 zkp_module(prover/witness/machine DEPS prover/witness/wasm)
 zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
 zkp_module(prover/witness DEPS prover/witness/unrolled
-  TEST_DEPS prover_iden3 prover_circuit_catalogue prover_witness_saved)
+  TEST_DEPS prover_formats prover_circuit_catalogue prover_witness_saved)
 
 # What the services use of the prover: the interfaces in prover/, with these implementations.
-zkp_module(prover DEPS base/os statement nlohmann_json::nlohmann_json)
-zkp_module(prover/groth16_system DEPS prover base/log prover/circuit/catalogue prover/ceremony prover/witness/machine)
-zkp_module(prover/groth16_prover
-  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/iden3 prover/private_proving prover/witness TBB::tbb)
+zkp_module(prover/checking DEPS prover base/log prover/circuit/catalogue prover/systems/groth16/ceremony prover/systems/groth16/system prover/witness/machine)
+zkp_module(prover/proving
+  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/systems/groth16/ceremony prover/systems/groth16/private_proving prover/witness TBB::tbb)
 
 # The network's wing: knows tasks, workers and time; knows nothing of proofs.
 zkp_module(network/task DEPS base/crypto base/log statement)
@@ -100,17 +105,17 @@ target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
 # The two wings meet here.
-zkp_module(services/input_seal DEPS network/task TEST_DEPS prover_private_proving prover_iden3)
+zkp_module(services/input_seal DEPS network/task TEST_DEPS prover_systems_groth16_private_proving prover_systems_groth16_ceremony)
 zkp_module(services/format_1 DEPS prover services/input_seal network/store)
 zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
 zkp_module(services/worker
   DEPS prover services/input_seal services/receipts services/status network/worker network/rpc
-  TEST_DEPS prover_groth16_prover testing_memory_store)
+  TEST_DEPS prover_proving testing_memory_store)
 zkp_module(services/coordinator
   DEPS prover services/status network/scheduler network/store network/consensus network/rpc
        asio nlohmann_json::nlohmann_json
-  TEST_DEPS prover_groth16_system testing_memory_store network_consensus_solo)
+  TEST_DEPS prover_checking testing_memory_store network_consensus_solo)
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(services/gateway/requests
@@ -119,12 +124,12 @@ zkp_module(services/gateway/access DEPS services/gateway/requests)
 zkp_module(services/gateway/lookup DEPS services/gateway/requests TEST_DEPS testing_memory_store)
 zkp_module(services/gateway/tasks
   DEPS services/gateway/access services/gateway/lookup
-  TEST_DEPS prover_groth16_system testing_memory_store)
+  TEST_DEPS prover_checking testing_memory_store)
 zkp_module(services/gateway/circuits DEPS services/gateway/tasks)
 zkp_module(services/gateway/cluster DEPS services/gateway/tasks)
 zkp_module(services/gateway
   DEPS services/gateway/circuits services/gateway/cluster
-  TEST_DEPS prover_groth16_system testing_memory_store)
+  TEST_DEPS prover_checking testing_memory_store)
 
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
@@ -174,22 +179,22 @@ zkp_module(cli/client
   DEPS cli/program base/json network/certificates nlohmann_json::nlohmann_json
   TEST_DEPS prover_circuit_catalogue network_http)
 zkp_module(cli/private_proving
-  DEPS cli/client prover/private_proving prover/iden3 services/input_seal services/receipts
-  TEST_DEPS network_http)
+  DEPS cli/client prover/systems/groth16/private_proving prover/systems/groth16/formats services/input_seal services/receipts
+  TEST_DEPS network_http prover_systems_groth16_ceremony)
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network_http)
 zkp_module(cli/command DEPS cli/program)
 
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/ceremony prover/witness)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network
-  DEPS cli/command cli/certificates cli/cluster cli/views prover/groth16_system prover/groth16_prover services/gateway services/coordinator
+  DEPS cli/command cli/certificates cli/cluster cli/views prover/checking prover/proving services/gateway services/coordinator
        services/worker services/format_1 network/store/sqlite network/consensus/solo)
 add_dependencies(zkp zkp-network)
 zkp_program(zkp-coordinator
-  DEPS cli/certificates cli/cluster prover/groth16_system services/coordinator network/consensus/raft)
-zkp_program(zkp-worker DEPS cli/certificates cli/sandbox prover/groth16_prover services/worker)
-zkp_program(zkp-api-gateway DEPS cli/certificates cli/cluster prover/groth16_system services/format_1 services/gateway)
+  DEPS cli/certificates cli/cluster prover/checking services/coordinator network/consensus/raft)
+zkp_program(zkp-worker DEPS cli/certificates cli/sandbox prover/proving services/worker)
+zkp_program(zkp-api-gateway DEPS cli/certificates cli/cluster prover/checking services/format_1 services/gateway)

@@ -13,7 +13,7 @@
 #include "statement/statement.h"
 
 // What workers need of a proof system. They use no other part of the prover. Implementation:
-// groth16_prover/. What the other services need: proof_system.h.
+// proving/. What the other services need: checker.h.
 namespace zkp::prover {
 
 // A file of a circuit that proofs need.

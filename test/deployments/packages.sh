@@ -53,7 +53,7 @@ done
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cp "$top"/src/prover/iden3/testdata/product.{zkey,wtns} "$work"
+cp "$top"/src/prover/testdata/product.{zkey,wtns} "$work"
 cat >"$work/prove.mjs" <<'END'
 import { groth16, where, zKey } from "zkp-network";
 const { program } = await where();

@@ -14,7 +14,7 @@
 #include "network/rpc/channel.h"
 #include "network/store/postgres/postgres_artifacts.h"
 #include "network/store/postgres/unconverted.h"
-#include "prover/groth16_system/groth16_system.h"
+#include "prover/checking/circom_checker.h"
 #include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
 #include "services/gateway/lookup/remote_cluster.h"
@@ -190,7 +190,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   if (!settings.trusted_powers.empty()) {
     ZKP_TRY(powers, files::UserFile::open(settings.trusted_powers, files::Kind::ptau));
   }
-  const prover::Groth16System proofs(
+  const prover::CircomChecker proofs(
       {.kernels = *kernels,
        .random = random,
        .trusted_powers = powers ? powers->bytes() : base::ByteView()});

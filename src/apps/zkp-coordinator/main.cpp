@@ -17,7 +17,7 @@
 #include "network/consensus/raft/raft.h"
 #include "network/rpc/coordinator_server.h"
 #include "network/store/postgres/postgres_artifacts.h"
-#include "prover/groth16_system/groth16_system.h"
+#include "prover/checking/circom_checker.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
 
@@ -164,7 +164,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                             settings.id));
   ZKP_TRY(const auto* kernels, choose_kernels());
   base::SystemRandom random;
-  const prover::Groth16System proofs({.kernels = *kernels, .random = random});
+  const prover::CircomChecker proofs({.kernels = *kernels, .random = random});
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
   ZKP_TRY(const auto artifacts,
           network::store::open_postgres_artifacts({.connection = settings.database}));

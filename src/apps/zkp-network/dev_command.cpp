@@ -18,8 +18,8 @@
 #include "network/store/sqlite/file_artifacts.h"
 #include "network/store/sqlite/sqlite_store.h"
 #include "network/store/sqlite/unconverted.h"
-#include "prover/groth16_prover/groth16_prover.h"
-#include "prover/groth16_system/groth16_system.h"
+#include "prover/checking/circom_checker.h"
+#include "prover/proving/circom_prover.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
 #include "services/format_1/conversion.h"
@@ -116,8 +116,8 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   base::SystemClock clock;
-  const prover::Groth16System proofs({.kernels = environment.kernels, .random = random});
-  const prover::Groth16Prover prover(
+  const prover::CircomChecker proofs({.kernels = environment.kernels, .random = random});
+  const prover::CircomProver prover(
       {.kernels = environment.kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(options.witness.time_s),

@@ -14,7 +14,7 @@
 #include "cli/program/witness_settings.h"
 #include "cli/sandbox/sandbox.h"
 #include "network/rpc/channel.h"
-#include "prover/groth16_prover/groth16_prover.h"
+#include "prover/proving/circom_prover.h"
 #include "services/worker/status_pages.h"
 #include "services/worker/worker.h"
 
@@ -145,7 +145,7 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
-  const prover::Groth16Prover prover(
+  const prover::CircomProver prover(
       {.kernels = *kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(settings.witness.time_s),

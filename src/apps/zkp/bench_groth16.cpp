@@ -11,19 +11,22 @@
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "prover/circuit/catalogue/inputs_json.h"
-#include "prover/groth16/prove.h"
-#include "prover/groth16/setup.h"
-#include "prover/groth16/synthetic.h"
-#include "prover/groth16/verify.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/points.h"
+#include "prover/formats/wtns.h"
 #include "prover/parallel/scaling.h"
 #include "prover/parallel/threads.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/synthetic.h"
+#include "prover/systems/groth16/verify.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace groth16 = prover::groth16;
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
 
 struct ProvingWork {
   // `key` points into one of these.
@@ -35,10 +38,10 @@ struct ProvingWork {
 
 base::Status open_files(const std::string& zkey, const std::string& witness, ProvingWork& work) {
   ZKP_TRY(work.file, UserFile::open(zkey, Kind::zkey));
-  ZKP_TRY_FILE(work.key, zkey, iden3::view_zkey(work.file->bytes(), iden3::PointChecks::none));
+  ZKP_TRY_FILE(work.key, zkey, groth16::view_zkey(work.file->bytes(), formats::PointChecks::none));
   if (witness.empty()) return {};
   ZKP_TRY(const auto wtns, UserFile::open(witness, Kind::wtns));
-  ZKP_TRY_FILE(work.witness, witness, iden3::read_wtns(wtns.bytes()));
+  ZKP_TRY_FILE(work.witness, witness, formats::read_wtns(wtns.bytes()));
   return {};
 }
 
@@ -74,14 +77,14 @@ base::Result<ProvingWork> make_key(const BenchOptions& options, const Environmen
                                                   .stop = environment.stop,
                                                   .progress = progress.listener()}));
   if (!options.save.empty()) {
-    ZKP_CHECK(out.save({iden3::write_zkey(key), iden3::write_wtns(work.witness).reveal()}));
+    ZKP_CHECK(out.save({groth16::write_zkey(key), formats::write_wtns(work.witness).reveal()}));
     ZKP_CHECK(open_files(options.save + ".zkey", "", work));
     return work;
   }
   ZKP_TRY(auto file, base::NewFile::create_unnamed(std::filesystem::temp_directory_path()));
-  ZKP_CHECK(file.append(iden3::write_zkey(key)));
+  ZKP_CHECK(file.append(groth16::write_zkey(key)));
   ZKP_TRY(work.made, file.map());
-  ZKP_TRY(work.key, iden3::view_zkey(work.made->bytes(), iden3::PointChecks::none));
+  ZKP_TRY(work.key, groth16::view_zkey(work.made->bytes(), formats::PointChecks::none));
   return work;
 }
 

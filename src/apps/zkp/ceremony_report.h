@@ -3,7 +3,7 @@
 #include <string>
 
 #include "base/bytes.h"
-#include "prover/ceremony/key_contributions.h"
+#include "prover/systems/groth16/ceremony/key_contributions.h"
 
 namespace zkp::apps {
 

@@ -10,8 +10,8 @@
 #include "apps/zkp/witness_files.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/ceremony/verify_key.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/verify_key.h"
 #include "statement/statement.h"
 
 namespace zkp::apps {
@@ -105,7 +105,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 base::Status check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                             const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
-  ZKP_TRY_FILE(const auto system, options.r1cs, prover::iden3::read_r1cs(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
   ProgressLine progress("verify");
   ZKP_TRY_FILE(const auto contributions, options.zkey,

@@ -7,16 +7,22 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/witness_files.h"
-#include "prover/groth16/prove.h"
-#include "prover/groth16/setup.h"
-#include "prover/groth16/verify.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/points.h"
+#include "prover/formats/ptau.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/wtns.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/verify.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace groth16 = prover::groth16;
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
 
 struct SetupArguments {
   std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey;
@@ -36,12 +42,12 @@ bool names_new_key(const std::string& path) {
 
 base::Result<groth16::ProvingKey> key_from_ceremony(const prover::circuit::ConstraintSystem& system,
                                                     const std::string& ptau_path,
-                                                    const groth16::SetupOptions& options) {
+                                                    const prover::Job& options) {
   ZKP_TRY(const auto ptau, UserFile::open(ptau_path, Kind::ptau));
   ZKP_TRY(const std::uint32_t domain_log, groth16::domain_log_of(system));
-  ZKP_TRY_FILE(const auto powers, ptau_path, iden3::read_ptau(ptau.bytes(), domain_log));
+  ZKP_TRY_FILE(const auto powers, ptau_path, formats::read_ptau(ptau.bytes(), domain_log));
   ZKP_TRY(auto key, groth16::setup_from_ptau(system, powers, options));
-  ZKP_TRY_FILE(key.contributions, ptau_path, iden3::initial_contributions(key, ptau.bytes()));
+  ZKP_TRY_FILE(key.contributions, ptau_path, groth16::initial_contributions(key, ptau.bytes()));
   return key;
 }
 
@@ -51,15 +57,15 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
   if (zkey.empty()) zkey = "circuit_0000.zkey";
   ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
   ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
   ProgressLine progress("setup");
-  const groth16::SetupOptions options{.kernels = environment.kernels,
-                                      .random = environment.random,
-                                      .stop = environment.stop,
-                                      .progress = progress.listener()};
+  const prover::Job options{.kernels = environment.kernels,
+                            .random = environment.random,
+                            .stop = environment.stop,
+                            .progress = progress.listener()};
   ZKP_TRY(const auto key, ceremony ? key_from_ceremony(system, arguments.ptau, options)
                                    : groth16::setup(system, options));
-  ZKP_CHECK(out.save({iden3::write_zkey(key)}));
+  ZKP_CHECK(out.save({groth16::write_zkey(key)}));
   progress.end();
   fmt::print(out.messages(), "{}: {} constraints, {} wires, {} public signals\n", zkey,
              system.constraint_count(), system.wire_count, system.public_count());
@@ -109,8 +115,8 @@ base::Status prove_witness(const ProofArguments& arguments, const groth16::Provi
                                    arguments.zkey)};
   }
   progress.end();
-  return out.save({base::as_bytes(iden3::write_proof_json(*proof)),
-                   base::as_bytes(iden3::write_public_json(signals))});
+  return out.save({base::as_bytes(groth16::write_proof_json(*proof)),
+                   base::as_bytes(groth16::write_public_json(signals))});
 }
 
 struct ProveArguments : ProofArguments {
@@ -121,11 +127,11 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
                                       environment.stop));
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
+  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
   wtns.close();
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey,
-               iden3::view_zkey(zkey.bytes(), iden3::PointChecks::curve));
+               groth16::view_zkey(zkey.bytes(), formats::PointChecks::curve));
   return prove_witness(arguments, key, witness, arguments.witness, out, environment);
 }
 
@@ -140,7 +146,7 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   // The key is checked while this thread calculates the witness.
   auto checked_key = std::async(std::launch::async, [&] {
-    return iden3::view_zkey(zkey.bytes(), iden3::PointChecks::curve);
+    return groth16::view_zkey(zkey.bytes(), formats::PointChecks::curve);
   });
   ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
   ZKP_TRY_FILE(const auto key, arguments.zkey, checked_key.get());
@@ -162,12 +168,12 @@ struct VerifyArguments {
 base::Status verify(const VerifyArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
   ZKP_TRY_FILE(const auto key, arguments.verification_key,
-               iden3::read_verification_key_json(key_file.text()));
+               groth16::read_verification_key_json(key_file.text()));
   ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
   ZKP_TRY_FILE(const auto signals, arguments.public_signals,
-               iden3::read_public_json(signals_file.text()));
+               groth16::read_public_json(signals_file.text()));
   ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, iden3::read_proof_json(proof_file.text()));
+  ZKP_TRY_FILE(const auto proof, arguments.proof, groth16::read_proof_json(proof_file.text()));
   const groth16::Verdict verdict = groth16::verify(key, signals, proof);
   if (!verdict.valid) {
     return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + verdict.reason};

@@ -7,17 +7,17 @@
 #include "apps/zkp/files.h"
 #include "base/hex.h"
 #include "cli/output/table.h"
-#include "prover/ceremony/contribute.h"
-#include "prover/ceremony/verify_key.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/contribute.h"
+#include "prover/systems/groth16/ceremony/verify_key.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
 
-prover::groth16::SetupOptions options_of(const Environment& environment, ProgressLine& progress) {
+prover::Job options_of(const Environment& environment, ProgressLine& progress) {
   return {.kernels = environment.kernels,
           .random = environment.random,
           .stop = environment.stop,
@@ -78,7 +78,7 @@ struct VerifyKeyArguments {
 
 base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
   ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ceremony::KeyContributions contributions;

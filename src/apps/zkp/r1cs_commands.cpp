@@ -3,7 +3,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/r1cs.h"
 
 namespace zkp::apps {
 namespace {
@@ -14,7 +14,7 @@ struct InfoArguments {
 
 base::Status info(const InfoArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto file, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, prover::iden3::read_r1cs(file.bytes()));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs, prover::formats::read_r1cs(file.bytes()));
   fmt::print(
       "Curve: bn-128\n"
       "# of Wires: {}\n"

@@ -7,13 +7,13 @@
 #include "apps/zkp/files.h"
 #include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace iden3 = prover::iden3;
+namespace groth16 = prover::groth16;
 using base::Error;
 using base::ErrorCode;
 using nlohmann::json;
@@ -78,10 +78,10 @@ base::Status check_receipt(const ReceiptArguments& arguments, const Environment&
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
                services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
-  ZKP_CHECK(
-      compare(receipt, "proof", arguments.proof, iden3::read_proof_json, iden3::write_proof_json));
-  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, iden3::read_public_json,
-                    iden3::write_public_json));
+  ZKP_CHECK(compare(receipt, "proof", arguments.proof, groth16::read_proof_json,
+                    groth16::write_proof_json));
+  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, groth16::read_public_json,
+                    groth16::write_public_json));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

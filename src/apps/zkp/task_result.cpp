@@ -6,7 +6,8 @@
 #include "base/os/folder.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/solidity.h"
 
 namespace zkp::apps {
 namespace {
@@ -112,9 +113,9 @@ base::Result<std::string> calldata_of(const Json& answer) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
-  ZKP_TRY(const auto read_proof, prover::iden3::read_proof_json(proof.dump()));
-  ZKP_TRY(const auto read_signals, prover::iden3::read_public_json(signals.dump()));
-  return prover::iden3::write_solidity_calldata(read_proof, read_signals);
+  ZKP_TRY(const auto read_proof, prover::groth16::read_proof_json(proof.dump()));
+  ZKP_TRY(const auto read_signals, prover::groth16::read_public_json(signals.dump()));
+  return prover::groth16::write_solidity_calldata(read_proof, read_signals);
 }
 
 }  // namespace zkp::apps

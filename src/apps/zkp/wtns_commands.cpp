@@ -4,12 +4,13 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/witness_files.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/wtns.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
 
 struct CalculateArguments {
   WitnessFiles files;
@@ -21,7 +22,7 @@ base::Status calculate(const CalculateArguments& arguments, const Environment& e
           OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                             {arguments.files.wasm, arguments.files.input}, environment.stop));
   ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
-  return out.save({iden3::write_wtns(witness).reveal()});
+  return out.save({formats::write_wtns(witness).reveal()});
 }
 
 struct ExportWitnessArguments {
@@ -52,7 +53,7 @@ base::Status export_witness(const ExportWitnessArguments& arguments,
   ZKP_TRY(auto out, OutputFiles::open({{arguments.json, Kind::json, base::kPrivateFileMode}},
                                       {arguments.witness}, environment.stop));
   ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
+  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
   return out.save_pieces(
       [&](std::size_t, const base::Append& append) { return write_witness_json(witness, append); });
 }
@@ -63,9 +64,9 @@ struct CheckArguments {
 
 base::Status check(const CheckArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, iden3::read_r1cs(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, iden3::read_wtns(wtns.bytes()));
+  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
   if (auto status = prover::circuit::check_satisfied(system, witness); !status.ok()) {
     return about_file(arguments.witness, std::move(status).error());
   }

@@ -4,12 +4,14 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/task_result.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/solidity.h"
+#include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace iden3 = prover::iden3;
+namespace groth16 = prover::groth16;
 
 struct ExportArguments {
   std::string zkey = "circuit_final.zkey", out;
@@ -20,7 +22,7 @@ base::Status export_key(const std::string& zkey, const Output& output,
                         const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({output}, {zkey}, environment.stop));
   ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, zkey, iden3::read_zkey_verifying_key(file.bytes()));
+  ZKP_TRY_FILE(const auto key, zkey, groth16::read_zkey_verifying_key(file.bytes()));
   return out.save({base::as_bytes(text_of(key))});
 }
 
@@ -28,13 +30,13 @@ base::Status export_verification_key(const ExportArguments& arguments,
                                      const Environment& environment) {
   return export_key(arguments.zkey,
                     {.path = arguments.out, .kind = Kind::json, .is_verification_key = true},
-                    iden3::write_verification_key_json, environment);
+                    groth16::write_verification_key_json, environment);
 }
 
 base::Status export_solidity_verifier(const ExportArguments& arguments,
                                       const Environment& environment) {
-  return export_key(arguments.zkey, {arguments.out, Kind::solidity}, iden3::write_solidity_verifier,
-                    environment);
+  return export_key(arguments.zkey, {arguments.out, Kind::solidity},
+                    groth16::write_solidity_verifier, environment);
 }
 
 struct CalldataArguments {
@@ -48,10 +50,10 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
     return calldata_of(answer);
   }
-  ZKP_TRY_FILE(const auto signals, arguments.first, iden3::read_public_json(first.text()));
+  ZKP_TRY_FILE(const auto signals, arguments.first, groth16::read_public_json(first.text()));
   ZKP_TRY(const auto second, UserFile::open(arguments.proof, Kind::json));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, iden3::read_proof_json(second.text()));
-  return iden3::write_solidity_calldata(proof, signals);
+  ZKP_TRY_FILE(const auto proof, arguments.proof, groth16::read_proof_json(second.text()));
+  return groth16::write_solidity_calldata(proof, signals);
 }
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const Environment&) {

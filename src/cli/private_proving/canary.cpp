@@ -5,8 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "prover/groth16/prove.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
 
 namespace zkp::apps {
 
@@ -20,7 +21,7 @@ base::Result<KnownKey> KnownKey::open(const std::string& path, const std::string
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("{}: want the key {}, got {}", path, digest, found)};
   }
-  ZKP_TRY(auto key, prover::iden3::view_zkey(file.bytes(), prover::iden3::PointChecks::curve));
+  ZKP_TRY(auto key, prover::groth16::view_zkey(file.bytes(), prover::formats::PointChecks::curve));
   return KnownKey{std::move(file), std::move(key)};
 }
 

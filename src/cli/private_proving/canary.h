@@ -3,7 +3,7 @@
 #include "cli/private_proving/ask_operator.h"
 #include "files/user_file.h"
 #include "prover/backend/kernels.h"
-#include "prover/groth16/keys.h"
+#include "prover/systems/groth16/keys.h"
 
 // Canaries find operators that answer wrongly. A share looks random, so an operator cannot distinguish a
 // random vector from one. But whoever sent that vector may show it to others, together with the signed

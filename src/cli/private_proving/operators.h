@@ -5,7 +5,7 @@
 
 #include "base/crypto/sha256.h"
 #include "cli/client/api_client.h"
-#include "prover/private_proving/client.h"
+#include "prover/systems/groth16/private_proving/client.h"
 #include "services/input_seal/input_seal.h"
 
 // operators.json: what a client trusts in private proving (docs/PRIVATE_PROVING.md). Whoever can change

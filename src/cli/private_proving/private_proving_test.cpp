@@ -11,9 +11,11 @@
 #include "cli/private_proving/prove_privately.h"
 #include "network/certificates/test_certificates.h"
 #include "network/http/server.h"
-#include "prover/groth16/verify.h"
-#include "prover/iden3/formats.h"
-#include "prover/private_proving/test_operators.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/private_proving/test_operators.h"
+#include "prover/systems/groth16/verify.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {
@@ -22,7 +24,7 @@ namespace {
 namespace certificates = network::certificates;
 namespace groth16 = prover::groth16;
 namespace http = network::http;
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
 namespace private_proving = prover::private_proving;
 using base::SecretBytes;
 using services::Receipt;
@@ -158,9 +160,9 @@ class PrivateProvingTest : public testing::Test {
     for (TestOperator* op : {&ada_, &bob_, &eve_}) all.operators.push_back(op->client());
     all.circuit = {
         .wasm = "",
-        .r1cs = write("r1cs", iden3::write_r1cs(product_.system)),
+        .r1cs = write("r1cs", formats::write_r1cs(product_.system)),
         .verification_key = write(
-            "vk.json", base::as_bytes(iden3::write_verification_key_json(proving_.verifying))),
+            "vk.json", base::as_bytes(groth16::write_verification_key_json(proving_.verifying))),
         .zkey = digest_};
     return all;
   }
@@ -173,7 +175,7 @@ class PrivateProvingTest : public testing::Test {
   base::SystemRandom random_;
   const groth16::Instance product_ = private_proving::six_times_seven();
   const groth16::ProvingKey proving_ = private_proving::key_of(product_.system);
-  const base::Bytes zkey_ = iden3::write_zkey(proving_);
+  const base::Bytes zkey_ = groth16::write_zkey(proving_);
   const base::Sha256Digest digest_ = base::sha256(zkey_);
   const std::string zkey_file_ = write("zkey", zkey_);
   const KnownKey key_ = KnownKey::open(zkey_file_, base::digest_name(digest_)).value();
@@ -185,8 +187,8 @@ class PrivateProvingTest : public testing::Test {
 TEST_F(PrivateProvingTest, GivesAProofAndTheReceiptsOfAllOperators) {
   const auto made = prove();
   ASSERT_TRUE(made.ok()) << made.error().message;
-  const auto proof = iden3::read_proof_json(made->proof.proof_json).value();
-  const auto signals = iden3::read_public_json(made->proof.public_signals_json).value();
+  const auto proof = groth16::read_proof_json(made->proof.proof_json).value();
+  const auto signals = groth16::read_public_json(made->proof.public_signals_json).value();
   EXPECT_TRUE(groth16::verify(proving_.verifying, signals, proof).valid);
   ASSERT_EQ(made->receipts.size(), 3U);
   const std::array cas{ada_.ca(), bob_.ca(), eve_.ca()};

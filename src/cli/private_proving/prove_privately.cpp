@@ -7,7 +7,8 @@
 #include <fmt/format.h>
 
 #include "files/user_file.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/formats/json.h"
 
 namespace zkp::apps {
 
@@ -60,9 +61,9 @@ base::Result<PrivateProof> prove_privately(const Operators& operators,
                                            const AskOptions& options) {
   const PrivateCircuit& circuit = operators.circuit;
   ZKP_TRY(const auto r1cs, files::UserFile::open(circuit.r1cs, files::Kind::r1cs));
-  ZKP_TRY(const auto system, prover::iden3::read_r1cs(r1cs.bytes()));
+  ZKP_TRY(const auto system, prover::formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto key_file, files::UserFile::open(circuit.verification_key, files::Kind::json));
-  ZKP_TRY(const auto key, prover::iden3::read_verification_key_json(key_file.text()));
+  ZKP_TRY(const auto key, prover::groth16::read_verification_key_json(key_file.text()));
   ZKP_TRY(const private_proving::Attempt attempt,
           private_proving::split(system, w, options.random));
 
@@ -75,8 +76,8 @@ base::Result<PrivateProof> prove_privately(const Operators& operators,
   }
   ZKP_TRY(const auto proof,
           private_proving::combine(key, attempt.public_signals, points, options.random));
-  made.proof = {.proof_json = prover::iden3::write_proof_json(proof),
-                .public_signals_json = prover::iden3::write_public_json(attempt.public_signals)};
+  made.proof = {.proof_json = prover::groth16::write_proof_json(proof),
+                .public_signals_json = prover::groth16::write_public_json(attempt.public_signals)};
   return made;
 }
 

@@ -16,7 +16,7 @@ std::vector<field::Limbs> random_weights(std::size_t count, base::Random& random
 }
 
 base::Result<std::vector<field::Limbs>> evaluate_on_domain(std::vector<field::Fr> coefficients,
-                                                           const groth16::SetupOptions& options) {
+                                                           const Job& options) {
   const poly::Domain domain(static_cast<std::size_t>(std::countr_zero(coefficients.size())),
                             options.kernels);
   ZKP_CHECK(domain.forward(coefficients, options.stop));

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "prover/curve/msm.h"
-#include "prover/groth16/setup.h"
+#include "prover/job/job.h"
 
 namespace zkp::prover::ceremony {
 
@@ -15,7 +15,7 @@ std::vector<field::Limbs> random_weights(std::size_t count, base::Random& random
 template <class Params>
 base::Result<curve::AffinePoint<Params>> affine_msm(
     std::span<const curve::AffinePoint<Params>> points, std::span<const field::Limbs> weights,
-    const groth16::SetupOptions& options) {
+    const Job& options) {
   ZKP_TRY(const curve::JacobianPoint<Params> sum,
           curve::msm(points, weights, options.kernels, {.stop = options.stop}));
   return sum.to_affine();
@@ -25,6 +25,6 @@ base::Result<curve::AffinePoint<Params>> affine_msm(
 // the values in standard form.
 // REQUIRES: n is a power of two.
 base::Result<std::vector<field::Limbs>> evaluate_on_domain(std::vector<field::Fr> coefficients,
-                                                           const groth16::SetupOptions& options);
+                                                           const Job& options);
 
 }  // namespace zkp::prover::ceremony

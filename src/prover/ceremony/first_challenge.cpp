@@ -8,7 +8,7 @@ namespace zkp::prover::ceremony {
 
 // A table, because the initial powers have 384 * 2^power bytes. That is 103 GB even for the
 // smallest file that was cut from a ceremony of power 28. first_challenge_test.cpp has the formula.
-iden3::TranscriptHash first_challenge(std::uint32_t power) {
+TranscriptHash first_challenge(std::uint32_t power) {
   static constexpr std::string_view kHashes[kMostPower] = {
       // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash takes two lines
       "e809c07e01ec4d01624089c1f4009ec9ba62964e9056113d2fa6f3bfdf29ff2c"
@@ -69,7 +69,7 @@ iden3::TranscriptHash first_challenge(std::uint32_t power) {
       "c1920f3f29d4ebc0ef3acecf2e2db63a755713d77e1ed77347a56fbc317c7a93",  // 28
   };
   ZKP_ASSERT(power >= 1 && power <= kMostPower);
-  iden3::TranscriptHash hash{};
+  TranscriptHash hash{};
   std::ranges::copy(base::from_hex(kHashes[power - 1]).value(), hash.begin());
   return hash;
 }

@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "prover/iden3/transcript.h"
+#include "prover/ceremony/transcript.h"
 
 namespace zkp::prover::ceremony {
 
@@ -10,6 +10,6 @@ inline constexpr std::uint32_t kMostPower = 28;
 
 // The hash of the initial powers of a ceremony, which are all generators.
 // REQUIRES: 1 <= power <= kMostPower.
-iden3::TranscriptHash first_challenge(std::uint32_t power);
+TranscriptHash first_challenge(std::uint32_t power);
 
 }  // namespace zkp::prover::ceremony

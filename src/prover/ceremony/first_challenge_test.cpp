@@ -13,14 +13,14 @@ namespace {
 TEST(FirstChallenge, IsTheHashOfTheGenerators) {
   const std::uint32_t most = std::getenv("ZKP_ALL_POWERS") != nullptr ? kMostPower : 16;
   for (std::uint32_t power = 1; power <= most; ++power) {
-    iden3::Transcript transcript;
+    Transcript transcript;
     const auto repeat = [&](const auto& point, std::uint64_t count) {
       base::Bytes bytes;
-      iden3::append_uncompressed(bytes, point);
+      append_uncompressed(bytes, point);
       while (count-- > 0) transcript.add(bytes);
     };
     const std::uint64_t n = std::uint64_t{1} << power;
-    transcript.add(iden3::Transcript().finish());  // instead of a previous response
+    transcript.add(Transcript().finish());  // instead of a previous response
     repeat(curve::g1_generator(), 2 * n - 1);
     repeat(curve::g2_generator(), n);
     repeat(curve::g1_generator(), 2 * n);

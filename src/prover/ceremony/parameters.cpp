@@ -8,7 +8,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/secret.h"
-#include "prover/iden3/transcript.h"
+#include "prover/ceremony/transcript.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -103,7 +103,7 @@ base::Status check_parameters(const Parameters& parameters) {
   return parameters.beacon ? check_beacon(*parameters.beacon) : base::Status{};
 }
 
-base::Result<Parameters> take_parameters(const iden3::Container& file, base::ByteView& bytes,
+base::Result<Parameters> take_parameters(const formats::Container& file, base::ByteView& bytes,
                                          std::string_view who) {
   constexpr std::size_t kFixedBytes = 8;
   if (bytes.size() < kFixedBytes) return file.error(fmt::format("{} is truncated", who));
@@ -152,7 +152,7 @@ void append_parameters(base::Bytes& out, const Parameters& parameters) {
 }
 
 base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
-                                  const groth16::Progress& progress) {
+                                  const Progress& progress) {
   ZKP_CHECK(check_beacon(beacon));
   base::Sha256Digest digest = base::sha256(beacon.value);
   const std::uint64_t iterations = std::uint64_t{1} << beacon.iterations_log;
@@ -176,10 +176,10 @@ base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
 ChaCha generator_of(base::Random& random, std::string_view entropy) {
   base::SecretBytes fresh(64);
   random.fill(fresh.reveal_mutable());
-  iden3::Transcript transcript;
+  Transcript transcript;
   transcript.add(fresh.reveal());
   transcript.add(base::as_bytes(entropy));
-  const base::Secret<iden3::TranscriptHash> seed(transcript.finish());
+  const base::Secret<TranscriptHash> seed(transcript.finish());
   return ChaCha(seed.reveal());
 }
 

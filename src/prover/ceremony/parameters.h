@@ -6,8 +6,8 @@
 
 #include "base/random.h"
 #include "prover/ceremony/chacha.h"
-#include "prover/groth16/setup.h"
-#include "prover/iden3/container.h"
+#include "prover/formats/container.h"
+#include "prover/job/job.h"
 
 // The parameters of a contribution, and the generator that its secret is drawn from. The same for
 // both phases of a ceremony.
@@ -33,7 +33,7 @@ base::Status check_parameters(const Parameters& parameters);
 
 // Reads type (u32), size (u32) and `size` bytes of parameters, and advances `bytes` past them.
 // `who` names the contribution in errors: "section 10: contribution 2".
-base::Result<Parameters> take_parameters(const iden3::Container& file, base::ByteView& bytes,
+base::Result<Parameters> take_parameters(const formats::Container& file, base::ByteView& bytes,
                                          std::string_view who);
 // Appends the same encoding. REQUIRES: check_parameters(parameters) succeeds.
 void append_parameters(base::Bytes& out, const Parameters& parameters);
@@ -42,7 +42,7 @@ void append_parameters(base::Bytes& out, const Parameters& parameters);
 // `cancelled` soon after a stop request. `progress` gets the fraction of these hashes, if they are
 // more than 2^16.
 base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
-                                  const groth16::Progress& progress = {});
+                                  const Progress& progress = {});
 
 // Seeds a generator with the hash of system randomness and of text that the contributor typed. The
 // seed is secret if at least one of them is.

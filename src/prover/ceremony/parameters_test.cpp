@@ -7,9 +7,9 @@ namespace {
 
 using base::Bytes;
 
-iden3::Container container() {
+formats::Container container() {
   static const Bytes kEmpty = {'z', 'k', 'e', 'y', 1, 0, 0, 0, 0, 0, 0, 0};
-  return iden3::Container::parse(kEmpty, iden3::kZkeyFile).value();
+  return formats::Container::parse(kEmpty, formats::kZkeyFile).value();
 }
 
 std::string error_of(Bytes bytes) {

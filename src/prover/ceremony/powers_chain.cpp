@@ -46,7 +46,7 @@ base::Status check_g2(const Multiplication<G2Affine>& g2, const KnowledgeProof& 
 // Recomputes the proofs of a beacon contribution. The generator first yields all three secrets,
 // then a point s for each.
 base::Status check_beacon(const PowersContribution& contribution, const TranscriptHash& challenge,
-                          const std::string& who, const groth16::SetupOptions& options) {
+                          const std::string& who, const Job& options) {
   ZKP_TRY(ChaCha generator,
           generator_of(*contribution.parameters.beacon, options.stop, options.progress));
   std::array<Fr, 3> secrets;
@@ -66,7 +66,7 @@ base::Status check_beacon(const PowersContribution& contribution, const Transcri
 }
 
 base::Status check_contribution(const PowersContribution& now, const PowersContribution& before,
-                                const std::string& who, const groth16::SetupOptions& options) {
+                                const std::string& who, const Job& options) {
   const TranscriptHash& challenge = before.next_challenge;
   if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, options));
   ZKP_CHECK(check_secret({"tau", 0, now.tau, before.tau_g1, now.tau_g1}, challenge, who));
@@ -83,8 +83,7 @@ Error invalid_powers(std::string_view message) {
 }
 
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 const TranscriptHash& first_challenge,
-                                 const groth16::SetupOptions& options) {
+                                 const TranscriptHash& first_challenge, const Job& options) {
   if (contributions.empty()) {
     return invalid_powers(
         "there is no contribution, so everybody knows the secret of these powers");

@@ -13,7 +13,6 @@ base::Error invalid_powers(std::string_view message);
 // generators. Does not look at the points in the file. failed_precondition if a check fails, or if
 // there are no contributions.
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 const TranscriptHash& first_challenge,
-                                 const groth16::SetupOptions& options);
+                                 const TranscriptHash& first_challenge, const Job& options);
 
 }  // namespace zkp::prover::ceremony

@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include "prover/ceremony/resumed_hash.h"
-#include "prover/iden3/points.h"
+#include "prover/formats/points.h"
 
 namespace zkp::prover::ceremony {
 namespace {
 
-using iden3::PointChecks;
+using formats::PointChecks;
 
 constexpr std::size_t kTranscriptBytes = sizeof(TranscriptHash);
 constexpr std::size_t kProofsBytes = 6 * sizeof(G1Affine) + 3 * sizeof(G2Affine);
@@ -20,7 +20,7 @@ constexpr std::size_t kPowersFixedBytes = 3 * sizeof(G1Affine) + 2 * sizeof(G2Af
 // Reads the points of one contribution.
 class PointReader {
  public:
-  PointReader(const iden3::Container& file, base::ByteView& bytes, const std::string& who)
+  PointReader(const formats::Container& file, base::ByteView& bytes, const std::string& who)
       : file_(file), bytes_(bytes), who_(who) {}
 
   base::Status take(G1Affine& point, const char* name) { return take_any(point, name); }
@@ -39,11 +39,11 @@ class PointReader {
   template <class Point>
   base::Status take_any(Point& point, const char* name) {
     ZKP_TRY(point,
-            iden3::take_point<Point>(file_, bytes_, PointChecks::subgroup, who_ + ": " + name));
+            formats::take_point<Point>(file_, bytes_, PointChecks::subgroup, who_ + ": " + name));
     return {};
   }
 
-  const iden3::Container& file_;
+  const formats::Container& file_;
   base::ByteView& bytes_;
   const std::string& who_;
 };
@@ -54,14 +54,14 @@ base::Bytes hashed_proofs(const PowersContribution& contribution) {
                                           &contribution.beta};
   base::Bytes bytes;
   for (const KnowledgeProof* proof : proofs) {
-    iden3::append_uncompressed(bytes, proof->g1.from);
-    iden3::append_uncompressed(bytes, proof->g1.to);
+    append_uncompressed(bytes, proof->g1.from);
+    append_uncompressed(bytes, proof->g1.to);
   }
-  for (const KnowledgeProof* proof : proofs) iden3::append_uncompressed(bytes, proof->g2);
+  for (const KnowledgeProof* proof : proofs) append_uncompressed(bytes, proof->g2);
   return bytes;
 }
 
-base::Result<PowersContribution> take_powers_contribution(const iden3::Container& file,
+base::Result<PowersContribution> take_powers_contribution(const formats::Container& file,
                                                           base::ByteView& bytes,
                                                           std::size_t number) {
   const std::string who = fmt::format("section 7: contribution {}", number);
@@ -87,7 +87,7 @@ base::Result<PowersContribution> take_powers_contribution(const iden3::Container
 }  // namespace
 
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
-    const iden3::PtauLayout& layout) {
+    const formats::PtauLayout& layout) {
   base::ByteView bytes = layout.contributions;
   if (bytes.size() < 4) {
     return layout.file.error(fmt::format("section 7 has {} bytes, want at least 4", bytes.size()));
@@ -108,7 +108,7 @@ base::Result<std::vector<PowersContribution>> read_powers_contributions(
 
 G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
                     const Multiplication<G1Affine>& g1) {
-  iden3::Transcript transcript;
+  Transcript transcript;
   transcript.add({&what, 1});
   transcript.add(challenge);
   transcript.add_point(g1.from);

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "prover/ceremony/parameters.h"
+#include "prover/ceremony/transcript.h"
 #include "prover/curve/same_ratio.h"
-#include "prover/iden3/ptau_layout.h"
-#include "prover/iden3/transcript.h"
+#include "prover/formats/ptau_layout.h"
 
 // The contributions to a powers-of-tau ceremony: section 7 of a .ptau.
 namespace zkp::prover::ceremony {
@@ -14,7 +14,6 @@ using curve::G1Affine;
 using curve::G2Affine;
 using curve::Multiplication;
 using curve::same_ratio;
-using iden3::TranscriptHash;
 
 // Proves that a contributor knew the secret x: the points s and x s of G1, and x times a point of
 // G2 that is derived from them and the challenge.
@@ -35,7 +34,7 @@ struct PowersContribution {
 
 // Checks the curve and subgroup of each point, but not the proofs of knowledge.
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
-    const iden3::PtauLayout& layout);
+    const formats::PtauLayout& layout);
 
 // The point of G2 that a proof multiplies by its secret. `what` is 0 for
 // tau, 1 for alpha, 2 for beta.

@@ -91,8 +91,8 @@ bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved) {
 
 // The last block is compressed with a different flag, so a full block stays in the buffer until
 // more bytes follow.
-iden3::TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
-                                  base::ByteView more) {
+TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
+                           base::ByteView more) {
   ZKP_ASSERT(is_saved_hash(saved));
   Saved hash(saved);
   std::uint64_t total = hash.bytes_before + hash.bytes_in_block;
@@ -110,7 +110,7 @@ iden3::TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes>
   }
   std::fill(hash.block.begin() + static_cast<std::ptrdiff_t>(filled), hash.block.end(), 0);
   compress(hash.state, hash.block, total, true);
-  iden3::TranscriptHash digest;
+  TranscriptHash digest;
   std::memcpy(digest.data(), hash.state.data(), digest.size());
   return digest;
 }

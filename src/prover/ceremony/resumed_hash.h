@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "prover/iden3/transcript.h"
+#include "prover/ceremony/transcript.h"
 
 namespace zkp::prover::ceremony {
 
@@ -16,7 +16,7 @@ bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved);
 
 // Adds `more` to an unfinished hash and returns the digest (RFC 7693). OpenSSL cannot resume a
 // saved state. REQUIRES: is_saved_hash(saved).
-iden3::TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
-                                  base::ByteView more);
+TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
+                           base::ByteView more);
 
 }  // namespace zkp::prover::ceremony

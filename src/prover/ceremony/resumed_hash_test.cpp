@@ -33,9 +33,9 @@ TEST(ResumedHash, EqualsTheHashOfTheWholeInput) {
   for (const std::size_t size : {0U, 1U, 127U, 128U, 129U, 255U, 256U, 257U, 1000U}) {
     base::Bytes bytes(size);
     random.fill(bytes);
-    iden3::Transcript transcript;
+    Transcript transcript;
     transcript.add(bytes);
-    const iden3::TranscriptHash want = transcript.finish();
+    const TranscriptHash want = transcript.finish();
     for (std::size_t split = 0; split <= std::min<std::size_t>(size, 128); ++split) {
       const Saved saved = at_the_beginning(base::ByteView(bytes).first(split));
       ASSERT_TRUE(is_saved_hash(saved));

@@ -1,34 +1,17 @@
 #pragma once
 
 #include <cstring>
-#include <filesystem>
 
 #include "base/os/system_random.h"
-#include "prover/ceremony/contribute.h"
-#include "prover/iden3/formats.h"
-#include "prover/iden3/test_files.h"
+#include "prover/formats/test_files.h"
+#include "prover/job/job.h"
 
-// Shared by the tests of this folder: the ceremony files of iden3/testdata,
+// Shared by the tests of this folder: the ceremony files of prover/testdata,
 // and functions that damage them.
 namespace zkp::prover::ceremony {
 
 using base::Bytes;
-using iden3::test_file;
-
-// Offsets of sections and points in product.zkey.
-namespace product_zkey {
-inline constexpr std::size_t kHeaderPoints = 40 + 84;  // alpha1, beta1, beta2, gamma2, delta1, ...
-inline constexpr std::size_t kAlpha1 = kHeaderPoints, kBeta2 = kAlpha1 + 128,
-                             kGamma2 = kBeta2 + 128, kDelta1 = kGamma2 + 128,
-                             kDelta2 = kDelta1 + 64;
-inline constexpr std::size_t kIc = 712, kCoefficients = 852, kA = 1132, kB1 = 1464, kB2 = 1796,
-                             kC = 2448, kH = 2652, kContributions = 2920;
-inline constexpr std::size_t kFirst = kContributions + 68;  // delta, s, x s, point of G2, hash ...
-inline constexpr std::size_t kS = kFirst + 64, kXs = kS + 64, kProofG2 = kXs + 64,
-                             kTranscript = kProofG2 + 128, kType = kTranscript + 64;
-inline constexpr std::size_t kName = kType + 8 + 2 - kFirst;  // of a contribution: "one", "last"
-inline constexpr std::size_t kFirstBytes = kName + 3;
-}  // namespace product_zkey
+using formats::test_file;
 
 template <class Point>
 void put(Bytes& file, std::size_t at, const Point& point) {
@@ -41,42 +24,9 @@ Point get(const Bytes& file, std::size_t at) {
   return point;
 }
 
-// A temporary file with a unique name. Removed by the destructor.
-class ScratchFile {
- public:
-  ScratchFile() : path_(std::filesystem::path(testing::TempDir()) / unique_name()) {}
-  ~ScratchFile() { std::filesystem::remove(path_); }
-  ScratchFile(const ScratchFile&) = delete;
-  ScratchFile& operator=(const ScratchFile&) = delete;
-
-  [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-  [[nodiscard]] Bytes bytes() const {
-    const auto file = base::MappedFile::open(path_);
-    if (!file) return {};
-    return {file->bytes().begin(), file->bytes().end()};
-  }
-
- private:
-  static std::string unique_name() {
-    base::SystemRandom random;
-    return "zkp_ceremony_" + std::to_string(random.next_u64());
-  }
-  std::filesystem::path path_;
-};
-
-inline groth16::SetupOptions test_options() {
+inline Job test_options() {
   static base::SystemRandom random;
   return {.kernels = backend::portable_kernels(), .random = random};
-}
-
-// Adds a contribution to a key. Returns an empty file, and fails the test, if this is not possible.
-inline Bytes contributed(const Bytes& zkey, const Parameters& parameters = {}) {
-  const ScratchFile out;
-  base::SystemRandom random;
-  ChaCha generator = generator_of(random, "text");
-  const auto made = contribute(zkey, generator, parameters, out.path(), test_options());
-  EXPECT_TRUE(made.ok()) << made.error().message;
-  return out.bytes();
 }
 
 }  // namespace zkp::prover::ceremony

@@ -6,8 +6,8 @@
 #include "prover/ceremony/combination.h"
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers_chain.h"
-#include "prover/groth16/progress_meter.h"
-#include "prover/iden3/points.h"
+#include "prover/formats/points.h"
+#include "prover/job/progress_meter.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -20,8 +20,8 @@ using curve::Fr;
 using curve::G1Params;
 using curve::G2Params;
 using field::Limbs;
-using iden3::PointChecks;
-using iden3::PtauLayout;
+using formats::PointChecks;
+using formats::PtauLayout;
 
 // A section of powers, and the section with its Lagrange bases.
 struct Section {
@@ -35,8 +35,7 @@ std::string name_of(int section) { return fmt::format("section {}", section); }
 
 class Verifier {
  public:
-  Verifier(const PtauLayout& layout, const PowersContribution& last,
-           const groth16::SetupOptions& options)
+  Verifier(const PtauLayout& layout, const PowersContribution& last, const Job& options)
       : layout_(layout), last_(last), options_(options), meter_(options.progress, total_work()) {}
 
   base::Status run() {
@@ -51,7 +50,7 @@ class Verifier {
                                       {last_.beta_g1}));
     ByteView beta_g2 = file.beta_g2;
     ZKP_TRY(const G2Affine beta,
-            iden3::take_point<G2Affine>(file.file, beta_g2, PointChecks::subgroup, "section 6"));
+            formats::take_point<G2Affine>(file.file, beta_g2, PointChecks::subgroup, "section 6"));
     if (beta != last_.beta_g2)
       return invalid_powers("section 6 does not match beta of the last contribution");
     return {};
@@ -75,8 +74,8 @@ class Verifier {
 
   template <class Params>
   base::Result<std::vector<AffinePoint<Params>>> read(ByteView bytes, int section) {
-    return iden3::read_points<AffinePoint<Params>>(layout_.file, bytes, PointChecks::subgroup,
-                                                   name_of(section), options_.kernels);
+    return formats::read_points<AffinePoint<Params>>(layout_.file, bytes, PointChecks::subgroup,
+                                                     name_of(section), options_.kernels);
   }
 
   // Checks that each point is tau times the previous one.
@@ -149,12 +148,12 @@ class Verifier {
 
   const PtauLayout& layout_;
   const PowersContribution& last_;
-  const groth16::SetupOptions& options_;
-  groth16::ProgressMeter meter_;
+  const Job& options_;
+  ProgressMeter meter_;
 };
 
 template <class Point>
-void add_section(iden3::Transcript& transcript, ByteView bytes, const std::stop_token& stop) {
+void add_section(Transcript& transcript, ByteView bytes, const std::stop_token& stop) {
   constexpr std::size_t kPointsPerStep = std::size_t{1} << 12;
   std::vector<Point> points;
   while (!bytes.empty() && !stop.stop_requested()) {
@@ -168,7 +167,7 @@ void add_section(iden3::Transcript& transcript, ByteView bytes, const std::stop_
 // The hash of the last response and the powers in the file: the challenge for the next contributor.
 TranscriptHash next_challenge(const PtauLayout& layout, const TranscriptHash& response,
                               const std::stop_token& stop) {
-  iden3::Transcript transcript;
+  Transcript transcript;
   transcript.add(response);
   add_section<G1Affine>(transcript, layout.tau_g1, stop);
   add_section<G2Affine>(transcript, layout.tau_g2, stop);
@@ -191,7 +190,7 @@ base::Result<PtauLayout> parse(ByteView ptau) {
 
 }  // namespace
 
-base::Result<PowersReport> verify_powers(ByteView ptau, const groth16::SetupOptions& options) {
+base::Result<PowersReport> verify_powers(ByteView ptau, const Job& options) {
   ZKP_TRY(const PtauLayout layout, parse(ptau));
   PowersReport report{.power = layout.power,
                       .ceremony_power = layout.ceremony_power,

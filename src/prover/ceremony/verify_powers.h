@@ -1,7 +1,7 @@
 #pragma once
 
 #include "prover/ceremony/powers_contributions.h"
-#include "prover/groth16/setup.h"
+#include "prover/job/job.h"
 
 namespace zkp::prover::ceremony {
 
@@ -23,6 +23,6 @@ struct PowersReport {
 //     point with probability 2^-128.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
 // used, cancelled. Uses the threads of the calling tbb arena.
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const groth16::SetupOptions& options);
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options);
 
 }  // namespace zkp::prover::ceremony

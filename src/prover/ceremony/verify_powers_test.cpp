@@ -10,7 +10,7 @@
 namespace zkp::prover::ceremony::verify_powers_test {
 namespace {
 
-Bytes with_beacon() { return test_file("../../ceremony/testdata/beacon.ptau"); }
+Bytes with_beacon() { return test_file("../ceremony/testdata/beacon.ptau"); }
 
 std::string verdict(const Bytes& ptau) {
   const auto report = verify_powers(ptau, test_options());
@@ -192,7 +192,7 @@ TEST(VerifyPowers, RefusesInconsistentSizes) {
 TEST(VerifyPowers, IsCancelled) {
   std::stop_source source;
   source.request_stop();
-  groth16::SetupOptions options = test_options();
+  Job options = test_options();
   options.stop = source.get_token();
   const auto report = verify_powers(test_file("product.ptau"), options);
   ASSERT_FALSE(report.ok());

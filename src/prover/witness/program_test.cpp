@@ -7,7 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "prover/iden3/formats.h"
+#include "prover/formats/wtns.h"
 #include "prover/witness/circom/test_module.h"
 
 namespace zkp::prover::witness {
@@ -51,7 +51,7 @@ void expect_good_witness() {
   ASSERT_TRUE(program.ok()) << program.error().message;
   const auto witness = calculate(*program, inputs_of(kWeighed));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
-  EXPECT_THAT(iden3::write_wtns(*witness).reveal(),
+  EXPECT_THAT(formats::write_wtns(*witness).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
 }
 

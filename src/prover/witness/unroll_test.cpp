@@ -7,7 +7,7 @@
 #include "base/os/new_file.h"
 #include "base/os/test_files.h"
 #include "prover/circuit/catalogue/element_text.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/wtns.h"
 #include "prover/witness/circom/test_module.h"
 #include "prover/witness/program.h"
 #include "prover/witness/saved/steps_file.h"
@@ -78,7 +78,7 @@ TEST(Unroll, TheFirstWitnessIsComparedWithTheInterpreters) {
   EXPECT_EQ(program.unrolled().trust, Trust::untested);
   ASSERT_TRUE(calculate(program, weighed()).ok());
   EXPECT_EQ(program.unrolled().trust, Trust::confirmed);
-  EXPECT_THAT(iden3::write_wtns(*calculate(program, weighed())).reveal(),
+  EXPECT_THAT(formats::write_wtns(*calculate(program, weighed())).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
 }
 
@@ -130,7 +130,7 @@ TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
   ASSERT_TRUE(calculate(program, weighed()).ok());
   const auto swapped = calculate(program, parsed(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
   ASSERT_TRUE(swapped.ok());
-  EXPECT_THAT(iden3::write_wtns(*swapped).reveal(),
+  EXPECT_THAT(formats::write_wtns(*swapped).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
   EXPECT_EQ(calculate(program, parsed(R"({"b": 7})")).error().message,
             "inputs are missing: got 1 values, want 7");
@@ -158,7 +158,7 @@ TEST(StepsFile, ReturnsWhatWasSaved) {
 
   const Program other = Program::read(wasm).value();
   other.use(load_steps(folder.path(), digest).value());
-  EXPECT_THAT(iden3::write_wtns(*calculate(other, weighed())).reveal(),
+  EXPECT_THAT(formats::write_wtns(*calculate(other, weighed())).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
 }
 

@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 
 namespace zkp::services::coordinator {
 
@@ -21,7 +21,7 @@ struct ReadyCircuit {
 class CircuitBook {
  public:
   // REQUIRES: both outlive this.
-  CircuitBook(network::store::Store& store, const prover::ProofSystem& proofs)
+  CircuitBook(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // not_found: the circuit has no key yet; data_loss: its record is damaged.
@@ -29,7 +29,7 @@ class CircuitBook {
 
  private:
   network::store::Store& store_;
-  const prover::ProofSystem& proofs_;
+  const prover::Checker& proofs_;
   std::mutex mutex_;
   std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;  // by key_digest
 };

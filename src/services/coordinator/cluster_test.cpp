@@ -1,9 +1,13 @@
 #include "base/os/system_random.h"
 #include "network/rpc/protocol.h"
 #include "prover/circuit/catalogue/inputs_json.h"
-#include "prover/groth16/prove.h"
-#include "prover/groth16/setup.h"
-#include "prover/iden3/formats.h"
+#include "prover/formats/points.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/setup.h"
 #include "services/coordinator/setup_check.h"
 #include "services/coordinator/test_cluster.h"
 #include "testing/store/random_faults.h"
@@ -12,7 +16,8 @@ namespace zkp::services::coordinator {
 namespace {
 
 namespace circuit = prover::circuit;
-namespace iden3 = prover::iden3;
+namespace formats = prover::formats;
+namespace groth16 = prover::groth16;
 using network::task::TaskId;
 
 constexpr char kCircuit[] = "test/1";
@@ -31,20 +36,20 @@ const TestKey& TestKey::get() {
     const auto system = ok(circuit::build(ok(circuit::Shape::parse(kCircuit))));
     auto key = ok(prover::groth16::setup(
         system, {.kernels = prover::backend::portable_kernels(), .random = random}));
-    key.contributions = iden3::initial_contributions(key);
-    return TestKey{iden3::write_r1cs(system), iden3::write_zkey(key)};
+    key.contributions = groth16::initial_contributions(key);
+    return TestKey{formats::write_r1cs(system), groth16::write_zkey(key)};
   }();
   return made;
 }
 
 network::task::Proof prove(const circuit::Inputs& inputs) {
   base::SystemRandom random;
-  const auto key = ok(iden3::read_zkey(TestKey::get().zkey, iden3::PointChecks::none));
+  const auto key = ok(groth16::read_zkey(TestKey::get().zkey, formats::PointChecks::none));
   const auto witness = ok(circuit::solve(ok(circuit::Shape::parse(kCircuit)), inputs));
   const auto proof = ok(prover::groth16::prove(
       key, witness, {.kernels = prover::backend::portable_kernels(), .random = random}));
-  return {iden3::write_proof_json(proof),
-          iden3::write_public_json(ok(prover::groth16::public_signals_of(key, witness)))};
+  return {groth16::write_proof_json(proof),
+          groth16::write_public_json(ok(prover::groth16::public_signals_of(key, witness)))};
 }
 
 circuit::Inputs inputs_of(const std::string& number) { return {.public_inputs = {number}}; }

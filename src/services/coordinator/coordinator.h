@@ -13,7 +13,7 @@
 #include "network/scheduler/scheduler.h"
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "services/coordinator/event_loop.h"
 #include "services/coordinator/leadership_watch.h"
 #include "services/status/metrics.h"
@@ -38,7 +38,7 @@ struct CoordinatorPorts {
   network::store::Store& store;
   network::store::ArtifactStore& artifacts;
   network::consensus::Consensus& consensus;
-  const prover::ProofSystem& proofs;
+  const prover::Checker& proofs;
   base::Random& random;
 };
 
@@ -56,7 +56,7 @@ struct ClusterState {
     std::size_t total = 0, used = 0, available = 0;  // slots of workers that are not dead
   } capacity;
   network::scheduler::Counters scheduler;
-  prover::ProofSystem::Counts proofs;
+  prover::Checker::Counts proofs;
   std::uint64_t store_retries = 0;  // since this process started
   // Latencies of the store and of the stages of tasks, and how tasks ended, since this process started.
   status::Metrics::Families measured;

@@ -1,6 +1,8 @@
 #include "services/coordinator/coordinator.h"
 
-#include "prover/iden3/formats.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
 #include "services/coordinator/messages.h"
 #include "services/coordinator/setup_check.h"
 #include "services/coordinator/test_cluster.h"
@@ -305,7 +307,8 @@ TEST_F(CoordinatorTest, ABadKeyIsRefusedAndGivenUpAfterThree) {
 }
 
 TEST_F(CoordinatorTest, AWorkersKeyMustPassTheChecksOfARegisteredCircuit) {
-  namespace iden3 = prover::iden3;
+  namespace formats = prover::formats;
+  namespace groth16 = prover::groth16;
   const std::string r1cs = upload(TestKey::get().r1cs);
   const std::size_t size = TestKey::get().zkey.size();
   base::Bytes longer = TestKey::get().zkey;
@@ -314,10 +317,10 @@ TEST_F(CoordinatorTest, AWorkersKeyMustPassTheChecksOfARegisteredCircuit) {
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().message, fmt::format("the key has {} bytes, want {}", size + 1, size));
   const auto problem = [&](const auto& change) -> std::string {
-    auto key = iden3::read_zkey(TestKey::get().zkey, iden3::PointChecks::none).value();
+    auto key = groth16::read_zkey(TestKey::get().zkey, formats::PointChecks::none).value();
     change(key);
     const auto checked =
-        check_setup("test/1", {r1cs, upload(iden3::write_zkey(key))}, proofs_, *artifacts_);
+        check_setup("test/1", {r1cs, upload(groth16::write_zkey(key))}, proofs_, *artifacts_);
     return checked.ok() ? "none" : checked.error().message;
   };
   EXPECT_EQ(problem([](auto&) {}), "none");

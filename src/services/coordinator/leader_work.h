@@ -22,7 +22,7 @@ class LeaderWork {
  public:
   // REQUIRES: all of them outlive this.
   LeaderWork(network::store::Store& store, network::store::ArtifactStore& artifacts,
-             const prover::ProofSystem& proofs, const base::Clock& clock)
+             const prover::Checker& proofs, const base::Clock& clock)
       : store_(store),
         artifacts_(artifacts),
         proofs_(proofs),
@@ -46,7 +46,7 @@ class LeaderWork {
 
   network::store::Store& store_;
   network::store::ArtifactStore& artifacts_;
-  const prover::ProofSystem& proofs_;
+  const prover::Checker& proofs_;
   const base::Clock& clock_;
   CircuitBook book_;
   status::Durations stages_ = status::stage_durations();

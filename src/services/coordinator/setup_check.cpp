@@ -26,8 +26,7 @@ Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
 }  // namespace
 
 Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
-                                            const SetupFiles& files,
-                                            const prover::ProofSystem& proofs,
+                                            const SetupFiles& files, const prover::Checker& proofs,
                                             network::store::ArtifactStore& artifacts) {
   const statement::Shape* shape = circuit.shape();
   if (shape == nullptr) return unfit("workers make no keys for registered circuits");

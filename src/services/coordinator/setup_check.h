@@ -4,7 +4,7 @@
 
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 
 namespace zkp::services::coordinator {
 
@@ -19,7 +19,7 @@ struct SetupFiles {
 // Blocks, and may take seconds; any thread.
 base::Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
                                                   const SetupFiles& files,
-                                                  const prover::ProofSystem& proofs,
+                                                  const prover::Checker& proofs,
                                                   network::store::ArtifactStore& artifacts);
 
 }  // namespace zkp::services::coordinator

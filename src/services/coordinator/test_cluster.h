@@ -11,8 +11,8 @@
 #include "base/os/system_random.h"
 #include "base/test_timeout.h"
 #include "network/consensus/solo/solo.h"
+#include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
-#include "prover/groth16_system/groth16_system.h"
 #include "services/coordinator/coordinator.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
@@ -79,7 +79,7 @@ class CoordinatorTest : public testing::Test {
   std::condition_variable store_changed_;
   base::SystemClock clock_;
   base::SystemRandom random_;
-  const prover::Groth16System proofs_{
+  const prover::CircomChecker proofs_{
       {.kernels = prover::backend::portable_kernels(), .random = random_}};
   std::unique_ptr<network::store::Store> store_;
   // For the coordinators that lead() starts. Some calls fail, but no claims: after a lost claim, a

@@ -4,7 +4,7 @@
 
 #include "network/store/artifact_store.h"
 #include "network/store/format_1.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "services/input_seal/input_seal.h"
 #include "services/input_seal/shared_key.h"
 
@@ -15,7 +15,7 @@ struct Ports {
   network::store::Store& store;
   std::unique_ptr<network::store::Unconverted> unconverted;
   network::store::ArtifactStore& artifacts;
-  const prover::ProofSystem& proofs;
+  const prover::Checker& proofs;
   const std::optional<SharedKey>& key;
   const InputSeal& seal;
   base::Random& random;

@@ -66,18 +66,18 @@ TEST_F(CircuitNameTest, ALaterVersionDoesNotBecomeCurrent) {
 
 // If gamma equals delta, anybody can forge proofs from the verification key.
 TEST_F(CircuitNameTest, AForgeableKeyDoesNotBecomeCurrent) {
-  namespace iden3 = prover::iden3;
+  namespace groth16 = prover::groth16;
   add(proved_addition(), SetupKind::contributed);
   EXPECT_EQ(prove("vote"), "vote@1");
   auto key =
-      iden3::read_verification_key_json(proved_addition().circuit.verification_key_json).value();
+      groth16::read_verification_key_json(proved_addition().circuit.verification_key_json).value();
   key.delta2 = key.gamma2;
   const std::vector<prover::field::Fr> signals{prover::field::Fr::from_u64(999)};
   const auto sum = prover::curve::G1::from_affine(key.ic[1]) * signals[0] + key.ic[0];
   const network::task::Proof forged{
-      iden3::write_proof_json({key.alpha1, key.beta2, -sum.to_affine()}),
-      iden3::write_public_json(signals)};
-  add(iden3::write_verification_key_json(key), SetupKind::insecure);
+      groth16::write_proof_json({key.alpha1, key.beta2, -sum.to_affine()}),
+      groth16::write_public_json(signals)};
+  add(groth16::write_verification_key_json(key), SetupKind::insecure);
   EXPECT_EQ(prove("vote@2"), "vote@2");
   EXPECT_EQ(show("vote")["circuit"], "vote@1");
   EXPECT_EQ(verify("vote@2", forged)["verified"], true);

@@ -14,7 +14,7 @@
 #include "network/http/server_certificate.h"
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/lookup/cluster_view.h"
 #include "services/gateway/requests/compatibility.h"
@@ -70,7 +70,7 @@ class Gateway {
     const InputSeal& seal;
     const Fingerprints& fingerprints;
     const ClusterView& cluster;
-    const prover::ProofSystem& proofs;
+    const prover::Checker& proofs;
     const base::Clock& clock;
     base::Random& random;
   };

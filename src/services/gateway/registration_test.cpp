@@ -1,7 +1,10 @@
 #include "base/os/test_files.h"
 #include "files/test_packing.h"
-#include "prover/iden3/formats.h"
-#include "prover/iden3/zkey_layout.h"
+#include "prover/formats/points.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/witness/circom/test_module.h"
 #include "services/gateway/test_gateway.h"
 
@@ -63,7 +66,7 @@ class RegistrationTest : public GatewayTest {
   }
   // The key with another point in its header, at this offset.
   std::string with_header_point(std::size_t place, base::ByteView point) {
-    const auto layout = prover::iden3::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
+    const auto layout = prover::groth16::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
     std::string changed = zkey_;
     const auto from = layout.header_points.data() - base::as_bytes(zkey_).data();
     std::copy(point.begin(), point.end(),
@@ -71,8 +74,8 @@ class RegistrationTest : public GatewayTest {
     return changed;
   }
 
-  const std::string r1cs_ = test_file("iden3/testdata/product.r1cs"),
-                    zkey_ = test_file("iden3/testdata/product.zkey"), wasm_ = program_of_wires(5);
+  const std::string r1cs_ = test_file("testdata/product.r1cs"),
+                    zkey_ = test_file("testdata/product.zkey"), wasm_ = program_of_wires(5);
 };
 
 TEST_F(RegistrationTest, ReportsAFullDisk) {
@@ -144,7 +147,7 @@ TEST_F(RegistrationTest, StoresTheFilesOfACircuit) {
   EXPECT_EQ(circuit["status"], "trial");
   EXPECT_EQ(circuit["setup"], "contributed");
   EXPECT_EQ(circuit["constraint_count"],
-            prover::iden3::read_r1cs(base::as_bytes(r1cs_)).value().constraint_count());
+            prover::formats::read_r1cs(base::as_bytes(r1cs_)).value().constraint_count());
   for (const auto& [member, file] :
        {std::pair("circuit_digest", &r1cs_), std::pair("key_digest", &zkey_),
         std::pair("program_digest", &wasm_)}) {
@@ -153,7 +156,7 @@ TEST_F(RegistrationTest, StoresTheFilesOfACircuit) {
     EXPECT_EQ(base::as_text(artifacts_->read(digest, 0, file->size()).value()), *file);
   }
   const auto key = client().get(circuit["verification_key"]);
-  EXPECT_EQ(key.json(), json::parse(test_file("iden3/testdata/verification_key.json")));
+  EXPECT_EQ(key.json(), json::parse(test_file("testdata/verification_key.json")));
   EXPECT_EQ(client().get("/api/v1/circuits/product/verification_key.json").json(), key.json());
 }
 
@@ -194,15 +197,15 @@ TEST_F(RegistrationTest, SubmitsATaskForTheExample) {
 }
 
 TEST_F(RegistrationTest, RejectsForgeableKeys) {
-  const auto key = prover::iden3::read_zkey_verifying_key(base::as_bytes(zkey_)).value();
+  const auto key = prover::groth16::read_zkey_verifying_key(base::as_bytes(zkey_)).value();
   const auto bytes = [](const prover::curve::G2Affine& point) {
-    return prover::iden3::bytes_of(std::span(&point, 1));
+    return prover::formats::bytes_of(std::span(&point, 1));
   };
   constexpr std::size_t kGamma2 = 2 * 64 + 128;
   const std::string gamma_is_delta = with_header_point(kGamma2, bytes(key.delta2));
   EXPECT_NE(refusal(files("zkey", gamma_is_delta), "zkey").find("gamma equals delta"),
             std::string::npos);
-  const std::string no_delta = test_file("iden3/testdata/product_0000.zkey");
+  const std::string no_delta = test_file("testdata/product_0000.zkey");
   EXPECT_NE(refusal(files("zkey", no_delta), "zkey").find("could forge"), std::string::npos);
   const auto allowed =
       put("/api/v1/circuits/product?allow_insecure_setup=true", files("zkey", no_delta));
@@ -220,7 +223,7 @@ TEST_F(RegistrationTest, RejectsKeysWithoutZeroKnowledge) {
 }
 
 TEST_F(RegistrationTest, VerifiesKeysAgainstTrustedPowers) {
-  const std::string powers = test_file("iden3/testdata/product.ptau");
+  const std::string powers = test_file("testdata/product.ptau");
   trusted_powers_ = base::as_bytes(powers);
   start();
   EXPECT_EQ(put("/api/v1/circuits/product", files()).json()["setup"], "verified");
@@ -228,9 +231,9 @@ TEST_F(RegistrationTest, VerifiesKeysAgainstTrustedPowers) {
   without_constraints.erase(without_constraints.begin());
   EXPECT_EQ(put("/api/v1/circuits/published", without_constraints).json()["setup"], "contributed");
   // The contributions are valid, but one point does not follow from the powers of tau.
-  auto key = prover::iden3::read_zkey(base::as_bytes(zkey_), prover::iden3::PointChecks::none);
+  auto key = prover::groth16::read_zkey(base::as_bytes(zkey_), prover::formats::PointChecks::none);
   std::swap(key->h[0], key->h[1]);
-  const std::string other = base::to_string(prover::iden3::write_zkey(*key));
+  const std::string other = base::to_string(prover::groth16::write_zkey(*key));
   EXPECT_EQ(put("/api/v1/circuits/other", files("zkey", other)).json()["setup"], "contributed");
 }
 
@@ -268,7 +271,7 @@ TEST_F(RegistrationTest, RejectsDamagedFiles) {
   EXPECT_NE(refusal(files("r1cs", test_file("witness/testdata/weigh.r1cs")), "zkey"), "");
 
   std::string off_curve = zkey_;
-  const auto layout = prover::iden3::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
+  const auto layout = prover::groth16::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
   off_curve[static_cast<std::size_t>(layout.b2.data() - base::as_bytes(zkey_).data())] ^= 1;
   EXPECT_EQ(refusal(files("zkey", off_curve), "zkey"), "zkey: B2[0] is not on its curve");
 
@@ -293,10 +296,10 @@ TEST_F(RegistrationTest, RejectsTooManyPublicSignals) {
   const prover::backend::Kernels& fastest =
       **prover::backend::choose_kernels(prover::backend::detect_cpu(), "");
   auto key = prover::groth16::setup(system, {.kernels = fastest, .random = random_}).value();
-  key.contributions = prover::iden3::initial_contributions(key);
-  auto parts = files("r1cs", base::to_string(prover::iden3::write_r1cs(system)));
+  key.contributions = prover::groth16::initial_contributions(key);
+  auto parts = files("r1cs", base::to_string(prover::formats::write_r1cs(system)));
   parts[1].content = program_of_wires(system.wire_count);
-  parts[2].content = base::to_string(prover::iden3::write_zkey(key));
+  parts[2].content = base::to_string(prover::groth16::write_zkey(key));
   EXPECT_EQ(refusal(parts, "zkey"), "the circuit has 8193 public signals, want at most 8192");
 }
 
@@ -321,14 +324,14 @@ class InputNamesTest : public RegistrationTest {
  protected:
   std::vector<Part> weigh() {
     const std::string r1cs = test_file("witness/testdata/weigh.r1cs");
-    const auto system = prover::iden3::read_r1cs(base::as_bytes(r1cs)).value();
+    const auto system = prover::formats::read_r1cs(base::as_bytes(r1cs)).value();
     base::SeededRandom random{5};  // the same key each time
     auto key = prover::groth16::setup(
                    system, {.kernels = prover::backend::portable_kernels(), .random = random})
                    .value();
-    key.contributions = prover::iden3::initial_contributions(key);
+    key.contributions = prover::groth16::initial_contributions(key);
     return {{"wasm", test_file("witness/testdata/weigh.wasm")},
-            {"zkey", base::to_string(prover::iden3::write_zkey(key))}};
+            {"zkey", base::to_string(prover::groth16::write_zkey(key))}};
   }
   json schema() { return client().get("/api/v1/circuits/weigh").json()["input_schema"]; }
   network::http::TestReply post(const std::string& inputs) {
@@ -513,7 +516,7 @@ TEST_F(RegistrationTest, ChecksThatInputsAreNumbers) {
 
 TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {
   put("/api/v1/circuits/product", files());
-  const std::string witness = test_file("iden3/testdata/product.wtns");
+  const std::string witness = test_file("testdata/product.wtns");
   const auto post = [&](const std::vector<Part>& parts, const std::string& key = "") {
     std::vector<std::pair<std::string, std::string>> headers{
         {"Content-Type", "multipart/form-data; boundary=limit"}};

@@ -99,7 +99,7 @@ TEST_F(TaskTest, ReturnsTheCalldataThatSnarkjsPrints) {
   EXPECT_EQ(early.status, 409U);
   EXPECT_THAT(early.body, HasSubstr("there is no proof: the task is pending"));
   const auto file = [](const char* name) {
-    std::ifstream in(std::string(ZKP_SOURCE_DIR) + "/src/prover/iden3/testdata/" + name);
+    std::ifstream in(std::string(ZKP_SOURCE_DIR) + "/src/prover/testdata/" + name);
     return std::string(std::istreambuf_iterator<char>(in), {});
   };
   complete(run_next(), {file("proof.json"), file("public.json")});

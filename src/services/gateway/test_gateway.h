@@ -11,10 +11,10 @@
 #include "base/crypto/sha256.h"
 #include "base/os/system_random.h"
 #include "network/http/test_client.h"
+#include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
-#include "prover/groth16/prove.h"
-#include "prover/groth16_system/groth16_system.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/prove.h"
 #include "services/gateway/gateway.h"
 #include "services/input_seal/test_keys.h"
 #include "testing/memory_store/memory_artifacts.h"
@@ -73,11 +73,12 @@ inline ProvedCircuit prove_circuit(const char* type, const prover::circuit::Inpu
   made.circuit.ready = true;
   made.circuit.circuit_digest = "sha256:" + std::string(64, 'c');
   made.circuit.key_digest = base::digest_name(base::sha256(base::as_bytes(shape.id())));
-  made.circuit.verification_key_json = prover::iden3::write_verification_key_json(key.verifying);
+  made.circuit.verification_key_json = prover::groth16::write_verification_key_json(key.verifying);
   made.circuit.setup_kind = statement::SetupKind::development;
   made.circuit.constraint_count = system.constraint_count();
-  made.proof = {prover::iden3::write_proof_json(proof),
-                prover::iden3::write_public_json(groth16::public_signals_of(key, witness).value())};
+  made.proof = {
+      prover::groth16::write_proof_json(proof),
+      prover::groth16::write_public_json(groth16::public_signals_of(key, witness).value())};
   return made;
 }
 
@@ -104,8 +105,8 @@ class GatewayTest : public testing::Test {
 
   void start() {
     gateway_.reset();
-    proofs_ = std::make_unique<prover::Groth16System>(
-        prover::Groth16System::Options{.kernels = prover::backend::portable_kernels(),
+    proofs_ = std::make_unique<prover::CircomChecker>(
+        prover::CircomChecker::Options{.kernels = prover::backend::portable_kernels(),
                                        .random = random_,
                                        .trusted_powers = trusted_powers_});
     auto gateway = Gateway::start(options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_,
@@ -159,7 +160,7 @@ class GatewayTest : public testing::Test {
   TestClock clock_;
   base::SystemRandom random_;
   base::ByteView trusted_powers_;
-  std::unique_ptr<prover::ProofSystem> proofs_;
+  std::unique_ptr<prover::Checker> proofs_;
   std::unique_ptr<Gateway> gateway_;
 };
 

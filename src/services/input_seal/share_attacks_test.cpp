@@ -1,11 +1,11 @@
 // Attacks on careless clients and operators of private proving (docs/PRIVATE_PROVING.md) that concern
 // encryption and keys. Each test first has success against somebody who leaves out one measure, and then
-// fails against this code. Attacks on the mathematics are in prover/private_proving/attacks_test.cpp.
+// fails against this code. Attacks on the mathematics are in prover/systems/groth16/private_proving/attacks_test.cpp.
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
-#include "prover/iden3/formats.h"
-#include "prover/private_proving/test_operators.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/private_proving/test_operators.h"
 #include "services/input_seal/input_seal.h"
 
 namespace zkp::services {
@@ -31,7 +31,7 @@ InputKeys keys_of_operator(std::uint8_t x) {
 }
 
 base::Sha256Digest digest_of(const ProvingKey& key) {
-  return base::sha256(prover::iden3::write_zkey(key));
+  return base::sha256(prover::groth16::write_zkey(key));
 }
 
 using Answers = std::array<Bytes, kOperators>;

@@ -14,14 +14,14 @@
 #include "base/test_timeout.h"
 #include "network/rpc/administration.h"
 #include "network/rpc/coordinator_server.h"
-#include "prover/groth16_prover/groth16_prover.h"
+#include "prover/proving/circom_prover.h"
 #include "services/input_seal/test_keys.h"
 
 namespace zkp::services::worker {
 
 inline const prover::Prover& test_prover() {
   static base::SystemRandom random;
-  static const prover::Groth16Prover prover(
+  static const prover::CircomProver prover(
       {.kernels = prover::backend::portable_kernels(), .random = random});
   return prover;
 }

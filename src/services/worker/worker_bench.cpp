@@ -86,7 +86,7 @@ class Bench {
   std::string zkey_, inputs_;
   base::TemporaryFolder folder_;
   base::SystemRandom random_;
-  const prover::Groth16Prover prover_{
+  const prover::CircomProver prover_{
       {.kernels = **prover::backend::choose_kernels(prover::backend::detect_cpu(), ""),
        .random = random_}};
   TestLeader leader_;

@@ -15,9 +15,11 @@
 #include "network/certificates/test_certificates.h"
 #include "network/rpc/coordinator_server.h"
 #include "prover/circuit/catalogue/catalogue.h"
-#include "prover/groth16/verify.h"
-#include "prover/iden3/formats.h"
-#include "prover/private_proving/encoding.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/private_proving/encoding.h"
+#include "prover/systems/groth16/verify.h"
 #include "services/worker/failure.h"
 #include "services/worker/test_leader.h"
 #include "testing/memory_store/memory_artifacts.h"
@@ -238,25 +240,25 @@ TEST_F(WorkerTest, MakesAKeyAndAProofThatVerifies) {
   const auto size = artifacts->size_bytes(key.zkey_digest());
   ASSERT_TRUE(size.ok());
   const auto zkey = artifacts->read(key.zkey_digest(), 0, *size);
-  const auto verifying = prover::iden3::read_zkey_verifying_key(*zkey);
+  const auto verifying = prover::groth16::read_zkey_verifying_key(*zkey);
   ASSERT_TRUE(verifying.ok());
 
   assign(1, "test/2", key.zkey_digest(), R"({"public_inputs":["3","4"],"private_inputs":[]})");
   const v1::Succeeded result = leader.wait_for(is_succeeded).succeeded();
   EXPECT_EQ(result.ref().task_id(), kTask);
-  const auto proof = prover::iden3::read_proof_json(result.proof_json());
-  const auto signals = prover::iden3::read_public_json(result.public_signals_json());
+  const auto proof = prover::groth16::read_proof_json(result.proof_json());
+  const auto signals = prover::groth16::read_public_json(result.public_signals_json());
   ASSERT_TRUE(proof.ok() && signals.ok());
   EXPECT_TRUE(prover::groth16::verify(*verifying, *signals, *proof).valid);
 }
 
-// The client's side is in prover/private_proving.
+// The client's side is in prover/systems/groth16/private_proving.
 TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
   namespace private_proving = prover::private_proving;
   const std::string zkey = make_key("addition").zkey_digest();
   const base::Sha256Digest digest = base::parse_digest_name(zkey).value();
   const auto file = artifacts->read(zkey, 0, artifacts->size_bytes(zkey).value()).value();
-  const auto key = prover::iden3::view_zkey(file, prover::iden3::PointChecks::curve).value();
+  const auto key = prover::groth16::view_zkey(file, prover::formats::PointChecks::curve).value();
   private_proving::Share v(key.wire_count);
   for (auto& value : v.reveal_mutable()) value = prover::field::Fr::random(random).to_standard();
   const auto expires = base::SystemClock().now() + 1h;
@@ -307,7 +309,7 @@ TEST_F(WorkerTest, TheReceiptOfAnAnswerIsForTheClientOnly) {
   const v1::SetupSucceeded key = make_key("test/2");
   const auto zkey = artifacts->read(key.zkey_digest(), 0, std::size_t{1} << 30).value();
   const auto wires =
-      prover::iden3::view_zkey(zkey, prover::iden3::PointChecks::none).value().wire_count;
+      prover::groth16::view_zkey(zkey, prover::formats::PointChecks::none).value().wire_count;
   std::set<std::size_t> lengths;
   for (const std::uint8_t value : std::array<std::uint8_t, 3>{0, 1, 8}) {
     const base::Bytes share(std::size_t{32} * wires, value);

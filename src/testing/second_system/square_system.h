@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "prover/prover.h"
 
 // The smallest proof system that the network can run. The statement is "I know a root of this
@@ -34,7 +34,7 @@ class SquareVerifier final : public prover::Verifier {
   [[nodiscard]] std::string solidity_contract() const override { return "contract Square {}"; }
 };
 
-class SquareSystem final : public prover::ProofSystem {
+class SquareSystem final : public prover::Checker {
  public:
   [[nodiscard]] std::span<const prover::Family> families() const override {
     static constexpr std::array<std::string_view, 1> kSignals{"square"};

@@ -14,7 +14,7 @@ class CircuitHandler {
  public:
   // REQUIRES: the arguments outlive the handler.
   CircuitHandler(const CircuitDirectory& directory, network::store::Store& store,
-                 const prover::ProofSystem& proofs, Compatibility compatibility)
+                 const prover::Checker& proofs, Compatibility compatibility)
       : directory_(directory), store_(store), proofs_(proofs), compatibility_(compatibility) {}
 
   using Request = network::http::Request;
@@ -41,7 +41,7 @@ class CircuitHandler {
 
   const CircuitDirectory& directory_;
   network::store::Store& store_;
-  const prover::ProofSystem& proofs_;
+  const prover::Checker& proofs_;
   const Compatibility compatibility_;
 };
 

@@ -7,7 +7,7 @@
 
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "services/gateway/requests/temporary_file.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/gateway/tasks/submission.h"
@@ -40,7 +40,7 @@ class Registry {
   struct Ports {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
-    const prover::ProofSystem& proofs;
+    const prover::Checker& proofs;
     const base::Clock& clock;
     Submissions& submissions;
   };

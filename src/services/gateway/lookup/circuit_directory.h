@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "network/store/store.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 
 namespace zkp::services::gateway {
 
@@ -16,7 +16,7 @@ namespace zkp::services::gateway {
 class CircuitDirectory {
  public:
   // REQUIRES: both outlive this object.
-  CircuitDirectory(network::store::Store& store, const prover::ProofSystem& proofs)
+  CircuitDirectory(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // Returns the family, for the name of a family or of one of its circuits. Null if there is none.
@@ -42,7 +42,7 @@ class CircuitDirectory {
                                          std::string_view name) const;
 
   network::store::Store& store_;
-  const prover::ProofSystem& proofs_;
+  const prover::Checker& proofs_;
 };
 
 // conflict, with the reason, if the circuit's trial has failed. Such a circuit accepts no tasks.

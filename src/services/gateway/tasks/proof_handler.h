@@ -31,7 +31,7 @@ class ProofHandler {
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
     network::store::Store& store;
-    const prover::ProofSystem& proofs;
+    const prover::Checker& proofs;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     const base::Clock& clock;

@@ -60,7 +60,7 @@ base::Result<Head> read_head(const json& body, const Caller& caller,
   return head;
 }
 
-bool is_family(const prover::ProofSystem& proofs, std::string_view name) {
+bool is_family(const prover::Checker& proofs, std::string_view name) {
   return std::ranges::any_of(
       proofs.families(), [&](const prover::Family& family) { return family.entry.name == name; });
 }
@@ -73,7 +73,7 @@ base::Result<Circuit> find_registered(const std::string& name, const KnownCircui
 
 // Reads the member `inputs`: the values of the circuit's input signals, like circom's input.json.
 base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit,
-                                        const prover::ProofSystem& proofs) {
+                                        const prover::Checker& proofs) {
   const auto inputs = body.find("inputs");
   if (inputs == body.end() || body.contains("public_inputs") || body.contains("private_inputs")) {
     return Error{ErrorCode::invalid_argument,
@@ -97,8 +97,7 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
 }  // namespace
 
 base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
-                                        base::SecretBytes inputs,
-                                        const prover::ProofSystem& proofs) {
+                                        base::SecretBytes inputs, const prover::Checker& proofs) {
   const statement::Statement statement{circuit.id, kind};
   ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(),
                                                  {circuit.verification_key_json, circuit.inputs}));

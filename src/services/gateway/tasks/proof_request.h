@@ -7,7 +7,7 @@
 #include "base/secret.h"
 #include "network/store/store.h"
 #include "network/task/task.h"
-#include "prover/proof_system.h"
+#include "prover/checker.h"
 #include "services/gateway/access/access.h"
 
 // Parses the bodies of POST /api/v1/proof.
@@ -28,17 +28,17 @@ struct ProofRequest {
 
 // The circuits that a request can name.
 struct KnownCircuits {
-  const prover::ProofSystem& proofs;
+  const prover::Checker& proofs;
   // Finds a registered circuit: see CircuitDirectory. Called only for names that are not families.
   std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
   Caller caller = {};  // who sends the request
 };
 
 // A request with these inputs, which were checked. Calculates the expected signals. A built-in circuit
-// needs no more than its id. Errors: those of ProofSystem::expected_signals.
+// needs no more than its id. Errors: those of Checker::expected_signals.
 base::Result<ProofRequest> make_request(const network::store::Circuit& circuit,
                                         statement::InputKind kind, base::SecretBytes inputs,
-                                        const prover::ProofSystem& proofs);
+                                        const prover::Checker& proofs);
 
 // Parses a JSON body, and checks all that can be checked without calculating the witness.
 // invalid_argument with a pointer for each error. not_found for an unknown circuit; the message

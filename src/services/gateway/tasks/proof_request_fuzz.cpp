@@ -3,21 +3,21 @@
 #include "base/bytes.h"
 #include "base/json/json_text.h"
 #include "base/os/system_random.h"
+#include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
-#include "prover/groth16/setup.h"
-#include "prover/groth16_system/groth16_system.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/setup.h"
 #include "services/gateway/tasks/proof_request.h"
 
 // For any body, the parser returns an error or a request whose inputs can be parsed again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static base::SystemRandom random;
-  static const prover::Groth16System proofs(
+  static const prover::CircomChecker proofs(
       {.kernels = prover::backend::portable_kernels(), .random = random});
   static const std::string key = [] {
     const auto system = prover::circuit::build({"test", {1}}).value();
-    return prover::iden3::write_verification_key_json(
+    return prover::groth16::write_verification_key_json(
         prover::groth16::setup(system,
                                {.kernels = prover::backend::portable_kernels(), .random = random})
             .value()

@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
+#include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
-#include "prover/groth16/setup.h"
-#include "prover/groth16_system/groth16_system.h"
-#include "prover/iden3/formats.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/setup.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/input_seal/test_keys.h"
 
@@ -14,9 +14,9 @@
 namespace zkp::services::gateway {
 namespace {
 
-const prover::ProofSystem& proofs() {
+const prover::Checker& proofs() {
   static base::SystemRandom random;
-  static const prover::Groth16System proofs(
+  static const prover::CircomChecker proofs(
       {.kernels = prover::backend::portable_kernels(), .random = random});
   return proofs;
 }
@@ -29,7 +29,8 @@ network::store::Circuit registered_circuit() {
       system, {.kernels = prover::backend::portable_kernels(), .random = random});
   network::store::Circuit circuit;
   circuit.id = "default:vote@1";
-  circuit.verification_key_json = prover::iden3::write_verification_key_json(key.value().verifying);
+  circuit.verification_key_json =
+      prover::groth16::write_verification_key_json(key.value().verifying);
   circuit.inputs = {{0xaf63dc4c8601ec8c, 1, "a", {}, 1}};
   return circuit;
 }

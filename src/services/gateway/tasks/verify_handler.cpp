@@ -37,7 +37,7 @@ base::Result<Claim> read_claim(std::string_view text) {
 
 base::Result<http::Response> verify_proof(const http::Request& request, std::string_view body,
                                           const CircuitDirectory& directory,
-                                          const prover::ProofSystem& proofs) {
+                                          const prover::Checker& proofs) {
   ZKP_TRY(const Claim claim, read_claim(body));
   auto circuit = directory.find_ready(project_of(request), claim.circuit_type);
   if (!circuit.ok()) {

@@ -9,6 +9,6 @@ namespace zkp::services::gateway {
 base::Result<network::http::Response> verify_proof(const network::http::Request& request,
                                                    std::string_view body,
                                                    const CircuitDirectory& directory,
-                                                   const prover::ProofSystem& proofs);
+                                                   const prover::Checker& proofs);
 
 }  // namespace zkp::services::gateway

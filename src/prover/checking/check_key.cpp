@@ -1,0 +1,126 @@
+#include <fmt/format.h>
+
+#include "base/log/log.h"
+#include "prover/checking/circom_checker.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/verify_key.h"
+#include "prover/systems/groth16/formats/circuit_files.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/verify.h"
+#include "prover/witness/circom/input_names.h"
+#include "prover/witness/machine/image.h"
+
+namespace zkp::prover {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+using base::Status;
+using statement::InputSignals;
+using statement::SetupKind;
+
+// Adds the file that an error is about, as a JSON pointer.
+Error in_file(const std::string& pointer, Error error) {
+  if (error.code != ErrorCode::invalid_argument) return error;
+  for (base::ErrorDetail& detail : error.details) detail.pointer = pointer + detail.pointer;
+  if (error.details.empty()) error.details = {{pointer, error.message}};
+  return error;
+}
+
+struct ProgramFacts {
+  std::uint32_t witness_size = 0;
+  InputSignals inputs;
+};
+
+// Workers can have a lower limit for the program's memory.
+Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& options) {
+  const auto image = witness::read_image(wasm, {});
+  if (options.forget) options.forget(wasm);
+  if (!image.ok()) {
+    return in_file("/wasm", {ErrorCode::invalid_argument, image.error().message});
+  }
+  return ProgramFacts{.witness_size = image->witness_size, .inputs = image->inputs.signals()};
+}
+
+}  // namespace
+
+Result<InputSignals> CircomChecker::inputs_of(base::ByteView program) const {
+  ZKP_TRY(ProgramFacts facts, check_program(program, {}));
+  return std::move(facts.inputs);
+}
+
+Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, InputSignals inputs,
+                                                const CheckOptions& options) const {
+  if (files.symbols) {
+    auto named = witness::match_symbols(base::as_text(*files.symbols), std::move(inputs));
+    if (options.forget) options.forget(*files.symbols);
+    if (!named.ok()) return in_file("/sym", std::move(named).error());
+    inputs = *std::move(named);
+  }
+  if (!files.example) return inputs;
+  auto named = check_inputs(*files.example, inputs);
+  if (!named.ok()) return in_file("/input", std::move(named).error());
+  return std::move(named->signals);
+}
+
+Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
+                                                 std::uint32_t contribution_count,
+                                                 const CheckOptions& options) const {
+  if (contribution_count == 0) return SetupKind::development;
+  if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
+  ZKP_TRY(const auto system, formats::read_r1cs(*files.constraints));
+  const auto verified = ceremony::verify_key(
+      system, options_.trusted_powers, files.key,
+      {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
+  if (verified.ok()) return SetupKind::verified;
+  if (verified.error().code == ErrorCode::cancelled) return verified.error();
+  base::log_info("A key was not made from the trusted powers of tau: {}", verified.error().message);
+  return SetupKind::contributed;
+}
+
+Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
+                                            const CheckOptions& options) const {
+  std::optional<ProgramFacts> program;
+  if (files.program) {
+    ZKP_TRY(program, check_program(*files.program, options));
+    ZKP_TRY(program->inputs, name_inputs(files, std::move(program->inputs), options));
+  }
+  const auto facts = groth16::check_circuit_files(files.constraints, files.key,
+                                                  {.kernels = options_.kernels,
+                                                   .random = options_.random,
+                                                   .stop = options.stop,
+                                                   .forget = options.forget});
+  // Errors of the files' readers begin with the kind of the file.
+  if (!facts.ok()) {
+    return in_file(facts.error().message.starts_with("r1cs") ? "/r1cs" : "/zkey", facts.error());
+  }
+  if (const Status usable = groth16::check_key_points(facts->verifying); !usable.ok()) {
+    return in_file("/zkey", {ErrorCode::invalid_argument, "zkey: " + usable.error().message});
+  }
+  if (program && program->witness_size != facts->sizes.wire_count) {
+    return in_file("/wasm",
+                   {ErrorCode::invalid_argument,
+                    fmt::format("the witness program has {} wires, the key has {}: they come "
+                                "from other circuits, or from circom with other --O levels",
+                                program->witness_size, facts->sizes.wire_count)});
+  }
+
+  CheckedKey checked{
+      .verification_key_json = groth16::write_verification_key_json(facts->verifying),
+      .constraint_count = facts->constraint_count,
+      .proof_memory_bytes =
+          groth16::predicted_memory_bytes(facts->sizes, groth16::kUsualMostThreads),
+      .public_signal_count = facts->verifying.public_count(),
+      .setup_kind = SetupKind::insecure,
+      .forgeable = ""};
+  if (program) checked.inputs = std::move(program->inputs);
+  if (const Status secure = groth16::check_key(facts->verifying); !secure.ok()) {
+    checked.forgeable = secure.error().message;
+  } else {
+    ZKP_TRY(checked.setup_kind, find_setup_kind(files, facts->contribution_count, options));
+  }
+  return checked;
+}
+
+}  // namespace zkp::prover

@@ -1,0 +1,132 @@
+#include "prover/checking/circom_checker.h"
+
+#include <nlohmann/json.hpp>
+
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/wtns.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/solidity.h"
+#include "prover/systems/groth16/system/groth16_verifier.h"
+#include "prover/witness/circom/input_names.h"
+
+namespace zkp::prover {
+
+using base::Result;
+using statement::ExpectedSignals;
+
+namespace {
+
+constexpr const char* kNoProof = "null";  // see ExpectedSignals
+
+// The number of public signals of a registered circuit. Does not read the points of the key, which
+// would take most of the time of a submission.
+Result<std::size_t> public_count_of(std::string_view verification_key_json) {
+  const auto key = nlohmann::json::parse(verification_key_json, nullptr, false);
+  const auto count = key.is_object() ? key.value("nPublic", nlohmann::json()) : nlohmann::json();
+  if (count.is_number_unsigned() && count <= statement::kMostPublicSignals) {
+    return count.get<std::size_t>();
+  }
+  return base::Error{base::ErrorCode::data_loss, "the verification key has no valid nPublic"};
+}
+
+using KnownSignals = std::vector<std::optional<field::Fr>>;
+
+ExpectedSignals write_expected(const KnownSignals& known) {
+  nlohmann::json list = nlohmann::json::array();
+  for (const auto& signal : known) {
+    list.push_back(signal ? nlohmann::json(signal->to_decimal()) : nlohmann::json());
+  }
+  return {list.dump()};
+}
+
+}  // namespace
+
+std::span<const Family> CircomChecker::families() const {
+  static const std::vector<Family> families = [] {
+    std::vector<Family> made;
+    for (const statement::CatalogueEntry& entry : circuit::catalogue()) {
+      const Shape example = Shape::parse(entry.example_shape).value();
+      made.push_back({entry, circuit::build(example).value().constraint_count()});
+    }
+    return made;
+  }();
+  return families;
+}
+
+base::Status CircomChecker::check_shape(const Shape& shape) const {
+  return circuit::check_shape(shape);
+}
+
+Result<FamilyFiles> CircomChecker::files_of(const Shape& shape) const {
+  ZKP_TRY(const auto system, circuit::build(shape));
+  ZKP_TRY(const auto sizes, groth16::key_sizes_of(system));
+  return FamilyFiles{.constraints = formats::write_r1cs(system),
+                     .key_bytes = groth16::zkey_bytes(sizes)};
+}
+
+Result<FamilyRequest> CircomChecker::read_request(std::string_view family,
+                                                  const nlohmann::json& body) const {
+  ZKP_TRY(auto read, circuit::read_inputs(body));
+  const base::Wiped inputs(std::move(read));
+  ZKP_TRY(Shape shape, circuit::shape_of(family, inputs));
+  return FamilyRequest{std::move(shape), circuit::write_inputs(inputs)};
+}
+
+Result<CheckedInputs> CircomChecker::check_inputs(base::ByteView inputs,
+                                                  const statement::InputSignals& signals) const {
+  CheckedInputs checked;
+  ZKP_TRY(const auto read, witness::read_inputs_json(base::as_text(inputs), &checked.warnings));
+  ZKP_TRY(checked.signals, witness::match_inputs(read, signals));
+  return checked;
+}
+
+Result<ExpectedSignals> CircomChecker::expected_signals(const statement::Statement& statement,
+                                                        base::ByteView inputs,
+                                                        const RegisteredKey& key) const {
+  if (statement.inputs == InputKind::share) return ExpectedSignals{"[]"};
+  const Shape* shape = statement.circuit.shape();
+  if (shape != nullptr && statement.inputs == InputKind::signals) {
+    ZKP_TRY(const auto read, circuit::parse_inputs(inputs));
+    const auto signals = circuit::public_signals_of(*shape, read);
+    if (!signals.ok()) return ExpectedSignals{kNoProof};
+    return write_expected(KnownSignals(signals->begin(), signals->end()));
+  }
+  std::size_t count = 0;
+  if (shape != nullptr) {
+    count = circuit::public_signal_count(*shape);
+  } else {
+    ZKP_TRY(count, public_count_of(key.verification_key_json));
+  }
+  if (statement.inputs == InputKind::signals) {
+    ZKP_TRY(const auto read, witness::read_inputs_json(base::as_text(inputs)));
+    return write_expected(witness::known_public_signals(read, key.inputs, count));
+  }
+  ZKP_TRY(const auto witness, formats::read_wtns(inputs));
+  if (witness.size() <= count) return ExpectedSignals{kNoProof};
+  KnownSignals signals;
+  for (const auto& value : witness.reveal().subspan(1, count)) {
+    signals.emplace_back(field::Fr::from_standard(value));
+  }
+  return write_expected(signals);
+}
+
+Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
+    std::string_view verification_key_json) const {
+  auto key = groth16::read_verification_key_json(verification_key_json);
+  if (!key.ok()) return base::Error{base::ErrorCode::data_loss, key.error().message};
+  return std::shared_ptr<const Verifier>(
+      std::make_shared<Groth16Verifier>(groth16::PreparedVerifyingKey(*std::move(key)),
+                                        options_.random, options_.kernels, counters_));
+}
+
+Result<std::string> CircomChecker::solidity_calldata(const statement::Proof& proof) const {
+  const auto points = groth16::read_proof_json(proof.proof_json);
+  const auto signals = groth16::read_public_json(proof.public_signals_json);
+  if (points.ok() && signals.ok()) return groth16::write_solidity_calldata(*points, *signals);
+  return base::Error{base::ErrorCode::data_loss, "the stored proof is damaged"};
+}
+
+}  // namespace zkp::prover

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "base/random.h"
+#include "prover/backend/kernels.h"
+#include "prover/checker.h"
+#include "prover/systems/groth16/system/batch_verifier.h"
+
+namespace zkp::prover {
+
+// Groth16 over BN254, for circom circuits and for those in prover/circuit. Files and proofs are
+// those of snarkjs.
+class CircomChecker final : public Checker {
+ public:
+  struct Options {
+    const backend::Kernels& kernels;
+    base::Random& random;
+    // A .ptau of a ceremony that the operator trusts, or empty. check_key() calls a key that was
+    // made from it `verified`, which takes about the time and memory of a set-up.
+    base::ByteView trusted_powers = {};
+  };
+  // REQUIRES: what the options refer to outlives this.
+  explicit CircomChecker(const Options& options) : options_(options) {}
+
+  [[nodiscard]] std::span<const Family> families() const override;
+  base::Status check_shape(const Shape& shape) const override;
+  base::Result<FamilyFiles> files_of(const Shape& shape) const override;
+
+  base::Result<FamilyRequest> read_request(std::string_view family,
+                                           const nlohmann::json& body) const override;
+  base::Result<statement::InputSignals> inputs_of(base::ByteView program) const override;
+  base::Result<CheckedInputs> check_inputs(base::ByteView inputs,
+                                           const statement::InputSignals& signals) const override;
+  base::Result<statement::ExpectedSignals> expected_signals(
+      const statement::Statement& statement, base::ByteView inputs,
+      const RegisteredKey& key) const override;
+
+  base::Result<CheckedKey> check_key(const CircuitFiles& files,
+                                     const CheckOptions& options) const override;
+  base::Result<std::shared_ptr<const Verifier>> verifier(
+      std::string_view verification_key_json) const override;
+  base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override;
+  [[nodiscard]] Counts counts() const override {
+    return {counters_.waiting, counters_.verified, counters_.batches};
+  }
+
+ private:
+  // Adds the names that the files contain.
+  base::Result<statement::InputSignals> name_inputs(const CircuitFiles& files,
+                                                    statement::InputSignals inputs,
+                                                    const CheckOptions& options) const;
+  base::Result<statement::SetupKind> find_setup_kind(const CircuitFiles& files,
+                                                     std::uint32_t contribution_count,
+                                                     const CheckOptions& options) const;
+
+  const Options options_;
+  mutable BatchVerifier::Counters counters_;
+};
+
+}  // namespace zkp::prover

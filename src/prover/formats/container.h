@@ -1,0 +1,92 @@
+#pragma once
+
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "base/assert.h"
+#include "base/bytes.h"
+#include "base/result.h"
+
+// The container format that .r1cs, .wtns, .zkey and .ptau share. All numbers are little-endian:
+//   magic (4 bytes), version u32, number of sections u32
+//   then for each section: id u32, size u64, `size` bytes
+//
+// The readers of these formats take the bytes of the whole file (see base/os/file.h for large files),
+// and check every size against the length of the file before they allocate memory.
+// Errors: invalid_argument with the section's number, the expected and the actual value.
+namespace zkp::prover::formats {
+
+// The magic bytes of a format, and the only version that is supported.
+struct FileKind {
+  std::string_view magic;  // 4 characters
+  std::uint32_t version;
+};
+inline constexpr FileKind kR1csFile = {"r1cs", 1};
+inline constexpr FileKind kWtnsFile = {"wtns", 2};
+inline constexpr FileKind kZkeyFile = {"zkey", 1};
+inline constexpr FileKind kPtauFile = {"ptau", 1};
+
+// The sections of a file, which may be in any order. Holds views into the file's bytes.
+class Container {
+ public:
+  // Returns an error for a different format or version, sizes that do not match the file, trailing
+  // bytes, and duplicate section ids.
+  static base::Result<Container> parse(base::ByteView file, const FileKind& kind);
+
+  [[nodiscard]] bool has(std::uint32_t id) const { return find(id) != nullptr; }
+  // Returns the section, or an error if it is missing.
+  [[nodiscard]] base::Result<base::ByteView> section(std::uint32_t id) const;
+  // Also returns an error if the section does not have exactly this size.
+  [[nodiscard]] base::Result<base::ByteView> section(std::uint32_t id,
+                                                     std::uint64_t size_bytes) const;
+
+  // Prefixes a message with the format: "section 4 ..." becomes "zkey: section 4 ...".
+  [[nodiscard]] base::Error error(std::string_view message) const;
+
+ private:
+  struct Section {
+    std::uint32_t id;
+    base::ByteView bytes;
+  };
+
+  explicit Container(const FileKind& kind) : kind_(kind) {}
+  [[nodiscard]] const Section* find(std::uint32_t id) const;
+
+  FileKind kind_;
+  std::vector<Section> sections_;
+};
+
+// Writes a file from front to back into memory of exactly its size. A growing buffer would leave
+// copies of secrets in freed memory.
+class ContainerWriter {
+ public:
+  // The size of a file with sections of these sizes.
+  static std::size_t file_size(std::span<const std::size_t> section_sizes);
+
+  ContainerWriter(std::span<std::uint8_t> out, const FileKind& kind, std::uint32_t section_count);
+  ~ContainerWriter() { ZKP_ASSERT(position_ == out_.size()); }
+  ContainerWriter(const ContainerWriter&) = delete;
+  ContainerWriter& operator=(const ContainerWriter&) = delete;
+
+  // REQUIRES: the previous section was written completely.
+  void begin_section(std::uint32_t id, std::size_t size_bytes);
+
+  void write(base::ByteView bytes);
+  void write_u32(std::uint32_t value) { write_number(value); }
+  void write_u64(std::uint64_t value) { write_number(value); }
+
+ private:
+  template <class T>
+  void write_number(T value) {
+    ZKP_ASSERT(sizeof(T) <= out_.size() - position_);
+    base::store_le(out_.data() + position_, value);
+    position_ += sizeof(T);
+  }
+
+  std::span<std::uint8_t> out_;
+  std::size_t position_ = 0;
+  std::size_t section_end_;
+};
+
+}  // namespace zkp::prover::formats

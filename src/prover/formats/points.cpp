@@ -1,0 +1,113 @@
+#include "prover/formats/points.h"
+
+#include <atomic>
+
+#include <fmt/format.h>
+#include <tbb/blocked_range.h>
+#include <tbb/parallel_for.h>
+
+#include "base/os/system_random.h"
+#include "prover/curve/msm.h"
+
+namespace zkp::prover::formats {
+namespace {
+
+using curve::Fq;
+using curve::Fq2;
+
+constexpr std::size_t kPointsPerTask = 512;
+constexpr std::size_t kManyPoints = 256;
+
+bool is_reduced(const Fq& value) { return field::less_than(value.limb, Fq::kModulus); }
+bool is_reduced(const Fq2& value) { return is_reduced(value.c0) && is_reduced(value.c1); }
+
+// What is wrong with a point, or nullptr.
+template <class Point>
+const char* find_error(const Point& point, PointChecks checks) {
+  if (!is_reduced(point.x) || !is_reduced(point.y)) {
+    return "has a coordinate not below the prime";
+  }
+  if (checks == PointChecks::none) return nullptr;
+  if (!point.is_on_curve()) return "is not on its curve";
+  if (checks == PointChecks::subgroup && !curve::is_in_subgroup(point)) {
+    return "is not in its subgroup";
+  }
+  return nullptr;
+}
+
+bool are_in_subgroup(std::span<const G2Affine> points, const backend::Kernels& kernels) {
+  base::SystemRandom random;
+  return curve::all_in_subgroup(points, random, kernels).value();
+}
+
+}  // namespace
+
+template <class Point>
+base::Result<Point> take_point(const Container& file, base::ByteView& bytes, PointChecks checks,
+                               std::string_view name) {
+  ZKP_ASSERT(bytes.size() >= sizeof(Point));
+  Point point;
+  std::memcpy(&point, bytes.data(), sizeof(Point));
+  bytes = bytes.subspan(sizeof(Point));
+  if (const char* error = find_error(point, checks))
+    return file.error(fmt::format("{} {}", name, error));
+  return point;
+}
+
+template <class Point>
+base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
+                          PointChecks checks, std::string_view name, std::size_t first_index) {
+  std::atomic<std::size_t> first_wrong = points.size();
+  const auto check_range = [&](const tbb::blocked_range<std::size_t>& range) {
+    for (std::size_t i = range.begin(); i != range.end(); ++i) {
+      if (find_error(points[i], checks) == nullptr) continue;
+      std::size_t known = first_wrong;
+      while (i < known && !first_wrong.compare_exchange_weak(known, i)) {
+      }
+      return;
+    }
+  };
+  tbb::parallel_for(tbb::blocked_range<std::size_t>(0, points.size(), kPointsPerTask), check_range);
+  if (first_wrong < points.size()) {
+    const char* error = find_error(points[first_wrong], checks);
+    if (error == nullptr) error = "was changed while it was checked";  // in a mapped file
+    return file.error(fmt::format("{}[{}] {}", name, first_index + first_wrong, error));
+  }
+  return {};
+}
+
+template <class Point>
+base::Result<std::vector<Point>> read_points(const Container& file, base::ByteView bytes,
+                                             PointChecks checks, std::string_view name,
+                                             const backend::Kernels& kernels,
+                                             std::size_t first_index) {
+  std::vector<Point> points = base::UnalignedSpan<Point>::of_bytes(bytes).copy();
+  const bool together = checks == PointChecks::subgroup && std::is_same_v<Point, G2Affine> &&
+                        points.size() >= kManyPoints;
+  ZKP_CHECK(
+      check_points<Point>(file, points, together ? PointChecks::curve : checks, name, first_index));
+  if constexpr (std::is_same_v<Point, G2Affine>) {
+    if (together && !are_in_subgroup(points, kernels)) {
+      // Finds the first invalid point, for the error message.
+      ZKP_CHECK(check_points<Point>(file, points, checks, name, first_index));
+    }
+  }
+  return points;
+}
+
+template base::Result<G1Affine> take_point(const Container&, base::ByteView&, PointChecks,
+                                           std::string_view);
+template base::Result<G2Affine> take_point(const Container&, base::ByteView&, PointChecks,
+                                           std::string_view);
+template base::Status check_points(const Container&, base::UnalignedSpan<G1Affine>, PointChecks,
+                                   std::string_view, std::size_t);
+template base::Status check_points(const Container&, base::UnalignedSpan<G2Affine>, PointChecks,
+                                   std::string_view, std::size_t);
+template base::Result<std::vector<G1Affine>> read_points(const Container&, base::ByteView,
+                                                         PointChecks, std::string_view,
+                                                         const backend::Kernels&, std::size_t);
+template base::Result<std::vector<G2Affine>> read_points(const Container&, base::ByteView,
+                                                         PointChecks, std::string_view,
+                                                         const backend::Kernels&, std::size_t);
+
+}  // namespace zkp::prover::formats

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "base/unaligned_span.h"
+#include "prover/backend/kernels.h"
+#include "prover/curve/point.h"
+#include "prover/formats/container.h"
+
+// Curve points as .zkey and .ptau files store them: affine coordinates in Montgomery form,
+// little-endian, all zeros for infinity. AffinePoint has the same layout in memory, so reading is
+// copying and checking. Implemented for G1Affine and G2Affine.
+namespace zkp::prover::formats {
+
+using curve::G1Affine;
+using curve::G2Affine;
+
+// How much to check of the points of a file.
+// Use `none` only for a file whose digest has been verified.
+enum class PointChecks { none, curve, subgroup };
+
+template <class Point>
+inline constexpr std::size_t kPointBytes = sizeof(Point);
+static_assert(kPointBytes<G1Affine> == 64 && kPointBytes<G2Affine> == 128);
+
+// Reads the first point of `bytes` and advances `bytes` past it. `name` names the point in errors.
+// Coordinates that are not below the prime are an error for every value of `checks`.
+// REQUIRES: `bytes` has at least one point.
+template <class Point>
+base::Result<Point> take_point(const Container& file, base::ByteView& bytes, PointChecks checks,
+                               std::string_view name);
+
+// Checks each point of a section, or of a part of it that starts at index `first_index`. Uses the
+// threads of the calling tbb arena. Errors name the first invalid point.
+template <class Point>
+base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
+                          PointChecks checks, std::string_view name, std::size_t first_index = 0);
+
+// Copies and checks points in the same way.
+// The subgroup check for many points of G2 uses random linear combinations. A point outside the
+// subgroup passes it with probability 2^-130.
+// REQUIRES: bytes.size() is a multiple of the point size.
+template <class Point>
+base::Result<std::vector<Point>> read_points(
+    const Container& file, base::ByteView bytes, PointChecks checks, std::string_view name,
+    const backend::Kernels& kernels = backend::portable_kernels(), std::size_t first_index = 0);
+
+// The bytes of points in a file.
+template <class Point>
+base::ByteView bytes_of(std::span<const Point> points) {
+  return {reinterpret_cast<const std::uint8_t*>(points.data()), points.size_bytes()};
+}
+template <class Point>
+void write_point(ContainerWriter& writer, const Point& point) {
+  writer.write(bytes_of(std::span(&point, 1)));
+}
+
+}  // namespace zkp::prover::formats

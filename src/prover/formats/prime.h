@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstring>
+
+#include "prover/field/field.h"
+#include "prover/field/prime_name.h"
+#include "prover/formats/container.h"
+
+// How the files identify a field: the size of an element in bytes (u32), then the modulus.
+namespace zkp::prover::formats {
+
+inline constexpr std::size_t kPrimeBytes = 4 + 32;
+
+// Reads a 256-bit number. REQUIRES: 32 bytes at `from`.
+inline field::Limbs load_limbs(const std::uint8_t* from) {
+  field::Limbs limbs;
+  std::memcpy(limbs.data(), from, sizeof(limbs));
+  return limbs;
+}
+
+// The bytes of a 256-bit number in a file.
+inline base::ByteView bytes_of(const field::Limbs& limbs) {
+  return {reinterpret_cast<const std::uint8_t*>(limbs.data()), sizeof(limbs)};
+}
+
+// Checks the field with which `bytes` begin.
+template <class Field>
+base::Status check_prime(const Container& file, base::ByteView bytes) {
+  constexpr std::size_t kMostBytes = 128;  // of any prime in use
+  const std::size_t size = bytes.size() < 4 ? 0 : base::load_le<std::uint32_t>(bytes.data());
+  if (size > kMostBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
+  if (size == Field::kBytes && load_limbs(&bytes[4]) == Field::kModulus) return {};
+  return file.error("only the curve BN254 (bn128) is supported, but this file has " +
+                    field::describe_prime(bytes.subspan(4, size)));
+}
+
+// A section that begins with its field. That is checked first, because the size depends on it.
+template <class Field>
+base::Result<base::ByteView> header_section(const Container& file, std::uint32_t id,
+                                            std::uint64_t size_bytes) {
+  ZKP_TRY(const base::ByteView bytes, file.section(id));
+  ZKP_CHECK(check_prime<Field>(file, bytes));
+  return file.section(id, size_bytes);
+}
+
+template <class Field>
+void write_prime(ContainerWriter& writer) {
+  writer.write_u32(Field::kBytes);
+  writer.write(bytes_of(Field::kModulus));
+}
+
+}  // namespace zkp::prover::formats

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "prover/formats/container.h"
+
+// The sections of a .ptau v1, for a ceremony of n = 2^power:
+//   2   tau^i G1, i < 2n - 1        3   tau^i G2, i < n
+//   4   alpha tau^i G1, i < n       5   beta tau^i G1, i < n       6   beta G2
+//   7   contributions: count u32 and that many records
+// After `snarkjs powersoftau prepare phase2`:
+//   12  L_i(tau) G1                 13  L_i(tau) G2
+//   14  L_i(tau) alpha G1           15  L_i(tau) beta G1
+// Sections 12 to 15 contain the Lagrange bases for domains of 1, 2, 4, ..., n points, one after the
+// other. Section 12 also has the one for 2n points.
+namespace zkp::prover::formats {
+
+// The sections of a .ptau. parse() checks that they have the sizes that the header implies, and
+// allocates nothing else. Holds views into the file's bytes.
+struct PtauLayout {
+  // For key generation: reads only the sections that this needs. invalid_argument if the file is
+  // not prepared for phase 2, or too small for a domain of 2^domain_log points.
+  static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log);
+  // For verification: reads all sections. Those of phase 2 are empty if the file is not prepared.
+  static base::Result<PtauLayout> parse_whole(base::ByteView bytes);
+
+  [[nodiscard]] bool is_prepared() const { return !lagrange_tau_g1.empty(); }
+
+  Container file;
+  std::uint32_t power = 0;
+  std::uint32_t ceremony_power = 0;  // larger than `power` if the file was truncated
+  base::ByteView tau_g1, tau_g2, alpha_tau_g1, beta_tau_g1, beta_g2, contributions;
+  base::ByteView lagrange_tau_g1, lagrange_tau_g2, lagrange_alpha_tau_g1, lagrange_beta_tau_g1;
+
+ private:
+  explicit PtauLayout(Container container) : file(std::move(container)) {}
+  base::Status parse_header();
+  base::Status find_powers();
+  base::Status find_lagrange_bases();
+};
+
+}  // namespace zkp::prover::formats

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "base/bytes.h"
+#include "base/result.h"
+#include "prover/circuit/constraint_system.h"
+
+namespace zkp::prover::formats {
+
+// .r1cs v1
+base::Result<circuit::ConstraintSystem> read_r1cs(base::ByteView file);
+base::Bytes write_r1cs(const circuit::ConstraintSystem& system);
+
+}  // namespace zkp::prover::formats

@@ -1,0 +1,77 @@
+#pragma once
+
+#include "prover/field/field.h"
+#include "prover/formats/container.h"
+#include "prover/formats/prime.h"
+
+// The sections of an .r1cs v1, the numbers in its header, and an iterator over its constraints.
+namespace zkp::prover::formats {
+
+namespace r1cs_section {
+inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCustomGateUses = 5;
+}  // namespace r1cs_section
+
+inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
+inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Limbs);  // wire, coefficient
+inline constexpr std::size_t kLeastConstraintBytes = 3 * 4;              // three rows without terms
+
+// The sections of an .r1cs. parse() allocates nothing that depends on the file's numbers. Holds
+// views into the file's bytes.
+struct R1csLayout {
+  static base::Result<R1csLayout> parse(base::ByteView bytes);
+
+  Container file;
+  std::uint32_t wire_count = 0, public_output_count = 0, public_input_count = 0,
+                private_input_count = 0, constraint_count = 0;
+  std::uint64_t label_count = 0;
+  base::ByteView constraints, labels;
+
+  [[nodiscard]] std::uint32_t public_count() const {
+    return public_output_count + public_input_count;
+  }
+
+ private:
+  explicit R1csLayout(Container container) : file(std::move(container)) {}
+  base::Status refuse_custom_gates() const;
+  base::Status parse_header();
+  base::Status find_sections();
+};
+
+struct R1csTerm {
+  std::uint32_t wire;        // below the number of wires
+  field::Limbs coefficient;  // standard form, below r
+};
+
+// Iterates over the rows of section 2. Each constraint has three: A, B and C.
+class R1csRows {
+ public:
+  // REQUIRES: `layout` outlives this object.
+  explicit R1csRows(const R1csLayout& layout) : layout_(layout), rest_(layout.constraints) {}
+
+  // Calls `use` with each term of the next row. REQUIRES: there is another row.
+  template <class Use>
+  base::Status next(const Use& use) {
+    ZKP_TRY(const std::uint32_t count, begin_row());
+    for (std::uint32_t i = 0; i < count; ++i) {
+      ZKP_TRY(const R1csTerm term, take_term());
+      use(term);
+    }
+    ++rows_;
+    return {};
+  }
+  // Call after the last row. Returns an error if bytes are left in the section.
+  [[nodiscard]] base::Status finish() const;
+
+  // The unread part of the section.
+  [[nodiscard]] base::ByteView rest() const { return rest_; }
+
+ private:
+  base::Result<std::uint32_t> begin_row();
+  base::Result<R1csTerm> take_term();
+
+  const R1csLayout& layout_;
+  base::ByteView rest_;
+  std::uint64_t rows_ = 0;
+};
+
+}  // namespace zkp::prover::formats

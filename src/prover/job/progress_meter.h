@@ -1,0 +1,29 @@
+#pragma once
+
+#include <mutex>
+
+#include "prover/job/job.h"
+
+namespace zkp::prover {
+
+// Sums up the progress of several threads, and reports it to the listener. Thread-safe.
+class ProgressMeter {
+ public:
+  // `total` is the whole work, in the unit of add(). REQUIRES: total > 0.
+  ProgressMeter(const Progress& progress, double total) : progress_(progress), total_(total) {}
+
+  void add(double work, const char* stage) {
+    if (!progress_) return;
+    const std::scoped_lock lock(mutex_);
+    done_ += work;
+    progress_(done_ < total_ ? done_ / total_ : 1.0, stage);
+  }
+
+ private:
+  const Progress& progress_;
+  const double total_;
+  std::mutex mutex_;
+  double done_ = 0;
+};
+
+}  // namespace zkp::prover

@@ -1,0 +1,41 @@
+#include "prover/proving/background_thread.h"
+
+#include <sys/resource.h>
+
+#include "base/log/log.h"
+
+namespace zkp::prover {
+
+BackgroundThread::BackgroundThread()
+    : thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+BackgroundThread::~BackgroundThread() {
+  thread_.request_stop();
+  thread_.join();
+}
+
+void BackgroundThread::add(Job job) {
+  const std::lock_guard lock(mutex_);
+  jobs_.push(std::move(job));
+  changed_.notify_one();
+}
+
+void BackgroundThread::run(const std::stop_token& stop) {
+  // Not SCHED_IDLE: on a busy machine, the thread would delay the end of a killed process, and so its
+  // successor would find the process's addresses in use.
+  constexpr int kLowest = 19;
+  constexpr id_t kThisThread = 0;
+  if (::setpriority(PRIO_PROCESS, kThisThread, kLowest) != 0) {
+    base::log_warning("The background thread runs with normal priority");
+  }
+  std::unique_lock lock(mutex_);
+  while (changed_.wait(lock, stop, [this] { return !jobs_.empty(); })) {
+    const Job job = std::move(jobs_.front());
+    jobs_.pop();
+    lock.unlock();
+    job(stop);
+    lock.lock();
+  }
+}
+
+}  // namespace zkp::prover

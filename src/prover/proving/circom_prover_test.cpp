@@ -1,0 +1,167 @@
+#include "prover/proving/circom_prover.h"
+
+#include <chrono>
+#include <map>
+
+#include <gtest/gtest.h>
+
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/formats/points.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/wtns.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/verify.h"
+#include "prover/witness/circom/test_module.h"
+
+namespace zkp::prover {
+namespace {
+
+using base::ErrorCode;
+using statement::InputKind;
+using statement::Statement;
+using witness::TestModule;
+
+class Groth16ProverTest : public testing::Test {
+ protected:
+  Groth16ProverTest() {
+    const NewKey made = prover_.make_key({"addition", {}}, {}).value();
+    zkey_ = made.key;
+    files_[FileKind::key] = prover_.load(FileKind::key, base::mapped_file(made.key)).value();
+  }
+
+  base::Result<statement::Proof> prove(const Statement& statement, base::ByteView inputs) {
+    return prover_.prove(
+        {statement, [&] { return base::Result(base::SecretBytes::copy_of(inputs)); }},
+        [&](FileKind kind, const std::stop_token&) -> base::Result<LoadedFileRef> {
+          const auto found = files_.find(kind);
+          if (found != files_.end()) return found->second;
+          return base::Error{ErrorCode::not_found, "no such file"};
+        },
+        {.progress = [&](Stage stage, double) {
+          if (stages_.empty() || stages_.back() != stage) stages_.push_back(stage);
+        }});
+  }
+  base::Result<statement::Proof> prove(const Statement& statement, const char* inputs) {
+    return prove(statement, base::as_bytes(inputs));
+  }
+
+  base::SystemRandom random_;
+  CircomProver prover_{{.kernels = backend::portable_kernels(), .random = random_}};
+  base::Bytes zkey_;
+  std::map<FileKind, LoadedFileRef> files_;
+  std::vector<Stage> stages_;
+};
+
+TEST_F(Groth16ProverTest, ProvesFromSignalsAndFromAWitness) {
+  const auto key = groth16::read_zkey_verifying_key(zkey_).value();
+  const auto expect_valid = [&](const base::Result<statement::Proof>& made) {
+    ASSERT_TRUE(made.ok()) << made.error().message;
+    const auto proof = groth16::read_proof_json(made->proof_json).value();
+    const auto signals = groth16::read_public_json(made->public_signals_json).value();
+    EXPECT_TRUE(groth16::verify(key, signals, proof).valid);
+  };
+  expect_valid(prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3", "b": "4"}})"));
+  EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::witness, Stage::proof}));
+
+  const auto witness = circuit::solve({"addition", {}}, {.private_inputs = {"3", "4"}}).value();
+  expect_valid(prove({"addition", InputKind::witness}, formats::write_wtns(witness).reveal()));
+}
+
+TEST_F(Groth16ProverTest, TellsWrongInputsFromFalseStatements) {
+  EXPECT_EQ(prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3"}})").error().code,
+            ErrorCode::invalid_argument);
+  EXPECT_EQ(
+      prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3", "b": "4", "sum": "8"}})")
+          .error()
+          .code,
+      ErrorCode::failed_precondition);
+  auto witness = circuit::solve({"addition", {}}, {.private_inputs = {"3", "4"}}).value();
+  witness.reveal_mutable()[1] = {9, 0, 0, 0};
+  const auto refused =
+      prove({"addition", InputKind::witness}, formats::write_wtns(witness).reveal());
+  EXPECT_EQ(refused.error().message, "the witness does not satisfy the circuit");
+}
+
+// Its witness would take 1 GiB.
+TEST_F(Groth16ProverTest, AProgramOfAnotherCircuitIsNotRun) {
+  TestModule module;
+  module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x10};  // 2^25
+  files_[FileKind::program] =
+      prover_.load(FileKind::program, base::mapped_file(module.assemble())).value();
+  const auto refused = prove({"default:vote@1", InputKind::signals}, "{}");
+  ASSERT_FALSE(refused.ok());
+  EXPECT_EQ(refused.error().code, ErrorCode::internal);
+  EXPECT_EQ(refused.error().message,
+            "the witness program is of another circuit: it has 33554432 wires, the key has 4");
+  EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::program, Stage::witness}));
+}
+
+// The first proof lets the background thread unroll the program, a later one lets it save the result.
+TEST_F(Groth16ProverTest, KeepsUnrolledProgramsForTheNextStart) {
+  const base::TemporaryFolder folder;
+  const auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
+  const auto key =
+      groth16::setup(system, {.kernels = backend::portable_kernels(), .random = random_}).value();
+  const base::Bytes wasm = witness::test_file("weigh.wasm");
+  const auto until = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  for (const bool restarted : {false, true}) {
+    const CircomProver prover({.kernels = backend::portable_kernels(),
+                               .random = random_,
+                               .programs_folder = folder.path()});
+    const std::map<FileKind, LoadedFileRef> files = {
+        {FileKind::key,
+         prover.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value()},
+        {FileKind::program, prover.load(FileKind::program, base::mapped_file(wasm)).value()}};
+    const std::uint64_t loaded_bytes = files.at(FileKind::program)->memory_bytes();
+    const auto get_file = [&](FileKind kind, const std::stop_token&) {
+      return base::Result(files.at(kind));
+    };
+    do {
+      const Statement statement{"default:vote@1", InputKind::signals};
+      const auto proof =
+          prover.prove({statement,
+                        [] {
+                          return base::Result(base::SecretBytes::copy_of(
+                              base::as_bytes(R"({"a": [1, 2, 3, 4, 5, 6], "b": 7})")));
+                        }},
+                       get_file, {});
+      ASSERT_TRUE(proof.ok()) << proof.error().message;
+    } while (base::files_in(folder.path()).empty() && std::chrono::steady_clock::now() < until);
+    ASSERT_EQ(base::files_in(folder.path()).size(), 1U);
+    if (restarted) EXPECT_EQ(files.at(FileKind::program)->memory_bytes(), loaded_bytes);
+  }
+}
+
+// It is the key of the addition, but with the wire of the private input a as a second public signal.
+TEST_F(Groth16ProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
+  auto system = circuit::build({"addition", {}}).value();
+  ++system.public_input_count;
+  --system.private_input_count;
+  auto key =
+      groth16::setup(system, {.kernels = backend::portable_kernels(), .random = random_}).value();
+  key.contributions = groth16::initial_contributions(key);
+  files_[FileKind::key] =
+      prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
+  const auto refused =
+      prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3", "b": "4"}})");
+  ASSERT_FALSE(refused.ok());
+  EXPECT_EQ(refused.error().message,
+            "the key is of another circuit: it has 2 public signals, addition has 1");
+}
+
+// Others have checked the key, but a worker does not trust them with private inputs.
+TEST_F(Groth16ProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
+  auto key = groth16::read_zkey(zkey_, formats::PointChecks::none).value();
+  key.delta1 = {};
+  const auto refused = prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key)));
+  ASSERT_FALSE(refused.ok());
+  EXPECT_EQ(refused.error().message, "zkey: delta1 is the point at infinity");
+}
+
+}  // namespace
+}  // namespace zkp::prover

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <vector>
+
+#include "prover/ceremony/parameters.h"
+#include "prover/ceremony/transcript.h"
+#include "prover/curve/same_ratio.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+
+// The contributions to a key's phase 2 ceremony: section 10 of a .zkey.
+namespace zkp::prover::ceremony {
+
+using curve::G1Affine;
+using curve::G2Affine;
+using curve::Multiplication;
+using curve::same_ratio;
+
+// One contribution. It multiplied delta by a secret x, and proves knowledge of x with the points s,
+// x s, and x times a point that is derived from the transcript.
+struct KeyContribution {
+  G1Affine delta_after;
+  Multiplication<G1Affine> proof_g1;  // s, x s
+  G2Affine proof_g2;                  // x hash_to_g2(transcript)
+  TranscriptHash transcript{};        // hash of all previous contributions, s and x s
+  Parameters parameters;
+};
+
+struct KeyContributions {
+  TranscriptHash circuit_hash{};
+  std::vector<KeyContribution> list;
+};
+
+// The error for a key that must not be used: failed_precondition.
+base::Error invalid_key(std::string_view message);
+
+// Checks the curve and subgroup of each point, but not the proofs of knowledge.
+base::Result<KeyContributions> read_key_contributions(const groth16::ZkeyLayout& layout);
+void append_key_contribution(base::Bytes& out, const KeyContribution& contribution);
+
+// Computes the transcript hashes along a chain of contributions.
+class KeyTranscript {
+ public:
+  explicit KeyTranscript(const TranscriptHash& circuit_hash) { past_.add(circuit_hash); }
+
+  // The transcript hash of the next contribution, whose proof is `proof_g1`.
+  [[nodiscard]] TranscriptHash next(const Multiplication<G1Affine>& proof_g1) const;
+  void add(const KeyContribution& contribution);
+
+ private:
+  Transcript past_;
+};
+
+// Derives a point from a transcript hash. Nobody knows its discrete logarithm.
+inline G2Affine hash_to_g2(const TranscriptHash& hash) { return ChaCha(hash).draw_g2(); }
+
+// Contributors publish this hash, so that everybody can check that
+// their contribution is in the key.
+TranscriptHash hash_of(const KeyContribution& contribution);
+
+}  // namespace zkp::prover::ceremony

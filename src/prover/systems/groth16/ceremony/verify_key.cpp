@@ -1,0 +1,199 @@
+#include "prover/systems/groth16/ceremony/verify_key.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "prover/ceremony/combination.h"
+#include "prover/formats/points.h"
+#include "prover/formats/ptau.h"
+#include "prover/formats/ptau_layout.h"
+#include "prover/poly/roots.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+
+namespace zkp::prover::ceremony {
+namespace {
+
+using base::ByteView;
+using curve::Fr;
+using field::Limbs;
+using formats::PointChecks;
+using groth16::ZkeyLayout;
+
+constexpr double kInitialKeyShare = 0.8;  // of the total time
+
+// Makes the first key of the ceremony again, in the file format.
+base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, ByteView ptau,
+                                      const Job& options) {
+  ZKP_TRY(const std::uint32_t domain_log, groth16::domain_log_of(system));
+  ZKP_TRY(const formats::PowersOfTau powers, formats::read_ptau(ptau, domain_log));
+  Job setup = options;
+  if (options.progress) {
+    setup.progress = [&options](double fraction, const char* stage) {
+      options.progress(kInitialKeyShare * fraction, stage);
+    };
+  }
+  ZKP_TRY(groth16::ProvingKey key, groth16::setup_from_ptau(system, powers, setup));
+  ZKP_TRY(key.contributions, groth16::initial_contributions(key, ptau));
+  return groth16::write_zkey(key);
+}
+
+// Compares two lists of entries. The error names the first entry that differs.
+base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
+                        std::string_view name) {
+  if (bytes.size() == want.size() && std::memcmp(bytes.data(), want.data(), want.size()) == 0) {
+    return {};
+  }
+  const auto place = std::ranges::mismatch(bytes, want).in1 - bytes.begin();
+  return invalid_key(fmt::format("{}[{}] does not match the circuit and the powers of tau", name,
+                                 static_cast<std::size_t>(place) / entry_bytes));
+}
+
+base::Status check_header(const ZkeyLayout& key, const ZkeyLayout& initial) {
+  if (key.wire_count != initial.wire_count || key.public_count != initial.public_count ||
+      key.domain_log != initial.domain_log) {
+    return invalid_key(fmt::format(
+        "another circuit: {} wires, {} public signals and a domain of 2^{}, want {}, {} and 2^{}",
+        key.wire_count, key.public_count, key.domain_log, initial.wire_count, initial.public_count,
+        initial.domain_log));
+  }
+  constexpr std::size_t kG1 = sizeof(G1Affine), kG2 = sizeof(G2Affine);
+  struct Named {
+    const char* name;
+    std::size_t offset, size;
+  };
+  for (const Named& point : {Named{"alpha1", 0, kG1}, Named{"beta1", kG1, kG1},
+                             Named{"beta2", 2 * kG1, kG2}, Named{"gamma2", 2 * kG1 + kG2, kG2}}) {
+    if (!std::ranges::equal(key.header_points.subspan(point.offset, point.size),
+                            initial.header_points.subspan(point.offset, point.size))) {
+      return invalid_key(fmt::format("{} does not match the powers of tau", point.name));
+    }
+  }
+  return {};
+}
+
+// Checks everything that contributions do not change.
+base::Status check_unchanged(const ZkeyLayout& key, const ZkeyLayout& initial) {
+  ZKP_CHECK(check_header(key, initial));
+  ZKP_CHECK(check_same(key.ic, initial.ic, sizeof(G1Affine), "IC"));
+  ZKP_CHECK(check_same(key.coefficients, initial.coefficients, groth16::kZkeyTermBytes,
+                       "the coefficients"));
+  ZKP_CHECK(check_same(key.a, initial.a, sizeof(G1Affine), "A"));
+  ZKP_CHECK(check_same(key.b1, initial.b1, sizeof(G1Affine), "B1"));
+  ZKP_CHECK(check_same(key.b2, initial.b2, sizeof(G2Affine), "B2"));
+  if (!std::ranges::equal(key.contributions.first(sizeof(TranscriptHash)),
+                          initial.contributions.first(sizeof(TranscriptHash)))) {
+    return invalid_key("the circuit hash does not match the circuit and the powers of tau");
+  }
+  return {};
+}
+
+// Checks delta * of_key == initial.
+bool is_divided(const G1Affine& of_key, const G1Affine& initial, const G2Affine& delta2) {
+  if (of_key.is_infinity() && initial.is_infinity()) return true;
+  return same_ratio({of_key, initial}, {curve::g2_generator(), delta2});
+}
+
+base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2Affine& delta2,
+                     const Job& options) {
+  const auto msm_of = [&](const ZkeyLayout& layout,
+                          std::span<const Limbs> weights) -> base::Result<G1Affine> {
+    ZKP_TRY(const auto points,
+            formats::read_points<G1Affine>(layout.file, layout.c, PointChecks::curve, "C"));
+    return affine_msm<curve::G1Params>(points, weights, options);
+  };
+  const auto weights = random_weights(key.c.size() / sizeof(G1Affine), options.random);
+  ZKP_TRY(const G1Affine of_key, msm_of(key, weights));
+  ZKP_TRY(const G1Affine of_initial, msm_of(initial, weights));
+  if (!is_divided(of_key, of_initial, delta2)) {
+    return invalid_key(
+        "a point of C does not match the circuit and the powers of tau, divided by delta");
+  }
+  return {};
+}
+
+// The sum of w_i (tau^(n + i) - tau^i) G1 for i < n - 1: the value of w(x) (x^n - 1) at tau.
+base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
+                                     std::span<const Limbs> weights, const Job& options) {
+  const std::size_t n = weights.size() + 1;
+  ZKP_TRY(const auto powers, formats::read_points<G1Affine>(
+                                 ptau.file, ptau.tau_g1.first((2 * n - 1) * sizeof(G1Affine)),
+                                 PointChecks::curve, "section 2"));
+  std::vector<Limbs> scalars(2 * n - 1);
+  for (std::size_t i = 0; i < weights.size(); ++i) {
+    scalars[i] = (-Fr::from_standard(weights[i])).to_standard();
+    scalars[n + i] = weights[i];
+  }
+  return affine_msm<curve::G1Params>(powers, scalars, options);
+}
+
+// The values of w(x) (x^n - 1) at s, s^3, s^5, ..., where s is a root of unity of order 2n and
+// therefore x^n = -1.
+// At the even powers of s the polynomial is 0, so these values are its
+// coordinates in the basis of H.
+base::Result<std::vector<Limbs>> coset_values(std::span<const Limbs> weights, std::size_t log,
+                                              const Job& options) {
+  const Fr root = poly::root_of_order(log + 1);
+  std::vector<Fr> coefficients(weights.size() + 1);
+  Fr factor = -Fr::from_u64(2);
+  for (std::size_t i = 0; i < weights.size(); ++i) {
+    coefficients[i] = Fr::from_standard(weights[i]) * factor;
+    factor *= root;
+  }
+  return evaluate_on_domain(std::move(coefficients), options);
+}
+
+// Compares H with the powers of tau, like snarkjs. The weights ignore the part of H that depends on
+// tau^(2n - 1), because the quotient of a proof has at most n - 1 coefficients.
+base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, const G2Affine& delta2,
+                     const Job& options) {
+  const std::size_t n = key.h.size() / sizeof(G1Affine);
+  const std::vector<Limbs> weights = random_weights(n - 1, options.random);
+  ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, options));
+  ZKP_TRY(const std::vector<Limbs> values, coset_values(weights, key.domain_log, options));
+  ZKP_TRY(const auto points,
+          formats::read_points<G1Affine>(key.file, key.h, PointChecks::curve, "H"));
+  ZKP_TRY(const G1Affine of_key, affine_msm<curve::G1Params>(points, values, options));
+  if (!is_divided(of_key, initial, delta2)) {
+    return invalid_key("a point of H does not match the powers of tau, divided by delta");
+  }
+  return {};
+}
+
+base::Status check_first_delta(const ZkeyLayout& key) {
+  ByteView rest = key.header_points.last(sizeof(G1Affine) + sizeof(G2Affine));
+  ZKP_TRY(const auto g1,
+          formats::take_point<G1Affine>(key.file, rest, PointChecks::curve, "delta1"));
+  ZKP_TRY(const auto g2,
+          formats::take_point<G2Affine>(key.file, rest, PointChecks::curve, "delta2"));
+  if (g1 == curve::g1_generator() && g2 == curve::g2_generator()) return {};
+  return invalid_key(
+      "there is no contribution, but delta is not the generator: this is a development key, or "
+      "damaged");
+}
+
+}  // namespace
+
+base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system, ByteView ptau,
+                                          ByteView zkey, const Job& options, FirstKey first_key) {
+  ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
+  ZKP_TRY(KeyContributions contributions, read_key_contributions(key));
+  if (contributions.list.empty() && first_key == FirstKey::accept) {
+    ZKP_CHECK(check_first_delta(key));
+  } else {
+    ZKP_CHECK(verify_contributions(zkey, options.stop, options.progress));
+  }
+  ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, options));
+  ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
+  ZKP_CHECK(check_unchanged(key, initial));
+  ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse(ptau, key.domain_log));
+  ByteView delta2_bytes = key.header_points.last(sizeof(G2Affine));
+  ZKP_TRY(const G2Affine delta2,
+          formats::take_point<G2Affine>(key.file, delta2_bytes, PointChecks::subgroup, "delta2"));
+  ZKP_CHECK(check_c(key, initial, delta2, options));
+  if (options.progress) options.progress(kInitialKeyShare + (1 - kInitialKeyShare) / 2, "C");
+  ZKP_CHECK(check_h(key, powers, delta2, options));
+  return contributions;
+}
+
+}  // namespace zkp::prover::ceremony

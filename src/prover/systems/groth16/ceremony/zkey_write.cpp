@@ -1,0 +1,85 @@
+#include <array>
+
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+
+namespace zkp::prover::groth16 {
+namespace {
+
+using field::Fq;
+using field::Fr;
+
+template <class Point>
+std::size_t size_of(const std::vector<Point>& points) {
+  return points.size() * formats::kPointBytes<Point>;
+}
+
+void write_header(formats::ContainerWriter& writer, const ProvingKey& key) {
+  formats::write_prime<Fq>(writer);
+  formats::write_prime<Fr>(writer);
+  writer.write_u32(key.wire_count);
+  writer.write_u32(key.public_count);
+  writer.write_u32(1U << key.domain_log);
+  formats::write_point(writer, key.verifying.alpha1);
+  formats::write_point(writer, key.beta1);
+  formats::write_point(writer, key.verifying.beta2);
+  formats::write_point(writer, key.verifying.gamma2);
+  formats::write_point(writer, key.delta1);
+  formats::write_point(writer, key.verifying.delta2);
+}
+
+template <class Point>
+void write_section(formats::ContainerWriter& writer, std::uint32_t id,
+                   const std::vector<Point>& points) {
+  writer.begin_section(id, size_of(points));
+  writer.write(formats::bytes_of(std::span<const Point>(points)));
+}
+
+}  // namespace
+
+// The sections are in the order of `snarkjs zkey contribute`, so that its
+// files are reproduced exactly.
+base::Bytes write_zkey(const ProvingKey& key) {
+  const base::Bytes contributions =
+      key.contributions.empty() ? initial_contributions(key) : key.contributions;
+  const std::size_t coefficients_bytes = 4 + key.terms.size() * sizeof(KeyTerm);
+  const std::array<std::size_t, zkey_section::kCount> sizes = {4,
+                                                               kZkeyHeaderBytes,
+                                                               size_of(key.verifying.ic),
+                                                               coefficients_bytes,
+                                                               size_of(key.a),
+                                                               size_of(key.b1),
+                                                               size_of(key.b2),
+                                                               size_of(key.c),
+                                                               size_of(key.h),
+                                                               contributions.size()};
+  base::Bytes bytes(formats::ContainerWriter::file_size(sizes));
+  formats::ContainerWriter writer(bytes, formats::kZkeyFile, sizes.size());
+  writer.begin_section(zkey_section::kProtocol, 4);
+  writer.write_u32(kGroth16);
+  writer.begin_section(zkey_section::kHeader, kZkeyHeaderBytes);
+  write_header(writer, key);
+  write_section(writer, zkey_section::kIc, key.verifying.ic);
+  writer.begin_section(zkey_section::kCoefficients, coefficients_bytes);
+  writer.write_u32(static_cast<std::uint32_t>(key.terms.size()));
+  writer.write(base::UnalignedSpan<KeyTerm>(key.terms).bytes());
+  write_section(writer, zkey_section::kA, key.a);
+  write_section(writer, zkey_section::kB1, key.b1);
+  write_section(writer, zkey_section::kB2, key.b2);
+  write_section(writer, zkey_section::kC, key.c);
+  write_section(writer, zkey_section::kH, key.h);
+  writer.begin_section(zkey_section::kContributions, contributions.size());
+  writer.write(contributions);
+  return bytes;
+}
+
+std::uint64_t zkey_bytes(const KeySizes& sizes) {
+  constexpr std::size_t kG1 = formats::kPointBytes<G1Affine>, kG2 = formats::kPointBytes<G2Affine>;
+  const std::size_t wires = sizes.wire_count, publics = sizes.public_count + 1;
+  return formats::ContainerWriter::file_size(std::array<std::size_t, zkey_section::kCount>{
+      4, kZkeyHeaderBytes, publics * kG1, 4 + sizes.coefficient_count * kZkeyTermBytes, wires * kG1,
+      wires * kG1, wires * kG2, (wires - publics) * kG1, sizes.domain_size * kG1,
+      kCircuitHashBytes + 4});
+}
+
+}  // namespace zkp::prover::groth16

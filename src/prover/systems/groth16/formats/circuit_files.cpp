@@ -1,0 +1,293 @@
+#include "prover/systems/groth16/formats/circuit_files.h"
+
+#include <algorithm>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "prover/curve/msm.h"
+#include "prover/curve/same_ratio.h"
+#include "prover/formats/points.h"
+#include "prover/formats/r1cs_layout.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/setup.h"
+
+namespace zkp::prover::groth16 {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using field::Fr;
+
+constexpr std::size_t kPieceBytes = 2 << 20;  // bytes read between calls of `forget`
+constexpr std::size_t kPointsAtOnce = 16'384;
+
+// base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
+// exponentiation by one multiplication.
+class Powers {
+ public:
+  Powers(const Fr& base, std::uint64_t count) {
+    low_.push_back(Fr::one());
+    while (low_.size() < kLow) low_.push_back(low_.back() * base);
+    const Fr step = low_.back() * base;
+    high_.push_back(Fr::one());
+    while (high_.size() * kLow < count) high_.push_back(high_.back() * step);
+  }
+  [[nodiscard]] Fr operator()(std::uint64_t i) const { return low_[i % kLow] * high_[i / kLow]; }
+
+ private:
+  static constexpr std::size_t kLow = 1024;
+  std::vector<Fr> low_, high_;
+};
+
+// Compares matrices A and B without sorting their entries. With random
+// x, y and z, the fingerprint is
+//   sum over A of entry * x^row * y^wire  +  z * sum over B of entry * x^row * y^wire
+// Equal matrices have equal fingerprints. By the Schwartz-Zippel lemma, different matrices have
+// different ones, except with negligible probability.
+class Fingerprint {
+ public:
+  Fingerprint(std::uint64_t rows, std::uint64_t wires, base::Random& random)
+      : matrix_b_(Fr::random(random)),
+        rows_(Fr::random(random), rows),
+        wires_(Fr::random(random), wires) {}
+
+  [[nodiscard]] Fr weight(std::uint32_t matrix, std::uint64_t row) const {
+    return matrix == 0 ? rows_(row) : rows_(row) * matrix_b_;
+  }
+  [[nodiscard]] Fr weight(std::uint32_t wire) const { return wires_(wire); }
+
+ private:
+  Fr matrix_b_;
+  Powers rows_, wires_;
+};
+
+class Checker {
+ public:
+  Checker(const ZkeyLayout& zkey, const CircuitCheckOptions& options)
+      : zkey_(zkey), options_(options) {}
+
+  base::Status check_matrices(const formats::R1csLayout& r1cs) const {
+    const Fingerprint fingerprint(std::uint64_t{1} << zkey_.domain_log, zkey_.wire_count,
+                                  options_.random);
+    ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
+    ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
+    if (got == wanted) return {};
+    return zkey_.file.error("its matrices are not those of the constraint system");
+  }
+
+  // Returns the number of constraints, for a key whose constraint system is not known. Row
+  // (constraint count + i) of matrix A binds public signal i: it contains 1 * wire i, and matrix B
+  // is empty there. These are the last rows.
+  base::Result<std::uint32_t> count_constraints() const {
+    std::uint32_t last_row = 0;
+    ZKP_CHECK(
+        for_each_term([&](const ZkeyTerm& term) { last_row = std::max(last_row, term.row); }));
+    const std::uint32_t constraint_count = last_row - std::min(last_row, zkey_.public_count);
+    std::vector<bool> bound(std::size_t{zkey_.public_count} + 1);
+    bool has_others = false;
+    ZKP_CHECK(for_each_term([&](const ZkeyTerm& term) {
+      if (term.row < constraint_count) return;
+      const std::uint32_t signal = term.row - constraint_count;
+      const bool binds = term.matrix == 0 && term.wire == signal && !bound[signal] &&
+                         coefficient_of(term) * kOneOverR == Fr::one();
+      if (binds) {
+        bound[signal] = true;
+      } else {
+        has_others = true;
+      }
+    }));
+    if (!has_others && std::ranges::find(bound, false) == bound.end()) return constraint_count;
+    return zkey_.file.error(
+        fmt::format("the last {} rows of its matrices do not bind the {} public signals",
+                    bound.size(), zkey_.public_count));
+  }
+
+  base::Status check_all_points() const {
+    ZKP_CHECK(check(zkey_.a, "A"));
+    ZKP_CHECK(check_b());
+    ZKP_CHECK(check(zkey_.c, "C"));
+    return check(zkey_.h, "H");
+  }
+
+ private:
+  base::Status pause() const {
+    if (!options_.stop.stop_requested()) return {};
+    return Error{ErrorCode::cancelled, "the check was stopped"};
+  }
+  void forget(base::ByteView part) const {
+    if (options_.forget) options_.forget(part);
+  }
+
+  // The last rows of A bind the public signals: row constraint_count + i contains 1 * wire i.
+  base::Result<Fr> sum_of_r1cs(const formats::R1csLayout& r1cs,
+                               const Fingerprint& fingerprint) const {
+    Fr sum = Fr::zero();
+    for (std::uint32_t i = 0; i <= r1cs.public_count(); ++i) {
+      sum +=
+          fingerprint.weight(0, std::uint64_t{r1cs.constraint_count} + i) * fingerprint.weight(i);
+    }
+    formats::R1csRows rows(r1cs);
+    base::ByteView read = rows.rest();
+    for (std::uint32_t row = 0; row < r1cs.constraint_count; ++row) {
+      for (const std::uint32_t matrix : {0U, 1U}) {
+        Fr row_sum = Fr::zero();
+        ZKP_CHECK(rows.next([&](const formats::R1csTerm& term) {
+          row_sum += Fr::from_standard(term.coefficient) * fingerprint.weight(term.wire);
+        }));
+        sum += row_sum * fingerprint.weight(matrix, row);
+      }
+      ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // C
+      if (read.size() - rows.rest().size() < kPieceBytes) continue;
+      forget(read.first(read.size() - rows.rest().size()));
+      read = rows.rest();
+      ZKP_CHECK(pause());
+    }
+    forget(read);
+    ZKP_CHECK(rows.finish());
+    return sum;
+  }
+
+  base::Result<Fr> sum_of_zkey(const Fingerprint& fingerprint) const {
+    Fr sum = Fr::zero();
+    ZKP_CHECK(for_each_term([&](const ZkeyTerm& term) {
+      sum += coefficient_of(term) * fingerprint.weight(term.matrix, term.row) *
+             fingerprint.weight(term.wire);
+    }));
+    return sum * kOneOverR;
+  }
+
+  // The file stores coefficient * R^2 with R = 2^256. Read as a Montgomery form, this is the
+  // element coefficient * R, so that sums have to be divided by R.
+  static Fr coefficient_of(const ZkeyTerm& term) {
+    return Fr{formats::load_limbs(term.coefficient)};
+  }
+  static constexpr Fr kOneOverR{{1, 0, 0, 0}};
+
+  // Checks each entry of matrices A and B, and calls `visit` with it.
+  template <class Visit>
+  base::Status for_each_term(const Visit& visit) const {
+    constexpr std::uint64_t kAtOnce = kPieceBytes / kZkeyTermBytes;
+    for (std::uint64_t begin = 0; begin < zkey_.coefficient_count; begin += kAtOnce) {
+      ZKP_CHECK(pause());
+      const std::uint64_t end = std::min<std::uint64_t>(begin + kAtOnce, zkey_.coefficient_count);
+      for (std::uint64_t i = begin; i < end; ++i) {
+        const ZkeyTerm term = zkey_.term(i);
+        ZKP_CHECK(zkey_.check_term(term, i));
+        visit(term);
+      }
+      forget(zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes));
+    }
+    return {};
+  }
+
+  // Reads up to kPointsAtOnce points of a section, starting at index `begin`.
+  template <class Point>
+  base::Result<std::vector<Point>> read_piece(base::ByteView section, std::string_view name,
+                                              std::size_t begin) const {
+    ZKP_CHECK(pause());
+    const base::ByteView left = section.subspan(begin * sizeof(Point));
+    const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * sizeof(Point)));
+    auto points = formats::read_points<Point>(zkey_.file, piece, formats::PointChecks::subgroup,
+                                              name, options_.kernels, begin);
+    forget(piece);
+    return points;
+  }
+
+  base::Status check(base::ByteView section, std::string_view name) const {
+    for (std::size_t begin = 0; begin * sizeof(G1Affine) < section.size(); begin += kPointsAtOnce) {
+      ZKP_CHECK(read_piece<G1Affine>(section, name, begin));
+    }
+    return {};
+  }
+
+  // Computes the MSMs of B1 and B2 with the same random weights. The results must be the same
+  // multiple of the two generators.
+  base::Status check_b() const {
+    curve::G1 sum1 = curve::G1::infinity();
+    curve::G2 sum2 = curve::G2::infinity();
+    for (std::size_t begin = 0; begin < zkey_.wire_count; begin += kPointsAtOnce) {
+      ZKP_TRY(const auto b1, read_piece<G1Affine>(zkey_.b1, "B1", begin));
+      ZKP_TRY(const auto b2, read_piece<G2Affine>(zkey_.b2, "B2", begin));
+      const std::vector<field::Limbs> weights = random_weights(b1.size());
+      const curve::MsmOptions msm{.stop = options_.stop};
+      ZKP_TRY(const curve::G1 more1, curve::msm(b1, weights, options_.kernels, msm));
+      ZKP_TRY(const curve::G2 more2, curve::msm(b2, weights, options_.kernels, msm));
+      sum1 = sum1 + more1;
+      sum2 = sum2 + more2;
+    }
+    const G1Affine g1 = sum1.to_affine();
+    const G2Affine g2 = sum2.to_affine();
+    if (g1.is_infinity() && g2.is_infinity()) return {};
+    if (curve::same_ratio({curve::g1_generator(), g1}, {curve::g2_generator(), g2})) return {};
+    return zkey_.file.error("B1 and B2 are different multiples of the generators");
+  }
+
+  // 64-bit weights are enough, because nobody can try several keys against the same weights.
+  [[nodiscard]] std::vector<field::Limbs> random_weights(std::size_t count) const {
+    std::vector<std::uint64_t> numbers(count);
+    options_.random.fill({reinterpret_cast<std::uint8_t*>(numbers.data()), count * 8});
+    std::vector<field::Limbs> weights;
+    weights.reserve(count);
+    for (const std::uint64_t number : numbers) weights.push_back({number, 0, 0, 0});
+    return weights;
+  }
+
+  const ZkeyLayout& zkey_;
+  const CircuitCheckOptions& options_;
+};
+
+base::Status check_domain(const ZkeyLayout& zkey, std::uint32_t constraint_count) {
+  ZKP_TRY(const std::uint32_t domain_log, domain_log_of(constraint_count, zkey.public_count));
+  if (zkey.domain_log == domain_log) return {};
+  return zkey.file.error(fmt::format("has a domain of 2^{}, want 2^{} for {} constraints",
+                                     zkey.domain_log, domain_log, constraint_count));
+}
+
+base::Status check_sizes(const formats::R1csLayout& r1cs, const ZkeyLayout& zkey) {
+  const auto differs = [&](const char* what, std::uint64_t got, std::uint64_t wanted) -> Error {
+    return zkey.file.error(
+        fmt::format("has {} {}, the constraint system has {}", got, what, wanted));
+  };
+  if (zkey.wire_count != r1cs.wire_count) {
+    return differs("wires", zkey.wire_count, r1cs.wire_count);
+  }
+  if (zkey.public_count != r1cs.public_count()) {
+    return differs("public signals", zkey.public_count, r1cs.public_count());
+  }
+  return check_domain(zkey, r1cs.constraint_count);
+}
+
+// Returns the number of constraints.
+base::Result<std::uint32_t> check_matrices(const Checker& checker, const ZkeyLayout& zkey,
+                                           const std::optional<base::ByteView>& r1cs_file) {
+  if (!r1cs_file) {
+    ZKP_TRY(const std::uint32_t constraint_count, checker.count_constraints());
+    ZKP_CHECK(check_domain(zkey, constraint_count));
+    return constraint_count;
+  }
+  ZKP_TRY(const formats::R1csLayout r1cs, formats::R1csLayout::parse(*r1cs_file));
+  ZKP_CHECK(check_sizes(r1cs, zkey));
+  ZKP_CHECK(checker.check_matrices(r1cs));
+  return r1cs.constraint_count;
+}
+
+}  // namespace
+
+base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1cs,
+                                               base::ByteView zkey_file,
+                                               const CircuitCheckOptions& options) {
+  ZKP_TRY(const ZkeyLayout zkey, ZkeyLayout::parse(zkey_file));
+  CircuitFacts facts;
+  ZKP_TRY(facts.verifying, read_zkey_verifying_key(zkey_file));
+  ZKP_TRY(facts.sizes, read_zkey_sizes(zkey_file));
+  facts.contribution_count = zkey.contribution_count();
+
+  const Checker checker(zkey, options);
+  ZKP_TRY(facts.constraint_count, check_matrices(checker, zkey, r1cs));
+  ZKP_CHECK(checker.check_all_points());
+  return facts;
+}
+
+}  // namespace zkp::prover::groth16

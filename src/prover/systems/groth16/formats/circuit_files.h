@@ -1,0 +1,50 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <stop_token>
+
+#include "base/bytes.h"
+#include "base/random.h"
+#include "prover/systems/groth16/keys.h"
+#include "prover/systems/groth16/prove.h"
+
+namespace zkp::prover::groth16 {
+
+// What is known about a circuit after its files have been checked.
+struct CircuitFacts {
+  VerifyingKey verifying;
+  KeySizes sizes;
+  std::uint32_t constraint_count = 0;
+  std::uint32_t contribution_count = 0;  // in phase 2 of the key's ceremony
+};
+
+struct CircuitCheckOptions {
+  const backend::Kernels& kernels;
+  base::Random& random;
+  std::stop_token stop = {};
+  // Called with each part of either file after it was read, so that the caller
+  // can free its memory. Optional.
+  std::function<void(base::ByteView part)> forget = {};
+};
+
+// Checks that the key is complete and belongs to the constraint system (.r1cs):
+//   - Sizes match, and all numbers are below their prime.
+//   - Each point is on its curve and in its subgroup. The points in the header meet
+//     the conditions of read_zkey().
+//   - Matrices A and B equal those of the constraint system (error probability below 2^-200).
+//   - B1 and B2 are the same multiples of the generators (error probability 2^-64).
+// Without an .r1cs, the matrices are compared with nothing. Then the check is that they have the
+// form that every key has: entries within their sizes, and last rows that bind the public signals.
+//
+// Not checked: whether the points of A, B, C and H belong to these matrices (ceremony::verify_key
+// does this), and whether proofs can be forged (check_key does this).
+// Reads each file from front to back, and the matrices a second time if there is no .r1cs. Runs on
+// the threads of the calling tbb arena. Allocates a few MiB, plus 32 bytes for every 1024 wires and
+// rows.
+// Errors: invalid_argument with the file and the reason; cancelled.
+base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1cs,
+                                               base::ByteView zkey,
+                                               const CircuitCheckOptions& options);
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,23 @@
+#include "base/assert.h"
+#include "prover/systems/groth16/formats/json.h"
+
+using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+
+// Writing a parsed value and parsing it again gives the same value.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string_view text = zkp::base::as_text({data, size});
+  if (const auto proof = groth16::read_proof_json(text)) {
+    const auto again = groth16::read_proof_json(groth16::write_proof_json(*proof));
+    ZKP_ASSERT(again.ok() && *again == *proof);
+  }
+  if (const auto signals = groth16::read_public_json(text)) {
+    const auto again = groth16::read_public_json(groth16::write_public_json(*signals));
+    ZKP_ASSERT(again.ok() && *again == *signals);
+  }
+  if (const auto key = groth16::read_verification_key_json(text)) {
+    const auto again =
+        groth16::read_verification_key_json(groth16::write_verification_key_json(*key));
+    ZKP_ASSERT(again.ok() && *again == *key);
+  }
+  return 0;
+}

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "base/bytes.h"
+#include "base/result.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/keys.h"
+#include "prover/systems/groth16/prove.h"
+
+// Reads a .zkey v1 for Groth16. Errors: see prover/formats/container.h.
+namespace zkp::prover::groth16 {
+
+// `checks` applies to sections 3 to 9. The points of the header are always checked completely.
+base::Result<ProvingKey> read_zkey(base::ByteView file, formats::PointChecks checks);
+// The same for the prover, which uses the lists in the file. REQUIRES: `file` outlives the result.
+base::Result<ProvingKeyView> view_zkey(base::ByteView file, formats::PointChecks checks);
+base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView file);
+base::Result<KeySizes> read_zkey_sizes(base::ByteView file);
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,28 @@
+#include "base/assert.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
+
+using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+
+// The three readers accept the same files. Writing a parsed key and parsing
+// it again gives the same bytes.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const zkp::base::ByteView file(data, size);
+  const auto sizes = groth16::read_zkey_sizes(file);
+  const auto verifying = groth16::read_zkey_verifying_key(file);
+  const auto key = groth16::read_zkey(file, formats::PointChecks::none);
+  (void)groth16::read_zkey(file, formats::PointChecks::curve);
+  if (verifying) ZKP_ASSERT(sizes.ok());
+  if (!key) return 0;
+  ZKP_ASSERT(sizes.ok() && sizes->wire_count == key->wire_count &&
+             sizes->domain_size == key->domain_size());
+  if (verifying) ZKP_ASSERT(*verifying == key->verifying);
+  const zkp::base::Bytes written = groth16::write_zkey(*key);
+  const auto again = groth16::read_zkey(written, formats::PointChecks::none);
+  ZKP_ASSERT(again.ok());
+  ZKP_ASSERT(groth16::write_zkey(*again) == written);
+  ZKP_ASSERT(again->a == key->a && again->b2 == key->b2 && again->h == key->h &&
+             again->terms == key->terms);
+  return 0;
+}

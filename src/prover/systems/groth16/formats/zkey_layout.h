@@ -1,0 +1,58 @@
+#pragma once
+
+#include "prover/formats/container.h"
+#include "prover/formats/points.h"
+#include "prover/formats/prime.h"
+#include "prover/systems/groth16/keys.h"
+
+// The sections of a .zkey v1 for Groth16, and the numbers in its header.
+namespace zkp::prover::groth16 {
+
+namespace zkey_section {
+inline constexpr std::uint32_t kProtocol = 1, kHeader = 2, kIc = 3, kCoefficients = 4, kA = 5,
+                               kB1 = 6, kB2 = 7, kC = 8, kH = 9, kContributions = 10;
+inline constexpr std::uint32_t kCount = 10;
+}  // namespace zkey_section
+
+inline constexpr std::uint32_t kGroth16 = 1;  // protocol id in section 1
+inline constexpr std::size_t kZkeyNumbersBytes = 2 * formats::kPrimeBytes + 3 * 4;
+inline constexpr std::size_t kZkeyHeaderBytes =
+    kZkeyNumbersBytes + 3 * formats::kPointBytes<G1Affine> + 3 * formats::kPointBytes<G2Affine>;
+inline constexpr std::size_t kCircuitHashBytes = 64;  // BLAKE2b-512; section 10 begins with it
+// matrix (0 is A, 1 is B) u32, row u32, wire u32, coefficient
+inline constexpr std::size_t kZkeyTermBytes = 3 * 4 + 32;
+// The prover evaluates on a coset, which needs a root of unity of twice the domain size. Fr has
+// them up to order 2^28.
+inline constexpr std::uint32_t kMostDomainLog = 27;
+
+// An entry of section 4. `coefficient` points into the file.
+struct ZkeyTerm {
+  std::uint32_t matrix, row, wire;
+  const std::uint8_t* coefficient;
+};
+
+// The sections of a .zkey. parse() checks that they have the sizes that the header implies, and
+// allocates nothing else. Holds views into the file's bytes.
+struct ZkeyLayout {
+  static base::Result<ZkeyLayout> parse(base::ByteView bytes);
+
+  formats::Container file;
+  std::uint32_t wire_count = 0, public_count = 0, domain_log = 0, coefficient_count = 0;
+  base::ByteView header_points;  // alpha1, beta1, beta2, gamma2, delta1, delta2
+  base::ByteView ic, coefficients, a, b1, b2, c, h;
+  base::ByteView contributions;  // circuit hash (64 bytes), count u32, records
+
+  // REQUIRES: index < coefficient_count.
+  [[nodiscard]] ZkeyTerm term(std::size_t index) const;
+  // Checks that the entry lies within its matrix, and that its coefficient is below the prime.
+  [[nodiscard]] base::Status check_term(const ZkeyTerm& term, std::size_t index) const;
+  [[nodiscard]] std::uint32_t contribution_count() const;
+
+ private:
+  explicit ZkeyLayout(formats::Container container) : file(std::move(container)) {}
+  base::Status parse_header();
+  base::Status find_sections();
+  base::Status check_contributions() const;
+};
+
+}  // namespace zkp::prover::groth16

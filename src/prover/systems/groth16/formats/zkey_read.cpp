@@ -1,0 +1,140 @@
+#include <fmt/format.h>
+#include <tbb/parallel_sort.h>
+
+#include "prover/curve/same_ratio.h"
+#include "prover/formats/points.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+
+namespace zkp::prover::groth16 {
+namespace {
+
+using base::UnalignedSpan;
+
+// The points in the header. They are always checked, because the zero-knowledge property depends on
+// them: the prover adds random multiples of delta1 to A and of delta2 to B, which makes A and B
+// uniformly random. C is then determined by A, B and the public signals, because the prover
+// verifies its own proof.
+struct HeaderPoints {
+  G1Affine alpha1, beta1, delta1;
+  G2Affine beta2, gamma2, delta2;
+};
+
+// Reads a point and rejects infinity.
+template <class Point>
+base::Result<Point> take_finite(const formats::Container& file, base::ByteView& bytes,
+                                std::string_view name) {
+  ZKP_TRY(const Point point,
+          formats::take_point<Point>(file, bytes, formats::PointChecks::subgroup, name));
+  if (point.is_infinity()) return file.error(fmt::format("{} is the point at infinity", name));
+  return point;
+}
+
+base::Result<HeaderPoints> read_header_points(const ZkeyLayout& layout) {
+  const formats::Container& file = layout.file;
+  base::ByteView rest = layout.header_points;
+  HeaderPoints points;
+  ZKP_TRY(points.alpha1, take_finite<G1Affine>(file, rest, "alpha1"));
+  ZKP_TRY(points.beta1, take_finite<G1Affine>(file, rest, "beta1"));
+  ZKP_TRY(points.beta2, take_finite<G2Affine>(file, rest, "beta2"));
+  ZKP_TRY(points.gamma2, take_finite<G2Affine>(file, rest, "gamma2"));
+  ZKP_TRY(points.delta1, take_finite<G1Affine>(file, rest, "delta1"));
+  ZKP_TRY(points.delta2, take_finite<G2Affine>(file, rest, "delta2"));
+  return points;
+}
+
+// Checks with pairings that beta and delta have the same value in G1 and G2.
+base::Status check_multiples(const formats::Container& file, const HeaderPoints& points) {
+  const auto check = [&](std::string_view name, const G1Affine& g1,
+                         const G2Affine& g2) -> base::Status {
+    if (curve::same_ratio({curve::g1_generator(), g1}, {curve::g2_generator(), g2})) return {};
+    return file.error(fmt::format("{0}1 and {0}2 are different multiples of the generators", name));
+  };
+  ZKP_CHECK(check("beta", points.beta1, points.beta2));
+  return check("delta", points.delta1, points.delta2);
+}
+
+base::Result<VerifyingKey> read_verifying_key(const ZkeyLayout& layout, const HeaderPoints& points,
+                                              formats::PointChecks checks) {
+  VerifyingKey key = {points.alpha1, points.beta2, points.gamma2, points.delta2, {}};
+  ZKP_TRY(key.ic, formats::read_points<G1Affine>(layout.file, layout.ic, checks, "IC"));
+  return key;
+}
+
+// Sets key.terms. They are in the order of rows in files of snarkjs. Others are sorted in memory.
+base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
+  std::uint32_t last_row = 0;
+  bool is_sorted = true;
+  for (std::uint32_t i = 0; i < layout.coefficient_count; ++i) {
+    const ZkeyTerm term = layout.term(i);
+    ZKP_CHECK(layout.check_term(term, i));
+    is_sorted = is_sorted && term.row >= last_row;
+    last_row = term.row;
+  }
+  key.terms = UnalignedSpan<KeyTerm>::of_bytes(layout.coefficients);
+  if (is_sorted) return {};
+  auto sorted = std::make_shared<std::vector<KeyTerm>>(key.terms.copy());
+  tbb::parallel_sort(*sorted, [](const KeyTerm& a, const KeyTerm& b) {
+    return std::pair(a.row, a.matrix) < std::pair(b.row, b.matrix);
+  });
+  key.terms = *sorted;
+  key.sorted_terms = std::move(sorted);
+  return {};
+}
+
+}  // namespace
+
+base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointChecks checks) {
+  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
+  ZKP_TRY(const HeaderPoints points, read_header_points(layout));
+  ProvingKeyView key;
+  ZKP_TRY(key.verifying, read_verifying_key(layout, points, checks));
+  key.beta1 = points.beta1;
+  key.delta1 = points.delta1;
+  key.wire_count = layout.wire_count;
+  key.public_count = layout.public_count;
+  key.domain_log = layout.domain_log;
+  ZKP_CHECK(find_terms(layout, key));
+  const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
+                                            UnalignedSpan<Point>& list) {
+    list = UnalignedSpan<Point>::of_bytes(section);
+    return formats::check_points(layout.file, list, checks, name);
+  };
+  ZKP_CHECK(find_points(layout.a, "A", key.a));
+  ZKP_CHECK(find_points(layout.b1, "B1", key.b1));
+  ZKP_CHECK(find_points(layout.b2, "B2", key.b2));
+  ZKP_CHECK(find_points(layout.c, "C", key.c));
+  ZKP_CHECK(find_points(layout.h, "H", key.h));
+  ZKP_CHECK(check_multiples(layout.file, points));
+  return key;
+}
+
+base::Result<ProvingKey> read_zkey(base::ByteView bytes, formats::PointChecks checks) {
+  ZKP_TRY(const ProvingKeyView view, view_zkey(bytes, checks));
+  ProvingKey key;
+  static_cast<ProvingKeyHeader&>(key) = view;
+  key.terms = view.terms.copy();
+  key.a = view.a.copy();
+  key.b1 = view.b1.copy();
+  key.b2 = view.b2.copy();
+  key.c = view.c.copy();
+  key.h = view.h.copy();
+  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
+  key.contributions.assign(layout.contributions.begin(), layout.contributions.end());
+  return key;
+}
+
+base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView bytes) {
+  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
+  ZKP_TRY(const HeaderPoints points, read_header_points(layout));
+  ZKP_CHECK(check_multiples(layout.file, points));
+  return read_verifying_key(layout, points, formats::PointChecks::subgroup);
+}
+
+base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {
+  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
+  return KeySizes{layout.wire_count, layout.public_count, std::uint64_t{1} << layout.domain_log,
+                  layout.coefficient_count};
+}
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,40 @@
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <numeric>
+
+#include "prover/curve/msm.h"
+#include "prover/systems/groth16/prove.h"
+
+namespace zkp::prover::groth16 {
+
+// Each thread works on one of the five parts of a proof at a time; see Parts in prove.cpp. The peak
+// is when the largest ones coincide.
+// The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again:
+// the proof then takes longer, but does not fail.
+std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
+  // Measured with `zkp bench groth16`.
+  constexpr std::uint64_t kProgram = 15 << 20;
+  constexpr std::uint64_t kThread = 3 << 19;      // its stack, small blocks, the kernels' memory
+  constexpr std::uint64_t kWiresPerThread = 512;  // with fewer wires, some threads have no work
+  const std::uint64_t wires = sizes.wire_count;
+  const std::uint64_t domain = sizes.domain_size;
+  const std::uint64_t key = sizes.coefficient_count * sizeof(KeyTerm) +
+                            (3 * wires + domain) * sizeof(G1Affine) + wires * sizeof(G2Affine);
+  const std::uint64_t witness = wires * sizeof(field::Limbs);
+  const std::uint64_t transforms = 4 * domain * sizeof(Fr);  // a, b, c, twiddle factors
+  const std::uint64_t msm_h =
+      domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(domain);
+  const std::uint64_t msm_g1 = curve::msm_memory_bytes<curve::G1Params>(wires);
+  std::array<std::uint64_t, 5> parts = {std::max(transforms, msm_h),
+                                        curve::msm_memory_bytes<curve::G2Params>(wires), msm_g1,
+                                        msm_g1, msm_g1};
+  std::ranges::sort(parts, std::greater{});
+  const std::size_t at_once = std::min(threads, parts.size());
+  const std::uint64_t busy_threads = std::min<std::uint64_t>(threads, wires / kWiresPerThread + 1);
+  return kProgram + key + witness + busy_threads * (kThread + curve::msm_buffer_bytes(wires)) +
+         std::accumulate(parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(at_once),
+                         std::uint64_t{0});
+}
+
+}  // namespace zkp::prover::groth16

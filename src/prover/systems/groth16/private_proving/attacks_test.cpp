@@ -1,0 +1,214 @@
+// Attacks on careless clients (docs/PRIVATE_PROVING.md). Each test first has success against a client
+// that leaves out one measure, and then fails against this one. The attacker is operator 1. He guesses
+// the witness, and wins if he learns whether the guess is right. Attacks on the encryption are in
+// services/input_seal/share_attacks_test.cpp.
+#include <gtest/gtest.h>
+
+#include "base/os/system_random.h"
+#include "prover/curve/pairing.h"
+#include "prover/systems/groth16/private_proving/test_operators.h"
+#include "prover/systems/groth16/verify.h"
+
+namespace zkp::prover::private_proving {
+namespace {
+
+using base::Bytes;
+using base::ErrorCode;
+using curve::G1;
+using curve::G2;
+using groth16::code_of;
+using groth16::Instance;
+
+Fr value_at(const circuit::Witness& vector, std::size_t wire) {
+  return Fr::from_standard(vector.reveal()[wire]);
+}
+
+// Interpolates and blinds, without any check.
+Proof careless_combine(const ProvingKey& key, const AnswerBytes& answers, const Fr& u,
+                       const Fr& s) {
+  const Proof p1 = points_of(answers[0]), p2 = points_of(answers[1]), p3 = points_of(answers[2]);
+  const Fr three = Fr::from_u64(3);
+  const auto g1 = [](const curve::G1Affine& point) { return G1::from_affine(point); };
+  const auto g2 = [](const curve::G2Affine& point) { return G2::from_affine(point); };
+  const G1 a = g1(p1.a) * three + g1(p2.a) * -three + p3.a;
+  const G2 b = g2(p1.b) * three + g2(p2.b) * -three + p3.b;
+  const G1 c = g1(p1.c) * three + g1(p2.c) * -three + p3.c;
+  const G2 shifted_b = b + g2(key.verifying.delta2) * s;
+  return {(a * u.inverse()).to_affine(), (shifted_b * u).to_affine(), (c + a * s).to_affine()};
+}
+
+// The sum of all points, each times its wire's value.
+template <class Params>
+curve::JacobianPoint<Params> sum_of(const std::vector<curve::AffinePoint<Params>>& points,
+                                    const circuit::Witness& w) {
+  auto sum = curve::JacobianPoint<Params>::infinity();
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    sum = sum + curve::JacobianPoint<Params>::from_affine(points[i]) * value_at(w, i);
+  }
+  return sum;
+}
+
+class Attacks : public testing::Test {
+ protected:
+  [[nodiscard]] bool valid(const Proof& proof) const {
+    return groth16::verify(key_.verifying, attempt_.public_signals, proof).valid;
+  }
+
+  base::SystemRandom random_;
+  const Instance truth_ = six_times_seven(), wrong_guess_ = two_times_21();
+  const ProvingKey key_ = key_of(truth_.system);
+  const Attempt attempt_ = attempt_of(truth_);
+  const AnswerBytes answers_ = answers_to(key_, attempt_);
+};
+
+// The operator adds k delta to A_1 and k B to C_1, where B is that of the guess. The proof stays valid
+// exactly if the guess is right.
+TEST_F(Attacks, NoLineCheck) {
+  const auto attacked = [&](const circuit::Witness& guess) {
+    const Fr k = Fr::random(random_);
+    Proof points = points_of(answers_[0]);
+    points.a = (G1::from_affine(key_.delta1) * k + points.a).to_affine();
+    points.c = ((sum_of(key_.b1, guess) + key_.beta1) * k + points.c).to_affine();
+    return AnswerBytes{bytes_of(points), answers_[1], answers_[2]};
+  };
+  const auto careless = [&](const AnswerBytes& answers) {
+    return valid(careless_combine(key_, answers, Fr::random(random_), Fr::random(random_)));
+  };
+  EXPECT_TRUE(careless(attacked(truth_.witness)));
+  EXPECT_FALSE(careless(attacked(wrong_guess_.witness)));
+
+  EXPECT_FALSE(combine(key_, attempt_, attacked(truth_.witness)).ok());
+  EXPECT_FALSE(combine(key_, attempt_, attacked(wrong_guess_.witness)).ok());
+}
+
+// Answers as decimal text have different lengths, which encryption does not hide. The operator derives
+// the answers of the others from his guess, and compares the lengths.
+TEST_F(Attacks, MessageLengths) {
+  const auto decimal_length = [](const Bytes& answer) {
+    const auto& [a, b, c] = points_of(answer);
+    std::size_t length = 0;
+    for (const auto& x : {a.x, a.y, b.x.c0, b.x.c1, b.y.c0, b.y.c1, c.x, c.y}) {
+      length += x.to_decimal().size();
+    }
+    return length;
+  };
+  constexpr int kTasks = 40;
+  int told_apart = 0;
+  for (int task = 0; task < kTasks; ++task) {
+    const Attempt attempt = attempt_of(truth_);
+    for (const std::uint64_t x : {2U, 3U}) {
+      const Bytes real = answer_to(key_, attempt.shares[x - 1]);
+      const auto guessed = [&](const Instance& guess) {
+        return answer_to(key_, guessed_share(attempt.shares[0], guess.witness, x));
+      };
+      ASSERT_EQ(real, guessed(truth_));
+      const Bytes wrong = guessed(wrong_guess_);
+      told_apart += static_cast<int>(decimal_length(real) != decimal_length(wrong));
+      EXPECT_EQ(real.size(), wrong.size());
+    }
+  }
+  EXPECT_GT(told_apart, kTasks / 2);
+  const auto bytes_of_share = [](const Attempt& attempt) {
+    return write_share(attempt.shares[0]).size();
+  };
+  EXPECT_EQ(bytes_of_share(attempt_), bytes_of_share(attempt_of(wrong_guess_)));
+}
+
+// To save bandwidth, a careless client sends operator 1 only the seed of v_1, and takes u and s from the
+// same generator. Then u A' in the published proof is A of the witness, which the operator can compare
+// with that of his guess.
+TEST_F(Attacks, BlindingFromTheSeedOfAShare) {
+  const auto recognises = [&](const Proof& published, const Fr& u, const circuit::Witness& guess) {
+    return G1::from_affine(published.a) * u == sum_of(key_.a, guess) + key_.verifying.alpha1;
+  };
+  constexpr std::uint64_t kSeed = 12345;
+  const auto u_and_s_after_share = [&] {
+    base::SeededRandom generator(kSeed);
+    for (std::size_t i = 0; i < truth_.witness.size(); ++i) Fr::random(generator);  // v_1
+    const Fr u = Fr::random(generator);
+    return std::pair(u, Fr::random(generator));
+  };
+  const auto [u, s] = u_and_s_after_share();
+  const Proof careless = careless_combine(key_, answers_, u, s);
+  ASSERT_TRUE(valid(careless));
+  EXPECT_TRUE(recognises(careless, u_and_s_after_share().first, truth_.witness));
+  EXPECT_FALSE(recognises(careless, u_and_s_after_share().first, wrong_guess_.witness));
+
+  // All that he has of this client: his share, and rho if his guess is right.
+  const Proof proof = combine(key_, attempt_, answers_).value();
+  const Share& v_1 = attempt_.shares[0];
+  for (std::size_t wire = 0; wire < v_1.size(); ++wire) {
+    const Fr v = value_at(v_1, wire), rho = v - value_at(truth_.witness, wire);
+    EXPECT_FALSE(recognises(proof, v, truth_.witness));
+    EXPECT_FALSE(recognises(proof, rho, truth_.witness));
+  }
+}
+
+// With the same rho, the shares of two witnesses differ by as much as the witnesses.
+TEST_F(Attacks, TheSameRandomVectorTwice) {
+  const auto difference_is_visible = [&](const Attempt& first, const Attempt& second) {
+    bool visible = true;
+    for (std::size_t wire = 0; wire < truth_.witness.size(); ++wire) {
+      const Fr difference = value_at(truth_.witness, wire) - value_at(wrong_guess_.witness, wire);
+      visible = visible &&
+                value_at(first.shares[0], wire) - value_at(second.shares[0], wire) == difference;
+    }
+    return visible;
+  };
+  const auto careless = [](const Instance& instance) {
+    base::SeededRandom repeated(1);
+    return split(instance.system, instance.witness, repeated).value();
+  };
+  EXPECT_TRUE(difference_is_visible(careless(truth_), careless(wrong_guess_)));
+  EXPECT_FALSE(difference_is_visible(attempt_of(truth_), attempt_of(wrong_guess_)));
+}
+
+// Somebody who provides a part of the inputs can choose it so that the witness satisfies the circuit only
+// for some values of the others. Without a check, the client sends shares all the same. Then it sees
+// wrong answers from honest operators, and they see that it tries again.
+TEST_F(Attacks, AWitnessThatDoesNotSatisfyTheCircuit) {
+  auto false_witness = circuit::Witness::copy_of(truth_.witness.reveal());
+  false_witness.reveal_mutable()[2] = {5, 0, 0, 0};  // 5 * 7 = 42
+  circuit::ConstraintSystem unchecked = truth_.system;
+  unchecked.a = unchecked.b = unchecked.c = {};
+  const Attempt careless = split(unchecked, false_witness, random_).value();
+  EXPECT_EQ(code_of(combine(key_, careless, answers_to(key_, careless))), ErrorCode::data_loss);
+
+  const auto attempt = split(truth_.system, false_witness, random_);
+  ASSERT_EQ(code_of(attempt), ErrorCode::failed_precondition);
+  EXPECT_EQ(attempt.error().message, "the witness does not satisfy the circuit's constraints");
+}
+
+// A careless client publishes or reports a proof that is not valid. The operator has added D to A_1, so
+// 3 D to A. Then the two sides of the verifier's equation differ by e(3 D, B), where B is that of the
+// witness without blinding.
+TEST_F(Attacks, ARejectedProofLeavesTheClient) {
+  const G1 d = G1::from_affine(curve::g1_generator()) * Fr::random(random_);
+  Proof points = points_of(answers_[0]);
+  points.a = (d + points.a).to_affine();
+  const AnswerBytes attacked{bytes_of(points), answers_[1], answers_[2]};
+
+  const Proof rejected = careless_combine(key_, attacked, Fr::random(random_), Fr::random(random_));
+  ASSERT_FALSE(valid(rejected));
+  const auto recognises = [&](const circuit::Witness& guess) {
+    const groth16::VerifyingKey& vk = key_.verifying;
+    const G1 signals = G1::from_affine(vk.ic[1]) * attempt_.public_signals[0] + vk.ic[0];
+    const G2 b = sum_of(key_.b2, guess) + vk.beta2;
+    const std::array<curve::PointPair, 5> pairs{
+        {{rejected.a, rejected.b},
+         {-vk.alpha1, vk.beta2},
+         {-signals.to_affine(), vk.gamma2},
+         {-rejected.c, vk.delta2},
+         {-(d * Fr::from_u64(3)).to_affine(), b.to_affine()}}};
+    return curve::pairing_product(pairs) == curve::Fq12::one();
+  };
+  EXPECT_TRUE(recognises(truth_.witness));
+  EXPECT_FALSE(recognises(wrong_guess_.witness));
+
+  // This client has nothing to publish: the result is an error, with the same text for all checks
+  // (client_test.cpp).
+  EXPECT_EQ(code_of(combine(key_, attempt_, attacked)), ErrorCode::data_loss);
+}
+
+}  // namespace
+}  // namespace zkp::prover::private_proving

@@ -1,0 +1,130 @@
+#include "prover/systems/groth16/private_proving/client.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "base/os/system_random.h"
+#include "prover/systems/groth16/verify.h"
+
+namespace zkp::prover::private_proving {
+namespace {
+
+using base::ErrorCode;
+using base::Secret;
+using curve::G1;
+using curve::G2;
+
+// Draws from `source` in blocks. A call of SystemRandom takes microseconds, and there is one for each
+// wire.
+class RandomInBlocks final : public base::Random {
+ public:
+  explicit RandomInBlocks(base::Random& source) : source_(source) {}
+  // REQUIRES: out.size() <= kBlockBytes.
+  void fill(std::span<std::uint8_t> out) override {
+    if (out.size() > kBlockBytes - used_) {
+      source_.fill(block_.reveal_mutable());
+      used_ = 0;
+    }
+    std::ranges::copy(block_.reveal().subspan(used_, out.size()), out.begin());
+    used_ += out.size();
+  }
+
+ private:
+  static constexpr std::size_t kBlockBytes = 4096;
+
+  base::Random& source_;
+  base::SecretBytes block_{kBlockBytes};
+  std::size_t used_ = kBlockBytes;
+};
+
+// f(1), f(2) and f(3) of a polynomial f whose values are points.
+template <class Point>
+struct Values {
+  Point at_1, at_2, at_3;
+
+  // Whether the degree of f can be 1.
+  [[nodiscard]] bool on_a_line() const { return at_1 + at_3 == at_2.doubled(); }
+  // f(0) = 3 f(1) - 3 f(2) + f(3), if the degree is at most 2.
+  [[nodiscard]] Point at_0() const {
+    const Point difference = at_1 + -at_2;
+    return difference.doubled() + difference + at_3;
+  }
+};
+
+struct Answers {
+  Values<G1> a;
+  Values<G2> b;
+  Values<G1> c;
+};
+
+std::optional<Secret<Answers>> read_answers(const std::array<base::ByteView, kOperators>& bytes) {
+  std::array<Answer, kOperators> read;
+  for (std::size_t i = 0; i < kOperators; ++i) {
+    auto answer = read_answer(bytes[i]);
+    if (!answer.ok()) return std::nullopt;
+    read[i] = *std::move(answer);
+  }
+  const auto values = [&]<class Params>(curve::AffinePoint<Params> groth16::Proof::* point) {
+    const auto of = [&](std::size_t i) {
+      return curve::JacobianPoint<Params>::from_affine(read[i].reveal().*point);
+    };
+    return Values<curve::JacobianPoint<Params>>{of(0), of(1), of(2)};
+  };
+  return Secret<Answers>(
+      {values(&groth16::Proof::a), values(&groth16::Proof::b), values(&groth16::Proof::c)});
+}
+
+// (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same as
+// (A, B, C), with the distribution of an ordinary proof: the first two points are uniform and
+// independent, and determine the third (docs/PRIVATE_PROVING.md, lemma 4).
+groth16::Proof blind(const G1& a, const G2& b, const G1& c, const curve::G2Affine& delta,
+                     base::Random& random) {
+  Secret<Fr> u, s(Fr::random(random));
+  while (u.reveal().is_zero()) u.reveal_mutable() = Fr::random(random);
+  const G2 shifted_b = b + G2::from_affine(delta) * s.reveal();
+  return {(a * u.reveal().inverse()).to_affine(), (shifted_b * u.reveal()).to_affine(),
+          (c + a * s.reveal()).to_affine()};
+}
+
+}  // namespace
+
+base::Result<Attempt> split(const circuit::ConstraintSystem& system, const circuit::Witness& w,
+                            base::Random& random) {
+  if (auto satisfied = circuit::check_satisfied(system, w); !satisfied.ok()) {
+    if (satisfied.error().code != ErrorCode::failed_precondition) return satisfied.error();
+    return base::Error{ErrorCode::failed_precondition,
+                       "the witness does not satisfy the circuit's constraints"};
+  }
+  Attempt attempt;
+  for (Share& share : attempt.shares) share = Share(w.size());
+  RandomInBlocks blocks(random);
+  for (std::size_t wire = 0; wire < w.size(); ++wire) {
+    const Secret<Fr> rho(Fr::random(blocks));
+    Secret<Fr> value(Fr::from_standard(w.reveal()[wire]));
+    for (Share& share : attempt.shares) {
+      value.reveal_mutable() += rho.reveal();
+      share.reveal_mutable()[wire] = value.reveal().to_standard();
+    }
+  }
+  for (const field::Limbs& value : w.reveal().subspan(1, system.public_count())) {
+    attempt.public_signals.push_back(Fr::from_standard(value));
+  }
+  return attempt;
+}
+
+base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
+                                     std::span<const Fr> public_signals,
+                                     const std::array<base::ByteView, kOperators>& answers,
+                                     base::Random& random) {
+  const base::Error wrong{ErrorCode::data_loss, "the answers of the operators are wrong"};
+  const auto read = read_answers(answers);
+  if (!read) return wrong;
+  const auto& [a, b, c] = read->reveal();
+  if (!a.on_a_line() || !b.on_a_line()) return wrong;
+  if (a.at_0().is_infinity() || b.at_0().is_infinity()) return wrong;
+  const groth16::Proof proof = blind(a.at_0(), b.at_0(), c.at_0(), key.delta2, random);
+  if (!groth16::verify(key, public_signals, proof).valid) return wrong;
+  return proof;
+}
+
+}  // namespace zkp::prover::private_proving

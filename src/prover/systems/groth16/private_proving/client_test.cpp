@@ -1,0 +1,228 @@
+#include "prover/systems/groth16/private_proving/client.h"
+
+#include <gtest/gtest.h>
+
+#include "base/os/system_random.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/curve/testing_points.h"
+#include "prover/formats/points.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/test_files.h"
+#include "prover/formats/wtns.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/private_proving/test_operators.h"
+#include "prover/systems/groth16/synthetic.h"
+#include "prover/systems/groth16/verify.h"
+
+namespace zkp::prover::private_proving {
+namespace {
+
+using base::Bytes;
+using base::ErrorCode;
+using groth16::code_of;
+using groth16::Instance;
+
+void expect_proof(const Instance& instance, const ProvingKey& key) {
+  const Attempt attempt = attempt_of(instance);
+  EXPECT_EQ(attempt.public_signals, groth16::public_signals_of(key, instance.witness).value());
+  const auto proof = combine(key, attempt, answers_to(key, attempt));
+  ASSERT_TRUE(proof.ok());
+  EXPECT_TRUE(groth16::verify(key.verifying, attempt.public_signals, *proof).valid);
+  EXPECT_FALSE(groth16::verify(key.verifying, attempt.public_signals,
+                               {proof->a, proof->b, curve::g1_generator()})
+                   .valid);
+}
+
+TEST(PrivateProving, ProvesAnySatisfiedSystem) {
+  for (std::uint32_t seed = 1; seed <= 10; ++seed) {
+    const Instance made = groth16::random_instance(seed, 1 + seed % 40, seed % 4);
+    expect_proof(made, key_of(made.system, seed));
+  }
+}
+
+TEST(PrivateProving, ProvesALongChain) {
+  groth16::SyntheticCircuit made = groth16::synthetic_circuit(5000, 1);
+  const ProvingKey key = key_of(made.system);
+  expect_proof({std::move(made.system), std::move(made.witness)}, key);
+}
+
+TEST(PrivateProving, ProvesASystemWithoutPrivateWires) {
+  const circuit::ConstraintSystem system = groth16::without_private_wires();
+  const ProvingKey key = key_of(system);
+  expect_proof({system, groth16::witness_of(std::array{Fr::one(), Fr::one()})}, key);
+}
+
+TEST(PrivateProving, ProvesBuiltInCircuits) {
+  const std::pair<const char*, circuit::Inputs> requests[] = {
+      {"merkle_tree", {.public_inputs = {"1", "2"}, .private_inputs = {"3"}}},
+      {"addition", {.private_inputs = {"3", "4"}}}};
+  for (const auto& [type, inputs] : requests) {
+    const auto shape = circuit::shape_of(type, inputs).value();
+    const Instance made{circuit::build(shape).value(), circuit::solve(shape, inputs).value()};
+    expect_proof(made, key_of(made.system));
+  }
+}
+
+TEST(PrivateProving, ProvesWithAKeyOfSnarkjs) {
+  const Instance made{formats::read_r1cs(formats::test_file("product.r1cs")).value(),
+                      formats::read_wtns(formats::test_file("product.wtns")).value()};
+  expect_proof(
+      made, groth16::read_zkey(formats::test_file("product.zkey"), formats::PointChecks::subgroup)
+                .value());
+}
+
+TEST(Split, MakesNewSharesOnALineThroughTheWitness) {
+  const Instance made = six_times_seven();
+  const Attempt first = attempt_of(made), second = attempt_of(made);
+  for (std::size_t wire = 0; wire < made.witness.size(); ++wire) {
+    const auto v = [&](std::size_t x) {
+      return Fr::from_standard(first.shares[x - 1].reveal()[wire]);
+    };
+    const Fr w = Fr::from_standard(made.witness.reveal()[wire]);
+    EXPECT_EQ(v(1) + v(3), v(2).doubled());
+    EXPECT_EQ(v(1).doubled() - v(2), w);
+    for (std::size_t i = 0; i < kOperators; ++i) {
+      EXPECT_NE(first.shares[i].reveal()[wire], made.witness.reveal()[wire]);
+      EXPECT_NE(first.shares[i].reveal()[wire], second.shares[i].reveal()[wire]);
+    }
+  }
+}
+
+TEST(Split, RefusesWitnessesOfAnotherCircuit) {
+  const Instance made = six_times_seven();
+  base::SystemRandom random;
+  EXPECT_EQ(code_of(split(made.system, circuit::Witness(3), random)), ErrorCode::invalid_argument);
+}
+
+class Combine : public testing::Test {
+ protected:
+  // The error is the same for every wrong answer: its text must not tell which check failed.
+  void expect_wrong(const AnswerBytes& answers, const std::string& what) const {
+    const auto proof = combine(key_, attempt_, answers);
+    ASSERT_FALSE(proof.ok()) << what;
+    EXPECT_EQ(proof.error().code, ErrorCode::data_loss) << what;
+    EXPECT_EQ(proof.error().message, "the answers of the operators are wrong") << what;
+  }
+
+  const Instance instance_ = six_times_seven();
+  const ProvingKey key_ = key_of(instance_.system);
+  const Attempt attempt_ = attempt_of(instance_);
+  const AnswerBytes right_ = answers_to(key_, attempt_);
+};
+
+TEST_F(Combine, AcceptsTheRightAnswersAgainWithNewBlinding) {
+  const Proof first = combine(key_, attempt_, right_).value();
+  const Proof second = combine(key_, attempt_, right_).value();
+  EXPECT_NE(first.a, second.a);
+  EXPECT_NE(first.b, second.b);
+  EXPECT_NE(first.c, second.c);
+}
+
+TEST_F(Combine, RefusesEveryChangedByte) {
+  for (std::size_t x = 0; x < kOperators; ++x) {
+    for (std::size_t i = 0; i < kAnswerBytes; ++i) {
+      AnswerBytes answers = right_;
+      answers[x][i] ^= 1;
+      expect_wrong(answers, "byte " + std::to_string(i));
+    }
+  }
+}
+
+// Points that pass every check of a single answer.
+TEST_F(Combine, RefusesEveryOtherPoint) {
+  using curve::G1, curve::G2;
+  const auto other = [](const auto& point, const auto& generator) {
+    using Point =
+        std::conditional_t<std::is_same_v<decltype(point), const curve::G1Affine&>, G1, G2>;
+    const Point p = Point::from_affine(point);
+    return std::array{(p + generator).to_affine(), p.doubled().to_affine(), -point, generator,
+                      decltype(-point)::infinity()};
+  };
+  for (std::size_t x = 0; x < kOperators; ++x) {
+    const Proof right = points_of(right_[x]);
+    std::vector<Proof> wrong;
+    for (const auto& a : other(right.a, curve::g1_generator()))
+      wrong.push_back({a, right.b, right.c});
+    for (const auto& b : other(right.b, curve::g2_generator()))
+      wrong.push_back({right.a, b, right.c});
+    for (const auto& c : other(right.c, curve::g1_generator()))
+      wrong.push_back({right.a, right.b, c});
+    for (std::size_t i = 0; i < wrong.size(); ++i) {
+      AnswerBytes answers = right_;
+      answers[x] = bytes_of(wrong[i]);
+      expect_wrong(answers, "point " + std::to_string(i));
+    }
+  }
+}
+
+TEST_F(Combine, RefusesPointsOutsideOfG2) {
+  base::SeededRandom random(1);
+  const auto outside = curve::G2::from_affine(curve::curve_point(random));
+  AnswerBytes answers = right_;
+  for (Bytes& answer : answers) {  // the points stay on a line
+    Proof points = points_of(answer);
+    points.b = (outside + points.b).to_affine();
+    answer = bytes_of(points);
+  }
+  expect_wrong(answers, "all operators");
+  expect_wrong({answers[0], right_[1], right_[2]}, "operator 1");
+}
+
+TEST_F(Combine, RefusesInfinity) {
+  const Proof nothing{};
+  const Bytes infinity = bytes_of(nothing);
+  expect_wrong({infinity, infinity, infinity}, "all points of all answers");
+  for (auto clear :
+       {+[](Proof& points) { points.a = {}; }, +[](Proof& points) { points.b = {}; }}) {
+    AnswerBytes answers = right_;
+    for (Bytes& answer : answers) {
+      Proof points = points_of(answer);
+      clear(points);
+      answer = bytes_of(points);
+    }
+    expect_wrong(answers, "one point of all answers");
+  }
+}
+
+TEST_F(Combine, RefusesAnswersOfOtherSizes) {
+  for (const std::size_t size : {0U, 255U, 257U}) {
+    AnswerBytes answers = right_;
+    answers[1].resize(size);
+    expect_wrong(answers, std::to_string(size));
+  }
+}
+
+TEST_F(Combine, RefusesOperatorsInAnotherOrder) {
+  const auto& [first, second, third] = right_;
+  expect_wrong({second, first, third}, "1 and 2");
+  expect_wrong({first, third, second}, "2 and 3");
+  expect_wrong({second, third, first}, "all");
+  expect_wrong({first, first, third}, "1 twice");
+  // Still on a line, but in the other direction. Only the proof shows it.
+  expect_wrong({third, second, first}, "1 and 3");
+}
+
+// Of an earlier attempt for the same witness, of another witness, and of another circuit.
+TEST_F(Combine, RefusesAnswersToOtherShares) {
+  const Instance other = two_times_21();
+  Instance square = six_times_seven();
+  square.system.b = square.system.a;
+  square.witness = groth16::witness_of(
+      std::array{Fr::one(), Fr::from_u64(36), Fr::from_u64(6), Fr::from_u64(7)});
+  const ProvingKey square_key = key_of(square.system);
+  const AnswerBytes replayed = answers_to(key_, attempt_of(instance_));
+  const AnswerBytes of_other = answers_to(key_, attempt_of(other));
+  const AnswerBytes of_square = answers_to(square_key, attempt_of(square));
+  for (const AnswerBytes& wrong : {replayed, of_other, of_square}) {
+    for (std::size_t x = 0; x < kOperators; ++x) {
+      AnswerBytes one = right_, two = wrong;
+      std::swap(one[x], two[x]);
+      expect_wrong(one, "one answer");
+      expect_wrong(two, "two answers");
+    }
+  }
+  expect_wrong(of_square, "all answers");
+}
+
+}  // namespace
+}  // namespace zkp::prover::private_proving

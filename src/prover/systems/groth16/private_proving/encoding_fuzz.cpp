@@ -1,0 +1,18 @@
+#include <algorithm>
+
+#include "base/assert.h"
+#include "prover/systems/groth16/private_proving/encoding.h"
+
+using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+
+// What a reader accepts has only one form.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const zkp::base::ByteView bytes(data, size);
+  if (const auto share = private_proving::read_share(bytes)) {
+    ZKP_ASSERT(std::ranges::equal(private_proving::write_share(*share).reveal(), bytes));
+  }
+  if (const auto answer = private_proving::read_answer(bytes)) {
+    ZKP_ASSERT(std::ranges::equal(private_proving::write_answer(*answer).reveal(), bytes));
+  }
+  return 0;
+}

@@ -1,0 +1,69 @@
+#pragma once
+
+#include "base/os/system_random.h"
+#include "prover/systems/groth16/private_proving/client.h"
+#include "prover/systems/groth16/test_circuits.h"
+
+// Honest operators for tests, and the points that attacks need.
+namespace zkp::prover::private_proving {
+
+using groth16::kernels;
+using groth16::Proof;
+using groth16::ProvingKey;
+using AnswerBytes = std::array<base::Bytes, kOperators>;
+
+inline ProvingKey key_of(const circuit::ConstraintSystem& system, std::uint64_t seed = 1) {
+  base::SeededRandom random(seed);
+  return groth16::setup(system, {.kernels = kernels(), .random = random}).value();
+}
+
+inline Attempt attempt_of(const groth16::Instance& instance) {
+  base::SystemRandom random;
+  return split(instance.system, instance.witness, random).value();
+}
+
+// What an operator sends for the bytes of a share.
+inline base::Bytes answer_to(const groth16::ProvingKeyView& key, const Share& share) {
+  base::SystemRandom random;
+  const Share received = read_share(write_share(share).reveal()).value();
+  const base::SecretBytes answer = write_answer(
+      groth16::prove_share(key, received, {.kernels = kernels(), .random = random}).value());
+  return {answer.reveal().begin(), answer.reveal().end()};
+}
+
+inline AnswerBytes answers_to(const groth16::ProvingKeyView& key, const Attempt& attempt) {
+  const auto& [v_1, v_2, v_3] = attempt.shares;
+  return {answer_to(key, v_1), answer_to(key, v_2), answer_to(key, v_3)};
+}
+
+inline base::Result<Proof> combine(const ProvingKey& key, const Attempt& attempt,
+                                   const AnswerBytes& answers) {
+  base::SystemRandom random;
+  return combine(key.verifying, attempt.public_signals, {answers[0], answers[1], answers[2]},
+                 random);
+}
+
+inline Proof points_of(const base::Bytes& answer) { return read_answer(answer).value().reveal(); }
+
+inline base::Bytes bytes_of(const Proof& points) {
+  const base::SecretBytes bytes = write_answer(Answer(points));
+  return {bytes.reveal().begin(), bytes.reveal().end()};
+}
+
+// x * y = 42 has several witnesses with the same public signal. An attacker who can tell them apart
+// learns something.
+inline groth16::Instance six_times_seven() { return groth16::multiplication(6, 7); }
+inline groth16::Instance two_times_21() { return groth16::multiplication(2, 21); }
+
+// What operator 1 knows if the witness is `guess`: rho = v_1 - w, and so each v_x.
+inline Share guessed_share(const Share& v_1, const circuit::Witness& guess, std::uint64_t x) {
+  Share share(guess.size());
+  for (std::size_t wire = 0; wire < guess.size(); ++wire) {
+    const Fr w = Fr::from_standard(guess.reveal()[wire]);
+    const Fr rho = Fr::from_standard(v_1.reveal()[wire]) - w;
+    share.reveal_mutable()[wire] = (w + rho * Fr::from_u64(x)).to_standard();
+  }
+  return share;
+}
+
+}  // namespace zkp::prover::private_proving

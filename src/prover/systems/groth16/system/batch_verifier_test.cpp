@@ -1,0 +1,53 @@
+#include "prover/systems/groth16/system/batch_verifier.h"
+
+#include <chrono>
+#include <thread>
+
+#include <gtest/gtest.h>
+
+#include "base/os/system_random.h"
+#include "base/test_timeout.h"
+#include "prover/circuit/catalogue/catalogue.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/setup.h"
+
+namespace zkp::prover {
+namespace {
+
+// Callers continue until some proofs have been verified in batches. Every third caller sends public
+// signals that its proof does not prove.
+TEST(BatchVerifier, AnInvalidProofDoesNotChangeTheVerdictOfTheOthers) {
+  base::SystemRandom random;
+  const backend::Kernels& kernels = backend::portable_kernels();
+  const circuit::Shape shape{"test", {1}};
+  const auto key =
+      groth16::setup(circuit::build(shape).value(), {.kernels = kernels, .random = random}).value();
+  const auto witness = circuit::solve(shape, {.public_inputs = {"7"}}).value();
+  const auto proof = groth16::prove(key, witness, {.kernels = kernels, .random = random}).value();
+  const auto signals = groth16::public_signals_of(key, witness).value();
+  auto wrong_signals = signals;
+  wrong_signals[0] = wrong_signals[0] + field::Fr::one();
+
+  BatchVerifier::Counters counters;
+  BatchVerifier verifier(groth16::PreparedVerifyingKey(key.verifying), random, kernels, counters);
+  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
+  std::atomic<int> mistakes = 0;
+  {
+    std::vector<std::jthread> callers;
+    for (int caller = 0; caller < 6; ++caller) {
+      callers.emplace_back([&, is_wrong = caller % 3 == 0] {
+        do {
+          const auto verdict = verifier.verify(is_wrong ? wrong_signals : signals, proof);
+          if (verdict.valid == is_wrong) ++mistakes;
+        } while (counters.verified < counters.batches + 20 &&
+                 std::chrono::steady_clock::now() < until);
+      });
+    }
+  }
+  EXPECT_EQ(mistakes, 0);
+  EXPECT_EQ(counters.waiting, 0U);
+  EXPECT_GE(counters.verified, counters.batches + 20) << "hardly any were verified in batches";
+}
+
+}  // namespace
+}  // namespace zkp::prover
