@@ -182,7 +182,8 @@ zkp_module(cli/private_proving
   DEPS cli/client prover/systems/groth16/private_proving prover/systems/groth16/formats services/input_seal services/receipts
   TEST_DEPS network_http prover_systems_groth16_ceremony)
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network_http)
-zkp_module(cli/command DEPS cli/program)
+zkp_module(cli/output_files DEPS files)
+zkp_module(cli/command DEPS cli/output_files cli/program)
 
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.

@@ -32,4 +32,20 @@ const char* name_of(ErrorCode code) {
   return "internal";
 }
 
+std::vector<std::string> lines_of(const Error& error) {
+  std::vector<std::string> lines = {error.message};
+  for (const auto& [pointer, detail] : error.details) {
+    // "/zkey" and "zkey: has 3 bytes" name the same place.
+    const bool names_place = pointer.empty() || detail.starts_with(pointer.substr(1) + ":");
+    const std::string line = names_place ? detail : pointer + ": " + detail;
+    if (lines.front().find(line) != std::string::npos) continue;
+    if (line.find(lines.front()) != std::string::npos) {
+      lines.front() = line;  // says the same, and where
+    } else {
+      lines.push_back("  " + line);
+    }
+  }
+  return lines;
+}
+
 }  // namespace zkp::base

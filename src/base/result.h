@@ -49,6 +49,9 @@ struct Error {
   }
 };
 
+// The message, and those details that it does not contain.
+std::vector<std::string> lines_of(const Error& error);
+
 // Either a value or an Error. Reading the one that is absent is a bug, and fails an assertion.
 template <class T>
 class [[nodiscard]] Result {

@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "base/secret.h"
+#include "prover/verifier.h"
 #include "statement/catalogue_entry.h"
 #include "statement/expected_signals.h"
 #include "statement/input_signal.h"
@@ -27,21 +28,6 @@ namespace zkp::prover {
 using statement::CircuitId;
 using statement::InputKind;
 using statement::Shape;
-
-// Verifies proofs of one circuit. Immutable; any thread.
-class Verifier {
- public:
-  virtual ~Verifier() = default;
-
-  // Returns the proof in the form in which snarkjs writes it. Blocks for about a millisecond.
-  // Proofs that several threads verify at the same time may be verified as one batch.
-  //   invalid_argument     the texts are not a proof; pointers begin with /proof or /public_signals
-  //   failed_precondition  the proof does not verify: the reason
-  virtual base::Result<statement::Proof> verify(const statement::Proof& proof) const = 0;
-
-  // A Solidity contract that verifies the same proofs.
-  [[nodiscard]] virtual std::string solidity_contract() const = 0;
-};
 
 // A circuit's files, whole.
 struct CircuitFiles {

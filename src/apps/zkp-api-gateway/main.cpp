@@ -14,6 +14,7 @@
 #include "network/rpc/channel.h"
 #include "network/store/postgres/postgres_artifacts.h"
 #include "network/store/postgres/unconverted.h"
+#include "prover/backend/kernels.h"
 #include "prover/checking/circom_checker.h"
 #include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
@@ -177,7 +178,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates, network::certificates::Role::gateway));
   ZKP_TRY(const auto https, https_files(settings));
-  ZKP_TRY(const auto* kernels, choose_kernels());
+  ZKP_TRY(const auto* kernels, prover::backend::choose_kernels());
   base::SystemRandom random;
   base::SystemClock clock;
   ZKP_TRY(auto shared, read_shared_key(settings.inputs_key));

@@ -17,6 +17,7 @@
 #include "network/consensus/raft/raft.h"
 #include "network/rpc/coordinator_server.h"
 #include "network/store/postgres/postgres_artifacts.h"
+#include "prover/backend/kernels.h"
 #include "prover/checking/circom_checker.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
@@ -162,7 +163,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates.folder, network::certificates::Role::coordinator,
                             settings.id));
-  ZKP_TRY(const auto* kernels, choose_kernels());
+  ZKP_TRY(const auto* kernels, prover::backend::choose_kernels());
   base::SystemRandom random;
   const prover::CircomChecker proofs({.kernels = *kernels, .random = random});
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));

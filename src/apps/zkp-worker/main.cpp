@@ -14,6 +14,7 @@
 #include "cli/program/witness_settings.h"
 #include "cli/sandbox/sandbox.h"
 #include "network/rpc/channel.h"
+#include "prover/backend/kernels.h"
 #include "prover/proving/circom_prover.h"
 #include "services/worker/status_pages.h"
 #include "services/worker/worker.h"
@@ -141,7 +142,7 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates.folder, network::certificates::Role::worker,
                             settings.id));
-  ZKP_TRY(const auto* kernels, choose_kernels());
+  ZKP_TRY(const auto* kernels, prover::backend::choose_kernels());
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));

@@ -3,25 +3,15 @@
 #include <string>
 
 #include "base/result.h"
-#include "cli/command/output_files.h"
 #include "cli/output/progress_line.h"
+#include "cli/output_files/output_files.h"
+#include "files/about_file.h"
 #include "files/user_file.h"
 
 namespace zkp::apps {
 
+using files::about_file;
 using files::Kind;
 using files::UserFile;
 
-// Puts the path before the message, unless the message already contains it. "zkey: has 3 bytes" about vote.zkey
-// becomes "vote.zkey: has 3 bytes".
-base::Error about_file(const std::string& path, base::Error error);
-
 }  // namespace zkp::apps
-
-// ZKP_TRY for a result that depends on a file. Errors name the file.
-#define ZKP_TRY_FILE(declaration, path, expression) \
-  ZKP_TRY_FILE_INNER(ZKP_CONCAT(zkp_result_, __LINE__), declaration, path, expression)
-#define ZKP_TRY_FILE_INNER(result, declaration, path, expression)                    \
-  auto result = (expression);                                                        \
-  if (!result.ok()) return ::zkp::apps::about_file(path, std::move(result).error()); \
-  declaration = std::move(result).value()

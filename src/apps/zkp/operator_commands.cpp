@@ -7,8 +7,8 @@
 #include "base/os/folder.h"
 #include "base/os/secret_file.h"
 #include "cli/certificates/key_file.h"
-#include "cli/command/output_files.h"
 #include "cli/output/table.h"
+#include "cli/output_files/output_files.h"
 #include "cli/private_proving/canary.h"
 #include "network/certificates/authority.h"
 

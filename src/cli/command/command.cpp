@@ -9,6 +9,7 @@
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/version.h"
+#include "prover/backend/kernels.h"
 
 namespace zkp::apps {
 
@@ -67,7 +68,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   }
 
   std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
-  const auto kernels = choose_kernels();
+  const auto kernels = prover::backend::choose_kernels();
   if (!kernels.ok()) return report_error("zkp", kernels.error());
   base::SystemRandom random;
   const SignalStop signals;

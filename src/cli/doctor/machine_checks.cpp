@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/program/machine.h"
+#include "prover/backend/kernels.h"
 
 namespace zkp::apps {
 namespace {
@@ -10,7 +11,7 @@ namespace {
 using Level = Finding::Level;
 
 Finding check_cpu() {
-  const auto kernels = choose_kernels();
+  const auto kernels = prover::backend::choose_kernels();
   if (!kernels.ok()) {
     return {"CPU", Level::error, kernels.error().message, "Unset ZKP_KERNELS, or correct it"};
   }

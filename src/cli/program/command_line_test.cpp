@@ -76,7 +76,7 @@ TEST_F(CommandLineTest, ShowsTheCommandsIfNoneIsGiven) {
 
 TEST(ErrorReport, SaysEverythingOnce) {
   const auto lines = [](const std::string& message, std::vector<base::ErrorDetail> details) {
-    return lines_of({base::ErrorCode::invalid_argument, message, std::move(details)});
+    return base::lines_of({base::ErrorCode::invalid_argument, message, std::move(details)});
   };
   EXPECT_THAT(lines("zkey: 3 bytes", {{"/zkey", "zkey: 3 bytes"}}), ElementsAre("zkey: 3 bytes"));
   EXPECT_THAT(lines("3 bytes", {{"/zkey", "3 bytes"}}), ElementsAre("/zkey: 3 bytes"));

@@ -11,7 +11,4 @@ namespace zkp::apps {
 unsigned core_count();
 std::uint64_t usable_memory_bytes();
 
-// Selects the fastest kernels that this CPU supports, or those that ZKP_KERNELS names.
-base::Result<const prover::backend::Kernels*> choose_kernels();
-
 }  // namespace zkp::apps

@@ -96,24 +96,8 @@ void add_core_dumps_switch(CLI::App& app, bool& core_dumps) {
              "Allow core dumps and debuggers. They expose private inputs and keys");
 }
 
-std::vector<std::string> lines_of(const base::Error& error) {
-  std::vector<std::string> lines = {error.message};
-  for (const auto& [pointer, detail] : error.details) {
-    // "/zkey" and "zkey: has 3 bytes" name the same place.
-    const bool names_place = pointer.empty() || detail.starts_with(pointer.substr(1) + ":");
-    const std::string line = names_place ? detail : pointer + ": " + detail;
-    if (lines.front().find(line) != std::string::npos) continue;
-    if (line.find(lines.front()) != std::string::npos) {
-      lines.front() = line;  // says the same, and where
-    } else {
-      lines.push_back("  " + line);
-    }
-  }
-  return lines;
-}
-
 int report_error(const std::string& program, const base::Error& error) {
-  std::vector<std::string> lines = lines_of(error);
+  std::vector<std::string> lines = base::lines_of(error);
   for (std::string& line : lines) line = printable(line);  // a server may have written it
   fmt::print(stderr, "{}: {}\n", program, fmt::join(lines, "\n"));
   return kFailed;

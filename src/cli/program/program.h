@@ -50,8 +50,6 @@ void return_freed_memory(int kept_bytes = 128 << 10);
 void begin_service(bool core_dumps);
 void add_core_dumps_switch(CLI::App& app, bool& core_dumps);
 
-// The message, and those details that it does not contain.
-std::vector<std::string> lines_of(const base::Error& error);
 // Writes the error to standard error and returns the exit status.
 int report_error(const std::string& program, const base::Error& error);
 

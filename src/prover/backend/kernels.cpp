@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstdlib>
 #include <string>
 
 #include <fmt/format.h>
@@ -146,5 +147,10 @@ std::span<const KernelsChoice> all_kernels() {
 }
 
 const Kernels& portable_kernels() { return kCandidates[0].kernels; }
+
+base::Result<const Kernels*> choose_kernels() {
+  const char* name = std::getenv("ZKP_KERNELS");
+  return choose_kernels(detect_cpu(), name == nullptr ? "" : name);
+}
 
 }  // namespace zkp::prover::backend

@@ -51,6 +51,8 @@ CpuFeatures detect_cpu();
 // The fastest backend that runs on `cpu`, or the one called `override_name` unless that is empty.
 // Errors: invalid_argument if there is no such name, failed_precondition if `cpu` cannot run it.
 base::Result<const Kernels*> choose_kernels(const CpuFeatures& cpu, std::string_view override_name);
+// The same for this CPU and the variable ZKP_KERNELS.
+base::Result<const Kernels*> choose_kernels();
 
 // All backends, the slowest first. For tests.
 struct KernelsChoice {

@@ -2,10 +2,10 @@
 
 #include <filesystem>
 
+#include "base/os/background_thread.h"
 #include "base/random.h"
 #include "prover/backend/kernels.h"
 #include "prover/prover.h"
-#include "prover/proving/background_thread.h"
 #include "prover/witness/program.h"
 
 namespace zkp::prover {
@@ -42,7 +42,7 @@ class CircomProver final : public Prover {
   void improve(const std::shared_ptr<const Program>& program, const witness::Inputs& inputs) const;
 
   const Options options_;
-  mutable BackgroundThread background_;
+  mutable base::BackgroundThread background_;
 };
 
 }  // namespace zkp::prover

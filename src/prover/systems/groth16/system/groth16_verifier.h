@@ -1,7 +1,7 @@
 #pragma once
 
-#include "prover/checker.h"
 #include "prover/systems/groth16/system/batch_verifier.h"
+#include "prover/verifier.h"
 
 namespace zkp::prover {
 

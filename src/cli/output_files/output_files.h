@@ -6,7 +6,7 @@
 #include <stop_token>
 #include <vector>
 
-#include "cli/command/overwriting.h"
+#include "cli/output_files/overwriting.h"
 
 namespace zkp::apps {
 

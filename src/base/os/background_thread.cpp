@@ -1,10 +1,8 @@
-#include "prover/proving/background_thread.h"
+#include "base/os/background_thread.h"
 
 #include <sys/resource.h>
 
-#include "base/log/log.h"
-
-namespace zkp::prover {
+namespace zkp::base {
 
 BackgroundThread::BackgroundThread()
     : thread_([this](const std::stop_token& stop) { run(stop); }) {}
@@ -25,9 +23,7 @@ void BackgroundThread::run(const std::stop_token& stop) {
   // successor would find the process's addresses in use.
   constexpr int kLowest = 19;
   constexpr id_t kThisThread = 0;
-  if (::setpriority(PRIO_PROCESS, kThisThread, kLowest) != 0) {
-    base::log_warning("The background thread runs with normal priority");
-  }
+  ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // if it fails, the priority is normal
   std::unique_lock lock(mutex_);
   while (changed_.wait(lock, stop, [this] { return !jobs_.empty(); })) {
     const Job job = std::move(jobs_.front());
@@ -38,4 +34,4 @@ void BackgroundThread::run(const std::stop_token& stop) {
   }
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::base

@@ -1,6 +1,6 @@
-#include "apps/zkp/files.h"
+#include "files/about_file.h"
 
-namespace zkp::apps {
+namespace zkp::files {
 
 base::Error about_file(const std::string& path, base::Error error) {
   if (error.message.find(path) != std::string::npos) return error;
@@ -11,4 +11,4 @@ base::Error about_file(const std::string& path, base::Error error) {
   return error;
 }
 
-}  // namespace zkp::apps
+}  // namespace zkp::files

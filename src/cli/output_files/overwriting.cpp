@@ -1,4 +1,4 @@
-#include "cli/command/overwriting.h"
+#include "cli/output_files/overwriting.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "cli/command/output_files.h"
+#include "cli/output_files/output_files.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -7,7 +7,7 @@
 #include <stop_token>
 #include <thread>
 
-namespace zkp::prover {
+namespace zkp::base {
 
 // Runs jobs one after another with the lowest priority. Any thread.
 class BackgroundThread {
@@ -31,4 +31,4 @@ class BackgroundThread {
   std::jthread thread_;
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::base
