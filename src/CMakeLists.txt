@@ -1,6 +1,6 @@
 # The modules, ground floor first. A module may depend only on what stands above it here; scripts/check-layering
 # rejects any other include.
-zkp_module(base DEPS fmt::fmt OpenSSL::Crypto Threads::Threads)
+zkp_module(base DEPS fmt::fmt Threads::Threads)
 zkp_module(base/os DEPS base)
 zkp_module(base/crypto DEPS base/os OpenSSL::Crypto)
 zkp_module(base/log DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)

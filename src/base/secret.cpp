@@ -1,9 +1,11 @@
 #include "base/secret.h"
 
-#include <openssl/crypto.h>
+#include <cstring>
 
 namespace zkp::base {
 
-void wipe(void* memory, std::size_t size_bytes) { OPENSSL_cleanse(memory, size_bytes); }
+void wipe(void* memory, std::size_t size_bytes) {
+  if (size_bytes != 0) ::explicit_bzero(memory, size_bytes);
+}
 
 }  // namespace zkp::base

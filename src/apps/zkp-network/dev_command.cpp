@@ -19,6 +19,7 @@
 #include "network/store/sqlite/sqlite_store.h"
 #include "network/store/sqlite/unconverted.h"
 #include "prover/checking/circom_checker.h"
+#include "prover/parallel/threads.h"
 #include "prover/proving/circom_prover.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
@@ -117,6 +118,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   base::Random& random = environment.random;
   base::SystemClock clock;
   const prover::CircomChecker proofs({.kernels = environment.kernels, .random = random});
+  prover::parallel::share_cores(core_count());
   const prover::CircomProver prover(
       {.kernels = environment.kernels,
        .random = random,

@@ -15,6 +15,7 @@
 #include "cli/sandbox/sandbox.h"
 #include "network/rpc/channel.h"
 #include "prover/backend/kernels.h"
+#include "prover/parallel/threads.h"
 #include "prover/proving/circom_prover.h"
 #include "services/worker/status_pages.h"
 #include "services/worker/worker.h"
@@ -146,6 +147,7 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
+  prover::parallel::share_cores(core_count());
   const prover::CircomProver prover(
       {.kernels = *kernels,
        .random = random,

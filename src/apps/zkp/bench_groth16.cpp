@@ -120,7 +120,7 @@ base::Status bench_groth16(const BenchOptions& options, const Environment& envir
   };
   // As many threads as asked for, also if there are fewer cores.
   const auto thread_count = static_cast<unsigned>(options.threads);
-  if (thread_count > core_count()) prover::parallel::set_core_count(thread_count);
+  prover::parallel::share_cores(std::max(thread_count, core_count()));
   const auto prove_in_parallel = [&](groth16::ProveTimings* its_timings) {
     return prover::parallel::run_on(thread_count, [&] { return prove(its_timings); });
   };

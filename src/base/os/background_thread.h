@@ -9,14 +9,15 @@
 
 namespace zkp::base {
 
-// Runs jobs one after another with the lowest priority. Any thread.
+// Runs jobs one after another with the lowest priority, on a thread that the first job starts.
+// A job is left undone if memory or threads run out. Any thread.
 class BackgroundThread {
  public:
   using Job = std::function<void(const std::stop_token& stop)>;
 
-  BackgroundThread();
+  BackgroundThread() = default;
   // Asks the current job to stop, and waits for it. Drops the others.
-  ~BackgroundThread();
+  ~BackgroundThread() = default;
   BackgroundThread(const BackgroundThread&) = delete;
   BackgroundThread& operator=(const BackgroundThread&) = delete;
 
@@ -28,7 +29,7 @@ class BackgroundThread {
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::queue<Job> jobs_;
-  std::jthread thread_;
+  std::jthread thread_;  // last, so that it ends first
 };
 
 }  // namespace zkp::base

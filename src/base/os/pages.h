@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 #include <utility>
 
 #include "base/result.h"
@@ -12,12 +13,16 @@ namespace zkp::base {
 // written, and clears it before anybody else gets it.
 class Pages {
  public:
-  // resource_exhausted if this machine has not enough memory.
-  static Result<Pages> reserve(std::size_t size_bytes);
+  // resource_exhausted if this machine has not enough memory. `purpose` is for that error.
+  static Result<Pages> reserve(std::size_t size_bytes, std::string_view purpose);
 
   Pages(Pages&& other) noexcept
       : start_(std::exchange(other.start_, nullptr)), size_(std::exchange(other.size_, 0)) {}
-  Pages& operator=(Pages&&) = delete;
+  Pages& operator=(Pages&& other) noexcept {
+    std::swap(start_, other.start_);
+    std::swap(size_, other.size_);
+    return *this;
+  }
   Pages(const Pages&) = delete;
   Pages& operator=(const Pages&) = delete;
   ~Pages();

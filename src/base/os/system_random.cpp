@@ -1,20 +1,25 @@
 #include "base/os/system_random.h"
 
-#include <algorithm>
+#include <cerrno>
 
-#include <openssl/rand.h>
+#include <sys/random.h>
 
 #include "base/assert.h"
 
 namespace zkp::base {
 
 void SystemRandom::fill(std::span<std::uint8_t> out) {
-  constexpr std::size_t kMostPerCall = 1 << 30;
   while (!out.empty()) {
-    const std::size_t count = std::min(out.size(), kMostPerCall);
-    ZKP_ASSERT(RAND_priv_bytes(out.data(), static_cast<int>(count)) == 1);
-    out = out.subspan(count);
+    const ssize_t got = ::getrandom(out.data(), out.size(), 0);
+    if (got < 0 && errno == EINTR) continue;
+    ZKP_ASSERT(got > 0);
+    out = out.subspan(static_cast<std::size_t>(got));
   }
+}
+
+bool SystemRandom::is_available() {
+  std::uint8_t byte = 0;
+  return ::getrandom(&byte, 1, GRND_NONBLOCK) == 1 || errno == EAGAIN;
 }
 
 }  // namespace zkp::base

@@ -4,10 +4,13 @@
 
 namespace zkp::base {
 
-// OpenSSL's generator for private values, seeded by the operating system. Use it for all secrets.
-// Aborts the process if it fails.
+// The generator of the operating system. Use it for all secrets. It has no state in the process, so
+// a fork does not repeat its bytes.
 class SystemRandom final : public Random {
  public:
+  // False if a sandbox forbids the system call.
+  static bool is_available();
+  // REQUIRES: is_available().
   void fill(std::span<std::uint8_t> out) override;
 };
 

@@ -1,13 +1,13 @@
 #include "prover/ceremony/verify_powers.h"
 
 #include <fmt/format.h>
-#include <tbb/parallel_invoke.h>
 
 #include "prover/ceremony/combination.h"
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers_chain.h"
 #include "prover/formats/points.h"
 #include "prover/job/progress_meter.h"
+#include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -204,7 +204,7 @@ base::Result<PowersReport> verify_powers(ByteView ptau, const Job& options) {
   report.first_challenge = first_challenge(layout.ceremony_power);
   ZKP_CHECK(verify_powers_chain(report.contributions, report.first_challenge, options));
   base::Status points;
-  tbb::parallel_invoke(
+  parallel::invoke(
       [&] { points = Verifier(layout, last, options).run(); },
       [&] { report.next_challenge = next_challenge(layout, last.response, options.stop); });
   if (options.stop.stop_requested())

@@ -1,9 +1,8 @@
-#include <tbb/enumerable_thread_specific.h>
-#include <tbb/parallel_for.h>
 
 #include "prover/curve/affine_adder.h"
 #include "prover/curve/msm.h"
 #include "prover/curve/msm_scalars.h"
+#include "prover/parallel/loops.h"
 
 namespace zkp::prover::curve {
 namespace {
@@ -85,13 +84,13 @@ base::Result<std::vector<AffinePoint<Params>>> multiply(const AffinePoint<Params
                                                         std::span<const Fr> scalars,
                                                         const backend::Kernels& kernels,
                                                         const std::stop_token& stop) {
-  tbb::enumerable_thread_specific<AffineAdder<Params>> adders(
+  parallel::PerThread<AffineAdder<Params>> adders(
       [&kernels] { return AffineAdder<Params>(kernels); });
   const Windows windows = windows_for(scalars.size());
   const std::vector<AffinePoint<Params>> table = multiples_of(base, windows, adders.local());
   std::vector<AffinePoint<Params>> out(scalars.size());
   const std::size_t chunks = (scalars.size() + kChunk - 1) / kChunk;
-  tbb::parallel_for(std::size_t{0}, chunks, [&](std::size_t chunk) {
+  parallel::for_each(chunks, [&](std::size_t chunk) {
     if (stop.stop_requested()) return;
     const std::size_t first = chunk * kChunk;
     const std::size_t count = std::min(kChunk, scalars.size() - first);

@@ -2,8 +2,6 @@
 
 #include <mutex>
 
-#include <tbb/task_arena.h>
-
 #include "base/os/large_array.h"
 #include "prover/curve/msm_buffers.h"
 #include "prover/parallel/loops.h"
@@ -155,7 +153,7 @@ class Msm {
     scalars_.sort(block * block_, windows_of_block(block), sorted);
     const std::vector<Group> groups = groups_of(sorted.start());
     // Isolated: otherwise this thread could start another block here, and overwrite `sorted`.
-    tbb::this_task_arena::isolate([&] {
+    parallel::isolate([&] {
       parallel::for_each(groups.size(), [&](std::size_t i) {
         if (!options_.stop.stop_requested())
           add_group(groups[i], sorted, buckets_of_block(block), empty);

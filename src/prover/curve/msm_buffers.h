@@ -1,8 +1,7 @@
 #pragma once
 
-#include <tbb/enumerable_thread_specific.h>
-
 #include "prover/curve/bucket_adder.h"
+#include "prover/parallel/loops.h"
 
 namespace zkp::prover::curve {
 
@@ -10,7 +9,7 @@ namespace zkp::prover::curve {
 // thread does not keep some for each.
 struct MsmBuffers {
   template <class Params>
-  using Adders = tbb::enumerable_thread_specific<BucketAdder<Params>>;
+  using Adders = parallel::PerThread<BucketAdder<Params>>;
 
   explicit MsmBuffers(const backend::Kernels& kernels)
       : g1([&kernels] { return BucketAdder<G1Params>(kernels); }),
@@ -27,7 +26,7 @@ struct MsmBuffers {
 
   Adders<G1Params> g1;
   Adders<G2Params> g2;
-  tbb::enumerable_thread_specific<SortedEntries> sorted;
+  parallel::PerThread<SortedEntries> sorted;
 };
 
 }  // namespace zkp::prover::curve

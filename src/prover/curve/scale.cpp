@@ -5,13 +5,11 @@
 #include <cstdlib>
 #include <utility>
 
-#include <tbb/enumerable_thread_specific.h>
-#include <tbb/parallel_for.h>
-
 #include "base/secret.h"
 #include "prover/curve/batch_adder.h"
 #include "prover/curve/endomorphism.h"
 #include "prover/curve/signed_digits.h"
+#include "prover/parallel/loops.h"
 
 namespace zkp::prover::curve {
 namespace {
@@ -103,10 +101,10 @@ base::Status scale(std::span<G1Affine> points, const Fr& factor, const backend::
   const base::Secret<HalfScalars> halves(split(factor));
   const base::Secret<Recoded> recoded(
       {digits_of(halves.reveal().first), digits_of(halves.reveal().second)});
-  tbb::enumerable_thread_specific<std::unique_ptr<ChunkScaler>> scalers(
+  parallel::PerThread<std::unique_ptr<ChunkScaler>> scalers(
       [&kernels] { return std::make_unique<ChunkScaler>(kernels); });
   const std::size_t chunks = (points.size() + kPointsPerChunk - 1) / kPointsPerChunk;
-  tbb::parallel_for(std::size_t{0}, chunks, [&](std::size_t chunk) {
+  parallel::for_each(chunks, [&](std::size_t chunk) {
     if (stop.stop_requested()) return;
     const std::size_t first = chunk * kPointsPerChunk;
     const std::size_t count = std::min(kPointsPerChunk, points.size() - first);

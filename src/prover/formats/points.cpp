@@ -3,11 +3,10 @@
 #include <atomic>
 
 #include <fmt/format.h>
-#include <tbb/blocked_range.h>
-#include <tbb/parallel_for.h>
 
 #include "base/os/system_random.h"
 #include "prover/curve/msm.h"
+#include "prover/parallel/loops.h"
 
 namespace zkp::prover::formats {
 namespace {
@@ -58,8 +57,8 @@ template <class Point>
 base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
                           PointChecks checks, std::string_view name, std::size_t first_index) {
   std::atomic<std::size_t> first_wrong = points.size();
-  const auto check_range = [&](const tbb::blocked_range<std::size_t>& range) {
-    for (std::size_t i = range.begin(); i != range.end(); ++i) {
+  const auto check_range = [&](std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i != end; ++i) {
       if (find_error(points[i], checks) == nullptr) continue;
       std::size_t known = first_wrong;
       while (i < known && !first_wrong.compare_exchange_weak(known, i)) {
@@ -67,7 +66,7 @@ base::Status check_points(const Container& file, base::UnalignedSpan<Point> poin
       return;
     }
   };
-  tbb::parallel_for(tbb::blocked_range<std::size_t>(0, points.size(), kPointsPerTask), check_range);
+  parallel::for_chunks(points.size(), kPointsPerTask, check_range);
   if (first_wrong < points.size()) {
     const char* error = find_error(points[first_wrong], checks);
     if (error == nullptr) error = "was changed while it was checked";  // in a mapped file

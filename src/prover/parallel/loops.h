@@ -6,7 +6,9 @@
 #include <cstddef>
 #include <functional>
 
+#include <tbb/enumerable_thread_specific.h>
 #include <tbb/parallel_for.h>
+#include <tbb/task_arena.h>
 
 #include "prover/parallel/scaling.h"
 
@@ -43,5 +45,15 @@ void invoke(const Functions&... functions) {
     tbb::parallel_for(std::size_t{0}, tasks.size(), run, tbb::simple_partitioner());
   }
 }
+
+// Runs `work`. While it waits for its own loops, the thread begins no task of another loop.
+template <class Work>
+void isolate(const Work& work) {
+  tbb::this_task_arena::isolate(work);
+}
+
+// One T for each thread that asks for local().
+template <class T>
+using PerThread = tbb::enumerable_thread_specific<T>;
 
 }  // namespace zkp::prover::parallel

@@ -12,7 +12,7 @@ namespace {
 
 struct Cores {
   std::mutex mutex;
-  std::size_t total = base::usable_resources().cores;
+  std::size_t total = 0;  // until share_cores() is called
   std::size_t users = 0;
   std::optional<tbb::global_control> limit;  // of the threads of tbb, and one calling thread
 
@@ -37,21 +37,29 @@ Cores& cores() {
 
 Threads::Threads(unsigned most) {
   const std::scoped_lock lock(cores().mutex);
-  cores().allow(cores().total);  // tbb prints a warning if an arena has more threads than the limit
-  arena_.initialize(static_cast<int>(std::min<std::size_t>(most, cores().total)));
+  shares_cores_ = cores().total != 0;
+  if (shares_cores_) cores().allow(cores().total);
+  // tbb prints a warning if an arena has more threads than its limit, which a host may have set.
+  std::size_t count =
+      tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
+  if (!shares_cores_) count = std::min<std::size_t>(count, base::usable_resources().cores);
+  if (most != 0) count = std::min<std::size_t>(count, most);
+  arena_.initialize(static_cast<int>(count));
+  if (!shares_cores_) return;
   ++cores().users;
   cores().share();
 }
 
 Threads::~Threads() {
+  if (!shares_cores_) return;
   const std::scoped_lock lock(cores().mutex);
   --cores().users;
   cores().share();
 }
 
-void set_core_count(std::size_t count) {
+void share_cores(std::size_t cores_of_process) {
   const std::scoped_lock lock(cores().mutex);
-  cores().total = count;
+  cores().total = cores_of_process;
   cores().share();
 }
 

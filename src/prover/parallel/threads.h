@@ -7,12 +7,10 @@
 
 namespace zkp::prover::parallel {
 
-// The threads of one computation. All computations of the process together have no more threads than
-// the machine has cores, or than there are computations. Otherwise tbb would add its own threads to
-// those that call it.
+// The threads of one computation.
 class Threads {
  public:
-  // At most this many, including the calling one.
+  // At most this many, including the calling one. 0: one for each core.
   explicit Threads(unsigned most);
   ~Threads();
   Threads(const Threads&) = delete;
@@ -25,6 +23,7 @@ class Threads {
 
  private:
   tbb::task_arena arena_;
+  bool shares_cores_ = false;
 };
 
 // Runs `work` on up to this many threads.
@@ -35,7 +34,9 @@ auto run_on(unsigned most_threads, const Work& work) -> decltype(work()) {
   return *std::move(result);
 }
 
-// Lets the process use this many threads, as on a machine with so many cores. For measurements.
-void set_core_count(std::size_t count);
+// From now on, all computations of the process together have no more threads than this, or than
+// there are computations. Otherwise tbb adds its own threads to those that call it.
+// This limits every user of tbb in the process, so only a main() may call it.
+void share_cores(std::size_t cores_of_process);
 
 }  // namespace zkp::prover::parallel

@@ -1,8 +1,6 @@
 #include <algorithm>
 #include <new>
 
-#include <tbb/enumerable_thread_specific.h>
-
 #include "base/secret.h"
 #include "prover/parallel/loops.h"
 #include "prover/poly/domain.h"
@@ -137,7 +135,7 @@ class LaneNtt final : public Ntt {
   void for_blocks(std::size_t count, std::size_t length, Step step, ElementWords* elements,
                   const std::stop_token& stop) const {
     const std::size_t size_bytes = kernel_.scratch_bytes(length);
-    tbb::enumerable_thread_specific<Scratch> scratches(
+    parallel::PerThread<Scratch> scratches(
         [&] { return Scratch(::operator new(size_bytes, kAlignment), Wiper{size_bytes}); });
     parallel::for_each(count / kNttLanes, [&](std::size_t i) {
       if (stop.stop_requested()) return;

@@ -4,7 +4,6 @@
 #include <mutex>
 
 #include <fmt/format.h>
-#include <tbb/task_arena.h>
 
 #include "prover/curve/msm.h"
 #include "prover/curve/msm_buffers.h"
@@ -120,7 +119,7 @@ class Parts {
   // and the timings stay separate.
   template <class Work>
   void part(const Work& work) {
-    tbb::this_task_arena::isolate([&] {
+    parallel::isolate([&] {
       base::Status status = work();
       if (status.ok()) return;
       const std::scoped_lock lock(error_mutex_);

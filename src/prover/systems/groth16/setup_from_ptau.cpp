@@ -2,10 +2,10 @@
 #include <atomic>
 
 #include <fmt/format.h>
-#include <tbb/parallel_for.h>
 
 #include "prover/curve/msm.h"
 #include "prover/job/progress_meter.h"
+#include "prover/parallel/loops.h"
 #include "prover/systems/groth16/key_shape.h"
 #include "prover/systems/groth16/setup.h"
 
@@ -95,7 +95,8 @@ base::Result<std::vector<curve::AffinePoint<Params>>> combine_all(
     const Job& options) {
   std::vector<curve::JacobianPoint<Params>> sums(end_wire - first_wire);
   std::atomic<bool> stopped = false;
-  tbb::parallel_for(first_wire, end_wire, [&](std::size_t wire) {
+  parallel::for_each(end_wire - first_wire, [&](std::size_t index) {
+    const std::size_t wire = first_wire + index;
     if (stopped || options.stop.stop_requested()) {
       stopped = true;
       return;

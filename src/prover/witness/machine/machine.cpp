@@ -49,8 +49,9 @@ Machine::Machine(const Image& image, const MachineOptions& options, base::Pages 
 
 base::Result<Machine> Machine::start(const Image& image, const MachineOptions& options) {
   const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes));
-  ZKP_TRY(base::Pages registers, base::Pages::reserve(kMostRegisters * sizeof(std::uint64_t)));
+  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes, "the circuit's program"));
+  ZKP_TRY(base::Pages registers,
+          base::Pages::reserve(kMostRegisters * sizeof(std::uint64_t), "the circuit's program"));
   return Machine(image, options, std::move(memory), std::move(registers));
 }
 

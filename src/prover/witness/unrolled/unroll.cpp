@@ -706,8 +706,8 @@ class Unroller {
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits) {
   const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes));
-  ZKP_TRY(base::Pages marks, base::Pages::reserve(most_bytes));
+  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes, "the circuit's program"));
+  ZKP_TRY(base::Pages marks, base::Pages::reserve(most_bytes, "the circuit's program"));
   Unroller unroller(image, limits, std::move(memory), std::move(marks));
   return unroller.run(inputs);
 }

@@ -1,8 +1,8 @@
 #include <fmt/format.h>
-#include <tbb/parallel_sort.h>
 
 #include "prover/curve/same_ratio.h"
 #include "prover/formats/points.h"
+#include "prover/parallel/sort.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
@@ -74,7 +74,7 @@ base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
   key.terms = UnalignedSpan<KeyTerm>::of_bytes(layout.coefficients);
   if (is_sorted) return {};
   auto sorted = std::make_shared<std::vector<KeyTerm>>(key.terms.copy());
-  tbb::parallel_sort(*sorted, [](const KeyTerm& a, const KeyTerm& b) {
+  parallel::sort(*sorted, [](const KeyTerm& a, const KeyTerm& b) {
     return std::pair(a.row, a.matrix) < std::pair(b.row, b.matrix);
   });
   key.terms = *sorted;
