@@ -184,7 +184,9 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
   if (!declared.are_known()) return interpret(program.image(), inputs, options);
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
-  if (!steps || options.log) return interpret(program.image(), inputs, options);
+  if (!steps || (options.log && steps->omits_logs)) {
+    return interpret(program.image(), inputs, options);
+  }
   auto fast = run_steps(*steps, declared, arranged.reveal());
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   auto witness = interpret(program.image(), inputs, options);

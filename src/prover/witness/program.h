@@ -78,8 +78,8 @@ class Program {
 struct CalculateOptions {
   Limits limits = {};
   std::stop_token stop = {};
-  // Called with each line that the circuit logs with log(). Lines may contain private inputs. The
-  // program is interpreted then.
+  // Called with each line that the circuit logs with log(). Lines may contain private inputs. A
+  // program that logs is interpreted then.
   std::function<void(std::string_view line)> log = {};
 };
 

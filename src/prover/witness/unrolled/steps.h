@@ -80,6 +80,7 @@ struct Steps {
   std::vector<Limbs> wide_constants;
   std::uint32_t small_places = 0, wide_places = 0;
   std::vector<Step> steps;
+  bool omits_logs = true;  // the program may call log(), which steps cannot
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
     return steps.size() * sizeof(Step) + small_constants.size() * sizeof(std::int64_t) +

@@ -518,7 +518,9 @@ bool Steps::is_valid() const {
 }
 
 base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> inputs) {
-  return Emitter(unrolled, inputs).run();
+  ZKP_TRY(Steps steps, Emitter(unrolled, inputs).run());
+  steps.omits_logs = unrolled.logs;
+  return steps;
 }
 
 }  // namespace zkp::prover::witness

@@ -68,6 +68,7 @@ class Unroller {
     }
     ZKP_CHECK(check_limits());
     unrolled.checks = std::move(checks_);
+    unrolled.logs = logs_;
     unrolled.graph = std::move(graph_);
     return unrolled;
   }
@@ -530,8 +531,11 @@ class Unroller {
         if (path_ == Paths::kAlways) failed_checks_ = after;
         return {};
       }
+      case Import::ignored:
+        return {};
       default:
-        return {};  // a log
+        logs_ = true;
+        return {};
     }
   }
 
@@ -687,6 +691,7 @@ class Unroller {
   Versions<Integer> integers_{paths_};
   Versions<NodeId> elements_{paths_};
   std::vector<Choice> choices_;
+  bool logs_ = false;
   FailedChecks failed_checks_;
 
   std::vector<Frame> frames_;

@@ -26,6 +26,7 @@ struct Unrolled {
   // Nodes that must not be 0. Otherwise, an assertion of the circuit fails for these inputs, or the
   // program takes a way that is not in the graph; then only the program itself has the answer.
   std::vector<NodeId> checks;
+  bool logs = false;  // for some inputs, the program calls log()
 };
 
 struct UnrollLimits {
