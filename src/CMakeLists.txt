@@ -51,12 +51,13 @@ zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
 zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
 zkp_module(prover DEPS base/os statement nlohmann_json::nlohmann_json)
+zkp_module(prover/systems DEPS prover prover/circuit prover/job)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover_systems_groth16_ceremony)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
   TEST_DEPS prover_systems_groth16_formats prover_circuit_catalogue)
 zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
-zkp_module(prover/systems/groth16/system DEPS prover prover/systems/groth16/formats TEST_DEPS prover_circuit_catalogue)
+zkp_module(prover/systems/groth16/system DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/private_proving TEST_DEPS prover_circuit_catalogue)
 zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover_formats)
 zkp_module(prover/witness/wasm DEPS prover/witness/circom)
 zkp_module(prover/witness/machine DEPS prover/witness/wasm)
@@ -64,11 +65,12 @@ zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
 zkp_module(prover/witness DEPS prover/witness/unrolled
   TEST_DEPS prover_formats prover_circuit_catalogue prover_witness_saved)
+zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
 
 # What the services use of the prover: the interfaces in prover/, with these implementations.
-zkp_module(prover/checking DEPS prover base/log prover/circuit/catalogue prover/systems/groth16/ceremony prover/systems/groth16/system prover/witness/machine)
+zkp_module(prover/checking DEPS prover base/log prover/circuit/catalogue prover/systems/groth16/ceremony prover/engine)
 zkp_module(prover/proving
-  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/systems/groth16/ceremony prover/systems/groth16/private_proving prover/witness TBB::tbb)
+  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/systems/groth16/ceremony prover/engine)
 
 # The network's wing: knows tasks, workers and time; knows nothing of proofs.
 zkp_module(network/task DEPS base/crypto base/log statement)
@@ -188,7 +190,7 @@ zkp_module(cli/command DEPS cli/output_files cli/program)
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/systems/groth16/ceremony prover/engine)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

@@ -21,7 +21,8 @@
 #include "statement/setup_kind.h"
 #include "statement/statement.h"
 
-// What gateways and coordinators need of a proof system. They use no other part of the prover.
+// What gateways and coordinators need of the prover: it checks inputs, keys and proofs, of any
+// proof system. They use no other part of it.
 // Implementation: checking/. What workers need: prover.h.
 namespace zkp::prover {
 
@@ -130,7 +131,7 @@ class Checker {
   // cancelled. Blocks, and may take minutes for a large key.
   virtual base::Result<CheckedKey> check_key(const CircuitFiles& files,
                                              const CheckOptions& options) const = 0;
-  // data_loss: this is not a verification key. REQUIRES: the proof system outlives the verifier.
+  // data_loss: this is not a verification key. REQUIRES: the checker outlives the verifier.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const = 0;
   // The arguments for the function of Verifier::solidity_contract(), in the form in which snarkjs

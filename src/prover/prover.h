@@ -12,7 +12,7 @@
 #include "base/secret.h"
 #include "statement/statement.h"
 
-// What workers need of a proof system. They use no other part of the prover. Implementation:
+// What workers need of the prover. They use no other part of it. Implementation:
 // proving/. What the other services need: checker.h.
 namespace zkp::prover {
 

@@ -2,7 +2,6 @@
 #include <future>
 
 #include <fmt/format.h>
-#include <tbb/task_arena.h>
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
@@ -13,14 +12,13 @@
 #include "prover/formats/wtns.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/setup.h"
 #include "prover/systems/groth16/verify.h"
 
 namespace zkp::apps {
 namespace {
 
+namespace engine = prover::engine;
 namespace groth16 = prover::groth16;
 namespace formats = prover::formats;
 
@@ -86,37 +84,42 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
 // The files of a proof, except for the witness.
 struct ProofArguments {
   std::string zkey = "circuit_final.zkey", proof = "proof.json", public_signals = "public.json";
-  int threads = tbb::task_arena::automatic;
+  unsigned threads = 0;
 
   [[nodiscard]] std::vector<Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
   }
 };
 
-// `origin` is the file that the witness was read or calculated from. Errors name it.
-base::Status prove_witness(const ProofArguments& arguments, const groth16::ProvingKeyView& key,
-                           const prover::circuit::Witness& witness, const std::string& origin,
-                           OutputFiles& out, const Environment& environment) {
-  ZKP_TRY_FILE(const auto signals, origin, groth16::public_signals_of(key, witness));
-  ProgressLine progress("prove");
-  tbb::task_arena arena(arguments.threads);
-  const auto proof = arena.execute([&] {
-    return groth16::prove(key, witness,
-                          {.kernels = environment.kernels,
-                           .random = environment.random,
-                           .stop = environment.stop,
-                           .progress = progress.listener()});
-  });
-  if (!proof.ok()) return proof.error();
-  const groth16::Verdict verdict = groth16::verify(key.verifying, signals, *proof);
-  if (!verdict.valid) {
-    return base::Error{base::ErrorCode::failed_precondition,
+// Runs `prove` with a line of progress, and saves the proof. `origin` is the file that the witness
+// is read or calculated from. Errors name it.
+base::Status save_proof(
+    const ProofArguments& arguments, const std::string& origin, OutputFiles& out,
+    const Environment& environment,
+    const std::function<base::Result<statement::Proof>(const engine::Options&)>& prove) {
+  std::optional<ProgressLine> progress;  // after the witness, whose log() would overwrite it
+  engine::Options options = engine_options(environment);
+  options.threads = arguments.threads;
+  options.progress = [&](prover::Stage stage, double fraction) {
+    if (stage != prover::Stage::proof) return;
+    if (!progress) progress.emplace("prove");
+    progress->show(fraction, "");
+  };
+  const auto proof = prove(options);
+  const bool has_begun = progress.has_value();
+  progress.reset();
+  if (proof.ok()) {
+    return out.save(
+        {base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)});
+  }
+  const base::Error& error = proof.error();
+  if (has_begun && error.code == base::ErrorCode::failed_precondition) {
+    return base::Error{error.code,
                        fmt::format("the witness of {} does not satisfy the circuit of {}", origin,
                                    arguments.zkey)};
   }
-  progress.end();
-  return out.save({base::as_bytes(groth16::write_proof_json(*proof)),
-                   base::as_bytes(groth16::write_public_json(signals))});
+  const bool is_of_key = error.message.starts_with(arguments.zkey + ":");
+  return is_of_key || error.code == base::ErrorCode::cancelled ? error : about_file(origin, error);
 }
 
 struct ProveArguments : ProofArguments {
@@ -130,9 +133,10 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
   wtns.close();
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, arguments.zkey,
-               groth16::view_zkey(zkey.bytes(), formats::PointChecks::curve));
-  return prove_witness(arguments, key, witness, arguments.witness, out, environment);
+  ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
+  return save_proof(
+      arguments, arguments.witness, out, environment,
+      [&](const engine::Options& options) { return engine::prove(*key, witness, options); });
 }
 
 struct FullProveArguments : ProofArguments {
@@ -145,12 +149,17 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
                                       environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   // The key is checked while this thread calculates the witness.
-  auto checked_key = std::async(std::launch::async, [&] {
-    return groth16::view_zkey(zkey.bytes(), formats::PointChecks::curve);
-  });
-  ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, checked_key.get());
-  return prove_witness(arguments, key, witness, arguments.files.wasm, out, environment);
+  const auto key =
+      std::async(std::launch::async, engine::load_key, zkey.bytes(), arguments.threads).share();
+  const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
+    if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
+    return key.get()->get();
+  };
+  ZKP_TRY(const auto read, read_witness_files(arguments.files));
+  return save_proof(arguments, arguments.files.wasm, out, environment,
+                    [&](const engine::Options& options) {
+                      return engine::full_prove(await_key, read.program, read.inputs, options);
+                    });
 }
 
 void declare_proof(CLI::App& command, ProofArguments& arguments) {

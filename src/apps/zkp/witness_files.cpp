@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/files.h"
-#include "prover/witness/program.h"
 
 namespace zkp::apps {
 namespace {
@@ -20,16 +19,27 @@ base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& fil
   return inputs;
 }
 
+base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files) {
+  ZKP_TRY(const auto input, UserFile::open(files.input, Kind::json));
+  ZKP_TRY(auto inputs, read_input_file(input, files.input));
+  ZKP_TRY(const auto wasm, UserFile::open(files.wasm, Kind::wasm));
+  ZKP_TRY_FILE(auto program, files.wasm, prover::engine::Program::read(wasm.bytes(), {}));
+  return ProgramAndInputs{std::move(program), std::move(inputs)};
+}
+
+prover::engine::Options engine_options(const Environment& environment) {
+  return {.kernels = environment.kernels,
+          .random = environment.random,
+          .stop = environment.stop,
+          .log = [](std::string_view line) { fmt::print(stderr, "{}\n", line); }};
+}
+
 base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,
                                                          const Environment& environment) {
-  ZKP_TRY(const auto input, UserFile::open(files.input, Kind::json));
-  ZKP_TRY(const auto inputs, read_input_file(input, files.input));
-  ZKP_TRY(const auto wasm, UserFile::open(files.wasm, Kind::wasm));
-  ZKP_TRY_FILE(const auto program, files.wasm, witness::Program::read(wasm.bytes()));
-  ZKP_TRY_FILE(auto values, files.wasm,
-               witness::calculate(program, inputs, {.stop = environment.stop, .log = [](auto line) {
-                                                      fmt::print(stderr, "{}\n", line);
-                                                    }}));
+  ZKP_TRY(const auto read, read_witness_files(files));
+  ZKP_TRY_FILE(
+      auto values, files.wasm,
+      prover::engine::calculate_witness(read.program, read.inputs, engine_options(environment)));
   return values;
 }
 

@@ -4,8 +4,7 @@
 
 #include "cli/command/command.h"
 #include "files/user_file.h"
-#include "prover/circuit/constraint_system.h"
-#include "prover/witness/circom/inputs.h"
+#include "prover/engine/prove.h"
 
 namespace zkp::apps {
 
@@ -18,8 +17,15 @@ struct WitnessFiles {
 base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
                                                       const std::string& path);
 
-// Compiles the program and runs it on the inputs. The output of the
-// circuit's log() goes to standard error.
+struct ProgramAndInputs {
+  prover::engine::Program program;
+  prover::witness::Inputs inputs;
+};
+base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files);
+
+// With these options, the circuit's log() goes to standard error.
+prover::engine::Options engine_options(const Environment& environment);
+
 base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,
                                                          const Environment& environment);
 

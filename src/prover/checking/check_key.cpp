@@ -2,11 +2,9 @@
 
 #include "base/log/log.h"
 #include "prover/checking/circom_checker.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
-#include "prover/systems/groth16/formats/circuit_files.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/verify.h"
 #include "prover/witness/circom/input_names.h"
 #include "prover/witness/machine/image.h"
 
@@ -16,7 +14,6 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using base::Result;
-using base::Status;
 using statement::InputSignals;
 using statement::SetupKind;
 
@@ -86,38 +83,29 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
     ZKP_TRY(program, check_program(*files.program, options));
     ZKP_TRY(program->inputs, name_inputs(files, std::move(program->inputs), options));
   }
-  const auto facts = groth16::check_circuit_files(files.constraints, files.key,
-                                                  {.kernels = options_.kernels,
-                                                   .random = options_.random,
-                                                   .stop = options.stop,
-                                                   .forget = options.forget});
+  auto facts = engine::system_of_key(files.key).check_key(
+      {.constraints = files.constraints, .key = files.key, .forget = options.forget},
+      {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
   // Errors of the files' readers begin with the kind of the file.
   if (!facts.ok()) {
     return in_file(facts.error().message.starts_with("r1cs") ? "/r1cs" : "/zkey", facts.error());
   }
-  if (const Status usable = groth16::check_key_points(facts->verifying); !usable.ok()) {
-    return in_file("/zkey", {ErrorCode::invalid_argument, "zkey: " + usable.error().message});
-  }
-  if (program && program->witness_size != facts->sizes.wire_count) {
+  if (program && program->witness_size != facts->wire_count) {
     return in_file("/wasm",
                    {ErrorCode::invalid_argument,
                     fmt::format("the witness program has {} wires, the key has {}: they come "
                                 "from other circuits, or from circom with other --O levels",
-                                program->witness_size, facts->sizes.wire_count)});
+                                program->witness_size, facts->wire_count)});
   }
 
-  CheckedKey checked{
-      .verification_key_json = groth16::write_verification_key_json(facts->verifying),
-      .constraint_count = facts->constraint_count,
-      .proof_memory_bytes =
-          groth16::predicted_memory_bytes(facts->sizes, groth16::kUsualMostThreads),
-      .public_signal_count = facts->verifying.public_count(),
-      .setup_kind = SetupKind::insecure,
-      .forgeable = ""};
+  CheckedKey checked{.verification_key_json = std::move(facts->verification_key_json),
+                     .constraint_count = facts->constraint_count,
+                     .proof_memory_bytes = facts->proof_memory_bytes,
+                     .public_signal_count = facts->public_count,
+                     .setup_kind = SetupKind::insecure,
+                     .forgeable = std::move(facts->forgeable)};
   if (program) checked.inputs = std::move(program->inputs);
-  if (const Status secure = groth16::check_key(facts->verifying); !secure.ok()) {
-    checked.forgeable = secure.error().message;
-  } else {
+  if (checked.forgeable.empty()) {
     ZKP_TRY(checked.setup_kind, find_setup_kind(files, facts->contribution_count, options));
   }
   return checked;

@@ -4,12 +4,10 @@
 
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
-#include "prover/systems/groth16/system/groth16_verifier.h"
 #include "prover/witness/circom/input_names.h"
 
 namespace zkp::prover {
@@ -115,17 +113,17 @@ Result<ExpectedSignals> CircomChecker::expected_signals(const statement::Stateme
 
 Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
     std::string_view verification_key_json) const {
-  auto key = groth16::read_verification_key_json(verification_key_json);
-  if (!key.ok()) return base::Error{base::ErrorCode::data_loss, key.error().message};
-  return std::shared_ptr<const Verifier>(
-      std::make_shared<Groth16Verifier>(groth16::PreparedVerifyingKey(*std::move(key)),
-                                        options_.random, options_.kernels, counters_));
+  auto verifier = engine::system_of_json(verification_key_json)
+                      .verifier(verification_key_json, {.kernels = options_.kernels,
+                                                        .random = options_.random,
+                                                        .batches = &counters_});
+  if (verifier.ok()) return verifier;
+  return base::Error{base::ErrorCode::data_loss, verifier.error().message};
 }
 
 Result<std::string> CircomChecker::solidity_calldata(const statement::Proof& proof) const {
-  const auto points = groth16::read_proof_json(proof.proof_json);
-  const auto signals = groth16::read_public_json(proof.public_signals_json);
-  if (points.ok() && signals.ok()) return groth16::write_solidity_calldata(*points, *signals);
+  auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
+  if (calldata.ok()) return calldata;
   return base::Error{base::ErrorCode::data_loss, "the stored proof is damaged"};
 }
 

@@ -3,12 +3,11 @@
 #include "base/random.h"
 #include "prover/backend/kernels.h"
 #include "prover/checker.h"
-#include "prover/systems/groth16/system/batch_verifier.h"
+#include "prover/systems/proof_system.h"
 
 namespace zkp::prover {
 
-// Groth16 over BN254, for circom circuits and for those in prover/circuit. Files and proofs are
-// those of snarkjs.
+// For circom circuits and for those in circuit/catalogue. Keys and proofs go to their proof system.
 class CircomChecker final : public Checker {
  public:
   struct Options {
@@ -53,7 +52,7 @@ class CircomChecker final : public Checker {
                                                      const CheckOptions& options) const;
 
   const Options options_;
-  mutable BatchVerifier::Counters counters_;
+  mutable BatchCounters counters_;
 };
 
 }  // namespace zkp::prover

@@ -1,7 +1,6 @@
 #include "prover/proving/circom_prover.h"
 
 #include <atomic>
-#include <optional>
 
 #include <fmt/format.h>
 
@@ -9,17 +8,11 @@
 #include "base/os/folder.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
-#include "prover/formats/points.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/groth16/private_proving/encoding.h"
-#include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/setup.h"
-#include "prover/systems/groth16/verify.h"
 #include "prover/witness/saved/steps_file.h"
 
 namespace zkp::prover {
@@ -51,40 +44,51 @@ Result<Witness> solve(const Shape& shape, base::ByteView inputs_json) {
 
 // A proof contains the values of the key's public wires. With too many of them, it would show private
 // values.
-base::Status check_public_count(const groth16::ProvingKeyView& proving, const Shape& shape) {
+base::Status check_public_count(const LoadedKey& key, const Shape& shape) {
   ZKP_CHECK(circuit::check_shape(shape));
   const std::size_t count = circuit::public_signal_count(shape);
-  if (proving.public_count == count) return {};
+  if (key.public_count() == count) return {};
   return Error{ErrorCode::internal,
                fmt::format("the key is of another circuit: it has {} public signals, {} has {}",
-                           proving.public_count, shape.id(), count)};
+                           key.public_count(), shape.id(), count)};
+}
+
+void enter(Stage stage, const ProveOptions& options) {
+  if (options.progress) options.progress(stage, 0);
+}
+
+// Files that the network has accepted belong together. If they do not, the inputs are not to blame.
+Error as_fault_of_files(Error error) {
+  if (error.code == ErrorCode::conflict) error.code = ErrorCode::internal;
+  if (error.code != ErrorCode::failed_precondition) return error;
+  return {ErrorCode::internal,
+          "the proof does not verify: the key, the constraint system and the witness "
+          "program are not of one circuit"};
 }
 
 }  // namespace
 
 struct CircomProver::Key final : LoadedFile {
-  Key(base::MappedFile zkey, groth16::ProvingKeyView view)
-      : file(std::move(zkey)), proving(std::move(view)), verifying(proving.verifying) {}
+  Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> its_key)
+      : file(std::move(zkey)), key(std::move(its_key)) {}
 
-  [[nodiscard]] std::uint64_t memory_bytes() const override {
-    const std::size_t copied = proving.sorted_terms ? proving.terms.bytes().size() : 0;
-    return file.bytes().size() + copied + sizeof(*this);
-  }
+  [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
 
   base::MappedFile file;
-  groth16::ProvingKeyView proving;
-  groth16::PreparedVerifyingKey verifying;
+  std::unique_ptr<const LoadedKey> key;
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(witness::Program its_program, const base::Sha256Digest& its_digest)
+  Program(engine::Program its_program, const base::Sha256Digest& its_digest)
       : program(std::move(its_program)), digest(its_digest) {}
 
-  [[nodiscard]] std::uint64_t memory_bytes() const override { return program.memory_bytes(); }
+  [[nodiscard]] std::uint64_t memory_bytes() const override {
+    return program.code().memory_bytes();
+  }
 
-  witness::Program program;
-  base::Sha256Digest digest;                                        // of the .wasm
-  mutable std::atomic<bool> is_unrolled = false, is_saved = false;  // or will be
+  engine::Program program;
+  base::Sha256Digest digest;                   // of the .wasm
+  mutable std::atomic<bool> is_saved = false;  // or will be
 };
 
 CircomProver::CircomProver(const Options& options) : options_(options) {
@@ -94,21 +98,25 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
   }
 }
 
-// Others have checked the key, but a worker does not trust them with private inputs: view_zkey()
-// refuses a key whose proofs would not hide them. The subgroup of the points in section B2 needs no
-// check, because each proof is verified.
+// Others have checked the key, but a worker does not trust them with private inputs: load_key()
+// refuses a key whose proofs would not hide them.
 Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) const {
   if (kind == FileKind::key) {
-    ZKP_TRY(auto key, groth16::view_zkey(file.bytes(), formats::PointChecks::curve));
+    ZKP_TRY(auto key, engine::load_key(file.bytes()));
     return LoadedFileRef(std::make_shared<Key>(std::move(file), std::move(key)));
   }
-  auto program = witness::Program::read(file.bytes(), options_.witness_limits);
+  const auto explain = [](const Error& reason) {
+    base::log_info("A witness program remains interpreted: {}", reason.message);
+  };
+  auto program = engine::Program::read(
+      file.bytes(),
+      {.limits = options_.witness_limits, .background = &background_, .on_not_unrolled = explain});
   if (program.ok()) {
     const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
     if (options_.programs_folder.empty()) return LoadedFileRef(loaded);
     if (const auto steps = witness::load_steps(options_.programs_folder, loaded->digest)) {
-      loaded->program.use(*steps);
-      loaded->is_unrolled = loaded->is_saved = true;
+      loaded->program.code().use(*steps);
+      loaded->is_saved = true;
     }
     return LoadedFileRef(loaded);
   }
@@ -117,134 +125,87 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
   return error;
 }
 
-void CircomProver::improve(const std::shared_ptr<const Program>& program,
-                           const witness::Inputs& inputs) const {
-  if (!program->is_unrolled.exchange(true)) {
-    background_.add([waiting = std::weak_ptr(program),
-                     signals = witness::signals_of(inputs)](const std::stop_token& stop) {
-      const auto program = waiting.lock();
-      if (!program) return;  // the cache has dropped it meanwhile
-      const base::Status unrolled = program->program.unroll(signals, {.stop = stop});
-      if (!unrolled.ok()) {
-        base::log_info("A witness program remains interpreted: {}", unrolled.error().message);
-      }
-    });
-    return;
-  }
-  const witness::Program::Unrolled current = program->program.unrolled();
+void CircomProver::save_when_confirmed(const Program& program) const {
+  const witness::Program::Unrolled current = program.program.code().unrolled();
   if (options_.programs_folder.empty() || current.trust != witness::Program::Trust::confirmed ||
-      program->is_saved.exchange(true)) {
+      program.is_saved.exchange(true)) {
     return;
   }
-  background_.add([this, program, steps = current.steps](const std::stop_token&) {
-    const base::Status saved =
-        witness::save_steps(options_.programs_folder, program->digest, *steps);
+  background_.add([this, digest = program.digest, steps = current.steps](const std::stop_token&) {
+    const base::Status saved = witness::save_steps(options_.programs_folder, digest, *steps);
     if (!saved.ok())
       base::log_warning("An unrolled program is not kept: {}", saved.error().message);
     witness::trim_steps(options_.programs_folder, kMostProgramBytes);
   });
 }
 
+engine::Options CircomProver::for_engine(const ProveOptions& options) const {
+  return {.kernels = options_.kernels,
+          .random = options_.random,
+          .threads = options.threads,
+          .stop = options.stop,
+          .progress = options.progress,
+          .witness_time = options_.witness_limits.time};
+}
+
 Result<statement::Proof> CircomProver::prove(const ProofTask& task, const GetFile& get_file,
                                              const ProveOptions& options) const {
-  const auto enter = [&](Stage stage) {
-    if (options.progress) options.progress(stage, 0);
-  };
-  enter(Stage::key);
-  ZKP_TRY(const auto key, get<Key>(get_file, FileKind::key, options.stop));
-  const groth16::ProvingKeyView& proving = key->proving;
-  if (const Shape* shape = task.statement.circuit.shape()) {
-    ZKP_CHECK(check_public_count(proving, *shape));
-  }
+  enter(Stage::key, options);
+  ZKP_TRY(const auto file, get<Key>(get_file, FileKind::key, options.stop));
+  const Shape* shape = task.statement.circuit.shape();
+  const bool has_witness = task.statement.inputs == InputKind::witness;
+  if (shape != nullptr) ZKP_CHECK(check_public_count(*file->key, *shape));
+  if (shape == nullptr && !has_witness)
+    return prove_registered(*file->key, task, get_file, options);
 
-  std::shared_ptr<const Program> program;  // of a registered circuit
   const auto find_witness = [&]() -> Result<Witness> {
-    if (task.statement.inputs == InputKind::witness) {
-      ZKP_TRY(const auto opened, task.open_inputs());
-      enter(Stage::witness);
-      return formats::read_wtns(opened.reveal());
-    }
-    if (const Shape* shape = task.statement.circuit.shape()) {
-      ZKP_TRY(const auto opened, task.open_inputs());
-      enter(Stage::witness);
-      return solve(*shape, opened.reveal());
-    }
-    enter(Stage::program);
-    ZKP_TRY(program, get<Program>(get_file, FileKind::program, options.stop));
     ZKP_TRY(const auto opened, task.open_inputs());
-    enter(Stage::witness);
-    // Checked before memory is allocated for so many values.
-    if (const std::uint32_t wires = program->program.witness_size(); wires != proving.wire_count) {
-      return Error{
-          ErrorCode::internal,
-          fmt::format("the witness program is of another circuit: it has {} wires, the key "
-                      "has {}",
-                      wires, proving.wire_count)};
-    }
-    ZKP_TRY(const auto inputs, witness::read_inputs_json(base::as_text(opened.reveal())));
-    ZKP_TRY(auto values,
-            witness::calculate(program->program, inputs,
-                               {.limits = options_.witness_limits, .stop = options.stop}));
-    improve(program, inputs);
-    return values;
+    enter(Stage::witness, options);
+    return has_witness ? formats::read_wtns(opened.reveal()) : solve(*shape, opened.reveal());
   };
   ZKP_TRY(const Witness witness, find_witness());
+  auto proof = engine::prove(*file->key, witness, for_engine(options));
+  if (proof.ok()) return proof;
+  Error error = std::move(proof).error();
+  if (!has_witness) return as_fault_of_files(std::move(error));
+  if (error.code == ErrorCode::conflict) error.code = ErrorCode::invalid_argument;
+  return error;
+}
 
-  enter(Stage::proof);
-  const bool is_clients = task.statement.inputs == InputKind::witness;
-  if (witness.size() != proving.wire_count) {
-    return Error{is_clients ? ErrorCode::invalid_argument : ErrorCode::internal,
-                 fmt::format("the witness has {} values, the circuit {} wires", witness.size(),
-                             proving.wire_count)};
-  }
-  const auto report = [&](double fraction, const char*) {
-    if (options.progress) options.progress(Stage::proof, fraction);
+Result<statement::Proof> CircomProver::prove_registered(const LoadedKey& key, const ProofTask& task,
+                                                        const GetFile& get_file,
+                                                        const ProveOptions& options) const {
+  enter(Stage::program, options);
+  ZKP_TRY(const auto file, get<Program>(get_file, FileKind::program, options.stop));
+  const auto read_inputs = [&]() -> Result<witness::Inputs> {
+    ZKP_TRY(const auto opened, task.open_inputs());
+    enter(Stage::witness, options);
+    return witness::read_inputs_json(base::as_text(opened.reveal()));
   };
-  return parallel::run_on(options.threads, [&]() -> Result<statement::Proof> {
-    ZKP_TRY(const auto proof, groth16::prove(proving, witness,
-                                             {.kernels = options_.kernels,
-                                              .random = options_.random,
-                                              .stop = options.stop,
-                                              .progress = report}));
-    ZKP_TRY(const auto signals, groth16::public_signals_of(proving, witness));
-    if (groth16::verify(key->verifying, signals, proof).valid) {
-      return statement::Proof{.proof_json = groth16::write_proof_json(proof),
-                              .public_signals_json = groth16::write_public_json(signals)};
-    }
-    if (is_clients) {
-      return Error{ErrorCode::failed_precondition, "the witness does not satisfy the circuit"};
-    }
-    // In case the unrolled program is wrong, the next attempt uses the interpreter.
-    if (program) program->program.refute();
-    return Error{ErrorCode::internal,
-                 "the proof does not verify: the key, the constraint system and the witness "
-                 "program are not of one circuit"};
-  });
+  ZKP_TRY(const witness::Inputs inputs, read_inputs());
+
+  Stage reached = Stage::witness;
+  engine::Options watched = for_engine(options);
+  watched.progress = [&](Stage stage, double fraction) {
+    reached = stage;
+    if (options.progress) options.progress(stage, fraction);
+  };
+  auto proof = engine::full_prove(key, file->program, inputs, watched);
+  save_when_confirmed(*file);
+  if (proof.ok() || (reached == Stage::witness && proof.error().code != ErrorCode::conflict)) {
+    return proof;
+  }
+  return as_fault_of_files(std::move(proof).error());
 }
 
 Result<base::SecretBytes> CircomProver::prove_share(
     const std::function<Result<base::SecretBytes>()>& open_share, const GetFile& get_file,
     const ProveOptions& options) const {
-  const auto enter = [&](Stage stage, double fraction) {
-    if (options.progress) options.progress(stage, fraction);
-  };
-  enter(Stage::key, 0);
-  ZKP_TRY(const auto key, get<Key>(get_file, FileKind::key, options.stop));
+  enter(Stage::key, options);
+  ZKP_TRY(const auto file, get<Key>(get_file, FileKind::key, options.stop));
   ZKP_TRY(const auto opened, open_share());
-  enter(Stage::witness, 0);
-  ZKP_TRY(const private_proving::Share share, private_proving::read_share(opened.reveal()));
-  enter(Stage::proof, 0);
-  return parallel::run_on(options.threads, [&]() -> Result<base::SecretBytes> {
-    ZKP_TRY(const private_proving::Answer answer,
-            groth16::prove_share(key->proving, share,
-                                 {.kernels = options_.kernels,
-                                  .random = options_.random,
-                                  .stop = options.stop,
-                                  .progress = [&](double fraction, const char*) {
-                                    enter(Stage::proof, fraction);
-                                  }}));
-    return private_proving::write_answer(answer);
-  });
+  enter(Stage::witness, options);
+  return engine::prove_share(*file->key, opened.reveal(), for_engine(options));
 }
 
 Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& options) const {

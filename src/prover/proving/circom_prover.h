@@ -5,12 +5,13 @@
 #include "base/os/background_thread.h"
 #include "base/random.h"
 #include "prover/backend/kernels.h"
+#include "prover/engine/prove.h"
 #include "prover/prover.h"
-#include "prover/witness/program.h"
 
 namespace zkp::prover {
 
-// Groth16 proofs of circom circuits and of those in prover/circuit.
+// Gives tasks to the engine: those of circom circuits, and of the circuits in circuit/catalogue,
+// whose keys are for Groth16.
 class CircomProver final : public Prover {
  public:
   struct Options {
@@ -38,8 +39,12 @@ class CircomProver final : public Prover {
   struct Key;
   struct Program;
 
-  // Lets the background thread unroll a program after its first use, and save it after its second.
-  void improve(const std::shared_ptr<const Program>& program, const witness::Inputs& inputs) const;
+  [[nodiscard]] engine::Options for_engine(const ProveOptions& options) const;
+  base::Result<statement::Proof> prove_registered(const LoadedKey& key, const ProofTask& task,
+                                                  const GetFile& get_file,
+                                                  const ProveOptions& options) const;
+  // Lets the background thread save an unrolled program that has given a right witness.
+  void save_when_confirmed(const Program& program) const;
 
   const Options options_;
   mutable base::BackgroundThread background_;

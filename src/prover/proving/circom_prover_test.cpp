@@ -26,9 +26,9 @@ using statement::InputKind;
 using statement::Statement;
 using witness::TestModule;
 
-class Groth16ProverTest : public testing::Test {
+class CircomProverTest : public testing::Test {
  protected:
-  Groth16ProverTest() {
+  CircomProverTest() {
     const NewKey made = prover_.make_key({"addition", {}}, {}).value();
     zkey_ = made.key;
     files_[FileKind::key] = prover_.load(FileKind::key, base::mapped_file(made.key)).value();
@@ -57,7 +57,7 @@ class Groth16ProverTest : public testing::Test {
   std::vector<Stage> stages_;
 };
 
-TEST_F(Groth16ProverTest, ProvesFromSignalsAndFromAWitness) {
+TEST_F(CircomProverTest, ProvesFromSignalsAndFromAWitness) {
   const auto key = groth16::read_zkey_verifying_key(zkey_).value();
   const auto expect_valid = [&](const base::Result<statement::Proof>& made) {
     ASSERT_TRUE(made.ok()) << made.error().message;
@@ -72,7 +72,7 @@ TEST_F(Groth16ProverTest, ProvesFromSignalsAndFromAWitness) {
   expect_valid(prove({"addition", InputKind::witness}, formats::write_wtns(witness).reveal()));
 }
 
-TEST_F(Groth16ProverTest, TellsWrongInputsFromFalseStatements) {
+TEST_F(CircomProverTest, TellsWrongInputsFromFalseStatements) {
   EXPECT_EQ(prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3"}})").error().code,
             ErrorCode::invalid_argument);
   EXPECT_EQ(
@@ -88,7 +88,7 @@ TEST_F(Groth16ProverTest, TellsWrongInputsFromFalseStatements) {
 }
 
 // Its witness would take 1 GiB.
-TEST_F(Groth16ProverTest, AProgramOfAnotherCircuitIsNotRun) {
+TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x10};  // 2^25
   files_[FileKind::program] =
@@ -102,7 +102,7 @@ TEST_F(Groth16ProverTest, AProgramOfAnotherCircuitIsNotRun) {
 }
 
 // The first proof lets the background thread unroll the program, a later one lets it save the result.
-TEST_F(Groth16ProverTest, KeepsUnrolledProgramsForTheNextStart) {
+TEST_F(CircomProverTest, KeepsUnrolledProgramsForTheNextStart) {
   const base::TemporaryFolder folder;
   const auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
   const auto key =
@@ -138,7 +138,7 @@ TEST_F(Groth16ProverTest, KeepsUnrolledProgramsForTheNextStart) {
 }
 
 // It is the key of the addition, but with the wire of the private input a as a second public signal.
-TEST_F(Groth16ProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
+TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
   auto system = circuit::build({"addition", {}}).value();
   ++system.public_input_count;
   --system.private_input_count;
@@ -155,7 +155,7 @@ TEST_F(Groth16ProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
 }
 
 // Others have checked the key, but a worker does not trust them with private inputs.
-TEST_F(Groth16ProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
+TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
   auto key = groth16::read_zkey(zkey_, formats::PointChecks::none).value();
   key.delta1 = {};
   const auto refused = prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key)));

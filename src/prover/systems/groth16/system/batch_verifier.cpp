@@ -2,14 +2,13 @@
 
 #include <utility>
 
-namespace zkp::prover {
+namespace zkp::prover::groth16 {
 
-using groth16::Verdict;
-
-Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals,
-                              const groth16::Proof& proof) {
+Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals, const Proof& proof) {
+  if (options_.batches == nullptr) return groth16::verify(key_, public_signals, proof);
+  BatchCounters& counters = *options_.batches;
   Waiting self{.statement = {public_signals, &proof}, .verdict = {}};
-  ++counters_.waiting;
+  ++counters.waiting;
   std::unique_lock lock(mutex_);
   waiting_.push_back(&self);
   changed_.wait(lock, [&] { return self.verdict || !busy_; });
@@ -19,12 +18,12 @@ Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals,
   busy_ = true;
   const std::vector<Waiting*> taken = std::exchange(waiting_, {});
   lock.unlock();
-  std::vector<groth16::Statement> batch;
+  std::vector<Statement> batch;
   for (const Waiting* one : taken) batch.push_back(one->statement);
   std::vector<Verdict> verdicts = verify_each(batch);
-  counters_.waiting -= taken.size();
-  counters_.verified += taken.size();
-  ++counters_.batches;
+  counters.waiting -= taken.size();
+  counters.verified += taken.size();
+  ++counters.batches;
   lock.lock();
   for (std::size_t i = 0; i < taken.size(); ++i) taken[i]->verdict = std::move(verdicts[i]);
   busy_ = false;
@@ -33,11 +32,11 @@ Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals,
 }
 
 // A batch that fails is split into halves until the invalid proofs are found.
-std::vector<Verdict> BatchVerifier::verify_each(std::span<const groth16::Statement> batch) {
+std::vector<Verdict> BatchVerifier::verify_each(std::span<const Statement> batch) {
   if (batch.size() == 1) {
     return {groth16::verify(key_, batch[0].public_signals, *batch[0].proof)};
   }
-  if (groth16::verify_batch(key_, batch, random_, kernels_)) {
+  if (verify_batch(key_, batch, options_.random, options_.kernels)) {
     return std::vector<Verdict>(batch.size(), Verdict{.valid = true, .reason = ""});
   }
   std::vector<Verdict> verdicts = verify_each(batch.first(batch.size() / 2));
@@ -47,4 +46,4 @@ std::vector<Verdict> BatchVerifier::verify_each(std::span<const groth16::Stateme
   return verdicts;
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::groth16

@@ -1,48 +1,39 @@
 #pragma once
 
-#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <span>
 #include <vector>
 
-#include "base/random.h"
-#include "prover/backend/kernels.h"
 #include "prover/systems/groth16/verify.h"
+#include "prover/systems/proof_system.h"
 
-namespace zkp::prover {
+namespace zkp::prover::groth16 {
 
 // Verifies proofs by one key. Proofs that arrive while others are being verified wait, and are then
-// verified as one batch, which takes a tenth of the time for each. Any thread.
+// verified as one batch, which takes a tenth of the time for each. Without options.batches, each
+// caller verifies its own proof. Any thread.
 class BatchVerifier {
  public:
-  // Of all keys. `waiting` proofs have no verdict yet.
-  struct Counters {
-    std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
-  };
-  // REQUIRES: random, kernels and counters outlive this.
-  BatchVerifier(groth16::PreparedVerifyingKey key, base::Random& random,
-                const backend::Kernels& kernels, Counters& counters)
-      : key_(std::move(key)), random_(random), kernels_(kernels), counters_(counters) {}
+  BatchVerifier(PreparedVerifyingKey key, const VerifierOptions& options)
+      : key_(std::move(key)), options_(options) {}
 
-  [[nodiscard]] const groth16::VerifyingKey& key() const { return key_.key; }
+  [[nodiscard]] const VerifyingKey& key() const { return key_.key; }
 
   // Blocks until this proof is verified. An invalid proof in a batch does not affect the verdicts
   // of the others.
-  groth16::Verdict verify(std::span<const field::Fr> public_signals, const groth16::Proof& proof);
+  Verdict verify(std::span<const field::Fr> public_signals, const Proof& proof);
 
  private:
   struct Waiting {
-    groth16::Statement statement;
-    std::optional<groth16::Verdict> verdict;
+    Statement statement;
+    std::optional<Verdict> verdict;
   };
-  std::vector<groth16::Verdict> verify_each(std::span<const groth16::Statement> batch);
+  std::vector<Verdict> verify_each(std::span<const Statement> batch);
 
-  const groth16::PreparedVerifyingKey key_;
-  base::Random& random_;
-  const backend::Kernels& kernels_;
-  Counters& counters_;
+  const PreparedVerifyingKey key_;
+  const VerifierOptions options_;
 
   std::mutex mutex_;
   std::condition_variable changed_;
@@ -50,4 +41,4 @@ class BatchVerifier {
   bool busy_ = false;  // a caller is verifying a batch
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::groth16

@@ -11,7 +11,7 @@
 #include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/setup.h"
 
-namespace zkp::prover {
+namespace zkp::prover::groth16 {
 namespace {
 
 // Callers continue until some proofs have been verified in batches. Every third caller sends public
@@ -21,15 +21,15 @@ TEST(BatchVerifier, AnInvalidProofDoesNotChangeTheVerdictOfTheOthers) {
   const backend::Kernels& kernels = backend::portable_kernels();
   const circuit::Shape shape{"test", {1}};
   const auto key =
-      groth16::setup(circuit::build(shape).value(), {.kernels = kernels, .random = random}).value();
+      setup(circuit::build(shape).value(), {.kernels = kernels, .random = random}).value();
   const auto witness = circuit::solve(shape, {.public_inputs = {"7"}}).value();
-  const auto proof = groth16::prove(key, witness, {.kernels = kernels, .random = random}).value();
-  const auto signals = groth16::public_signals_of(key, witness).value();
+  const auto proof = prove(key, witness, {.kernels = kernels, .random = random}).value();
+  const auto signals = public_signals_of(key, witness).value();
   auto wrong_signals = signals;
   wrong_signals[0] = wrong_signals[0] + field::Fr::one();
 
-  BatchVerifier::Counters counters;
-  BatchVerifier verifier(groth16::PreparedVerifyingKey(key.verifying), random, kernels, counters);
+  BatchCounters counters;
+  BatchVerifier verifier(PreparedVerifyingKey(key.verifying), {kernels, random, &counters});
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   std::atomic<int> mistakes = 0;
   {
@@ -50,4 +50,4 @@ TEST(BatchVerifier, AnInvalidProofDoesNotChangeTheVerdictOfTheOthers) {
 }
 
 }  // namespace
-}  // namespace zkp::prover
+}  // namespace zkp::prover::groth16

@@ -3,7 +3,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"
 
-namespace zkp::prover {
+namespace zkp::prover::groth16 {
 namespace {
 
 using base::Error;
@@ -13,7 +13,6 @@ using field::Fr;
 
 constexpr std::size_t kMostProofBytes = 16 << 10;
 constexpr std::size_t kMostSignalBytes = 96;  // 77 digits, and what JSON puts around them
-constexpr std::size_t kMostSignalsBytes = statement::kMostPublicSignals * kMostSignalBytes;
 
 // Lets the error's pointers begin with the member that it was found in.
 Error in_member(const std::string& pointer, Error error) {
@@ -25,27 +24,29 @@ Error in_member(const std::string& pointer, Error error) {
 }  // namespace
 
 Result<Groth16Verifier::Claim> Groth16Verifier::read(const statement::Proof& proof) const {
+  const std::size_t most_signals =
+      std::max<std::size_t>(statement::kMostPublicSignals, verifier_.key().public_count());
   if (proof.proof_json.size() > kMostProofBytes ||
-      proof.public_signals_json.size() > kMostSignalsBytes) {
+      proof.public_signals_json.size() > most_signals * kMostSignalBytes) {
     return Error{ErrorCode::invalid_argument, "it is larger than any proof"};
   }
-  auto points = groth16::read_proof_json(proof.proof_json);
+  auto points = read_proof_json(proof.proof_json);
   if (!points.ok()) return in_member("/proof", std::move(points).error());
-  auto signals = groth16::read_public_json(proof.public_signals_json);
+  auto signals = read_public_json(proof.public_signals_json);
   if (!signals.ok()) return in_member("/public_signals", std::move(signals).error());
   return Claim{*std::move(points), *std::move(signals)};
 }
 
 Result<statement::Proof> Groth16Verifier::verify(const statement::Proof& proof) const {
   ZKP_TRY(const Claim claim, read(proof));
-  const groth16::Verdict verdict = verifier_.verify(claim.public_signals, claim.proof);
+  const Verdict verdict = verifier_.verify(claim.public_signals, claim.proof);
   if (!verdict.valid) return Error{ErrorCode::failed_precondition, verdict.reason};
-  return statement::Proof{.proof_json = groth16::write_proof_json(claim.proof),
-                          .public_signals_json = groth16::write_public_json(claim.public_signals)};
+  return statement::Proof{.proof_json = write_proof_json(claim.proof),
+                          .public_signals_json = write_public_json(claim.public_signals)};
 }
 
 std::string Groth16Verifier::solidity_contract() const {
-  return groth16::write_solidity_verifier(verifier_.key());
+  return write_solidity_verifier(verifier_.key());
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::groth16

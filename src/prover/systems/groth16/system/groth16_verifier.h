@@ -3,21 +3,19 @@
 #include "prover/systems/groth16/system/batch_verifier.h"
 #include "prover/verifier.h"
 
-namespace zkp::prover {
+namespace zkp::prover::groth16 {
 
 class Groth16Verifier final : public Verifier {
  public:
-  // REQUIRES: random, kernels and counters outlive this.
-  Groth16Verifier(groth16::PreparedVerifyingKey key, base::Random& random,
-                  const backend::Kernels& kernels, BatchVerifier::Counters& counters)
-      : verifier_(std::move(key), random, kernels, counters) {}
+  Groth16Verifier(PreparedVerifyingKey key, const VerifierOptions& options)
+      : verifier_(std::move(key), options) {}
 
   base::Result<statement::Proof> verify(const statement::Proof& proof) const override;
   [[nodiscard]] std::string solidity_contract() const override;
 
  private:
   struct Claim {
-    groth16::Proof proof;
+    Proof proof;
     std::vector<field::Fr> public_signals;
   };
   [[nodiscard]] base::Result<Claim> read(const statement::Proof& proof) const;
@@ -25,4 +23,4 @@ class Groth16Verifier final : public Verifier {
   mutable BatchVerifier verifier_;
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,47 @@
+#include "prover/engine/program.h"
+
+#include <atomic>
+
+namespace zkp::prover::engine {
+
+struct Program::State {
+  State(witness::Program its_code, Options its_options)
+      : code(std::move(its_code)), options(std::move(its_options)) {}
+
+  const witness::Program code;
+  const Options options;
+  std::atomic<std::uint64_t> witness_count = 0;
+};
+
+base::Result<Program> Program::read(base::ByteView wasm, const Options& options) {
+  ZKP_TRY(witness::Program code, witness::Program::read(wasm, options.limits));
+  return Program(std::make_shared<State>(std::move(code), options));
+}
+
+const witness::Program& Program::code() const { return state_->code; }
+
+base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
+                                                  const witness::CalculateOptions& options) const {
+  ZKP_TRY(circuit::Witness values, witness::calculate(code(), inputs, options));
+  if (++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
+  return values;
+}
+
+void Program::unroll_later(const witness::Inputs& inputs) const {
+  const auto [steps, trust] = code().unrolled();
+  if (state_->options.background == nullptr || steps || trust == witness::Program::Trust::refuted) {
+    return;
+  }
+  state_->options.background->add(
+      [waiting = std::weak_ptr(state_),
+       signals = witness::signals_of(inputs)](const std::stop_token& stop) {
+        const auto state = waiting.lock();
+        if (!state) return;  // nobody needs the program any more
+        const base::Status unrolled = state->code.unroll(signals, {.stop = stop});
+        if (!unrolled.ok() && state->options.on_not_unrolled) {
+          state->options.on_not_unrolled(unrolled.error());
+        }
+      });
+}
+
+}  // namespace zkp::prover::engine

@@ -1,0 +1,89 @@
+#include "prover/engine/prove.h"
+
+#include <fmt/format.h>
+
+#include "prover/engine/systems.h"
+#include "prover/parallel/threads.h"
+
+namespace zkp::prover::engine {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+
+base::Status enter(Stage stage, const Options& options) {
+  if (options.progress) options.progress(stage, 0);
+  if (options.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
+  return {};
+}
+
+Job job_of(const Options& options) {
+  const auto report = [&options](double fraction, const char* /*part*/) {
+    if (options.progress) options.progress(Stage::proof, fraction);
+  };
+  return {.kernels = options.kernels,
+          .random = options.random,
+          .stop = options.stop,
+          .progress = report};
+}
+
+base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
+  const std::uint32_t wires = program.code().witness_size();
+  if (wires == key.wire_count()) return {};
+  return Error{
+      ErrorCode::conflict,
+      fmt::format("the witness program is of another circuit: it has {} wires, the key has {}",
+                  wires, key.wire_count())};
+}
+
+}  // namespace
+
+Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
+  return parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); });
+}
+
+Result<circuit::Witness> calculate_witness(const Program& program, const witness::Inputs& inputs,
+                                           const Options& options) {
+  ZKP_CHECK(enter(Stage::witness, options));
+  return program.calculate(
+      inputs, {.limits = {.time = options.witness_time}, .stop = options.stop, .log = options.log});
+}
+
+Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
+                               const Options& options) {
+  ZKP_CHECK(enter(Stage::proof, options));
+  if (witness.size() != key.wire_count()) {
+    return Error{ErrorCode::conflict, fmt::format("the witness has {} values, the circuit {} wires",
+                                                  witness.size(), key.wire_count())};
+  }
+  return parallel::run_on(options.threads, [&] { return key.prove(witness, job_of(options)); });
+}
+
+Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program,
+                                    const witness::Inputs& inputs, const Options& options) {
+  ZKP_CHECK(check_one_circuit(key, program));  // before memory is allocated for so many values
+  return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
+}
+
+Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
+                                    const witness::Inputs& inputs, const Options& options) {
+  ZKP_TRY(const circuit::Witness witness, calculate_witness(program, inputs, options));
+  ZKP_TRY(const LoadedKey* key, await_key());
+  ZKP_CHECK(check_one_circuit(*key, program));
+  auto proof = prove(*key, witness, options);
+  // In case the unrolled program is wrong, the next witness comes from the interpreter.
+  if (!proof.ok() && proof.error().code == ErrorCode::failed_precondition &&
+      program.code().unrolled().steps) {
+    program.code().refute();
+  }
+  return proof;
+}
+
+Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,
+                                      const Options& options) {
+  ZKP_CHECK(enter(Stage::proof, options));
+  return parallel::run_on(options.threads, [&] { return key.prove_share(share, job_of(options)); });
+}
+
+}  // namespace zkp::prover::engine

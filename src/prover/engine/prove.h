@@ -1,0 +1,50 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "prover/engine/program.h"
+#include "prover/prover.h"
+#include "prover/systems/proof_system.h"
+
+// The path from inputs to a verified proof, for any proof system. `zkp`, the workers and the
+// bindings all take it. It has no state, and changes none of the process. Any thread.
+namespace zkp::prover::engine {
+
+struct Options {
+  const backend::Kernels& kernels;
+  base::Random& random;
+  unsigned threads = 0;  // 0: one for each core
+  std::stop_token stop = {};
+  // See ProveOptions. The stages are `witness` and `proof`.
+  std::function<void(Stage stage, double fraction)> progress = {};
+  std::chrono::milliseconds witness_time = witness::Limits{}.time;
+  // Gets the lines of circom's log(), which may contain private inputs. May be empty.
+  std::function<void(std::string_view line)> log = {};
+};
+
+// Errors: see ProofSystem::load_key(). REQUIRES: `zkey` outlives the result.
+base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0);
+
+// Errors: see witness::calculate().
+base::Result<circuit::Witness> calculate_witness(const Program& program,
+                                                 const witness::Inputs& inputs,
+                                                 const Options& options);
+
+// Errors: see LoadedKey::prove(); conflict if the witness has another size than the key's circuit.
+base::Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
+                                     const Options& options);
+
+// Both steps, with their errors. conflict: key and program are of different circuits.
+base::Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program,
+                                          const witness::Inputs& inputs, const Options& options);
+// The same with a key that is still being loaded. It is awaited after the witness.
+using AwaitKey = std::function<base::Result<const LoadedKey*>()>;
+base::Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
+                                          const witness::Inputs& inputs, const Options& options);
+
+// See Prover::prove_share().
+base::Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,
+                                            const Options& options);
+
+}  // namespace zkp::prover::engine

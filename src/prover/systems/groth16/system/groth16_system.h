@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/systems/proof_system.h"
+
+namespace zkp::prover::groth16 {
+
+// Groth16 over BN254, with the keys and proofs of snarkjs.
+const ProofSystem& proof_system();
+
+}  // namespace zkp::prover::groth16

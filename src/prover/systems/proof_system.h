@@ -1,0 +1,102 @@
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/bytes.h"
+#include "base/result.h"
+#include "base/secret.h"
+#include "prover/circuit/constraint_system.h"
+#include "prover/job/job.h"
+#include "prover/verifier.h"
+#include "statement/statement.h"
+
+// What a proof system provides: keys, proofs and their verification. It gets witnesses, and knows
+// nothing of inputs, programs, files on disk or threads. Each one has a folder beside this file,
+// and a line in engine/systems.cpp.
+namespace zkp::prover {
+
+// A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads
+// of the calling tbb arena.
+class LoadedKey {
+ public:
+  virtual ~LoadedKey() = default;
+
+  [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
+  [[nodiscard]] virtual std::uint32_t public_count() const = 0;
+  // Including the file.
+  [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
+  [[nodiscard]] virtual std::string verification_key_json() const = 0;
+
+  // Returns only a proof that it has verified. REQUIRES: the witness has wire_count() values.
+  //   invalid_argument     this is no witness
+  //   failed_precondition  the witness does not satisfy the circuit
+  //   data_loss            the bytes of the key have changed
+  //   cancelled
+  virtual base::Result<statement::Proof> prove(const circuit::Witness& witness,
+                                               const Job& job) const = 0;
+
+  // See Prover::prove_share().
+  virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,
+                                                      const Job& /*job*/) const {
+    return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
+  }
+};
+
+// What a key says about its circuit.
+struct KeyFacts {
+  std::string verification_key_json;
+  std::uint64_t wire_count = 0, public_count = 0, constraint_count = 0;
+  std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof
+  std::uint32_t contribution_count = 0;  // of a ceremony for this circuit
+  std::string forgeable = {};            // why anybody can forge proofs; empty if not
+};
+
+struct KeyFiles {
+  std::optional<base::ByteView> constraints;  // .r1cs
+  base::ByteView key;                         // .zkey
+  // Gets each part of a file after it was read, so that its memory can be released; may be empty.
+  std::function<void(base::ByteView part)> forget = {};
+};
+
+// Of the verifiers that share it. `waiting` proofs have no verdict yet.
+struct BatchCounters {
+  std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
+};
+
+// REQUIRES: what this refers to outlives the verifier.
+struct VerifierOptions {
+  const backend::Kernels& kernels;
+  base::Random& random;
+  // If set, proofs that arrive together may be verified as one batch.
+  BatchCounters* batches = nullptr;
+};
+
+// Has no state. Any thread.
+class ProofSystem {
+ public:
+  virtual ~ProofSystem() = default;
+
+  // How files name it: "protocol" in JSON, and section 1 of a .zkey.
+  [[nodiscard]] virtual std::string_view name() const = 0;
+  [[nodiscard]] virtual std::uint32_t zkey_protocol() const = 0;
+
+  // Refuses a key whose proofs would not hide the witness: invalid_argument.
+  // REQUIRES: `zkey` outlives the result.
+  virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
+  // Checks, in little memory, that a key is complete and belongs to the constraint system.
+  // invalid_argument, whose message begins with "r1cs" or "zkey"; cancelled.
+  virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
+
+  // invalid_argument: this is not a verification key.
+  virtual base::Result<std::shared_ptr<const Verifier>> verifier(
+      std::string_view verification_key_json, const VerifierOptions& options) const = 0;
+  // The arguments for Verifier::solidity_contract(). invalid_argument: this is not a proof.
+  virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
+};
+
+}  // namespace zkp::prover
