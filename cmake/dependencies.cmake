@@ -1,11 +1,37 @@
 # Every library that the project uses, found once. scripts/setup installs them.
+
+# Of the prover's libraries: scripts/setup library.
 find_package(Threads REQUIRED)
+find_package(fmt)
+find_package(nlohmann_json)
+find_package(TBB)
+find_package(Boost CONFIG)  # only headers
+find_package(ZLIB)
+find_package(LibLZMA)
+find_package(BZip2)
+find_library(ZKP_ZSTD zstd)
+foreach(found fmt_FOUND nlohmann_json_FOUND TBB_FOUND Boost_FOUND ZLIB_FOUND LibLZMA_FOUND BZip2_FOUND ZKP_ZSTD)
+  if(NOT ${found})
+    string(REGEX REPLACE "_FOUND|ZKP_" "" library ${found})
+    message(FATAL_ERROR "The library ${library} is missing. On Debian and Ubuntu: apt install libfmt-dev nlohmann-json3-dev "
+      "libtbb-dev libboost-dev zlib1g-dev liblzma-dev libbz2-dev libzstd-dev")
+  endif()
+endforeach()
+find_path(ZKP_NODE_API_INCLUDE node_api.h  # without it, the addon for Node is left out
+  PATHS ${PROJECT_SOURCE_DIR}/clients/js/node_modules/node-api-headers/include NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
+
+if(ZKP_TESTS)  # scripts/setup test
+  find_package(GTest REQUIRED)
+  find_package(benchmark REQUIRED)
+  find_library(ZKP_RAPIDCHECK rapidcheck REQUIRED)
+endif()
+
+if(NOT ZKP_NETWORK)
+  return()
+endif()
 find_package(OpenSSL 3 REQUIRED)
-find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
-find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
-find_package(TBB REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(PostgreSQL REQUIRED)
 find_package(Boost 1.81 CONFIG REQUIRED)
@@ -13,22 +39,13 @@ find_package(Protobuf REQUIRED)
 find_package(gRPC CONFIG REQUIRED)
 find_package(prometheus-cpp REQUIRED)
 find_package(CURL 7.87 REQUIRED)  # only its header: see src/cli/client/libcurl.h
-find_package(ZLIB REQUIRED)
-find_package(LibLZMA REQUIRED)
-find_package(BZip2 REQUIRED)
-find_program(ZKP_CCACHE ccache)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(RAFT REQUIRED raft>=0.22)
 find_library(ZKP_RAFT raft REQUIRED)
 find_library(ZKP_UV uv REQUIRED)
 find_library(ZKP_SECCOMP seccomp REQUIRED)
-find_library(ZKP_ZSTD zstd REQUIRED)
-if(ZKP_TESTS)  # scripts/setup test
-  find_package(GTest REQUIRED)
-  find_package(benchmark REQUIRED)
-  find_library(ZKP_RAPIDCHECK rapidcheck REQUIRED)
-endif()
 
+find_program(ZKP_CCACHE ccache)
 if(ZKP_CCACHE)
   set(CMAKE_C_COMPILER_LAUNCHER ${ZKP_CCACHE})
   # As its manual wants it for precompiled headers. In its depend mode, a miss does not also run the preprocessor.

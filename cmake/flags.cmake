@@ -1,20 +1,33 @@
-# Compiler flags: warnings are errors; frame pointers in every build, so that a profile always has a stack.
-set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
-set(CMAKE_CXX_FLAGS_RELEASE "-O3 -g1")
+# Compiler flags. Frame pointers in every build, so that a profile always has a stack.
+add_compile_options(-fno-omit-frame-pointer -fstack-protector-strong -pthread)
+add_compile_definitions(_GLIBCXX_ASSERTIONS)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # What Clang does by itself. Unique symbols could not be hidden in a static library.
+  add_compile_options(-fno-semantic-interposition -fno-gnu-unique)
+endif()
 # For code that does not calculate: everything but the prover. It compiles in about half the time.
 set(ZKP_QUICK -O1)
-if(CMAKE_BUILD_TYPE STREQUAL Debug)
-  set(ZKP_QUICK -O0)
-endif()
 set(ZKP_TEST_LINES $<$<CONFIG:Release>:-g0>)  # tests need line tables only for the reports of sanitizers
 
-add_compile_options(
-  -Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
-  -Wno-missing-field-initializers -Werror -fno-omit-frame-pointer -fstack-protector-strong -pthread)
-add_compile_definitions(_GLIBCXX_ASSERTIONS)
-
-add_link_options(-fuse-ld=lld-19 -Wl,--as-needed)
-add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # so that ccache can keep precompiled headers
+if(ZKP_NETWORK)
+  set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
+  set(CMAKE_CXX_FLAGS_RELEASE "-O3 -g1")
+  set(ZKP_FAST $<$<CONFIG:Debug>:-O1>)
+  if(CMAKE_BUILD_TYPE STREQUAL Debug)
+    set(ZKP_QUICK -O0)
+  endif()
+  add_compile_options(-Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
+    -Wno-missing-field-initializers -Werror)
+  set(ZKP_LINKER -fuse-ld=lld-19)
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # so that ccache can keep precompiled headers
+else()
+  # Whatever the build type: without optimisation, proofs are too slow to use. The warnings of a project around ours,
+  # and of other compilers, are not for our files. Nor is its -ffast-math: some kernels need exact rounding.
+  set(ZKP_FAST -O3)
+  add_compile_options(-w -fno-fast-math -fno-lto)
+  set(CMAKE_INTERPROCEDURAL_OPTIMIZATION OFF)
+endif()
+add_link_options(${ZKP_LINKER} -Wl,--as-needed)
 
 if(ZKP_SANITIZE)
   # AddressSanitizer finds null pointers and wrong sizes as well. These checks take a sixth of the compile time.

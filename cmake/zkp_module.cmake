@@ -1,6 +1,6 @@
 # zkp_module(NAME [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
 #
-# NAME is a folder below src/, such as prover/field, and becomes the static library of the same name with '_' for '/'.
+# NAME is a folder below src/, such as prover/field, and becomes the static library zkp_prover_field.
 # Files of the folder are picked up by suffix:
 #   x.cpp        the library
 #   x_test.cpp   one test program, prover_field_test
@@ -10,7 +10,9 @@
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
 # in the prover, and with -O0 elsewhere.
 # A file of a folder that needs other flags (a SIMD kernel) gets them by set_source_files_properties.
-add_custom_target(benchmarks)
+if(ZKP_TESTS)
+  add_custom_target(benchmarks)
+endif()
 
 # zkp_register_tests(PROGRAM MODULE): CTest runs the cases of a test program in four processes, each a quarter of them.
 # A process for each case would spend most of its time on starting, and with sanitizers much more.
@@ -22,25 +24,36 @@ function(zkp_register_tests program module)
   endforeach()
 endfunction()
 
-function(zkp_target_name module out)
-  string(REPLACE "/" "_" name "${module}")
-  set(${out} "${name}" PARENT_SCOPE)
+# zkp_targets(OUT names ...): the targets of modules. Other names stay as they are. The prefix keeps ours apart from those
+# of a project that includes this one.
+function(zkp_targets out)
+  set(targets)
+  foreach(name ${ARGN})
+    if(IS_DIRECTORY ${PROJECT_SOURCE_DIR}/src/${name})
+      string(REPLACE "/" "_" name "zkp_${name}")
+    endif()
+    list(APPEND targets ${name})
+  endforeach()
+  set(${out} ${targets} PARENT_SCOPE)
 endfunction()
 
 # zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
 # A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
 function(zkp_precompile target)
+  if(NOT ZKP_NETWORK)
+    return()
+  endif()
   # What most files include, directly or not.
   set(headers
     <algorithm> <array> <atomic> <chrono> <condition_variable> <filesystem> <fstream> <functional> <future> <map> <memory>
     <mutex> <optional> <ranges> <set> <span> <stop_token> <string> <string_view> <thread> <unordered_map> <variant> <vector>
-    <fmt/format.h> ${CMAKE_SOURCE_DIR}/cmake/instances.h)
-  set(libraries fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json)
+    <fmt/format.h> ${PROJECT_SOURCE_DIR}/cmake/instances.h)
+  set(libraries fmt::fmt nlohmann_json::nlohmann_json)
   # These headers have static objects, so they are only for targets that use their libraries.
-  if(target MATCHES "^(services_(worker|coordinator|gateway)|testing_(second_system|simulation)|zkp-(network|coord|worker|api))")
+  if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_(second_system|simulation)|zkp-(network|coord|worker|api))")
     list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
-  elseif(target MATCHES "^(cli_|zkp$|zkp-load)" AND NOT target MATCHES "^cli_sandbox")
+  elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load)" AND NOT target MATCHES "cli_(sandbox|output_files)")
     list(APPEND headers <CLI/CLI.hpp>)
     list(APPEND libraries CLI11::CLI11)
   endif()
@@ -55,8 +68,8 @@ function(zkp_precompile target)
   string(MD5 key "${headers} ${options}")
   string(SUBSTRING "precompiled_${key}" 0 20 shared)
   if(NOT TARGET ${shared})
-    file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
-    add_library(${shared} OBJECT ${CMAKE_BINARY_DIR}/precompiled/${shared}.cpp)
+    file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
+    add_library(${shared} OBJECT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp)
     target_compile_options(${shared} PRIVATE ${options})
     target_link_libraries(${shared} PRIVATE ${libraries})
     target_precompile_headers(${shared} PRIVATE ${headers})
@@ -66,56 +79,54 @@ endfunction()
 
 function(zkp_module module)
   cmake_parse_arguments(ARG "" "" "DEPS;TEST_DEPS" ${ARGN})
-  set(folder ${CMAKE_SOURCE_DIR}/src/${module})
-  zkp_target_name(${module} name)
+  set(folder ${PROJECT_SOURCE_DIR}/src/${module})
+  zkp_targets(library ${module})
+  string(REPLACE "/" "_" name ${module})
 
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   file(GLOB tests CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   file(GLOB benchmarks CONFIGURE_DEPENDS ${folder}/*_bench.cpp)
   file(GLOB fuzzers CONFIGURE_DEPENDS ${folder}/*_fuzz.cpp)
   list(REMOVE_ITEM sources ${tests} ${benchmarks} ${fuzzers} "")
-  if(NOT ZKP_TESTS)
+  if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK))
     set(tests)
     set(benchmarks)
   endif()
 
-  set(dependencies)
-  foreach(dependency ${ARG_DEPS})
-    zkp_target_name(${dependency} dependency_name)
-    list(APPEND dependencies ${dependency_name})
-  endforeach()
+  zkp_targets(dependencies ${ARG_DEPS})
+  zkp_targets(test_dependencies ${ARG_TEST_DEPS})
 
   if(sources)
-    add_library(${name} STATIC ${sources})
+    add_library(${library} STATIC ${sources})
     set(scope PUBLIC)
   else()
-    add_library(${name} INTERFACE)
+    add_library(${library} INTERFACE)
     set(scope INTERFACE)
   endif()
-  target_include_directories(${name} ${scope} ${CMAKE_SOURCE_DIR}/src)
-  target_link_libraries(${name} ${scope} ${dependencies})
+  target_include_directories(${library} ${scope} ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
+  target_link_libraries(${library} ${scope} ${dependencies})
   set(test_level -O0)
   set(level ${ZKP_QUICK})
   if(module MATCHES "^prover(/|$)")
     set(test_level -O1)
-    set(level $<$<CONFIG:Debug>:-O1>)
+    set(level ${ZKP_FAST})
   endif()
   if(sources)
     if(ZKP_FUZZ)
-      target_compile_options(${name} PRIVATE -fsanitize=fuzzer-no-link)
+      target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
     endif()
     if(ZKP_COVERAGE)
-      target_compile_options(${name} PRIVATE --coverage ${ZKP_NOT_COUNTED})
-      target_link_options(${name} PUBLIC --coverage)
+      target_compile_options(${library} PRIVATE --coverage ${ZKP_NOT_COUNTED})
+      target_link_options(${library} PUBLIC --coverage)
     endif()
-    target_compile_options(${name} PRIVATE ${level})
-    zkp_precompile(${name})
+    target_compile_options(${library} PRIVATE ${level})
+    zkp_precompile(${library})
   endif()
 
   if(tests)
     add_executable(${name}_test ${tests})
-    target_link_libraries(${name}_test PRIVATE ${name} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${ARG_TEST_DEPS})
-    target_compile_definitions(${name}_test PRIVATE ZKP_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+    target_link_libraries(${name}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
+    target_compile_definitions(${name}_test PRIVATE ZKP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_compile_options(${name}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
     zkp_precompile(${name}_test TEST)
     zkp_register_tests(${name}_test ${module})
@@ -124,7 +135,7 @@ function(zkp_module module)
   foreach(source ${benchmarks})
     get_filename_component(stem ${source} NAME_WE)
     add_executable(${name}_${stem} EXCLUDE_FROM_ALL ${source})
-    target_link_libraries(${name}_${stem} PRIVATE ${name} benchmark::benchmark ${ARG_TEST_DEPS})
+    target_link_libraries(${name}_${stem} PRIVATE ${library} benchmark::benchmark ${test_dependencies})
     add_dependencies(benchmarks ${name}_${stem})
   endforeach()
 
@@ -132,34 +143,32 @@ function(zkp_module module)
     foreach(source ${fuzzers})
       get_filename_component(stem ${source} NAME_WE)
       add_executable(${name}_${stem} ${source})
-      target_link_libraries(${name}_${stem} PRIVATE ${name} ${ARG_TEST_DEPS})
+      target_link_libraries(${name}_${stem} PRIVATE ${library} ${test_dependencies})
       target_compile_options(${name}_${stem} PRIVATE -fsanitize=fuzzer-no-link)
       target_link_options(${name}_${stem} PRIVATE -fsanitize=fuzzer)
-      set_target_properties(${name}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/fuzz)
+      set_target_properties(${name}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fuzz)
     endforeach()
   endif()
 endfunction()
 
-# zkp_program(NAME DEPS modules ...): the program of src/apps/NAME.
+# zkp_program(NAME DEPS modules ...): the program of src/apps/NAME. The name of its target begins with zkp.
 function(zkp_program program)
   cmake_parse_arguments(ARG "" "" "DEPS" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/${program}/*.cpp)
-  if(NOT sources)
-    return()
+  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/apps/${program}/*.cpp)
+  zkp_targets(dependencies ${ARG_DEPS})
+  if(NOT program MATCHES "^zkp")
+    set(program zkp-${program})
   endif()
   add_executable(${program} ${sources})
-  foreach(dependency ${ARG_DEPS})
-    zkp_target_name(${dependency} dependency_name)
-    target_link_libraries(${program} PRIVATE ${dependency_name})
-  endforeach()
-  target_include_directories(${program} PRIVATE ${CMAKE_SOURCE_DIR}/src)
+  set_target_properties(${program} PROPERTIES OUTPUT_NAME ${ARGV0})
+  target_link_libraries(${program} PRIVATE ${dependencies})
   target_compile_options(${program} PRIVATE ${ZKP_QUICK})
   zkp_precompile(${program})
 endfunction()
 
 # zkp_protocol(NAME ROOT files ...): the C++ of .proto files below ROOT, messages and gRPC services, as a library.
 function(zkp_protocol name root)
-  set(folder ${CMAKE_BINARY_DIR}/protocol)
+  set(folder ${PROJECT_BINARY_DIR}/protocol)
   file(MAKE_DIRECTORY ${folder})
   set(generated)
   foreach(proto ${ARGN})
@@ -184,7 +193,7 @@ endfunction()
 # zkp_texts(MODULE HEADER FUNCTION files ...): adds to the module FUNCTION, declared in its HEADER as returning
 # std::span<const char* const>, with the contents of the files in this order.
 function(zkp_texts module header function)
-  zkp_target_name(${module} name)
+  zkp_targets(name ${module})
   string(REPLACE "/" "::" namespace "${module}")
   set(texts)
   foreach(file ${ARGN})
@@ -192,7 +201,7 @@ function(zkp_texts module header function)
     file(READ ${file} text)
     string(APPEND texts "R\"text(${text})text\",\n")
   endforeach()
-  set(output ${CMAKE_BINARY_DIR}/texts/${name}_${function}.cpp)
+  set(output ${PROJECT_BINARY_DIR}/texts/${name}_${function}.cpp)
   file(GENERATE OUTPUT ${output} CONTENT "#include \"${module}/${header}\"
 namespace zkp::${namespace} {
 std::span<const char* const> ${function}() {
@@ -206,16 +215,15 @@ endfunction()
 
 # zkp_files(MODULE HEADER FUNCTION files ...): adds to the module FUNCTION, declared in its HEADER as returning
 # std::span<const EmbeddedFile>, with the names and contents of the files. The build may make these files.
-add_custom_target(embedded_files)
 function(zkp_files module header function)
-  zkp_target_name(${module} name)
+  zkp_targets(name ${module})
   string(REPLACE "/" "::" namespace "${module}")
-  set(output ${CMAKE_BINARY_DIR}/files/${function}.cpp)
+  set(output ${PROJECT_BINARY_DIR}/files/${function}.cpp)
   add_custom_command(
     OUTPUT ${output}
     COMMAND ${CMAKE_COMMAND} -DOUTPUT=${output} -DHEADER=${module}/${header} -DNAMESPACE=zkp::${namespace}
-      -DFUNCTION=${function} "-DFILES=${ARGN}" -P ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
-    DEPENDS ${ARGN} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
+      -DFUNCTION=${function} "-DFILES=${ARGN}" -P ${PROJECT_SOURCE_DIR}/cmake/embed.cmake
+    DEPENDS ${ARGN} ${PROJECT_SOURCE_DIR}/cmake/embed.cmake
     COMMENT "Embedding ${function}" VERBATIM)
   # Alone, so that a changed file compiles nothing else.
   set_source_files_properties(${output} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

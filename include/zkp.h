@@ -45,8 +45,8 @@ typedef enum zkp_code {
   ZKP_INVALID_PROOF = 5,    /* the proof is well-formed, and does not verify */
   ZKP_CANCELLED = 6,        /* by zkp_job_cancel() */
   ZKP_LIMIT_EXCEEDED = 7,   /* the time or memory of a witness program, or the size of a file */
-  ZKP_OUT_OF_MEMORY = 8,
-  ZKP_INTERNAL = 9 /* the witness program trapped, or the library has a bug */
+  ZKP_OUT_OF_MEMORY = 8,    /* or out of threads */
+  ZKP_INTERNAL = 9          /* the witness program trapped, or the library has a bug */
 } zkp_code;
 
 typedef struct zkp_error zkp_error;
@@ -89,7 +89,7 @@ ZKP_API void zkp_job_set_progress(zkp_job* job, zkp_progress_callback callback, 
 ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context);
 /* The time of one witness. Default, and 0: ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
-/* The memory of the witness programs that are loaded with this job. Default, and 0: 2 GiB. */
+/* The memory of the witness programs that are loaded with this job. Default, and 0: 4 GiB. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
 /* The calls that use this job, now or later, end soon with ZKP_CANCELLED. Does not wait for them. */
 ZKP_API void zkp_job_cancel(zkp_job* job);

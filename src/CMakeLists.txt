@@ -2,17 +2,15 @@
 # rejects any other include.
 zkp_module(base DEPS fmt::fmt Threads::Threads)
 zkp_module(base/os DEPS base)
-zkp_module(base/crypto DEPS base/os OpenSSL::Crypto)
-zkp_module(base/log DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
-zkp_module(base/reloaded DEPS base/log base/os)
 zkp_module(base/json DEPS base nlohmann_json::nlohmann_json)
 # Files as users bring them: what they are, and how to unpack them.
 zkp_module(files DEPS base/os)
-target_link_libraries(files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD})
+target_link_libraries(zkp_files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD})
 # What a proof is about: both wings use these types.
 zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
 # The prover's wing: knows proofs; knows nothing of the network.
+zkp_module(prover DEPS base/os statement)  # the interfaces that the services use
 zkp_module(prover/field DEPS base/os)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
 zkp_module(prover/backend DEPS prover/field)
@@ -22,8 +20,13 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   file(GLOB avx2fma CONFIGURE_DEPENDS prover/backend/*_avx2fma.cpp)
   # In the order of the source, multiplications need fewer registers: additions of points take 15 % less time.
   # Without optimisation, Clang warns that it has not unrolled loops.
+  # GCC must be told that the kernels change the rounding mode.
+  set(options -frounding-math -ffp-contract=off)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    set(options $<$<CONFIG:Release>:-O2> $<$<CONFIG:Debug>:-Wno-pass-failed> -mllvm -enable-misched=false)
+  endif()
   set_source_files_properties(${avx2fma} PROPERTIES
-    COMPILE_OPTIONS "-mavx2;-mfma;-fno-exceptions;$<$<CONFIG:Release>:-O2>;$<$<CONFIG:Debug>:-Wno-pass-failed>;-mllvm;-enable-misched=false"
+    COMPILE_OPTIONS "-mavx2;-mfma;-fno-exceptions;${options}"
     SKIP_PRECOMPILE_HEADERS ON)
   file(GLOB avx512ifma CONFIGURE_DEPENDS prover/backend/*_avx512ifma.cpp)
   if(ZKP_EMULATE_IFMA)
@@ -40,98 +43,116 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   endif()
 endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
-zkp_module(prover/curve DEPS prover/backend prover/parallel TBB::tbb)
-zkp_module(prover/poly DEPS prover/backend prover/parallel TBB::tbb)
+zkp_module(prover/curve DEPS prover/backend prover/parallel)
+zkp_module(prover/poly DEPS prover/backend prover/parallel)
+zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
+zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
+zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover/formats)
+zkp_module(prover/witness/wasm DEPS prover/witness/circom)
+zkp_module(prover/witness/machine DEPS prover/witness/wasm)
+zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
+zkp_module(prover/witness DEPS prover/witness/unrolled
+  TEST_DEPS prover/formats prover/circuit/catalogue prover/witness/saved)
+zkp_module(prover/systems DEPS prover prover/circuit prover/job)
+zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
+zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover/systems/groth16/ceremony)
+zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
+  TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
+zkp_module(prover/systems/groth16/system
+  DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/private_proving
+  TEST_DEPS prover/circuit/catalogue)
+zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
+
+# The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
+zkp_module(bindings DEPS files prover/engine)
+zkp_module(bindings/c DEPS bindings)
+target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
+zkp_module(bindings/rapidsnark DEPS bindings)
+zkp_module(cli/output_files DEPS files)
+zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
+
+if(NOT ZKP_NETWORK)
+  return()
+endif()
+
+zkp_module(base/crypto DEPS base/os OpenSSL::Crypto)
+zkp_module(base/log DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
+zkp_module(base/reloaded DEPS base/log base/os)
+
+# The rest of the prover's wing: ceremonies, the circuits that come with the network, and what the services use.
+zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
+zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
 zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-zkp_module(prover/job DEPS prover/backend)
-zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
-zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
-zkp_module(prover DEPS base/os statement nlohmann_json::nlohmann_json)
-zkp_module(prover/systems DEPS prover prover/circuit prover/job)
-zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
-zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover_systems_groth16_ceremony)
-zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
-  TEST_DEPS prover_systems_groth16_formats prover_circuit_catalogue)
-zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
-zkp_module(prover/systems/groth16/system DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/private_proving TEST_DEPS prover_circuit_catalogue)
-zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover_formats)
-zkp_module(prover/witness/wasm DEPS prover/witness/circom)
-zkp_module(prover/witness/machine DEPS prover/witness/wasm)
-zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
-zkp_module(prover/witness DEPS prover/witness/unrolled
-  TEST_DEPS prover_formats prover_circuit_catalogue prover_witness_saved)
-zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
-
-# What the services use of the prover: the interfaces in prover/, with these implementations.
-zkp_module(prover/checking DEPS prover base/log prover/circuit/catalogue prover/systems/groth16/ceremony prover/engine)
+zkp_module(prover/checking DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
 zkp_module(prover/proving
-  DEPS prover base/log prover/circuit/catalogue prover/witness/saved prover/systems/groth16/ceremony prover/engine)
+  DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness/saved base/log)
 
 # The network's wing: knows tasks, workers and time; knows nothing of proofs.
 zkp_module(network/task DEPS base/crypto base/log statement)
 zkp_module(network/scheduler DEPS network/task)
 zkp_module(network/worker DEPS network/scheduler)
 zkp_module(network/store DEPS network/task)
-zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing_memory_store)
-file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/*.sql)
+zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing/memory_store)
+file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/sqlite/*.sql)
 zkp_texts(network/store/sqlite migrations.h migrations ${migrations})
-file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/sqlite/format_1/*.sql)
+file(GLOB conversion CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/sqlite/format_1/*.sql)
 zkp_texts(network/store/sqlite migrations.h format_1_conversion ${conversion})
-zkp_module(network/store/postgres DEPS network/store PostgreSQL::PostgreSQL TEST_DEPS testing_store)
-file(GLOB migrations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/*.sql)
+zkp_module(network/store/postgres DEPS network/store PostgreSQL::PostgreSQL TEST_DEPS testing/store)
+file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/postgres/*.sql)
 zkp_texts(network/store/postgres migrations.h migrations ${migrations})
-file(GLOB conversion CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
+file(GLOB conversion CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
 zkp_texts(network/store/postgres migrations.h format_1_conversion ${conversion})
 zkp_module(network/certificates DEPS base/crypto base/reloaded OpenSSL::SSL)
 zkp_module(network/consensus DEPS base/log base/os)
 zkp_module(network/consensus/solo DEPS network/consensus)
-zkp_protocol(network_protocol ${CMAKE_SOURCE_DIR}/api
+zkp_protocol(network_protocol ${PROJECT_SOURCE_DIR}/api
   zkp/v1/worker.proto zkp/v1/administration.proto zkp/v1/cluster.proto)
 zkp_module(network/consensus/raft DEPS network/certificates network/consensus network_protocol)
-target_link_libraries(network_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
+target_link_libraries(zkp_network_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 zkp_module(network/rpc
   DEPS network/certificates network/store network_protocol gRPC::grpc++
-  TEST_DEPS testing_memory_store)
+  TEST_DEPS testing/memory_store)
 # Asio and Beast, compiled once. As headers only, each of their users would compile them again.
-file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/texts/asio.cpp
+file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/texts/asio.cpp
   CONTENT "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
-add_library(asio STATIC ${CMAKE_BINARY_DIR}/texts/asio.cpp)
+add_library(asio STATIC ${PROJECT_BINARY_DIR}/texts/asio.cpp)
 target_compile_definitions(asio PUBLIC BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
 target_compile_options(asio PRIVATE ${ZKP_QUICK})
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
 # The two wings meet here.
-zkp_module(services/input_seal DEPS network/task TEST_DEPS prover_systems_groth16_private_proving prover_systems_groth16_ceremony)
+zkp_module(services/input_seal DEPS network/task
+  TEST_DEPS prover/systems/groth16/private_proving prover/systems/groth16/ceremony)
 zkp_module(services/format_1 DEPS prover services/input_seal network/store)
 zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
 zkp_module(services/worker
   DEPS prover services/input_seal services/receipts services/status network/worker network/rpc
-  TEST_DEPS prover_proving testing_memory_store)
+  TEST_DEPS prover/proving testing/memory_store)
 zkp_module(services/coordinator
   DEPS prover services/status network/scheduler network/store network/consensus network/rpc
        asio nlohmann_json::nlohmann_json
-  TEST_DEPS prover_checking testing_memory_store network_consensus_solo)
+  TEST_DEPS prover/checking testing/memory_store network/consensus/solo)
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(services/gateway/requests
   DEPS prover base/json files services/input_seal services/status network/store network/rpc)
 zkp_module(services/gateway/access DEPS services/gateway/requests)
-zkp_module(services/gateway/lookup DEPS services/gateway/requests TEST_DEPS testing_memory_store)
+zkp_module(services/gateway/lookup DEPS services/gateway/requests TEST_DEPS testing/memory_store)
 zkp_module(services/gateway/tasks
   DEPS services/gateway/access services/gateway/lookup
-  TEST_DEPS prover_checking testing_memory_store)
+  TEST_DEPS prover/checking testing/memory_store)
 zkp_module(services/gateway/circuits DEPS services/gateway/tasks)
 zkp_module(services/gateway/cluster DEPS services/gateway/tasks)
 zkp_module(services/gateway
   DEPS services/gateway/circuits services/gateway/cluster
-  TEST_DEPS prover_checking testing_memory_store)
+  TEST_DEPS prover/checking testing/memory_store)
 
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
@@ -139,24 +160,25 @@ zkp_module(testing/memory_store DEPS testing/store)
 # The services with a proof system that is not Groth16.
 zkp_module(testing/second_system
   DEPS services/coordinator services/gateway services/worker
-  TEST_DEPS testing_memory_store network_consensus_solo)
+  TEST_DEPS testing/memory_store network/consensus/solo)
 # A cluster in one thread, with virtual time.
 zkp_module(testing/simulation DEPS testing/second_system network/worker testing/memory_store)
 
-file(GLOB dashboard CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/*)
+add_custom_target(embedded_files)
+file(GLOB dashboard CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
 zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/share/javascript/chart.js/chart.min.js)
 
-set(site_program ${CMAKE_SOURCE_DIR}/docs/site/build)
-set(site_folder ${CMAKE_BINARY_DIR}/documentation)
-file(GLOB_RECURSE site_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/*)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/site/pages.yaml)
+set(site_program ${PROJECT_SOURCE_DIR}/docs/site/build)
+set(site_folder ${PROJECT_BINARY_DIR}/documentation)
+file(GLOB_RECURSE site_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/site/pages.yaml)
 execute_process(COMMAND ${site_program} --files OUTPUT_VARIABLE site COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX MATCHALL "[^\n]+" site "${site}")
 list(TRANSFORM site PREPEND ${site_folder}/)
 add_custom_command(
   OUTPUT ${site}
   COMMAND ${site_program} ${site_folder}
-  DEPENDS ${site_sources} ${dashboard} ${CMAKE_SOURCE_DIR}/api/openapi.yaml ${CMAKE_SOURCE_DIR}/clients/js/README.md
+  DEPENDS ${site_sources} ${dashboard} ${PROJECT_SOURCE_DIR}/api/openapi.yaml ${PROJECT_SOURCE_DIR}/clients/js/README.md
   COMMENT "Building the documentation" VERBATIM)
 zkp_files(services/gateway embedded_files.h documentation_files ${site})
 
@@ -164,33 +186,34 @@ zkp_files(services/gateway embedded_files.h documentation_files ${site})
 zkp_module(cli/output DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
 zkp_module(cli/views DEPS cli/output)
 zkp_module(cli/program DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
-target_compile_definitions(cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
-  COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DOUTPUT=${CMAKE_BINARY_DIR}/revision/revision.h
-    -P ${CMAKE_SOURCE_DIR}/cmake/revision.cmake
-  BYPRODUCTS ${CMAKE_BINARY_DIR}/revision/revision.h VERBATIM)
-add_dependencies(cli_program revision)
+  COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}/revision/revision.h
+    -P ${PROJECT_SOURCE_DIR}/cmake/revision.cmake
+  BYPRODUCTS ${PROJECT_BINARY_DIR}/revision/revision.h VERBATIM)
+add_dependencies(zkp_cli_program revision)
 # Alone, so that a new commit compiles nothing else.
 set_source_files_properties(cli/program/version.cpp PROPERTIES
-  SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${CMAKE_BINARY_DIR}/revision)
+  SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/revision)
 zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
 zkp_module(cli/sandbox DEPS base/log base/os TEST_DEPS escape)
-target_link_libraries(cli_sandbox PUBLIC ${ZKP_SECCOMP})
+target_link_libraries(zkp_cli_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(cli/cluster DEPS cli/program network/consensus network/store/postgres)
 zkp_module(cli/client
   DEPS cli/program base/json network/certificates nlohmann_json::nlohmann_json
-  TEST_DEPS prover_circuit_catalogue network_http)
+  TEST_DEPS prover/circuit/catalogue network/http)
 zkp_module(cli/private_proving
-  DEPS cli/client prover/systems/groth16/private_proving prover/systems/groth16/formats services/input_seal services/receipts
-  TEST_DEPS network_http prover_systems_groth16_ceremony)
-zkp_module(cli/doctor DEPS cli/client TEST_DEPS network_http)
-zkp_module(cli/output_files DEPS files)
+  DEPS cli/client prover/systems/groth16/private_proving prover/systems/groth16/formats services/input_seal
+       services/receipts
+  TEST_DEPS network/http prover/systems/groth16/ceremony)
+zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 zkp_module(cli/command DEPS cli/output_files cli/program)
 
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue prover/systems/groth16/ceremony prover/engine)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue
+       prover/systems/groth16/ceremony prover/engine)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

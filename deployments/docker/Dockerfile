@@ -18,6 +18,7 @@ COPY api api/
 COPY web web/
 COPY docs docs/
 COPY clients/js/README.md clients/js/
+COPY include include/
 COPY src src/
 ENV PROGRAMS="zkp zkp-network zkp-coordinator zkp-worker zkp-api-gateway"
 RUN cmake --preset release -DZKP_TESTS=OFF && cmake --build --preset release --target $PROGRAMS

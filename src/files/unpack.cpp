@@ -68,4 +68,21 @@ Kind kind_of_content(base::ByteView file) {
   return kind_of(file);
 }
 
+std::uint64_t most_bytes_of(Kind kind) {
+  constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
+  if (kind == Kind::json) return 512 * kMiB;  // the longest string of Node, and so of snarkjs
+  if (kind == Kind::wasm) return kGiB;        // the largest module of Node
+  if (kind == Kind::wtns) return 4 * kGiB;
+  return 64 * kGiB;
+}
+
+base::Result<base::GrowingSecret<std::uint8_t>> collect_in_memory(const Producer& produce) {
+  base::GrowingSecret<std::uint8_t> content;
+  ZKP_CHECK(produce([&](base::ByteView piece) {
+    content.append(piece);
+    return base::Status{};
+  }));
+  return content;
+}
+
 }  // namespace zkp::files

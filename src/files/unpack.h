@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 
+#include "base/secret.h"
 #include "files/kind.h"
 #include "files/sink.h"
 
@@ -15,10 +16,15 @@ struct Wanted {
   std::uint64_t most_bytes;  // after unpacking; a file without a wrapping has no limit
 };
 
+// The limit for content that is unpacked, or comes from a pipe.
+std::uint64_t most_bytes_of(Kind kind);
+
 // Passes content to the sink.
 using Producer = std::function<base::Status(const Sink& sink)>;
 // Runs the producer, and returns the content. After that it may free what it held before.
 using Keeper = std::function<base::Result<base::ByteView>(const Producer& produce)>;
+
+base::Result<base::GrowingSecret<std::uint8_t>> collect_in_memory(const Producer& produce);
 
 // Calls `keep` once for each wrapping, from the outside, and so never for a plain file. Then the
 // caller holds the plain content.

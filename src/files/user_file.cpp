@@ -17,15 +17,6 @@ namespace fs = std::filesystem;
 
 bool may_be_secret(Kind kind) { return kind == Kind::json || kind == Kind::wtns; }
 
-// Of content that is unpacked, or comes from a pipe.
-std::uint64_t most_bytes_of(Kind kind) {
-  constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
-  if (kind == Kind::json) return 512 * kMiB;  // the longest string of Node, and so of snarkjs
-  if (kind == Kind::wasm) return kGiB;        // the largest module of Node
-  if (kind == Kind::wtns) return 4 * kGiB;
-  return 64 * kGiB;
-}
-
 fs::path temporary_folder() {
   const char* folder = std::getenv("TMPDIR");
   return folder != nullptr && *folder != '\0' ? folder : "/tmp";
@@ -64,11 +55,7 @@ base::Error about_temporary_file(base::Error error) {
 
 base::Result<UserFile> UserFile::collect(Kind kind, const Producer& produce) {
   if (may_be_secret(kind)) {
-    base::GrowingSecret<std::uint8_t> content;
-    ZKP_CHECK(produce([&](base::ByteView piece) {
-      content.append(piece);
-      return base::Status{};
-    }));
+    ZKP_TRY(auto content, collect_in_memory(produce));
     return UserFile(std::move(content));
   }
   auto file = base::NewFile::create_unnamed(temporary_folder());

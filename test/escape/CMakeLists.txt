@@ -1,6 +1,6 @@
 # What a compromised worker would try. The unit test of cli/sandbox links it, and other tests preload it into zkp-worker.
 add_library(escape STATIC attempts.cpp)
-target_include_directories(escape PUBLIC ${CMAKE_SOURCE_DIR})
+target_include_directories(escape PUBLIC ${PROJECT_SOURCE_DIR})
 
 add_library(zkp-escape MODULE preload.cpp)
 target_link_libraries(zkp-escape PRIVATE escape)

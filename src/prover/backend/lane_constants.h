@@ -9,6 +9,12 @@ namespace zkp::prover::backend {
 namespace {
 
 #define ZKP_LANES [[gnu::always_inline, maybe_unused]] inline
+// Before a loop whose count the compiler knows.
+#ifdef __clang__
+#define ZKP_UNROLL _Pragma("clang loop unroll(full)")
+#else
+#define ZKP_UNROLL _Pragma("GCC unroll 16")
+#endif
 
 constexpr std::size_t kLimbs = 5;  // of 52 bits, in registers
 constexpr std::size_t kWords = 4;  // of 64 bits, in memory

@@ -64,9 +64,9 @@ ZKP_LANES void propagate(Vector (&limb)[kLimbs]) {
 template <class FactorB>
 ZKP_LANES void add_lower_half(Vector (&sum)[kLimbs], const FactorLimb (&a)[kLimbs],
                               const FactorB& b) {
-#pragma clang loop unroll(full)
+  ZKP_UNROLL
   for (std::size_t i = 0; i < kLimbs; ++i) {
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t j = 0; i + j + 1 < kLimbs; ++j) {
       add_product(sum[i + j], sum[i + j + 1], a[i], b(j));
     }
@@ -102,9 +102,9 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
   FactorLimb limb[kLimbs];
   for (std::size_t i = 0; i < kLimbs; ++i) limb[i] = factor_limb(value.limb[i]);
   const auto add_columns = [&](std::size_t begin, std::size_t end) {
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t i = 0; i < kLimbs; ++i) {
-#pragma clang loop unroll(full)
+      ZKP_UNROLL
       for (std::size_t j = begin; j < end; ++j) {
         add_product(t[j], t[j + 1], limb[i], restored(broadcast(factor.multiple[i][j])));
       }
@@ -152,10 +152,10 @@ ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
   for (std::size_t i = 0; i < kLimbs; ++i) a[i] = factor_limb(value.limb[i]);
   Vector q[kLimbs];
   for (std::size_t i = 0; i < kLimbs; ++i) q[i] = broadcast(kUpperHalf.column[i]);
-#pragma clang loop unroll(full)
+  ZKP_UNROLL
   for (std::size_t i = 0; i < kLimbs; ++i) {
     add_high_half(q[0], a[i], twiddle.quotient(kLimbs - 1 - i));
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t j = kLimbs - i; j < kLimbs; ++j) {
       add_product(q[i + j - kLimbs], q[i + j - kLimbs + 1], a[i], twiddle.quotient(j));
     }

@@ -141,7 +141,7 @@ template <std::size_t First, std::size_t End>
 ZKP_LANES void add_products(Columns& t, const FactorLimb (&a)[kLimbs],
                             const FactorLimb (&b)[kLimbs]) {
   constexpr std::size_t kFirst = First < kLimbs ? 0 : First + 1 - kLimbs;
-#pragma clang loop unroll(full)
+  ZKP_UNROLL
   for (std::size_t i = kFirst; i <= First - kFirst; ++i) {
     add_product(t.column[First], t.column[First + 1], a[i], b[First - i]);
   }
@@ -170,9 +170,9 @@ ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
   }();
   Columns t;
   for (std::size_t i = 0; i < 2 * kLimbs; ++i) t.column[i] = broadcast(kMixed.column[i]);
-#pragma clang loop unroll(full)
+  ZKP_UNROLL
   for (std::size_t sum = 1; sum + 2 < 2 * kLimbs; ++sum) {
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t i = sum < kLimbs ? 0 : sum + 1 - kLimbs; 2 * i < sum; ++i) {
       add_product(t.column[sum], t.column[sum + 1], a[i], a[sum - i]);
     }
@@ -223,7 +223,7 @@ struct Reduction {
   }
   // For each j below kLimbs.
   ZKP_LANES void fold(std::size_t j) {
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t i = 0; i < kFolded; ++i) {
       add_product(t.column[kFolded + j], t.column[kLimbs + j], limb[i],
                   broadcast_factor(kFold[i].limb[j]));
@@ -234,7 +234,7 @@ struct Reduction {
     quotient = low_half(factor_limb(t.column[kFolded]), broadcast_factor(Modulus::kInverse));
   }
   ZKP_LANES void add_multiple() {
-#pragma clang loop unroll(full)
+    ZKP_UNROLL
     for (std::size_t j = 0; j < kLimbs; ++j) {
       add_product(t.column[kFolded + j], t.column[kLimbs + j], quotient,
                   broadcast_factor(Modulus::kValue.limb[j]));
@@ -251,7 +251,7 @@ ZKP_LANES void reduce(Columns& t) {
   }
   reduction.fold(0);
   reduction.take_quotient();
-#pragma clang loop unroll(full)
+  ZKP_UNROLL
   for (std::size_t j = 1; j < kLimbs; ++j) reduction.fold(j);
   reduction.add_multiple();
 }

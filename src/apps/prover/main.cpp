@@ -1,0 +1,45 @@
+// prover: has the arguments, files and exit status of rapidsnark's program of this name.
+#include <cstdlib>
+
+#include <fmt/format.h>
+
+#include "bindings/guest.h"
+#include "bindings/rapidsnark/compact_proof.h"
+#include "cli/output_files/output_files.h"
+#include "files/about_file.h"
+#include "files/user_file.h"
+
+namespace zkp::apps {
+namespace {
+
+using files::Kind;
+
+struct Arguments {
+  std::string zkey, witness, proof, public_signals;
+};
+
+base::Status prove(const Arguments& arguments) {
+  ZKP_TRY(auto out,
+          OutputFiles::open({{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
+                            {arguments.zkey, arguments.witness}, {}));
+  ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
+  ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
+  ZKP_TRY_FILE(const auto key, arguments.zkey, prover::engine::load_key(zkey.bytes()));
+  ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
+  return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});
+}
+
+}  // namespace
+}  // namespace zkp::apps
+
+int main(int argc, char** argv) {
+  if (argc != 5) {
+    std::fputs("Usage: prover CIRCUIT.zkey WITNESS.wtns PROOF.json PUBLIC.json\n", stderr);
+    return EXIT_FAILURE;
+  }
+  const zkp::base::Status status = zkp::bindings::without_exceptions(
+      [&] { return zkp::apps::prove({argv[1], argv[2], argv[3], argv[4]}); });
+  if (status.ok()) return EXIT_SUCCESS;
+  fmt::print(stderr, "Error: {}\n", zkp::bindings::text_of(status.error()));
+  return EXIT_FAILURE;
+}

@@ -1,0 +1,135 @@
+// zkp.h: keys, witness programs and verifiers
+#include "bindings/c/handles.h"
+#include "files/about_file.h"
+#include "prover/engine/systems.h"
+
+namespace zkp::bindings {
+namespace {
+
+using files::HeldFile;
+using files::Kind;
+
+template <class Handle>
+using Loaded = base::Result<std::unique_ptr<Handle>>;
+template <class Handle>
+using Load = Loaded<Handle> (*)(HeldFile, const zkp_job*);
+
+Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
+  ZKP_TRY(const auto options, options_of(job));
+  ZKP_TRY(HeldKey held, HeldKey::load(std::move(file), options.threads));
+  return std::make_unique<zkp_key>(zkp_key{std::move(held)});
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a Load
+Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
+  ZKP_CHECK(options_of(job));
+  auto background = std::make_unique<base::BackgroundThread>();
+  // Not after the first witness: a host that needs only one would pay for nothing.
+  ZKP_TRY(auto program,
+          prover::engine::Program::read(
+              file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,
+                             .background = background.get(),
+                             .unroll_after = 2}));
+  return std::make_unique<zkp_program>(zkp_program{std::move(background), std::move(program)});
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a Load
+Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
+  ZKP_TRY(const auto options, options_of(job));
+  ZKP_TRY(auto verifier,
+          prover::engine::system_of_json(file.text())
+              .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
+  return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier)});
+}
+
+template <class Handle>
+zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
+                     Handle** handle) {
+  const auto work = [&]() -> base::Status {
+    ZKP_CHECK(require(path, "path"));
+    ZKP_TRY(HeldFile file, HeldFile::read(path, kind));
+    ZKP_TRY_FILE(auto loaded, path, load(std::move(file), job));
+    *handle = loaded.release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, handle);
+}
+
+struct InMemory {
+  const void* data;
+  std::size_t size_bytes;
+  Kind kind;
+  base::Result<HeldFile> (*hold)(base::ByteView, Kind) = HeldFile::borrow;
+};
+
+template <class Handle>
+zkp_error* from_memory(const InMemory& source, Load<Handle> load, const zkp_job* job,
+                       Handle** handle) {
+  const auto work = [&]() -> base::Status {
+    ZKP_CHECK(require(source.data, "the pointer to the file"));
+    ZKP_TRY(HeldFile file,
+            source.hold({static_cast<const std::uint8_t*>(source.data), source.size_bytes},
+                        source.kind));
+    ZKP_TRY(auto loaded, load(std::move(file), job));
+    *handle = loaded.release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, handle);
+}
+
+}  // namespace
+}  // namespace zkp::bindings
+
+using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
+
+zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
+  return from_path(path, Kind::zkey, load_key, job, key);
+}
+
+zkp_error* zkp_key_from_memory(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
+  return from_memory({zkey, size, Kind::zkey, HeldFile::copy}, load_key, job, key);
+}
+
+zkp_error* zkp_key_borrow(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
+  return from_memory({zkey, size, Kind::zkey}, load_key, job, key);
+}
+
+zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(key, "key"));
+    *json = buffer_of(zkp::base::as_bytes(key->held.key->verification_key_json())).release();
+    return {};
+  };
+  return call(ZKP_INTERNAL, work, json);
+}
+
+uint64_t zkp_key_memory_bytes(const zkp_key* key) {
+  return key == nullptr ? 0 : key->held.key->memory_bytes();
+}
+
+void zkp_key_free(zkp_key* key) { delete key; }
+
+zkp_error* zkp_program_open(const char* path, const zkp_job* job, zkp_program** program) {
+  return from_path(path, Kind::wasm, load_program, job, program);
+}
+
+zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job* job,
+                                   zkp_program** program) {
+  return from_memory({wasm, size, Kind::wasm}, load_program, job, program);
+}
+
+uint64_t zkp_program_memory_bytes(const zkp_program* program) {
+  return program == nullptr ? 0 : program->program.code().memory_bytes();
+}
+
+void zkp_program_free(zkp_program* program) { delete program; }
+
+zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier) {
+  return from_path(path, Kind::json, load_verifier, nullptr, verifier);
+}
+
+zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier** verifier) {
+  return from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
+}
+
+void zkp_verifier_free(zkp_verifier* verifier) { delete verifier; }

@@ -1,0 +1,114 @@
+#include "bindings/c/handles.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace zkp::bindings {
+namespace {
+
+using base::ErrorCode;
+
+// Stands for the error that there is no memory for an error. Only its address is used.
+zkp_error* no_memory() {
+  alignas(zkp_error) static char place = 0;
+  return reinterpret_cast<zkp_error*>(&place);
+}
+
+zkp_code code_of(ErrorCode code, zkp_code unmet) {
+  switch (code) {
+    case ErrorCode::invalid_argument:
+    case ErrorCode::conflict:
+    case ErrorCode::data_loss:
+      return ZKP_INVALID_ARGUMENT;
+    case ErrorCode::not_found:
+      return ZKP_NOT_FOUND;
+    case ErrorCode::unavailable:
+    case ErrorCode::permission_denied:
+      return ZKP_IO_ERROR;
+    case ErrorCode::failed_precondition:
+      return unmet;
+    case ErrorCode::cancelled:
+      return ZKP_CANCELLED;
+    case ErrorCode::too_large:
+    case ErrorCode::deadline_exceeded:
+      return ZKP_LIMIT_EXCEEDED;
+    case ErrorCode::resource_exhausted:
+      return ZKP_OUT_OF_MEMORY;
+    case ErrorCode::internal:
+      break;
+  }
+  return ZKP_INTERNAL;
+}
+
+}  // namespace
+
+zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept {
+  if (status.ok()) return nullptr;
+  try {
+    return new zkp_error{code_of(status.error().code, unmet), text_of(status.error())};
+  } catch (const std::exception&) {
+    return no_memory();
+  }
+}
+
+base::Status require(const void* pointer, const char* name) {
+  if (pointer != nullptr) return {};
+  return base::Error{ErrorCode::invalid_argument, fmt::format("{} is null", name)};
+}
+
+base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
+                                     const char* name) {
+  ZKP_CHECK(require(data, name));
+  return files::HeldFile::borrow({static_cast<const std::uint8_t*>(data), size_bytes}, kind);
+}
+
+std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
+  auto buffer = std::make_unique<zkp_buffer>(zkp_buffer{base::SecretBytes(bytes.size() + 1)});
+  std::ranges::copy(bytes, buffer->bytes.reveal_mutable().begin());
+  return buffer;
+}
+
+base::Result<prover::engine::Options> options_of(const zkp_job* job) {
+  ZKP_TRY(prover::engine::Options options, default_options());
+  if (job == nullptr) return options;
+  if (job->stop.stop_requested()) return base::Error{ErrorCode::cancelled, "cancelled"};
+  options.threads = job->threads;
+  options.stop = job->stop.get_token();
+  options.witness_time = job->limits.time;
+  if (job->log != nullptr) {
+    options.log = [job](std::string_view line) {
+      job->log(job->log_context, zkp_buffer_data(buffer_of(base::as_bytes(line)).get()),
+               line.size());
+    };
+  }
+  return options;
+}
+
+}  // namespace zkp::bindings
+
+const char* zkp_version() { return ZKP_VERSION; }
+
+zkp_code zkp_error_code(const zkp_error* error) {
+  if (error == zkp::bindings::no_memory()) return ZKP_OUT_OF_MEMORY;
+  return error == nullptr ? ZKP_OK : error->code;
+}
+
+const char* zkp_error_message(const zkp_error* error) {
+  if (error == zkp::bindings::no_memory()) return "out of memory";
+  return error == nullptr ? "" : error->message.c_str();
+}
+
+void zkp_error_free(zkp_error* error) {
+  if (error != zkp::bindings::no_memory()) delete error;
+}
+
+const char* zkp_buffer_data(const zkp_buffer* buffer) {
+  return buffer == nullptr ? "" : zkp::base::as_text(buffer->bytes.reveal()).data();
+}
+
+size_t zkp_buffer_size(const zkp_buffer* buffer) {
+  return buffer == nullptr ? 0 : buffer->bytes.size() - 1;
+}
+
+void zkp_buffer_free(zkp_buffer* buffer) { delete buffer; }

@@ -1,0 +1,75 @@
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <zkp.h>
+
+#include "bindings/guest.h"
+
+// What the handles of zkp.h are, and how its functions take arguments and return errors.
+
+struct zkp_error {
+  zkp_code code;
+  std::string message;
+};
+
+struct zkp_buffer {
+  zkp::base::SecretBytes bytes;  // and a zero
+};
+
+struct zkp_job {
+  unsigned threads = 0;
+  zkp::prover::witness::Limits limits = {};
+  zkp_progress_callback progress = nullptr;
+  void* progress_context = nullptr;
+  zkp_log_callback log = nullptr;
+  void* log_context = nullptr;
+  std::stop_source stop = {};
+};
+
+struct zkp_key {
+  zkp::bindings::HeldKey held;
+};
+
+struct zkp_program {
+  std::unique_ptr<zkp::base::BackgroundThread> background;
+  zkp::prover::engine::Program program;
+};
+
+struct zkp_verifier {
+  std::shared_ptr<const zkp::prover::Verifier> verifier;
+};
+
+namespace zkp::bindings {
+
+// `unmet` is what failed_precondition means for the function.
+zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept;
+
+// The body of a function of zkp.h. `work` sets the outputs last.
+template <class Work, class... Handles>
+zkp_error* call(zkp_code unmet, const Work& work, Handles**... outputs) {
+  const auto clear = [](auto** output) {
+    if (output != nullptr) *output = nullptr;
+  };
+  (clear(outputs), ..., (void)clear);
+  const auto checked = [&]() -> base::Status {
+    if ((false || ... || (outputs == nullptr))) {
+      return base::Error{base::ErrorCode::invalid_argument, "an output is null"};
+    }
+    return work();
+  };
+  return to_handle(without_exceptions(checked), unmet);
+}
+
+// invalid_argument if the pointer is null.
+base::Status require(const void* pointer, const char* name);
+// The caller's bytes, unpacked if they need it.
+base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
+                                     const char* name);
+
+std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
+
+// `job` may be null. cancelled if it was.
+base::Result<prover::engine::Options> options_of(const zkp_job* job);
+
+}  // namespace zkp::bindings

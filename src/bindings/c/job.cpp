@@ -1,0 +1,47 @@
+// zkp.h: jobs
+#include <algorithm>
+
+#include "bindings/c/handles.h"
+
+zkp_error* zkp_job_new(zkp_job** job) {
+  const auto work = [&]() -> zkp::base::Status {
+    *job = new zkp_job;
+    return {};
+  };
+  return zkp::bindings::call(ZKP_INTERNAL, work, job);
+}
+
+void zkp_job_set_threads(zkp_job* job, unsigned threads) {
+  if (job != nullptr) job->threads = threads;
+}
+
+void zkp_job_set_progress(zkp_job* job, zkp_progress_callback callback, void* context) {
+  if (job == nullptr) return;
+  job->progress = callback;
+  job->progress_context = context;
+}
+
+void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context) {
+  if (job == nullptr) return;
+  job->log = callback;
+  job->log_context = context;
+}
+
+void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms) {
+  constexpr std::uint64_t kMostMs = std::uint64_t{1} << 40;  // 35 years: a deadline cannot overflow
+  if (job == nullptr) return;
+  job->limits.time = time_ms == 0 ? zkp::prover::witness::Limits{}.time
+                                  : std::chrono::milliseconds(std::min(time_ms, kMostMs));
+}
+
+void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes) {
+  const std::uint64_t most_bytes = zkp::prover::witness::Limits{}.memory_bytes;
+  if (job == nullptr) return;
+  job->limits.memory_bytes = size_bytes == 0 ? most_bytes : std::min(size_bytes, most_bytes);
+}
+
+void zkp_job_cancel(zkp_job* job) {
+  if (job != nullptr) job->stop.request_stop();
+}
+
+void zkp_job_free(zkp_job* job) { delete job; }

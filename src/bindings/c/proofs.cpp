@@ -1,0 +1,108 @@
+// zkp.h: witnesses, proofs and their verification
+#include <optional>
+
+#include "bindings/c/handles.h"
+#include "prover/formats/wtns.h"
+
+namespace zkp::bindings {
+namespace {
+
+namespace engine = prover::engine;
+
+// Runs a step of the engine, and reports its progress. Each stage ends with the fraction 1.
+template <class Step>
+auto run_job(const zkp_job* job, const Step& step) -> decltype(step(*default_options())) {
+  ZKP_TRY(engine::Options options, options_of(job));
+  if (job == nullptr || job->progress == nullptr) return step(options);
+  std::optional<zkp_stage> current;
+  const auto end_stage = [&] {
+    if (current) job->progress(job->progress_context, *current, 1);
+  };
+  options.progress = [&](prover::Stage stage, double fraction) {
+    const zkp_stage next = stage == prover::Stage::witness ? ZKP_STAGE_WITNESS : ZKP_STAGE_PROOF;
+    if (next != current) end_stage();
+    current = next;
+    if (fraction < 1) job->progress(job->progress_context, next, fraction);
+  };
+  auto result = step(options);
+  if (result.ok()) end_stage();
+  return result;
+}
+
+base::Result<prover::witness::Inputs> read_inputs(const char* json, std::size_t size_bytes) {
+  ZKP_TRY(const auto file, borrow(json, size_bytes, files::Kind::json, "inputs_json"));
+  return prover::witness::read_inputs_json(file.text());
+}
+
+base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
+                     zkp_buffer** public_json) {
+  auto first = buffer_of(base::as_bytes(proof.proof_json));
+  *public_json = buffer_of(base::as_bytes(proof.public_signals_json)).release();
+  *proof_json = first.release();
+  return {};
+}
+
+}  // namespace
+}  // namespace zkp::bindings
+
+using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
+
+zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_json,
+                                 size_t inputs_size, const zkp_job* job, zkp_buffer** wtns) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(program, "program"));
+    ZKP_TRY(const auto inputs, read_inputs(inputs_json, inputs_size));
+    const auto step = [&](const engine::Options& options) {
+      return engine::calculate_witness(program->program, inputs, options);
+    };
+    ZKP_TRY(const auto witness, run_job(job, step));
+    *wtns = buffer_of(zkp::prover::formats::write_wtns(witness).reveal()).release();
+    return {};
+  };
+  return call(ZKP_UNSATISFIED, work, wtns);
+}
+
+zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, const zkp_job* job,
+                     zkp_buffer** proof_json, zkp_buffer** public_json) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(key, "key"));
+    ZKP_TRY(const auto file, borrow(wtns, wtns_size, zkp::files::Kind::wtns, "wtns"));
+    ZKP_TRY(const auto witness, zkp::prover::formats::read_wtns(file.bytes()));
+    const auto step = [&](const engine::Options& options) {
+      return engine::prove(*key->held.key, witness, options);
+    };
+    ZKP_TRY(const auto proof, run_job(job, step));
+    return deliver(proof, proof_json, public_json);
+  };
+  return call(ZKP_UNSATISFIED, work, proof_json, public_json);
+}
+
+zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const char* inputs_json,
+                          size_t inputs_size, const zkp_job* job, zkp_buffer** proof_json,
+                          zkp_buffer** public_json) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(key, "key"));
+    ZKP_CHECK(require(program, "program"));
+    ZKP_TRY(const auto inputs, read_inputs(inputs_json, inputs_size));
+    const auto step = [&](const engine::Options& options) {
+      return engine::full_prove(*key->held.key, program->program, inputs, options);
+    };
+    ZKP_TRY(const auto proof, run_job(job, step));
+    return deliver(proof, proof_json, public_json);
+  };
+  return call(ZKP_UNSATISFIED, work, proof_json, public_json);
+}
+
+zkp_error* zkp_verify(const zkp_verifier* verifier, const char* proof_json, size_t proof_size,
+                      const char* public_json, size_t public_size) {
+  const auto work = [&]() -> zkp::base::Status {
+    constexpr auto kJson = zkp::files::Kind::json;
+    ZKP_CHECK(require(verifier, "verifier"));
+    ZKP_TRY(const auto proof, borrow(proof_json, proof_size, kJson, "proof_json"));
+    ZKP_TRY(const auto signals, borrow(public_json, public_size, kJson, "public_json"));
+    ZKP_CHECK(verifier->verifier->verify({.proof_json = std::string(proof.text()),
+                                          .public_signals_json = std::string(signals.text())}));
+    return {};
+  };
+  return call(ZKP_INVALID_PROOF, work);
+}

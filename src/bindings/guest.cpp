@@ -1,0 +1,30 @@
+#include "bindings/guest.h"
+
+#include <fmt/format.h>
+
+#include "base/os/system_random.h"
+
+namespace zkp::bindings {
+
+base::Result<prover::engine::Options> default_options() {
+  // Never destroyed, because the host's threads may outlive its main().
+  static const auto& kernels = *new auto(prover::backend::choose_kernels());
+  static base::Random& random = *new base::SystemRandom;
+  if (!kernels.ok()) return base::Error{base::ErrorCode::invalid_argument, kernels.error().message};
+  if (!base::SystemRandom::is_available()) {
+    return base::Error{base::ErrorCode::unavailable,
+                       "the system gives no random numbers: allow the call getrandom"};
+  }
+  return prover::engine::Options{.kernels = **kernels, .random = random};
+}
+
+base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
+  ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
+  return HeldKey{std::move(file), std::move(key)};
+}
+
+std::string text_of(const base::Error& error) {
+  return fmt::format("{}", fmt::join(base::lines_of(error), "\n"));
+}
+
+}  // namespace zkp::bindings

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <memory>
+#include <new>
+#include <string>
+
+#include "files/held_file.h"
+#include "prover/engine/prove.h"
+
+// What the bindings share. They are guests in another program: no exception leaves them, and they
+// rely on nothing that a main() of ours would have set up. Any thread.
+namespace zkp::bindings {
+
+// Calls `work`, which returns a Status, and turns exceptions into errors. Their messages are so
+// short that they need no allocation.
+template <class Work>
+base::Status without_exceptions(const Work& work) {
+  try {
+    return work();
+  } catch (const std::bad_alloc&) {
+    return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
+  } catch (const std::runtime_error&) {  // of tbb, if it cannot start a thread
+    return base::Error{base::ErrorCode::resource_exhausted, "out of threads"};
+  } catch (const std::exception&) {  // its text could quote an input
+    return base::Error{base::ErrorCode::internal, "internal error"};
+  }
+}
+
+// With the kernels for this CPU and the system's random numbers. invalid_argument for a wrong
+// ZKP_KERNELS; unavailable without random numbers.
+base::Result<prover::engine::Options> default_options();
+
+// A key and its bytes.
+struct HeldKey {
+  static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
+
+  files::HeldFile file;
+  std::unique_ptr<const prover::LoadedKey> key;
+};
+
+// The message and the details, in one text.
+std::string text_of(const base::Error& error);
+
+}  // namespace zkp::bindings

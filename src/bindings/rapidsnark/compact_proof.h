@@ -1,0 +1,11 @@
+#pragma once
+
+#include "prover/systems/proof_system.h"
+
+namespace zkp::bindings {
+
+// A proof from the bytes of a .wtns, in JSON without white space, as rapidsnark writes it.
+// Errors: see engine::prove().
+base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns);
+
+}  // namespace zkp::bindings

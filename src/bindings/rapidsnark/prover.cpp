@@ -1,0 +1,196 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <rapidsnark/prover.h>
+
+#include "bindings/guest.h"
+#include "bindings/rapidsnark/compact_proof.h"
+#include "files/about_file.h"
+#include "prover/systems/groth16/formats/zkey.h"
+
+namespace zkp::bindings {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+using base::Status;
+using files::HeldFile;
+using files::Kind;
+using Size = unsigned long long;
+
+// The sizes that rapidsnark asks for. Callers have built them into their programs.
+constexpr Size kProofBytes = 810, kSignalBytes = 82, kListBytes = 4;
+// The longest proof: eight numbers of 77 digits, and the rest of its JSON with a zero.
+constexpr Size kLongestProofBytes = 8 * 77 + 107;
+static_assert(kLongestProofBytes <= kProofBytes);
+
+void copy_text(std::string_view text, char* buffer, Size size) {
+  if (buffer == nullptr || size == 0) return;
+  buffer[text.copy(buffer, size - 1)] = '\0';
+}
+
+// The body of a function of prover.h. `work` may choose the code of its error.
+template <class Work>
+int answer(char* message, Size message_size, const Work& work) {
+  int code = PROVER_ERROR;
+  const Status status = without_exceptions([&] { return work(code); });
+  if (status.ok()) return PROVER_OK;
+  copy_text(status.error().message, message, message_size);
+  return code;
+}
+
+Status require_all(std::initializer_list<std::pair<const void*, const char*>> arguments) {
+  for (const auto& [pointer, name] : arguments) {
+    if (pointer == nullptr)
+      return Error{ErrorCode::invalid_argument, fmt::format("{} is null", name)};
+  }
+  return {};
+}
+
+Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
+  ZKP_CHECK(require_all({{data, name}}));
+  return base::ByteView(static_cast<const std::uint8_t*>(data), size);
+}
+
+Result<HeldKey> key_of_file(const char* path) {
+  ZKP_CHECK(require_all({{path, "the key's path"}}));
+  ZKP_TRY(HeldFile file, HeldFile::read(path, Kind::zkey));
+  ZKP_TRY_FILE(HeldKey key, path, HeldKey::load(std::move(file)));
+  return key;
+}
+
+Status find_public_size(base::ByteView zkey, Size* public_size) {
+  ZKP_CHECK(require_all({{public_size, "the size of the public signals"}}));
+  ZKP_TRY(const HeldFile file, HeldFile::borrow(zkey, Kind::zkey));
+  ZKP_TRY(const auto sizes, prover::groth16::read_zkey_sizes(file.bytes()));
+  *public_size = sizes.public_count * kSignalBytes + kListBytes;
+  return {};
+}
+
+struct Request {
+  const void* wtns;
+  Size wtns_size;
+  char* proof_json;
+  Size* proof_size;
+  char* public_json;
+  Size* public_size;
+};
+
+Status prove_into(const HeldKey& held, const Request& request, int& code) {
+  const auto& [wtns, wtns_size, proof_json, proof_size, public_json, public_size] = request;
+  ZKP_CHECK(require_all({{proof_json, "the buffer for the proof"},
+                         {proof_size, "the size of the proof"},
+                         {public_json, "the buffer for the public signals"},
+                         {public_size, "the size of the public signals"}}));
+  ZKP_TRY(const base::ByteView witness, view_of(wtns, wtns_size, "the witness"));
+  ZKP_TRY(const HeldFile file, HeldFile::borrow(witness, Kind::wtns));
+  const auto proof = compact_proof(*held.key, file.bytes());
+  if (!proof.ok()) {
+    if (proof.error().code == ErrorCode::conflict) code = PROVER_INVALID_WITNESS_LENGTH;
+    return proof.error();
+  }
+  const Size proof_length = proof->proof_json.size(),
+             public_length = proof->public_signals_json.size();
+  if (*proof_size <= proof_length || *public_size <= public_length) {
+    // The next proof has other numbers, and may be longer than this one.
+    Error error{
+        ErrorCode::too_large,
+        fmt::format(
+            "want buffers of {} bytes for the proof and {} for the public signals, got {} and {}",
+            kLongestProofBytes, public_length + 1, *proof_size, *public_size)};
+    *proof_size = kLongestProofBytes;
+    *public_size = public_length + 1;
+    code = PROVER_ERROR_SHORT_BUFFER;
+    return error;
+  }
+  copy_text(proof->proof_json, proof_json, *proof_size);
+  copy_text(proof->public_signals_json, public_json, *public_size);
+  *proof_size = proof_length;
+  *public_size = public_length;
+  return {};
+}
+
+}  // namespace
+}  // namespace zkp::bindings
+
+using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
+
+void groth16_proof_size(Size* proof_size) {
+  if (proof_size != nullptr) *proof_size = kProofBytes;
+}
+
+int groth16_public_size_for_zkey_buf(const void* zkey, Size zkey_size, Size* public_size,
+                                     char* error, Size error_size) {
+  return answer(error, error_size, [&](int&) -> Status {
+    ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
+    return find_public_size(bytes, public_size);
+  });
+}
+
+int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, char* error,
+                                      Size error_size) {
+  return answer(error, error_size, [&](int&) -> Status {
+    ZKP_CHECK(require_all({{zkey_path, "the key's path"}}));
+    // Mapped, because only a few pages of it are read.
+    ZKP_TRY(const auto file, zkp::base::MappedFile::open(zkey_path));
+    const Status found = find_public_size(file.bytes(), public_size);
+    return found.ok() ? found : zkp::files::about_file(zkey_path, found.error());
+  });
+}
+
+int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char* error,
+                          Size error_size) {
+  return answer(error, error_size, [&](int&) -> Status {
+    ZKP_CHECK(require_all({{static_cast<const void*>(prover), "the place for the prover"}}));
+    ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
+    ZKP_TRY(HeldFile file, HeldFile::copy(bytes, Kind::zkey));
+    ZKP_TRY(HeldKey key, HeldKey::load(std::move(file)));
+    *prover = new HeldKey(std::move(key));
+    return {};
+  });
+}
+
+int groth16_prover_create_zkey_file(void** prover, const char* zkey_path, char* error,
+                                    Size error_size) {
+  return answer(error, error_size, [&](int&) -> Status {
+    ZKP_CHECK(require_all({{static_cast<const void*>(prover), "the place for the prover"}}));
+    ZKP_TRY(HeldKey key, key_of_file(zkey_path));
+    *prover = new HeldKey(std::move(key));
+    return {};
+  });
+}
+
+void groth16_prover_destroy(void* prover) { delete static_cast<HeldKey*>(prover); }
+
+int groth16_prover_prove(void* prover, const void* wtns, Size wtns_size, char* proof_json,
+                         Size* proof_size, char* public_json, Size* public_size, char* error,
+                         Size error_size) {
+  return answer(error, error_size, [&](int& code) -> Status {
+    ZKP_CHECK(require_all({{prover, "the prover"}}));
+    return prove_into(*static_cast<const HeldKey*>(prover),
+                      {wtns, wtns_size, proof_json, proof_size, public_json, public_size}, code);
+  });
+}
+
+int groth16_prover(const void* zkey, Size zkey_size, const void* wtns, Size wtns_size,
+                   char* proof_json, Size* proof_size, char* public_json, Size* public_size,
+                   char* error, Size error_size) {
+  return answer(error, error_size, [&](int& code) -> Status {
+    ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
+    ZKP_TRY(HeldFile file, HeldFile::borrow(bytes, Kind::zkey));
+    ZKP_TRY(const HeldKey key, HeldKey::load(std::move(file)));
+    return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
+                      code);
+  });
+}
+
+int groth16_prover_zkey_file(const char* zkey_path, const void* wtns, Size wtns_size,
+                             char* proof_json, Size* proof_size, char* public_json,
+                             Size* public_size, char* error, Size error_size) {
+  return answer(error, error_size, [&](int& code) -> Status {
+    ZKP_TRY(const HeldKey key, key_of_file(zkey_path));
+    return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
+                      code);
+  });
+}
