@@ -9,6 +9,7 @@ navigation:
     troubleshooting: docs/guides/troubleshooting.md
   Your application:
     javascript: clients/js/README.md
+    library: docs/guides/library.md
     http: docs/guides/http.md
     solidity: docs/guides/solidity.md
     private-proving: docs/guides/private-proving.md
