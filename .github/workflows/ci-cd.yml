@@ -59,6 +59,9 @@ jobs:
             run: >-
               scripts/ci circuits && scripts/ci operations && scripts/ci deployments &&
               scripts/ci monitoring && scripts/ci upgrade
+          - name: library
+            groups: package library
+            run: scripts/ci library && scripts/ci library git && scripts/ci projects && scripts/ci projects git
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz
