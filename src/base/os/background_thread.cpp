@@ -1,34 +1,62 @@
 #include "base/os/background_thread.h"
 
+#include <atomic>
+#include <condition_variable>
+#include <mutex>
 #include <new>
+#include <queue>
 #include <system_error>
+#include <thread>
+#include <unistd.h>
 
 #include <sys/resource.h>
 
 namespace zkp::base {
 
-void BackgroundThread::add(Job job) {
-  const std::lock_guard lock(mutex_);
-  try {
-    if (!thread_.joinable())
-      thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
-  } catch (const std::system_error&) {
-    return;
-  }
-  jobs_.push(std::move(job));
-  changed_.notify_one();
+struct BackgroundThread::State {
+  void run(const std::stop_token& stop);
+  // Then the other members may be locked or awaited for ever.
+  [[nodiscard]] bool has_lost_thread() const { return process != 0 && process != ::getpid(); }
+
+  std::atomic<pid_t> process = 0;  // that has the thread
+  std::mutex mutex;
+  std::condition_variable_any changed;
+  std::queue<Job> jobs;
+  std::jthread thread;  // last, so that it ends first
+};
+
+BackgroundThread::BackgroundThread() : state_(std::make_unique<State>()) {}
+
+BackgroundThread::~BackgroundThread() {
+  if (state_->has_lost_thread()) std::ignore = state_.release();
 }
 
-void BackgroundThread::run(const std::stop_token& stop) {
+void BackgroundThread::add(Job job) {
+  State& state = *state_;
+  if (state.has_lost_thread()) return;
+  state.process = ::getpid();
+  const std::lock_guard lock(state.mutex);
+  if (!state.thread.joinable()) {
+    try {
+      state.thread = std::jthread([&state](const std::stop_token& stop) { state.run(stop); });
+    } catch (const std::system_error&) {
+      return;
+    }
+  }
+  state.jobs.push(std::move(job));
+  state.changed.notify_one();
+}
+
+void BackgroundThread::State::run(const std::stop_token& stop) {
   // Not SCHED_IDLE: on a busy machine, the thread would delay the end of a killed process, and so its
   // successor would find the process's addresses in use.
   constexpr int kLowest = 19;
   constexpr id_t kThisThread = 0;
   ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // if it fails, the priority is normal
-  std::unique_lock lock(mutex_);
-  while (changed_.wait(lock, stop, [this] { return !jobs_.empty(); }) && !stop.stop_requested()) {
-    const Job job = std::move(jobs_.front());
-    jobs_.pop();
+  std::unique_lock lock(mutex);
+  while (changed.wait(lock, stop, [this] { return !jobs.empty(); }) && !stop.stop_requested()) {
+    const Job job = std::move(jobs.front());
+    jobs.pop();
     lock.unlock();
     try {
       job(stop);

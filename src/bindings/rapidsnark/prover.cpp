@@ -22,7 +22,7 @@ using Size = unsigned long long;
 // The sizes that rapidsnark asks for. Callers have built them into their programs.
 constexpr Size kProofBytes = 810, kSignalBytes = 82, kListBytes = 4;
 // The longest proof: eight numbers of 77 digits, and the rest of its JSON with a zero.
-constexpr Size kLongestProofBytes = 8 * 77 + 107;
+constexpr Size kLongestProofBytes = 8 * 77 + 112;
 static_assert(kLongestProofBytes <= kProofBytes);
 
 void copy_text(std::string_view text, char* buffer, Size size) {

@@ -30,8 +30,8 @@ inline constexpr FileKind kPtauFile = {"ptau", 1};
 // The sections of a file, which may be in any order. Holds views into the file's bytes.
 class Container {
  public:
-  // Returns an error for a different format or version, sizes that do not match the file, trailing
-  // bytes, and duplicate section ids.
+  // Returns an error for a different format or version, sizes that do not match the file, and
+  // duplicate section ids.
   static base::Result<Container> parse(base::ByteView file, const FileKind& kind);
 
   [[nodiscard]] bool has(std::uint32_t id) const { return find(id) != nullptr; }
