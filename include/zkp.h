@@ -75,7 +75,7 @@ typedef struct zkp_job zkp_job;
 
 typedef enum zkp_stage { ZKP_STAGE_WITNESS = 0, ZKP_STAGE_PROOF = 1 } zkp_stage;
 
-/* Callbacks run on any of the call's threads, one at a time, and not after it has returned. They
+/* A call runs its callbacks on any of its threads, one at a time, and not after it has returned. They
  * must return normally, and may call zkp_job_cancel(). Within a stage, `fraction` grows from 0 to 1. */
 typedef void (*zkp_progress_callback)(void* context, zkp_stage stage, double fraction);
 /* One line of circom's log(), without a line feed and with a zero after it. It may be secret. */
@@ -91,7 +91,8 @@ ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* cont
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* The memory of the witness programs that are loaded with this job. Default, and 0: 4 GiB. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
-/* The calls that use this job, now or later, end soon with ZKP_CANCELLED. Does not wait for them. */
+/* The calls that use this job, now or later, end soon with ZKP_CANCELLED. Does not wait for them.
+ * A file that is being read or checked is finished first. */
 ZKP_API void zkp_job_cancel(zkp_job* job);
 ZKP_API void zkp_job_free(zkp_job* job);
 
@@ -111,7 +112,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_borrow(const void* zkey, size_t size, con
 /* The JSON of `snarkjs zkey export verificationkey`. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_verification_key(const zkp_key* key,
                                                                zkp_buffer** json);
-/* The memory that the key holds, for caches. */
+/* The memory that the key uses, including borrowed bytes. For caches. */
 ZKP_API uint64_t zkp_key_memory_bytes(const zkp_key* key);
 ZKP_API void zkp_key_free(zkp_key* key);
 
