@@ -1,0 +1,40 @@
+// Forks after a proof, and again when the translation of the witness program has just started. Each
+// child proves with the circuit of its parent and with its own, and exits.
+#define _POSIX_C_SOURCE 200809L
+#include <unistd.h>
+
+#include <sys/wait.h>
+
+#include "circuit.h"
+
+static void prove_in_a_child(Circuit inherited, File inputs) {
+  const pid_t child = fork();
+  CHECK(child >= 0);
+  if (child == 0) {
+    alarm(300);
+    CHECK(!prove(inherited, inputs, NULL));
+    close_circuit(inherited);
+    Circuit own;
+    CHECK(!open_circuit(NULL, &own) && !prove(own, inputs, NULL));
+    close_circuit(own);
+    exit(0);
+  }
+  int status;
+  CHECK(waitpid(child, &status, 0) == child);
+  CHECK(!WIFSIGNALED(status) && WEXITSTATUS(status) == 0);
+}
+
+int main(void) {
+  const File inputs = read_file("input.json");
+  Circuit circuit;
+  CHECK(!open_circuit(NULL, &circuit) && !prove(circuit, inputs, NULL));
+  prove_in_a_child(circuit, inputs);
+
+  zkp_buffer* wtns;
+  CHECK(!zkp_calculate_witness(circuit.program, inputs.data, inputs.size, NULL, &wtns));
+  prove_in_a_child(circuit, inputs);
+
+  CHECK(!prove(circuit, inputs, NULL));
+  close_circuit(circuit);
+  return 0;
+}
