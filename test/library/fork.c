@@ -1,6 +1,7 @@
-// Forks after a proof, and again when the translation of the witness program has just started. Each
-// child proves with the circuit of its parent and with its own, and exits.
+// Forks before, during and after the translation of the witness program. Each child proves with the
+// circuit of its parent and with its own, and exits.
 #define _POSIX_C_SOURCE 200809L
+#include <poll.h>
 #include <unistd.h>
 
 #include <sys/wait.h>
@@ -30,11 +31,15 @@ int main(void) {
   CHECK(!open_circuit(NULL, &circuit) && !prove(circuit, inputs, NULL));
   prove_in_a_child(circuit, inputs);
 
+  const uint64_t untranslated_bytes = zkp_program_memory_bytes(circuit.program);
   zkp_buffer* wtns;
   CHECK(!zkp_calculate_witness(circuit.program, inputs.data, inputs.size, NULL, &wtns));
   prove_in_a_child(circuit, inputs);
 
+  alarm(600);
+  while (zkp_program_memory_bytes(circuit.program) == untranslated_bytes) poll(NULL, 0, 10);
   CHECK(!prove(circuit, inputs, NULL));
+  prove_in_a_child(circuit, inputs);
   close_circuit(circuit);
   return 0;
 }

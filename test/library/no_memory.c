@@ -18,25 +18,29 @@ static rlim_t used_bytes(void) {
 
 // The second proof starts a translation.
 static zkp_code prove_within(rlim_t more_bytes, File inputs) {
+  zkp_job* job;
+  CHECK(!zkp_job_new(&job));
+  zkp_job_set_witness_memory(job, 16 << 20);  // a witness reserves all of it
+  zkp_job_set_threads(job, 2);                // with more, oneTBB aborts if it cannot start one
   struct rlimit before;
   CHECK(getrlimit(RLIMIT_AS, &before) == 0);
   const struct rlimit limit = {used_bytes() + more_bytes, before.rlim_max};
   CHECK(setrlimit(RLIMIT_AS, &limit) == 0);
   Circuit circuit;
-  zkp_error* error = open_circuit(NULL, &circuit);
+  zkp_error* error = open_circuit(job, &circuit);
   const int opened = !error;
-  for (int i = 0; i < 2 && !error; ++i) error = prove(circuit, inputs, NULL);
+  for (int i = 0; i < 2 && !error; ++i) error = prove(circuit, inputs, job);
   CHECK(setrlimit(RLIMIT_AS, &before) == 0);
 
   printf("%s\n", error ? zkp_error_message(error) : "enough");
-  CHECK(!opened || !prove(circuit, inputs, NULL));
+  CHECK(!opened || !prove(circuit, inputs, job));
   close_circuit(circuit);
   return zkp_error_code(error);
 }
 
 int main(void) {
   const File inputs = read_file("input.json");
-  for (rlim_t more_bytes = 0;; more_bytes += more_bytes / 4 + (1 << 20)) {
+  for (rlim_t more_bytes = 0;; more_bytes += more_bytes / 8 + (1 << 20)) {
     printf("%lu KiB: ", (unsigned long)(more_bytes >> 10));
     fflush(stdout);
     const pid_t child = fork();

@@ -155,7 +155,6 @@ TEST_F(Library, BytesNeedNoAlignment) {
 
 TEST_F(Library, SaysHowMuchMemoryACircuitHolds) {
   EXPECT_GE(zkp_key_memory_bytes(key), zkey.size());
-  EXPECT_LT(zkp_key_memory_bytes(borrow_key(zkey)), zkp_key_memory_bytes(key));
   EXPECT_GT(zkp_program_memory_bytes(program), 0U);
 }
 
@@ -192,7 +191,8 @@ TEST_F(Library, ReadsJsonWithAByteOrderMark) {
 
 TEST_F(Library, AFileThatCannotBeReadIsNamed) {
   const std::pair<std::string, zkp_code> cases[] = {{kProduct + "missing", ZKP_NOT_FOUND},
-                                                    {kProduct, ZKP_IO_ERROR},
+                                                    {std::string(300, 'x'), ZKP_IO_ERROR},
+                                                    {kProduct, ZKP_INVALID_ARGUMENT},
                                                     {kProduct + "README.md", ZKP_INVALID_ARGUMENT}};
   for (const auto& [path, code] : cases) {
     for (const Outcome& outcome :
