@@ -1,12 +1,27 @@
 import type { Receipt, verifyReceipt } from "./receipt.js";
-import type { ZKArtifact } from "./types.js";
 
-/** Makes proofs on this machine. */
+/** A path, or the bytes of a file. Either may be compressed. */
+export type NativeFile = string | Uint8Array;
+
+/** Both are JSON texts. */
+export interface NativeProof {
+  proof: string;
+  publicSignals: string;
+}
+
+/** Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). */
 export interface NativeProver {
-  /** The program's path. */
+  /** The path of the program zkp, or of the addon if there is no program. */
   readonly program: string;
-  fullProve(inputs: string, wasm: ZKArtifact, zkey: ZKArtifact): Promise<{ proof: string; publicSignals: string }>;
-  prove(witness: Uint8Array, zkey: ZKArtifact): Promise<{ proof: string; publicSignals: string }>;
+  readonly inProcess: boolean;
+  fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: (line: string) => void): Promise<NativeProof>;
+  prove(witness: Uint8Array, zkey: NativeFile): Promise<NativeProof>;
+  /** Only in process. Returns a .wtns file. */
+  calculateWitness?(inputs: string, wasm: NativeFile, log: (line: string) => void): Promise<Uint8Array>;
+  /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
+  verify?(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  /** Frees what is cached. Calls under way finish, and later ones work. */
+  release(): Promise<void>;
 }
 
 /** A small store that outlives the process or page. Where there is none, nothing is remembered. */
@@ -32,6 +47,8 @@ export interface Platform {
   sha256(blob: Blob): Promise<string>;
   memory: Memory;
   findNative(): Promise<NativeProver | undefined>;
+  /** After findNative(): why proofs cannot be made in this process, if they cannot. */
+  whyNotInProcess?(): string | undefined;
   /** As in receipt.ts, but throws at once. */
   verifyReceipt(proof: Parameters<typeof verifyReceipt>[0], ca: string): Receipt;
   /** The functions of snarkjs, if it is installed. */

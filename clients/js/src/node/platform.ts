@@ -5,8 +5,8 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import type { Platform } from "../platform.js";
 import { memory } from "./memory.js";
 import { findNative } from "./native.js";
-import { optionalRequire } from "./packages.js";
 import { verifyReceipt } from "./receipt.js";
+import { findSnarkjs } from "./snarkjs.js";
 
 export const node: Platform = {
   setting: (name) => process.env[name],
@@ -28,11 +28,5 @@ export const node: Platform = {
   memory,
   findNative,
   verifyReceipt,
-  async findSnarkjs() {
-    try {
-      return optionalRequire()("snarkjs");
-    } catch {
-      return undefined;
-    }
-  },
+  findSnarkjs,
 };
