@@ -4,16 +4,16 @@ import { exportVerificationKey } from "./zkey.js";
 
 export * as groth16 from "./groth16.js";
 export { Client } from "./client.js";
-export type { Connection, NetworkProof, ProveOptions } from "./client.js";
+export type { ProveOptions } from "./client.js";
 export { ZkpError } from "./errors.js";
 export type { InputError } from "./errors.js";
+export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
 export { configure, where } from "./place.js";
-export type { Place, Settings } from "./place.js";
+export type { Place } from "./place.js";
 export { provePrivately } from "./private/prove.js";
 export type { PrivateOptions } from "./private/prove.js";
 export type { Operator, Operators, PrivateCircuit } from "./private/operators.js";
 export { verifyReceipt } from "./receipt.js";
-export type { Receipt } from "./receipt.js";
 export type * from "./types.js";
 
 type Functions<Name extends string> = Record<Name, (...args: any[]) => Promise<any>>;

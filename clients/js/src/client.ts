@@ -1,16 +1,8 @@
 import { ZkpError } from "./errors.js";
 import { toDecimals } from "./inputs.js";
+import type { Connection, NetworkProof } from "./network.js";
 import { PendingTask } from "./pending.js";
 import type { CircuitInputs, ProofResult } from "./types.js";
-
-export interface Connection {
-  /** Of the gateway, such as `https://proofs.example`. */
-  url: string;
-  /** An API key or, in browsers, a token from your server. A function is called before each request. */
-  key?: string | (() => string | Promise<string>);
-  /** Sends the key and the inputs without encryption also to other machines, because the network is encrypted. */
-  allowHttp?: boolean;
-}
 
 export interface ProveOptions {
   /** Cancels the task, and rejects with the signal's reason. */
@@ -41,14 +33,6 @@ export interface Task {
   error?: { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
-}
-
-/** A proof, and the circuit whose key it was made with, such as `vote@2`. */
-export interface NetworkProof extends ProofResult {
-  circuit: string;
-  taskId: string;
-  /** What the worker has signed: see verifyReceipt(). Missing if the network signs no receipts. */
-  receipt?: string;
 }
 
 const RETRIES_AFTER_MS = [100, 300, 1000, 2000, 4000, 8000];

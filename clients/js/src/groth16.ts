@@ -1,9 +1,10 @@
 import { blobOf, bytesOf, digestOf, forSnarkjs, nameOf } from "./artifact.js";
 import { affineG1, affineG2, verifyProof } from "./bn254.js";
-import type { Client, NetworkProof } from "./client.js";
+import type { Client } from "./client.js";
 import { ZkpError } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { signalsOf, toDecimals } from "./inputs.js";
+import type { NetworkProof } from "./network.js";
 import { chooseProver, loadSnarkjs } from "./place.js";
 import type {
   CircuitInputs,

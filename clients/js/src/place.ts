@@ -1,16 +1,9 @@
-import { Client, type Connection } from "./client.js";
+import { Client } from "./client.js";
 import { ZkpError } from "./errors.js";
+import type { Settings } from "./network.js";
 import { platform, type NativeProver } from "./platform.js";
 
 // Where the functions of snarkjs' API make their proofs.
-
-export interface Settings extends Partial<Connection> {
-  /**
-   * Names of circuits on the server, by the URL or path of their keys. For other keys, the client finds the circuit by
-   * the key's hash, which it has to read the key for.
-   */
-  circuits?: Record<string, string>;
-}
 
 export type Place =
   | { place: "server"; url: string }

@@ -1,4 +1,4 @@
-import type { Receipt, verifyReceipt } from "./receipt.js";
+import type { Receipt, SignedProof } from "./network.js";
 
 /** A path, or the bytes of a file. Either may be compressed. */
 export type NativeFile = string | Uint8Array;
@@ -50,7 +50,7 @@ export interface Platform {
   /** After findNative(): why proofs cannot be made in this process, if they cannot. */
   whyNotInProcess?(): string | undefined;
   /** As in receipt.ts, but throws at once. */
-  verifyReceipt(proof: Parameters<typeof verifyReceipt>[0], ca: string): Receipt;
+  verifyReceipt(proof: SignedProof, ca: string): Receipt;
   /** The functions of snarkjs, if it is installed. */
   findSnarkjs(): Promise<any>;
 }

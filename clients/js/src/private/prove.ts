@@ -1,7 +1,8 @@
 import { blobOf, bytesOf, jsonOf } from "../artifact.js";
 import { verifyProof } from "../bn254.js";
-import { Client, type Connection } from "../client.js";
+import { Client } from "../client.js";
 import { ZkpError } from "../errors.js";
+import type { Connection } from "../network.js";
 import type { CircuitInputs, ProofResult, VerificationKey } from "../types.js";
 import { calculateWitness } from "../witness.js";
 import { combine } from "./combine.js";

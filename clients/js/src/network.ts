@@ -1,0 +1,44 @@
+// How an application reaches a network, and what it gets from there.
+import type { ProofResult } from "./types.js";
+
+export interface Connection {
+  /** Of the gateway, such as `https://proofs.example`. */
+  url: string;
+  /** An API key or, in browsers, a token from your server. A function is called before each request. */
+  key?: string | (() => string | Promise<string>);
+  /** Sends the key and the inputs without encryption also to other machines, because the network is encrypted. */
+  allowHttp?: boolean;
+}
+
+export interface Settings extends Partial<Connection> {
+  /**
+   * Names of circuits on the server, by the URL or path of their keys. For other keys, the client finds the circuit by
+   * the key's hash, which it has to read the key for.
+   */
+  circuits?: Record<string, string>;
+}
+
+/** A proof, and the circuit whose key it was made with, such as `vote@2`. */
+export interface NetworkProof extends ProofResult {
+  circuit: string;
+  taskId: string;
+  /** What the worker has signed: see verifyReceipt(). Missing if the network signs no receipts. */
+  receipt?: string;
+}
+
+export type SignedProof = Pick<NetworkProof, "proof" | "publicSignals" | "receipt" | "circuit" | "taskId">;
+
+/** What a worker states about a proof, and has signed. */
+export interface Receipt {
+  task: string;
+  circuit: string;
+  /** The SHA-256 of the proving key: `sha256:...`. */
+  key: string;
+  worker: string;
+  attempt: number;
+  /** Times in RFC 3339, by the worker's clock. */
+  started_at: string;
+  finished_at: string;
+  proof: ProofResult["proof"];
+  public_signals: ProofResult["publicSignals"];
+}
