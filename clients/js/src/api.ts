@@ -1,10 +1,11 @@
-import { loadSnarkjs } from "./place.js";
-import { calculate } from "./wtns.js";
+import { loadSnarkjs } from "./snarkjs.js";
+import { calculate, exportJson } from "./wtns.js";
 import { exportVerificationKey } from "./zkey.js";
 
 export * as groth16 from "./groth16.js";
 export { Client } from "./client.js";
 export type { ProveOptions } from "./client.js";
+export { curves } from "./curves.js";
 export { ZkpError } from "./errors.js";
 export type { InputError } from "./errors.js";
 export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
@@ -27,7 +28,7 @@ function fromSnarkjs<Name extends string>(namespace: string, ...names: Name[]): 
   return Object.fromEntries(names.map((name) => [name, call(name)])) as Functions<Name>;
 }
 
-export const wtns = { ...fromSnarkjs("wtns", "check", "debug", "exportJson"), calculate };
+export const wtns = { ...fromSnarkjs("wtns", "check", "debug"), calculate, exportJson };
 export const zKey = {
   ...fromSnarkjs(
     "zKey",
@@ -60,7 +61,6 @@ export const fflonk = {
   ...fromSnarkjs("fflonk", "setup", "fullProve", "prove", "verify", "exportSolidityCallData"),
   ...fromSnarkjs("fflonk", "exportSolidityVerifier"),
 };
-export const curves = fromSnarkjs("curves", "getCurveFromName", "getCurveFromR", "getCurveFromQ");
 
 /** Tells this package from snarkjs, where an alias has given it that name. */
 export const zkpNetwork = true;

@@ -1,5 +1,6 @@
+import { artifactOf, isPaged } from "./files.js";
 import { platform } from "./platform.js";
-import type { MemoryFile, ZKArtifact } from "./types.js";
+import type { InputFile, ZKArtifact } from "./types.js";
 import { decodeJson, isPacked, unpack } from "./unpack.js";
 
 /** The name of a file in a path or URL, without its ending. */
@@ -11,21 +12,16 @@ export function nameOf(artifact: ZKArtifact): string | undefined {
 
 const IN_MEMORY = "the file in memory";
 
-/** The bytes of a file in memory, as they are. */
-export function dataOf(artifact: Uint8Array | MemoryFile): Uint8Array {
-  if (artifact instanceof Uint8Array) return artifact;
-  if (artifact?.data instanceof Uint8Array) return artifact.data;
-  throw new TypeError('expected a path, a URL, a Uint8Array or {type: "mem", data}');
-}
-
 // These three return the content of a file, which is unpacked if it is compressed.
-export async function blobOf(artifact: ZKArtifact | MemoryFile): Promise<Blob> {
+export async function blobOf(file: InputFile): Promise<Blob> {
+  const artifact = artifactOf(file);
   if (typeof artifact === "string") return unpack(await platform().open(artifact), artifact);
-  return unpack(new Blob([dataOf(artifact) as BlobPart]), IN_MEMORY);
+  return unpack(new Blob([artifact as BlobPart]), IN_MEMORY);
 }
 
-export async function bytesOf(artifact: ZKArtifact | MemoryFile): Promise<Uint8Array> {
-  if (typeof artifact !== "string" && !isPacked(dataOf(artifact), IN_MEMORY)) return dataOf(artifact);
+export async function bytesOf(file: InputFile): Promise<Uint8Array> {
+  const artifact = artifactOf(file);
+  if (typeof artifact !== "string" && !isPacked(artifact, IN_MEMORY)) return artifact;
   return new Uint8Array(await (await blobOf(artifact)).arrayBuffer());
 }
 
@@ -34,25 +30,27 @@ export async function jsonOf<Value>(artifact: ZKArtifact): Promise<Value> {
 }
 
 /** snarkjs unpacks nothing. It reads other paths and URLs itself, so that none is fetched twice. */
-export async function forSnarkjs(artifact: ZKArtifact | MemoryFile): Promise<ZKArtifact | MemoryFile> {
-  const mayBePacked = typeof artifact === "string" ? /\.gz($|[?#])/i.test(artifact) : artifact instanceof Uint8Array;
-  return mayBePacked ? bytesOf(artifact) : artifact;
+export async function forSnarkjs(file: InputFile): Promise<InputFile> {
+  if (isPaged(file) && Array.isArray(file.data)) return file; // it may not fit into one array
+  const artifact = artifactOf(file);
+  if (typeof artifact === "string" && !/\.gz($|[?#])/i.test(artifact)) return artifact;
+  return { type: "mem", data: await bytesOf(artifact) };
 }
 
-const digests = new Map<string, Promise<string>>();
-const digestsOfBytes = new WeakMap<Uint8Array, Promise<string>>();
-
-/** `sha256:...`. A file is read once, as long as it does not change and the page or process lasts. */
-export async function digestOf(artifact: ZKArtifact): Promise<string> {
-  const calculate = async () => `sha256:${await platform().sha256(await blobOf(artifact))}`;
-  if (typeof artifact !== "string") {
-    const digest = digestsOfBytes.get(artifact) ?? calculate();
-    digestsOfBytes.set(artifact, digest);
-    return digest;
-  }
-  const version = await platform().versionOf(artifact);
-  const digest = digests.get(version) ?? calculate();
-  digests.set(version, digest);
-  digest.catch(() => digests.delete(version));
-  return digest;
+/** Makes a function that reads each file once, as long as it does not change and the page or process lasts. */
+export function oncePerFile<Result>(read: (content: Blob) => Promise<Result>): (file: ZKArtifact) => Promise<Result> {
+  const ofPaths = new Map<string, Promise<Result>>();
+  const ofBytes = new WeakMap<Uint8Array, Promise<Result>>();
+  return async (artifact) => {
+    if (typeof artifact !== "string") {
+      const result = ofBytes.get(artifact) ?? blobOf(artifact).then(read);
+      ofBytes.set(artifact, result);
+      return result;
+    }
+    const version = await platform().versionOf(artifact);
+    const result = ofPaths.get(version) ?? blobOf(artifact).then(read);
+    ofPaths.set(version, result);
+    result.catch(() => ofPaths.delete(version));
+    return result;
+  };
 }

@@ -35,3 +35,10 @@ export class ZkpError extends Error {
     this.requestId = more.requestId;
   }
 }
+
+export const INSTALL_SNARKJS =
+  "npm install snarkjs, or npm install snarkjs-original@npm:snarkjs where this package has taken the name snarkjs";
+
+export function needsSnarkjs(what: string): ZkpError {
+  return new ZkpError("no_prover", `${what} needs snarkjs: ${INSTALL_SNARKJS}`);
+}

@@ -1,96 +1,122 @@
-import { blobOf, bytesOf, digestOf, forSnarkjs, nameOf } from "./artifact.js";
-import { affineG1, affineG2, verifyProof } from "./bn254.js";
+import { bytesOf, forSnarkjs, oncePerFile } from "./artifact.js";
+import { affineG1, affineG2 } from "./bn254.js";
 import type { Client } from "./client.js";
-import { ZkpError } from "./errors.js";
-import { SCALAR_ORDER } from "./field.js";
-import { signalsOf, toDecimals } from "./inputs.js";
-import type { NetworkProof } from "./network.js";
-import { chooseProver, loadSnarkjs } from "./place.js";
+import { SCALAR_ORDER, namesBn254 } from "./field.js";
+import { artifactOf } from "./files.js";
+import { offerCurve } from "./global_curve.js";
+import { copyOf, signalsOf, toDecimals, warnOnConsole } from "./inputs.js";
+import { chooseProver } from "./place.js";
+import type { NativeProof, NativeProver } from "./platform.js";
+import { describeKey, withCircuit } from "./registration.js";
+import { loadSnarkjs, type Snarkjs } from "./snarkjs.js";
 import type {
   CircuitInputs,
   Groth16Proof,
+  InputFile,
   Logger,
-  MemoryFile,
   ProofResult,
   PublicSignals,
   VerificationKey,
   ZKArtifact,
 } from "./types.js";
+import { isValid } from "./verify.js";
+import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
+import { isBls12381 } from "./zkey.js";
 
-const parsed = ({ proof, publicSignals }: { proof: string; publicSignals: string }): ProofResult => ({
-  proof: JSON.parse(proof),
-  publicSignals: JSON.parse(publicSignals),
-});
+/** A proof, and how it is made in each place. */
+interface Job {
+  zkey: InputFile;
+  wasm?: InputFile;
+  natively(native: NativeProver, zkey: ZKArtifact): Promise<NativeProof>;
+  onServer(client: Client, circuit: string): Promise<ProofResult>;
+  withSnarkjs(snarkjs: Snarkjs | Promise<Snarkjs>): Promise<ProofResult>;
+}
 
-/** Runs `prove` with the name of the key's circuit. If the server does not know the key, registers it. */
-async function withCircuit(
-  client: Client,
-  circuits: Record<string, string>,
-  zkey: ZKArtifact,
-  wasm: ZKArtifact | undefined,
-  prove: (circuit: string) => Promise<NetworkProof>,
-): Promise<ProofResult> {
-  const named = typeof zkey === "string" ? circuits[zkey] : undefined;
-  const circuit = named ?? (await digestOf(zkey));
-  let result: NetworkProof;
-  try {
-    result = await prove(circuit);
-  } catch (error) {
-    if (named || !wasm || !(error instanceof ZkpError) || error.code !== "not_found") throw error;
-    const file = (nameOf(zkey) ?? "").replace(/[^A-Za-z0-9_.-]/g, "-").slice(0, 48);
-    const name = /^[A-Za-z]/.test(file) ? file : `key-${circuit.slice(7, 19)}`;
-    const registered = await client.register(name, await blobOf(wasm), await blobOf(zkey)).catch((refused) => {
-      throw refused.code === "permission_denied" ? error : refused;
-    });
-    result = await prove(registered);
+const isOnBls12381 = oncePerFile(isBls12381);
+
+async function run(job: Job, logger?: Logger): Promise<ProofResult> {
+  const prover = await chooseProver();
+  logger?.debug?.(`zkp-network: ${prover.place}`);
+  if (prover.place === "snarkjs") return job.withSnarkjs(prover.snarkjs);
+  const zkey = artifactOf(job.zkey);
+  const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381"));
+
+  if (prover.place === "native") {
+    try {
+      const { proof, publicSignals } = await job.natively(prover.native, zkey);
+      return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
+    } catch (error) {
+      // Only now, so that other keys are not read for it.
+      if (await isOnBls12381(zkey).catch(() => false)) return onOtherCurve();
+      throw error;
+    }
   }
-  return { proof: result.proof, publicSignals: result.publicSignals };
+
+  const onServer = async (circuit: string) => {
+    const { proof, publicSignals } = await job.onServer(prover.client, circuit);
+    return { proof, publicSignals };
+  };
+  const named = typeof zkey === "string" ? prover.circuits[zkey] : undefined;
+  if (named) return onServer(named);
+  if ((await describeKey(zkey)).isBls12381) return onOtherCurve();
+  return withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, onServer);
 }
 
 export async function fullProve(
   input: CircuitInputs,
-  wasmFile: ZKArtifact,
-  zkeyFileName: ZKArtifact,
+  wasmFile: InputFile,
+  zkeyFileName: InputFile,
   logger?: Logger,
   wtnsCalcOptions?: unknown,
   proverOptions?: unknown,
 ): Promise<ProofResult> {
-  const prover = await chooseProver();
-  logger?.debug?.(`zkp-network: ${prover.place}`);
-  const warn = logger?.warn?.bind(logger);
-  if (prover.place === "snarkjs") {
-    // The circuit can be for another curve. Only the proof tells, and so which values were reduced.
-    const signals = Object.fromEntries(signalsOf(input, undefined, () => {}));
-    const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
-    const result = await prover.groth16.fullProve(signals, ...files, logger, wtnsCalcOptions, proverOptions);
-    signalsOf(input, result.proof.curve === "bn128" ? SCALAR_ORDER : undefined, warn);
-    return result;
-  }
-  const decimals = toDecimals(input, warn);
-  if (prover.place === "native") {
-    return parsed(await prover.native.fullProve(JSON.stringify(decimals), wasmFile, zkeyFileName));
-  }
-  return withCircuit(prover.client, prover.circuits, zkeyFileName, wasmFile, (circuit) =>
-    prover.client.prove(circuit, decimals),
-  );
+  const inputs = copyOf(input);
+  const options = wtnsCalcOptions as WitnessOptions | undefined;
+  // They wait for the end, because it depends on the curve which values are reduced.
+  const warnings = new Set<string>();
+  const warn = (warning: string) => void warnings.add(warning);
+  const job: Job = {
+    zkey: zkeyFileName,
+    wasm: wasmFile,
+    async natively(native, zkey) {
+      const wasm = artifactOf(wasmFile);
+      if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey);
+      return native.fullProve(JSON.stringify(toDecimals(inputs, warn)), wasm, zkey, printLog);
+    },
+    onServer: (client, circuit) => client.prove(circuit, inputs, { onWarning: warn }),
+    async withSnarkjs(snarkjs) {
+      warnings.clear();
+      const { groth16 } = await snarkjs;
+      const signals = Object.fromEntries(signalsOf(inputs, undefined, warn));
+      const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
+      const result = await groth16.fullProve<ProofResult>(signals, ...files, logger, options, proverOptions);
+      if (result.proof.curve === "bn128") signalsOf(inputs, SCALAR_ORDER, warn);
+      return result;
+    },
+  };
+  return run(job, logger).finally(() => {
+    offerCurve();
+    for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
+  });
 }
 
 export async function prove(
-  zkeyFileName: ZKArtifact,
-  witnessFileName: ZKArtifact | MemoryFile,
+  zkeyFileName: InputFile,
+  witnessFileName: InputFile,
   logger?: Logger,
   options?: unknown,
 ): Promise<ProofResult> {
-  const prover = await chooseProver();
-  if (prover.place === "snarkjs") {
-    const files = await Promise.all([zkeyFileName, witnessFileName].map(forSnarkjs));
-    return prover.groth16.prove(...files, logger, options);
-  }
-  const witness = await bytesOf(witnessFileName);
-  if (prover.place === "native") return parsed(await prover.native.prove(witness, zkeyFileName));
-  return withCircuit(prover.client, prover.circuits, zkeyFileName, undefined, (circuit) =>
-    prover.client.proveWitness(circuit, witness),
-  );
+  const witness = artifactOf(witnessFileName); // at once: the caller may put the next witness into the same object
+  const job: Job = {
+    zkey: zkeyFileName,
+    natively: async (native, zkey) => native.prove(await bytesOf(witness), zkey),
+    onServer: async (client, circuit) => client.proveWitness(circuit, await bytesOf(witness)),
+    async withSnarkjs(snarkjs) {
+      const { groth16 } = await snarkjs;
+      return groth16.prove(...(await Promise.all([zkeyFileName, witness].map(forSnarkjs))), logger, options);
+    },
+  };
+  return run(job, logger).finally(offerCurve);
 }
 
 export async function verify(
@@ -99,11 +125,11 @@ export async function verify(
   proof: Groth16Proof,
   logger?: Logger,
 ): Promise<boolean> {
-  if (!/^(alt)?bn(128|254)$/i.test(String(vk_verifier.curve ?? "bn128").replace(/\W|_/g, ""))) {
+  if (!namesBn254(vk_verifier.curve ?? "bn128")) {
     const snarkjs = await loadSnarkjs(`a proof on ${vk_verifier.curve}`);
     return snarkjs.groth16.verify(vk_verifier, publicSignals, proof, logger);
   }
-  const valid = verifyProof(vk_verifier, publicSignals, proof);
+  const valid = await isValid(vk_verifier, publicSignals, proof).finally(offerCurve);
   if (valid) logger?.info?.("OK!");
   else logger?.error?.("Invalid proof");
   return valid;

@@ -7,7 +7,7 @@ import type { CircuitInputs, InputValue } from "./types.js";
 /** Gets a message about a value that may not be what its author meant. */
 export type Warn = (message: string) => void;
 
-const warnOnConsole: Warn = (message) => console.warn(`zkp-network: ${message}`);
+export const warnOnConsole: Warn = (message) => console.warn(`zkp-network: ${message}`);
 
 const REDUCED = "a value outside the field, which was reduced modulo its prime";
 const UNSAFE = "a number that may have lost digits, because JavaScript rounds from 2^53 on: use a string or a BigInt";
@@ -66,6 +66,16 @@ class InputReader {
     for (const warning of warnings) this.warn(`the input '${name}' has ${warning}`);
     return decimals;
   }
+}
+
+/** A copy of the lists and buses. Callers change their inputs for the next call while this one waits. */
+export function copyOf(inputs: CircuitInputs): CircuitInputs {
+  const fields = (bus: object) => Object.fromEntries(Object.entries(bus).map(([name, value]) => [name, copy(value)]));
+  const copy = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(copy);
+    return isBus(value) ? fields(value) : value;
+  };
+  return typeof inputs === "object" && inputs !== null ? (fields(inputs) as CircuitInputs) : inputs;
 }
 
 /** The values of each signal in row-major order, reduced if there is a prime. Each field of a bus is a signal. */

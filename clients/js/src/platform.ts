@@ -1,4 +1,4 @@
-import type { Receipt, SignedProof } from "./network.js";
+import type { Receipt, Settings, SignedProof } from "./network.js";
 
 /** A path, or the bytes of a file. Either may be compressed. */
 export type NativeFile = string | Uint8Array;
@@ -38,6 +38,12 @@ export interface Memory {
 export interface Platform {
   /** Settings from the environment. */
   setting(name: "ZKP_URL" | "ZKP_API_KEY" | "ZKP_ALLOW_HTTP"): string | undefined;
+  /** Gives the settings to the threads that this one has started or will start. */
+  shareSettings?(settings: Settings): void;
+  /** What the nearest thread above this one has shared. */
+  inheritedSettings?(): Settings | undefined;
+  /** The string that stands for a URL object in the functions below. */
+  pathOf(url: string): string;
   /** The file as a blob, which need not be in memory. A string is a path in Node, and a URL in browsers. */
   open(file: string): Promise<Blob>;
   /** Another text if the file has changed. Browsers expect that a file does not change while a page is open. */

@@ -7,7 +7,7 @@ export class Sections {
   ) {}
 
   /** `type` are the first four letters of the file. Reads only where the sections are. */
-  static async open(file: Blob, type: "zkey" | "r1cs"): Promise<Sections> {
+  static async open(file: Blob, type: "zkey" | "r1cs" | "wtns"): Promise<Sections> {
     const header = await file.slice(0, 12).arrayBuffer();
     if (header.byteLength < 12 || new TextDecoder().decode(header.slice(0, 4)) !== type) {
       throw new Error(`this is not a .${type} file`);

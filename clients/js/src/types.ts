@@ -11,6 +11,28 @@ export interface MemoryFile {
   data?: Uint8Array;
 }
 
+/** A file in pages of 4 MiB. Functions that write a file set `data`. */
+export interface PagedFile {
+  type: string; // "bigMem"
+  data?: Uint8Array[];
+}
+
+export interface NamedFile {
+  type: string; // "file"
+  fileName: string | URL | Uint8Array;
+}
+
+export type OutputFile = string | URL | MemoryFile | PagedFile | NamedFile;
+export type InputFile = OutputFile | Uint8Array | ArrayBuffer;
+
+/** Only programs of circom 0.5 call these functions. They get the numbers of signals and components. */
+export interface WitnessTrace {
+  logGetSignal?(signal: number, value: bigint): void;
+  logSetSignal?(signal: number, value: bigint): void;
+  logStartComponent?(component: number): void;
+  logFinishComponent?(component: number): void;
+}
+
 export type SignalValueType = NumericString | number | bigint | SignalValueType[];
 
 /** The inputs of a circuit: circom's input.json. */

@@ -2,7 +2,7 @@ import { signalsOf } from "./inputs.js";
 import type { CircuitInputs } from "./types.js";
 import { startCircom05 } from "./witness/circom05.js";
 import { startCircom2 } from "./witness/circom2.js";
-import type { Program } from "./witness/program.js";
+import type { Program, ProgramOptions } from "./witness/program.js";
 
 /** A witness, as numbers of `bytes` bytes each, the lowest byte first. */
 export interface Witness {
@@ -40,11 +40,11 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
 export async function calculateWitness(
   inputs: CircuitInputs,
   code: Uint8Array,
-  checkAsserts = false,
+  options: ProgramOptions = {},
 ): Promise<Witness> {
   const module = await WebAssembly.compile(code as BufferSource);
   const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
-  const program = await (importsMemory ? startCircom05(module) : startCircom2(module, checkAsserts));
+  const program = await (importsMemory ? startCircom05 : startCircom2)(module, options);
   const { prime, words, witnessSize } = program;
   const signals = signalsOf(inputs, prime);
   checkInputs(program, signals);

@@ -1,16 +1,69 @@
-import { bytesOf } from "./artifact.js";
+import { blobOf, bytesOf } from "./artifact.js";
+import { fromWords } from "./field.js";
+import { artifactOf, writerOf } from "./files.js";
+import { copyOf, toDecimals, warnOnConsole } from "./inputs.js";
 import { platform } from "./platform.js";
-import type { CircuitInputs, MemoryFile, ZKArtifact } from "./types.js";
+import { Sections } from "./sections.js";
+import type { CircuitInputs, InputFile, OutputFile, WitnessTrace, ZKArtifact } from "./types.js";
 import { calculateWitness, toWtns } from "./witness.js";
+
+/** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
+export interface WitnessOptions extends WitnessTrace {
+  sanityCheck?: boolean;
+  memorySize?: number;
+}
+
+/** Where snarkjs prints circom's log(). */
+export const printLog = (line: string): void => console.log(line);
+
+/** Only JavaScript's calculator can call these functions. */
+export const isTraced = (options?: WitnessOptions): boolean =>
+  Boolean(options?.logGetSignal || options?.logSetSignal || options?.logStartComponent || options?.logFinishComponent);
+
+// Says nothing if it fails. JavaScript's calculator then knows the other primes, and has the same errors everywhere.
+async function calculateNatively(inputs: CircuitInputs, wasm: ZKArtifact): Promise<Uint8Array | undefined> {
+  const native = await platform().findNative();
+  if (!native?.calculateWitness) return undefined;
+  const [warnings, lines]: string[][] = [[], []];
+  let file: Uint8Array;
+  try {
+    const json = JSON.stringify(toDecimals(inputs, (warning) => warnings.push(warning)));
+    file = await native.calculateWitness(json, wasm, (line) => lines.push(line));
+  } catch {
+    return undefined;
+  }
+  warnings.forEach(warnOnConsole);
+  lines.forEach(printLog);
+  return new Uint8Array(file.buffer, file.byteOffset, file.length); // not a Buffer, whose slice() does not copy
+}
+
+/** Returns a .wtns file. */
+export async function witnessOf(
+  inputs: CircuitInputs,
+  wasm: ZKArtifact,
+  options?: WitnessOptions,
+): Promise<Uint8Array> {
+  const file = isTraced(options) ? undefined : await calculateNatively(inputs, wasm);
+  return file ?? toWtns(await calculateWitness(inputs, await bytesOf(wasm), { ...options, log: printLog }));
+}
 
 /** Writes a .wtns file, or sets `data` of a file in memory. */
 export async function calculate(
   input: CircuitInputs,
-  wasmFileName: ZKArtifact,
-  wtnsFileName: string | MemoryFile,
-  options?: { sanityCheck?: boolean },
+  wasmFileName: InputFile,
+  wtnsFileName: OutputFile,
+  options?: WitnessOptions,
 ): Promise<void> {
-  const file = toWtns(await calculateWitness(input, await bytesOf(wasmFileName), options?.sanityCheck));
-  if (typeof wtnsFileName === "string") await platform().write(wtnsFileName, file);
-  else wtnsFileName.data = file;
+  const write = writerOf(wtnsFileName);
+  await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options));
+}
+
+/** The values of a .wtns file as BigInts, for any prime. */
+export async function exportJson(wtnsFileName: InputFile): Promise<any> {
+  const file = await Sections.open(await blobOf(wtnsFileName), "wtns");
+  const [header, values] = [new DataView(await file.section(1)), new DataView(await file.section(2))];
+  const bytes = header.byteLength - 8; // the prime is between its size and the number of values
+  const length = bytes > 0 && bytes % 4 === 0 ? header.getUint32(4 + bytes, true) : NaN;
+  if (length * bytes !== values.byteLength) throw new Error("the values of the .wtns file do not fit its header");
+  return Array.from({ length }, (_, i) => fromWords(bytes / 4, (word) => values.getUint32(i * bytes + 4 * word, true)));
 }

@@ -1,10 +1,13 @@
-import { blobOf } from "./artifact.js";
+import { blobOf, forSnarkjs } from "./artifact.js";
 import { pair } from "./bn254.js";
-import { loadSnarkjs } from "./place.js";
+import { FIELD_ORDER } from "./field.js";
+import { offerCurve } from "./global_curve.js";
 import { Sections } from "./sections.js";
-import type { Logger, VerificationKey, ZKArtifact } from "./types.js";
+import { loadSnarkjs } from "./snarkjs.js";
+import type { InputFile, Logger, VerificationKey } from "./types.js";
 
-const FIELD_ORDER = 21888242871839275222246405745257275088696311157297823662689037894645226208583n;
+const GROTH16 = 1;
+const BLS12_381_BYTES = 48; // of a coordinate
 // The inverse of 2^256: coordinates are in Montgomery form, multiplied by 2^256.
 const FROM_MONTGOMERY = 20988524275117001072002809824448087578619730785600314334253784976379291040311n;
 
@@ -43,14 +46,29 @@ class Reader {
   }
 }
 
+/** Whether this is a Groth16 key on BLS12-381, snarkjs' other curve. Provers say what is wrong with other files. */
+export async function isBls12381(zkey: Blob): Promise<boolean> {
+  try {
+    const file = await Sections.open(zkey, "zkey");
+    const firstOf = async (section: number) => new Reader(await file.section(section)).uint32();
+    return (await firstOf(1)) === GROTH16 && (await firstOf(2)) === BLS12_381_BYTES;
+  } catch {
+    return false;
+  }
+}
+
 /** Returns snarkjs' verification_key.json. Reads only the header and the points of the public signals. */
-export async function exportVerificationKey(zkeyName: ZKArtifact, logger?: Logger): Promise<VerificationKey> {
+export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<VerificationKey> {
   const file = await Sections.open(await blobOf(zkeyName), "zkey");
   const section = async (number: number) => new Reader(await file.section(number));
-  const isGroth16 = (await section(1)).uint32() === 1;
+  const isGroth16 = (await section(1)).uint32() === GROTH16;
   const header = await section(2);
   const isBn254 = isGroth16 && header.uint32() === 32 && header.number() === FIELD_ORDER;
-  if (!isBn254) return (await loadSnarkjs("this .zkey file")).zKey.exportVerificationKey(zkeyName, logger);
+  if (!isBn254) {
+    const snarkjs = await loadSnarkjs(`a key ${isGroth16 ? "on another curve than BN254" : "of PLONK or FFLONK"}`);
+    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger);
+  }
+  offerCurve();
 
   header.uint32();
   header.number(); // the order of the scalar field, after its size

@@ -95,7 +95,11 @@ test("if the client may not register a key, says that the server does not know i
   );
   configure({ url });
   const file = new Uint8Array(8);
-  await assert.rejects(groth16.fullProve({ a: 1 }, file, file), { code: "not_found" });
+  await assert.rejects(groth16.fullProve({ a: 1 }, file, file), {
+    code: "not_found",
+    status: 404,
+    message: /may not register it.*zkp circuit add/,
+  });
   configure({});
   assert.deepEqual(
     server.requests.map(({ method }) => method),

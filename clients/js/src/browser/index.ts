@@ -6,6 +6,7 @@ import { memory } from "./memory.js";
 
 const browser: Platform = {
   setting: () => undefined,
+  pathOf: (url) => url,
   async open(file) {
     const response = await fetch(file);
     if (!response.ok) throw new Error(`${file}: status ${response.status}`);

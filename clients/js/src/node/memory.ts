@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { devNull, homedir } from "node:os";
 import { join } from "node:path";
+import { threadId } from "node:worker_threads";
 
 import type { Memory } from "../platform.js";
 
@@ -19,7 +20,7 @@ export const memory: Memory = {
   get: (name) => readFile(join(folder, name), "utf8").catch(() => undefined),
   async set(name, value) {
     const path = join(folder, name);
-    const written = `${path}.${process.pid}`;
+    const written = `${path}.${process.pid}.${threadId}`;
     await mkdir(folder, { recursive: true, mode: 0o700 })
       .then(() => writeFile(written, value, { mode: 0o600 }))
       .then(() => rename(written, path))

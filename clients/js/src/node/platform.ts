@@ -1,15 +1,20 @@
 import { createHash } from "node:crypto";
 import fs from "node:fs";
 import { readFile, stat, writeFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 
 import type { Platform } from "../platform.js";
 import { memory } from "./memory.js";
-import { findNative } from "./native.js";
+import { findNative, whyNotInProcess } from "./native.js";
 import { verifyReceipt } from "./receipt.js";
 import { findSnarkjs } from "./snarkjs.js";
+import { inheritedSettings, shareSettings } from "./threads.js";
 
 export const node: Platform = {
   setting: (name) => process.env[name],
+  shareSettings,
+  inheritedSettings,
+  pathOf: (url) => fileURLToPath(url),
   async open(file) {
     await stat(file); // its error names the file
     // openAsBlob() does not read it yet. Node 18 lacks that function.
@@ -27,6 +32,7 @@ export const node: Platform = {
   },
   memory,
   findNative,
+  whyNotInProcess,
   verifyReceipt,
   findSnarkjs,
 };

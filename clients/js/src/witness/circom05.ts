@@ -2,7 +2,7 @@
 // checks (failure.h).
 import { fromWords, reduce } from "../field.js";
 import { FAILED_ASSERTION, NO_MEMORY, NO_PROGRAM, hashOf, readTable, toWords } from "./program.js";
-import type { Program } from "./program.js";
+import type { Program, ProgramOptions } from "./program.js";
 
 interface Exports {
   init(check: number): void;
@@ -21,7 +21,19 @@ const STACK_PAGES = 1024;
 const LONG = 0x80000000;
 const MONTGOMERY = 0x40000000;
 
-function runtimeOf(memory: WebAssembly.Memory): WebAssembly.ModuleImports {
+type Imports = WebAssembly.ModuleImports;
+
+function logsOf(options: ProgramOptions, valueAt: (address: number) => bigint): Imports {
+  return {
+    log: (address: number) => options.log?.(String(valueAt(address))),
+    logGetSignal: (signal: number, address: number) => options.logGetSignal?.(signal, valueAt(address)),
+    logSetSignal: (signal: number, address: number) => options.logSetSignal?.(signal, valueAt(address)),
+    logStartComponent: (component: number) => options.logStartComponent?.(component),
+    logFinishComponent: (component: number) => options.logFinishComponent?.(component),
+  };
+}
+
+function checksOf(memory: WebAssembly.Memory): Imports {
   let hasReadUnassignedSignal = false;
   const failAt = (address: number) => {
     if (hasReadUnassignedSignal) return;
@@ -46,18 +58,21 @@ function runtimeOf(memory: WebAssembly.Memory): WebAssembly.ModuleImports {
         throw new Error(`the program has failed with code ${code}`);
     }
   };
-  const logs = ["log", "logGetSignal", "logSetSignal", "logStartComponent", "logFinishComponent"];
-  return { error, ...Object.fromEntries(logs.map((name) => [name, () => {}])) };
+  return { error };
 }
 
 // A program does not say how much memory it needs: it fails to start if its data does not fit.
-async function instantiate(module: WebAssembly.Module, pages = LEAST_PAGES): Promise<[Exports, DataView]> {
+async function instantiate(
+  module: WebAssembly.Module,
+  logs: Imports,
+  pages = LEAST_PAGES,
+): Promise<[Exports, DataView]> {
   const memory = new WebAssembly.Memory({ initial: pages });
   let instance: WebAssembly.Instance;
   try {
-    instance = await WebAssembly.instantiate(module, { env: { memory }, runtime: runtimeOf(memory) });
+    instance = await WebAssembly.instantiate(module, { env: { memory }, runtime: { ...checksOf(memory), ...logs } });
   } catch (error) {
-    if (error instanceof WebAssembly.RuntimeError && pages < MOST_PAGES) return instantiate(module, 2 * pages);
+    if (error instanceof WebAssembly.RuntimeError && pages < MOST_PAGES) return instantiate(module, logs, 2 * pages);
     throw error;
   }
   if (!("getPWitness" in instance.exports)) throw new Error(NO_PROGRAM);
@@ -73,8 +88,9 @@ function inverseOfPowerOfTwo(exponent: number, prime: bigint): bigint {
 }
 
 /** Starts a program of circom 0.5, with its checks switched on. */
-export async function startCircom05(module: WebAssembly.Module): Promise<Program> {
-  const [wasm, memory] = await instantiate(module);
+export async function startCircom05(module: WebAssembly.Module, options: ProgramOptions): Promise<Program> {
+  const logs = logsOf(options, (address) => readElement(address));
+  const [wasm, memory] = await instantiate(module, logs);
   const word = (address: number, index = 0) => memory.getUint32((address >>> 0) + 4 * index, true);
   const words = wasm.getFrLen() / 4 - 2;
   const prime = fromWords(words, (i) => word(wasm.getPRawPrime(), i));
@@ -97,7 +113,7 @@ export async function startCircom05(module: WebAssembly.Module): Promise<Program
     write(1, short === undefined ? LONG : 0);
     toWords(value, words, (i, part) => write(2 + i, part));
   };
-  const readElement = (address: number) => {
+  const readElement = (address: number): bigint => {
     if (!(word(address, 1) & LONG)) return reduce(BigInt(word(address) | 0), prime);
     const value = fromWords(words, (i) => word(address, 2 + i));
     return word(address, 1) & MONTGOMERY ? (value * fromMontgomery) % prime : value;

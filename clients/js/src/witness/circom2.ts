@@ -1,11 +1,13 @@
 import { fromWords } from "../field.js";
 import { FAILED_ASSERTION, NO_MEMORY, NO_PROGRAM, hashOf, readTable, toWords } from "./program.js";
-import type { Program } from "./program.js";
+import type { Program, ProgramOptions } from "./program.js";
 
 // Numbers pass through a shared buffer of 32-bit words, the lowest word first.
 interface Exports {
   memory: WebAssembly.Memory;
   getVersion?(): number;
+  getMinorVersion?(): number;
+  getPatchVersion?(): number;
   init(checkAsserts: number): void;
   getFieldNumLen32(): number;
   getRawPrime(): void;
@@ -36,25 +38,35 @@ function halvesOf(name: string): [number, number] {
   return [Number(hash >> 32n), Number(hash & 0xffffffffn)];
 }
 
-async function instantiate(module: WebAssembly.Module): Promise<Exports> {
+async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"]): Promise<Exports> {
   const messages: string[] = [];
   const readMessage = () => {
     let text = "";
     for (let c = wasm.getMessageChar(); c !== 0; c = wasm.getMessageChar()) text += String.fromCharCode(c);
-    return text.trim();
+    return text;
   };
-  const ignore = () => {};
+  // The texts and numbers of one log() come one by one, and then a line feed.
+  let line = "";
+  const addToLog = (part: string) => {
+    if (part === "\n") log?.(line);
+    line = part === "\n" ? "" : line + (line && " ") + part;
+  };
+  const logNumber = () => {
+    addToLog(String(fromWords(wasm.getFieldNumLen32(), wasm.readSharedRWMemory)));
+    const logsTexts = wasm.getMinorVersion?.() || (wasm.getPatchVersion?.() ?? 0) >= 7;
+    if (!logsTexts) addToLog("\n");
+  };
   const instance = await WebAssembly.instantiate(module, {
     runtime: {
       exceptionHandler(exception: number) {
-        const where = messages.join("; ") || readMessage(); // before circom 2.0.7, it is only in the buffer
+        const where = messages.join("; ") || readMessage().trim(); // before circom 2.0.7, it is only in the buffer
         const what = EXCEPTIONS[exception] ?? `the program has failed with code ${exception}`;
         throw new Error(where ? `${what}: ${where}` : what);
       },
-      printErrorMessage: () => messages.push(readMessage()),
-      writeBufferMessage: readMessage, // of log()
-      showSharedRWMemory: ignore,
-      printDebug: ignore,
+      printErrorMessage: () => messages.push(readMessage().trim()),
+      writeBufferMessage: () => addToLog(readMessage()),
+      showSharedRWMemory: logNumber,
+      printDebug() {},
     },
   });
   const wasm = instance.exports as unknown as Exports;
@@ -83,9 +95,9 @@ function inputsOf(wasm: Exports): Pick<Program, "inputCount" | "sizeOf"> {
 }
 
 /** Starts a program of circom 2. */
-export async function startCircom2(module: WebAssembly.Module, checkAsserts: boolean): Promise<Program> {
-  const wasm = await instantiate(module);
-  wasm.init(checkAsserts ? 1 : 0);
+export async function startCircom2(module: WebAssembly.Module, options: ProgramOptions): Promise<Program> {
+  const wasm = await instantiate(module, options.log);
+  wasm.init(options.sanityCheck ? 1 : 0);
   const words = wasm.getFieldNumLen32();
   wasm.getRawPrime();
   return {

@@ -1,3 +1,11 @@
+import type { WitnessTrace } from "../types.js";
+
+export interface ProgramOptions extends WitnessTrace {
+  sanityCheck?: boolean;
+  /** Gets the lines of circom's log(). Without it, they are dropped. */
+  log?(line: string): void;
+}
+
 /** An instance of a witness program. It calculates all signals when it gets its last input. */
 export interface Program {
   readonly prime: bigint;

@@ -1,0 +1,66 @@
+// A server knows a circuit by the SHA-256 of its key. The client registers a key that the server does not know.
+import { blobOf, nameOf, oncePerFile } from "./artifact.js";
+import type { Client } from "./client.js";
+import { ZkpError } from "./errors.js";
+import { platform } from "./platform.js";
+import type { ZKArtifact } from "./types.js";
+import { isBls12381 } from "./zkey.js";
+
+export const describeKey = oncePerFile(async (zkey) => ({
+  digest: `sha256:${await platform().sha256(zkey)}`,
+  isBls12381: await isBls12381(zkey),
+}));
+
+export interface CircuitFiles {
+  zkey: ZKArtifact;
+  wasm?: ZKArtifact;
+}
+
+// A name has at most 48 of these characters, and begins with a letter. With a part of the digest, it is not that of a
+// built-in circuit, of another key in a file of the same name, or one that a person has chosen or will choose.
+function nameFor(zkey: ZKArtifact, digest: string): string {
+  const file = (nameOf(zkey) ?? "").replace(/[^A-Za-z0-9_.-]/g, "-").replace(/^[^A-Za-z]+/, "");
+  return `${file.slice(0, 31) || "key"}-${digest.slice("sha256:".length).slice(0, 16)}`;
+}
+
+// Calls at the same time share one upload.
+const uploads = new Map<string, Promise<string>>();
+
+function register(client: Client, digest: string, wasm: ZKArtifact, zkey: ZKArtifact): Promise<string> {
+  const id = `${client.url} ${digest}`;
+  const start = async () => client.register(nameFor(zkey, digest), await blobOf(wasm), await blobOf(zkey));
+  const upload = uploads.get(id) ?? start().finally(() => uploads.delete(id));
+  uploads.set(id, upload);
+  return upload;
+}
+
+function unknownKey(client: Client, { zkey, wasm }: CircuitFiles, refusal: ZkpError, obstacle: string): ZkpError {
+  const shown = (file: ZKArtifact | undefined, otherwise: string) => (typeof file === "string" ? file : otherwise);
+  const files = `--wasm ${shown(wasm, "FILE.wasm")} --zkey ${shown(zkey, "FILE.zkey")}`;
+  const message =
+    `the server does not know this key, and ${obstacle}. Register it once, with an API key that has the role ` +
+    `register: run \`zkp circuit add NAME ${files} --url ${client.url}\`, or call groth16.fullProve()`;
+  return new ZkpError("not_found", message, { ...refusal, cause: refusal });
+}
+
+const hasCode = (error: unknown, code: string): error is ZkpError => error instanceof ZkpError && error.code === code;
+
+/** Calls `prove` with the server's name for the circuit, and registers the circuit if that is necessary. */
+export async function withCircuit<Proof>(
+  client: Client,
+  files: CircuitFiles,
+  prove: (circuit: string) => Promise<Proof>,
+): Promise<Proof> {
+  const { digest } = await describeKey(files.zkey);
+  try {
+    return await prove(digest);
+  } catch (refusal) {
+    if (!hasCode(refusal, "not_found")) throw refusal;
+    if (!files.wasm) throw unknownKey(client, files, refusal, "groth16.prove() lacks the .wasm to register it with");
+    const circuit = await register(client, digest, files.wasm, files.zkey).catch((error: unknown) => {
+      if (!hasCode(error, "permission_denied")) throw error;
+      throw unknownKey(client, files, refusal, "this API key or token may not register it");
+    });
+    return prove(circuit);
+  }
+}
