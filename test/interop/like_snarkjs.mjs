@@ -1,0 +1,32 @@
+// What applications notice of snarkjs besides its proofs. The real one is the judge.
+import { once } from "node:events";
+import { checkCurve } from "./like_snarkjs/curve.mjs";
+import { checkFiles, checkLog } from "./like_snarkjs/files.mjs";
+import { checkOtherCurve } from "./like_snarkjs/other_curve.mjs";
+import { makePlaces } from "./like_snarkjs/places.mjs";
+import { checkRegistration } from "./like_snarkjs/registration.mjs";
+import { checkVerdicts } from "./like_snarkjs/verdicts.mjs";
+import { startDev } from "./network.mjs";
+import { file } from "./tools.mjs";
+
+export async function checkLikeSnarkjs() {
+  const { child, url } = await startDev(file("like-data"));
+  const environment = process.env;
+  process.env = { ...environment, PATH: "", ZKP_PROGRAM: "", XDG_STATE_HOME: file("like-state") };
+  try {
+    const alone = await makePlaces(url, { hasSnarkjs: false });
+    const withSnarkjs = await makePlaces(url, { hasSnarkjs: true });
+    const provers = { ...alone, snarkjs: withSnarkjs.snarkjs };
+    delete provers.nowhere;
+    await alone.server.use((zkp) => checkRegistration(zkp, url));
+    await checkFiles(provers);
+    await checkLog(provers);
+    await checkVerdicts(alone);
+    await checkOtherCurve(alone, withSnarkjs);
+    await checkCurve(alone, withSnarkjs);
+  } finally {
+    process.env = environment;
+    child.kill();
+    await once(child, "exit");
+  }
+}

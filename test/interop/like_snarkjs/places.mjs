@@ -1,0 +1,87 @@
+// A copy of the client for each place where it can prove, and the circuits that the checks share.
+import { strict as assert } from "node:assert";
+import { cpSync, existsSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { mock } from "node:test";
+import { pathToFileURL } from "node:url";
+import { file, here, skip, zkpProgram } from "../tools.mjs";
+
+const top = join(here, "../..");
+export const witnessData = (name) => join(top, "src/prover/witness/testdata", name);
+export const productData = (name) => join(top, "src/prover/testdata", name);
+export const productJson = (name) => JSON.parse(readFileSync(productData(name), "utf8"));
+/** z = x * y * x + 3 */
+export const product = { wasm: productData("product.wasm"), zkey: productData("product.zkey") };
+
+async function makePlace(folder, { addon, hasSnarkjs, env = {} }, expected) {
+  const installed = join(folder, "node_modules/zkp-network");
+  for (const name of ["dist", "package.json"]) {
+    cpSync(join(top, "clients/js", name), join(installed, name), { recursive: true });
+  }
+  rmSync(join(installed, "dist/zkp.node"), { force: true });
+  if (addon) symlinkSync(addon, join(installed, "dist/zkp.node"));
+  for (const name of hasSnarkjs ? ["snarkjs", "ffjavascript"] : []) {
+    symlinkSync(join(here, "node_modules", name), join(folder, "node_modules", name));
+  }
+  const zkp = await import(pathToFileURL(join(installed, "dist/node.js")));
+  /** Calls `body` with the client. */
+  async function use(body) {
+    const environment = process.env;
+    process.env = { ...environment, ...env };
+    try {
+      return await body(zkp);
+    } finally {
+      process.env = environment;
+    }
+  }
+  const found = await use(zkp.where);
+  assert.deepEqual(found, { ...found, ...expected });
+  return { folder, env, use };
+}
+
+export async function makePlaces(url, { hasSnarkjs }) {
+  const addon = resolve(dirname(zkpProgram), "../lib/zkp.node");
+  const program = resolve(zkpProgram);
+  const last = hasSnarkjs ? "snarkjs" : "nowhere";
+  const wanted = {
+    addon: [{ addon }, { place: "native", inProcess: true }],
+    program: [{ env: { ZKP_PROGRAM: program } }, { program, inProcess: false, reason: "ZKP_PROGRAM is set" }],
+    server: [{ env: { ZKP_URL: url } }, { place: "server", url }],
+    [last]: [{}, { place: last }],
+  };
+  if (!existsSync(addon)) {
+    skip(`like snarkjs, in Node's own process: there is no ${addon}`);
+    delete wanted.addon;
+  }
+  const places = {};
+  for (const [name, [options, expected]] of Object.entries(wanted)) {
+    places[name] = await makePlace(file(`like-${name}-${hasSnarkjs}`), { ...options, hasSnarkjs }, expected);
+  }
+  return places;
+}
+
+/** Calls `body` with the client and the name of each place. */
+export async function inEach(places, body) {
+  for (const [name, { use }] of Object.entries(places)) {
+    await use((zkp) => body(zkp, name)).catch((error) => {
+      throw new Error(`with ${name}: ${error.stack}`);
+    });
+  }
+}
+
+/** The arguments of each call of console[method] during `body`. */
+export async function printed(method, body) {
+  const printer = mock.method(console, method, () => {});
+  try {
+    await body();
+    return printer.mock.calls.map((call) => call.arguments.join(" "));
+  } finally {
+    printer.mock.restore();
+  }
+}
+
+export async function witnessOf(library, inputs, wasm, options) {
+  const witness = { type: "mem" };
+  await library.wtns.calculate(inputs, wasm, witness, options);
+  return witness;
+}
