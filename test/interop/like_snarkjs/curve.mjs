@@ -1,5 +1,7 @@
 // globalThis.curve_bn128 and `curves`. Each story is a process, which ends only if no thread of a curve is left.
 import { execFile } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { Q, R } from "../spelled.mjs";
 import { check, here } from "../tools.mjs";
@@ -59,9 +61,9 @@ const stories = {
 };
 
 function run({ folder, env }, library, story) {
-  const code = `${start(library)} (async () => { ${story} })();`;
+  writeFileSync(join(folder, "story.cjs"), `${start(library)} (async () => { ${story} })();`);
   const options = { cwd: folder, env: { ...process.env, ...env }, timeout: 300_000 };
-  return promisify(execFile)(process.execPath, ["-e", code], options);
+  return promisify(execFile)(process.execPath, ["story.cjs"], options);
 }
 
 export async function checkCurve(alone, withSnarkjs) {
