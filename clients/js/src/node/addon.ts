@@ -1,0 +1,71 @@
+import { join } from "node:path";
+
+import type { NativeProof } from "../platform.js";
+import type { Log } from "./log.js";
+import { optionalRequire } from "./packages.js";
+
+const INTERFACE_VERSION = 1;
+
+/** Stands for something in the memory of the addon. */
+export interface Handle<Kind extends string = string> {
+  readonly kind: Kind;
+}
+export type Bytes = Handle<"bytes">;
+
+/**
+ * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
+ * Errors have the message of libzkp. `log` must not throw.
+ */
+export interface Addon {
+  readonly interfaceVersion: number;
+
+  allocate(size: number): Bytes;
+  copyIn(bytes: Bytes, offset: number, from: Uint8Array): void;
+  copyOut(bytes: Bytes, offset: number, to: Uint8Array): void;
+  equals(bytes: Bytes, offset: number, other: Uint8Array): boolean;
+  /** The memory that it holds, in bytes. */
+  sizeOf(handle: Handle<"bytes" | "key" | "program">): number;
+  /** The calls that use the handle finish first. */
+  free(handle: Handle): Promise<unknown>;
+
+  /** The key points into the bytes, and keeps them. */
+  loadKey(file: string | Bytes): Promise<Handle<"key">>;
+  loadProgram(file: string | Bytes): Promise<Handle<"program">>;
+  loadVerifier(json: string): Promise<Handle<"verifier">>;
+
+  calculateWitness(program: Handle<"program">, inputs: string, log: Log): Promise<Bytes>;
+  prove(key: Handle<"key">, witness: Bytes): Promise<NativeProof>;
+  fullProve(key: Handle<"key">, program: Handle<"program">, inputs: string, log: Log): Promise<NativeProof>;
+  verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
+}
+
+const PACKAGE = `@zkp-network/${process.platform}-${process.arch}`;
+
+// Something that require() finds, and the way from there to the addon.
+const PLACES = [
+  ["./zkp.node", "."], // built from source, and this is dist/node.js
+  ["../cjs/node.js", "../../zkp.node"], // or dist/cjs/node.js
+  ["zkp-network/package.json", "../dist/zkp.node"], // or the bundle of an application
+  [`${PACKAGE}/lib/node/zkp.node`, "."],
+];
+
+/** The first addon that loads. Otherwise, the reason why there is none. */
+export function findAddon(): { addon: Addon; path: string } | string {
+  let reason;
+  for (const [known, way] of PLACES) {
+    let path;
+    try {
+      path = optionalRequire().resolve(join(optionalRequire().resolve(known), way));
+    } catch {
+      continue;
+    }
+    try {
+      const addon: Addon = optionalRequire()(path);
+      if (addon.interfaceVersion === INTERFACE_VERSION) return { addon, path };
+      reason ??= `${path} belongs to another version of zkp-network`;
+    } catch (error) {
+      reason ??= `${path} does not load: ${(error as Error).message}`;
+    }
+  }
+  return reason ?? `there is no zkp.node: ${PACKAGE} is missing or too old, and the addon was not built from source`;
+}

@@ -1,0 +1,30 @@
+import os from "node:os";
+
+import { ZkpError } from "../errors.js";
+
+/** Each thread of JavaScript has these for itself. */
+export interface Limits {
+  /** Each proof uses all cores. A second one fills the gaps of the first, and lets short proofs pass a long one. */
+  proofsAtOnce: number;
+  verificationsAtOnce: number;
+  cacheBytes: number;
+}
+
+function setting(name: string, least: number): number | undefined {
+  const text = process.env[name];
+  if (!text) return undefined;
+  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
+  throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${least}`);
+}
+
+export function readLimits(): Limits {
+  // Early versions of Node 18 lack both functions.
+  const memory = Math.min(os.totalmem(), process.constrainedMemory?.() || Infinity);
+  const cores = os.availableParallelism?.() ?? os.cpus().length;
+  const cacheMb = setting("ZKP_CACHE_MB", 0);
+  return {
+    proofsAtOnce: setting("ZKP_PROOFS_AT_ONCE", 1) ?? 2,
+    verificationsAtOnce: Math.max(2, cores),
+    cacheBytes: cacheMb === undefined ? memory / 4 : cacheMb * 2 ** 20,
+  };
+}

@@ -1,0 +1,103 @@
+// How the cache recognises and loads keys, witness programs and verification keys.
+import { stat } from "node:fs/promises";
+import timers from "node:timers/promises";
+
+import type { NativeFile } from "../platform.js";
+import type { Addon, Bytes, Handle } from "./addon.js";
+import { copyIn, equals } from "./bytes.js";
+import type { Loaded, Wanted } from "./cache.js";
+
+const { setTimeout } = timers; // before an application's tests replace the timers
+
+export type FileKind = "key" | "program";
+
+export interface LoadedFile extends Loaded {
+  handle: Handle<FileKind>;
+  /** Of a path. None if it is not known which version was read. */
+  version?: string;
+  /** Of a file in memory. */
+  copy?: Bytes;
+}
+
+export interface LoadedVerifier extends Loaded {
+  handle: Handle<"verifier">;
+}
+
+interface Version {
+  /** Differs after any change that is made more than `unsettledMs` from now. */
+  text: string;
+  unsettledMs: number;
+}
+
+/** None for pipes and devices, and if there is no file: the library says why. */
+async function versionOf(path: string): Promise<Version | undefined> {
+  const file = await stat(path, { bigint: true }).catch(() => undefined);
+  if (!file?.isFile()) return undefined;
+  // Two changes within one step of the file system's clock get the same time. Linux takes steps of up to 10 ms, and
+  // FAT of 2 s.
+  const stepMs = file.ctimeNs % 1_000_000_000n === 0n ? 2020 : 20;
+  return {
+    text: `${file.dev} ${file.ino} ${file.size} ${file.mtimeNs} ${file.ctimeNs}`,
+    unsettledMs: Math.min(stepMs, Number(file.ctimeMs) + stepMs - Date.now()),
+  };
+}
+
+const loadFile = (addon: Addon, kind: FileKind, file: string | Bytes): Promise<Handle<FileKind>> =>
+  kind === "key" ? addon.loadKey(file) : addon.loadProgram(file);
+
+async function wantedPath(addon: Addon, kind: FileKind, path: string): Promise<Wanted<LoadedFile>> {
+  const now = await versionOf(path);
+  return {
+    name: `${kind} at ${path}`,
+    compare: ({ version }) => (now && version === now.text ? "same" : "outdated"),
+    async load() {
+      if (now && now.unsettledMs > 0) await setTimeout(now.unsettledMs);
+      const handle = await loadFile(addon, kind, path);
+      const after = await versionOf(path);
+      return {
+        handle,
+        version: after?.text === now?.text ? now?.text : undefined,
+        sizeBytes: () => addon.sizeOf(handle),
+        free: () => addon.free(handle),
+      };
+    },
+  };
+}
+
+// Comparing all bytes is exact, and faster than any hash. The copy costs nothing for a key, which points into it.
+function wantedBytes(addon: Addon, kind: FileKind, array: Uint8Array): Wanted<LoadedFile> {
+  return {
+    name: `${kind} of ${array.length} bytes`,
+    compare: async ({ copy }) => ((await equals(addon, copy!, array)) ? "same" : "other"),
+    async load() {
+      const copy = await copyIn(addon, array);
+      const handle = await loadFile(addon, kind, copy).catch(async (error: unknown) => {
+        await addon.free(copy);
+        throw error;
+      });
+      return {
+        handle,
+        copy,
+        sizeBytes: () => addon.sizeOf(handle) + addon.sizeOf(copy),
+        free: () => addon.free(handle).then(() => addon.free(copy)),
+      };
+    },
+  };
+}
+
+/** A path must be absolute. */
+export async function wantedFile(addon: Addon, kind: FileKind, file: NativeFile): Promise<Wanted<LoadedFile>> {
+  return typeof file === "string" ? wantedPath(addon, kind, file) : wantedBytes(addon, kind, file);
+}
+
+export function wantedVerifier(addon: Addon, json: string): Wanted<LoadedVerifier> {
+  return {
+    name: json,
+    compare: () => "same",
+    async load() {
+      const handle = await addon.loadVerifier(json);
+      // The text, its points, and the tables for pairings.
+      return { handle, sizeBytes: () => 2 * json.length + 2 ** 16, free: () => addon.free(handle) };
+    },
+  };
+}

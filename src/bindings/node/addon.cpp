@@ -1,0 +1,253 @@
+// zkp.node: the functions of libzkp for JavaScript. clients/js/src/node/addon.ts describes them.
+#include <algorithm>
+#include <exception>
+#include <iterator>
+#include <node_api.h>
+#include <utility>
+#include <zkp.h>
+
+#include "bindings/node/runner.h"
+#include "bindings/node/values.h"
+
+namespace zkp::bindings::node {
+namespace {
+
+// Grows when the functions change, because the addon and its client are in two packages.
+constexpr std::uint32_t kInterfaceVersion = 1;
+
+using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
+using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
+
+Failure failure_of(zkp_error* error) {
+  const Error owned(error, zkp_error_free);
+  return {zkp_error_message(error)};
+}
+
+std::string_view view_of(const Buffer& buffer) {
+  return {zkp_buffer_data(buffer.get()), zkp_buffer_size(buffer.get())};
+}
+
+// `load(&handle)` is a function of the library.
+template <typename T>
+Outcome loaded(const auto& load, auto free) {
+  T* handle = nullptr;
+  if (zkp_error* error = load(&handle)) return failure_of(error);
+  return Resource(std::shared_ptr<T>(handle, std::move(free)));
+}
+
+// `make(&proof, &public_signals)` is a function of the library.
+Outcome proved(const auto& make) {
+  zkp_buffer* proof = nullptr;
+  zkp_buffer* signals = nullptr;
+  if (zkp_error* error = make(&proof, &signals)) return failure_of(error);
+  const Buffer owned[] = {{proof, zkp_buffer_free}, {signals, zkp_buffer_free}};
+  return Proof{std::string(view_of(owned[0])), std::string(view_of(owned[1]))};
+}
+
+napi_value start(const Arguments& arguments, Work work, napi_value log = nullptr) {
+  return arguments.ok() ? Runner::of(arguments.env()).run(std::move(work), log) : nullptr;
+}
+
+// --- memory ---
+
+napi_value allocate(Arguments& arguments) {
+  const std::size_t size = arguments.size(0);
+  if (!arguments.ok()) return nullptr;
+  return to_javascript(arguments.env(), Resource(std::make_shared<Bytes>(size)));
+}
+
+// For the arguments (bytes, offset, array): the array, and as many bytes from the offset on.
+struct Piece {
+  std::span<char> array;
+  std::span<char> bytes;
+};
+
+Piece piece_of(Arguments& arguments) {
+  const auto bytes = arguments.resource<Bytes>(0);
+  const std::size_t offset = arguments.size(1);
+  const std::span<char> array = arguments.array(2);
+  if (arguments.ok() && offset <= bytes->size() && array.size() <= bytes->size() - offset) {
+    return {array, {bytes->data() + offset, array.size()}};
+  }
+  arguments.refuse("the piece does not fit");
+  return {};
+}
+
+napi_value copy_in(Arguments& arguments) {
+  const Piece piece = piece_of(arguments);
+  std::ranges::copy(piece.array, piece.bytes.begin());
+  return nullptr;
+}
+
+napi_value copy_out(Arguments& arguments) {
+  const Piece piece = piece_of(arguments);
+  std::ranges::copy(piece.bytes, piece.array.begin());
+  return nullptr;
+}
+
+napi_value equals(Arguments& arguments) {
+  const auto [array, bytes] = piece_of(arguments);
+  return to_javascript(arguments.env(), std::string_view(array.data(), array.size()) ==
+                                            std::string_view(bytes.data(), bytes.size()));
+}
+
+napi_value size_of(Arguments& arguments) {
+  const Resource* resource = arguments.handle(0);
+  std::uint64_t size = 0;
+  if (const auto* bytes = std::get_if<std::shared_ptr<Bytes>>(resource)) {
+    size = (*bytes)->size();
+  } else if (const auto* key = std::get_if<std::shared_ptr<zkp_key>>(resource)) {
+    size = zkp_key_memory_bytes(key->get());
+  } else if (const auto program = arguments.resource<zkp_program>(0)) {
+    size = zkp_program_memory_bytes(program.get());
+  }
+  napi_value number = nullptr;
+  napi_create_double(arguments.env(), static_cast<double>(size), &number);
+  return number;
+}
+
+napi_value free_handle(Arguments& arguments) {
+  Resource* resource = arguments.handle(0);
+  if (resource == nullptr) return nullptr;
+  return start(arguments, [last = std::exchange(*resource, {})](const zkp_job*) { return true; });
+}
+
+// --- circuits ---
+
+napi_value load_key(Arguments& arguments) {
+  if (arguments.is_text(0)) {
+    return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
+      const auto load = [&](zkp_key** key) { return zkp_key_open(path.c_str(), job, key); };
+      return loaded<zkp_key>(load, zkp_key_free);
+    });
+  }
+  return start(arguments, [bytes = arguments.resource<Bytes>(0)](const zkp_job* job) {
+    return loaded<zkp_key>(
+        [&](zkp_key** key) { return zkp_key_borrow(bytes->data(), bytes->size(), job, key); },
+        [borrowed = bytes](zkp_key* key) { zkp_key_free(key); });
+  });
+}
+
+napi_value load_program(Arguments& arguments) {
+  if (arguments.is_text(0)) {
+    return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
+      return loaded<zkp_program>(
+          [&](zkp_program** program) { return zkp_program_open(path.c_str(), job, program); },
+          zkp_program_free);
+    });
+  }
+  return start(arguments, [bytes = arguments.resource<Bytes>(0)](const zkp_job* job) {
+    const auto load = [&](zkp_program** program) {
+      return zkp_program_from_memory(bytes->data(), bytes->size(), job, program);
+    };
+    return loaded<zkp_program>(load, zkp_program_free);
+  });
+}
+
+napi_value load_verifier(Arguments& arguments) {
+  return start(arguments, [json = arguments.text(0)](const zkp_job*) {
+    const auto load = [&](zkp_verifier** verifier) {
+      return zkp_verifier_from_memory(json->data(), json->size(), verifier);
+    };
+    return loaded<zkp_verifier>(load, zkp_verifier_free);
+  });
+}
+
+// --- proofs ---
+
+napi_value calculate_witness(Arguments& arguments) {
+  auto work = [program = arguments.resource<zkp_program>(0),
+               inputs = arguments.text(1)](const zkp_job* job) -> Outcome {
+    zkp_buffer* wtns = nullptr;
+    if (zkp_error* error =
+            zkp_calculate_witness(program.get(), inputs->data(), inputs->size(), job, &wtns)) {
+      return failure_of(error);
+    }
+    return Resource(std::make_shared<Bytes>(view_of(Buffer(wtns, zkp_buffer_free))));
+  };
+  return start(arguments, std::move(work), arguments.function(2));
+}
+
+napi_value prove(Arguments& arguments) {
+  return start(arguments, [key = arguments.resource<zkp_key>(0),
+                           wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
+    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+      return zkp_prove(key.get(), wtns->data(), wtns->size(), job, proof, signals);
+    });
+  });
+}
+
+napi_value full_prove(Arguments& arguments) {
+  auto work = [key = arguments.resource<zkp_key>(0), program = arguments.resource<zkp_program>(1),
+               inputs = arguments.text(2)](const zkp_job* job) {
+    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+      return zkp_full_prove(key.get(), program.get(), inputs->data(), inputs->size(), job, proof,
+                            signals);
+    });
+  };
+  return start(arguments, std::move(work), arguments.function(3));
+}
+
+napi_value verify(Arguments& arguments) {
+  auto work = [verifier = arguments.resource<zkp_verifier>(0), signals = arguments.text(1),
+               proof = arguments.text(2)](const zkp_job*) -> Outcome {
+    const Error error(
+        zkp_verify(verifier.get(), proof->data(), proof->size(), signals->data(), signals->size()),
+        zkp_error_free);
+    const zkp_code code = zkp_error_code(error.get());
+    if (code == ZKP_OK) return true;
+    if (code == ZKP_INVALID_PROOF || code == ZKP_INVALID_ARGUMENT) return false;
+    return Failure{zkp_error_message(error.get())};
+  };
+  return start(arguments, std::move(work));
+}
+
+// --- the module ---
+
+// The standard library throws if there is no memory or no thread left.
+template <napi_value (*function)(Arguments&)>
+napi_property_descriptor method(const char* name) {
+  const napi_callback call = [](napi_env env, napi_callback_info info) -> napi_value {
+    try {
+      Arguments arguments(env, info);
+      return function(arguments);
+    } catch (const std::bad_alloc&) {
+      napi_throw_error(env, nullptr, "out of memory");
+    } catch (const std::exception& error) {
+      napi_throw_error(env, nullptr, error.what());
+    }
+    return nullptr;
+  };
+  return {.utf8name = name, .method = call, .attributes = napi_default_jsproperty};
+}
+
+napi_value initialize(napi_env env, napi_value exports) {
+  napi_value version = nullptr;
+  napi_create_uint32(env, kInterfaceVersion, &version);
+  const napi_property_descriptor properties[] = {
+      {.utf8name = "interfaceVersion", .value = version, .attributes = napi_enumerable},
+      method<allocate>("allocate"),
+      method<copy_in>("copyIn"),
+      method<copy_out>("copyOut"),
+      method<equals>("equals"),
+      method<size_of>("sizeOf"),
+      method<free_handle>("free"),
+      method<load_key>("loadKey"),
+      method<load_program>("loadProgram"),
+      method<load_verifier>("loadVerifier"),
+      method<calculate_witness>("calculateWitness"),
+      method<prove>("prove"),
+      method<full_prove>("fullProve"),
+      method<verify>("verify"),
+  };
+  if (!Runner::install(env) ||
+      napi_define_properties(env, exports, std::size(properties), properties) != napi_ok) {
+    napi_throw_error(env, nullptr, "Node-API refuses to set up the addon");
+  }
+  return exports;
+}
+
+}  // namespace
+}  // namespace zkp::bindings::node
+
+NAPI_MODULE_INIT() { return zkp::bindings::node::initialize(env, exports); }

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <algorithm>
+#include <cstring>
+#include <memory>
+#include <string_view>
+
+namespace zkp::bindings::node {
+
+// Memory that JavaScript cannot change, move or free. It may be secret, so it is wiped in the end.
+class Bytes {
+ public:
+  // Touches no page, so that it is quick for any size.
+  explicit Bytes(std::size_t size) : data_(new char[size + 1]), size_(size) {}
+  explicit Bytes(std::string_view text) : Bytes(text.size()) { std::ranges::copy(text, data()); }
+  Bytes(const Bytes&) = delete;
+  Bytes& operator=(const Bytes&) = delete;
+  ~Bytes() { explicit_bzero(data(), size_); }
+
+  // Has room for a terminating zero, which Node-API writes.
+  char* data() const { return data_.get(); }
+  std::size_t size() const { return size_; }
+
+ private:
+  std::unique_ptr<char[]> data_;
+  std::size_t size_;
+};
+
+}  // namespace zkp::bindings::node

@@ -1,0 +1,30 @@
+#include "bindings/node/exit.h"
+
+#include <utility>
+
+namespace zkp::bindings::node {
+namespace {
+
+struct ExitActions {
+  std::list<std::function<void()>> actions;
+
+  ~ExitActions() {
+    for (const auto& action : actions) action();
+  }
+};
+
+// exit() destroys the thread-local objects of its caller first. A function of atexit() would run
+// only after the statics that were made later than it was registered.
+ExitActions& exit_actions() {
+  thread_local ExitActions of_this_thread;
+  return of_this_thread;
+}
+
+}  // namespace
+
+BeforeExit::BeforeExit(std::function<void()> action)
+    : place_(exit_actions().actions.insert(exit_actions().actions.end(), std::move(action))) {}
+
+BeforeExit::~BeforeExit() { exit_actions().actions.erase(place_); }
+
+}  // namespace zkp::bindings::node

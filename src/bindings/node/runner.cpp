@@ -1,0 +1,194 @@
+#include "bindings/node/runner.h"
+
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <new>
+#include <thread>
+#include <utility>
+
+namespace zkp::bindings::node {
+
+// Runs one call at a time. It signals once for each line, and then once for the outcome.
+class Runner::Thread {
+ public:
+  // Only the thread of JavaScript uses these.
+  napi_deferred promise = nullptr;
+  napi_ref log = nullptr;
+
+  explicit Thread(napi_threadsafe_function signal) : signal_(signal), job_(new_job()) {
+    zkp_job_set_log(
+        job_.get(),
+        [](void* self, const char* line, std::size_t size) {
+          static_cast<Thread*>(self)->send_line({line, size});
+        },
+        this);
+    thread_ = std::thread([this] { serve(); });
+  }
+
+  ~Thread() {
+    cancel();
+    thread_.join();
+  }
+
+  void start(Work work) {
+    change([&] { work_ = std::move(work); });
+  }
+
+  void cancel() {
+    zkp_job_cancel(job_.get());
+    change([&] { cancelled_ = true; });
+  }
+
+  // Null if there is none.
+  std::unique_ptr<Bytes> take_line() {
+    std::unique_ptr<Bytes> line;
+    change([&] {
+      if (lines_.empty()) return;
+      line = std::move(lines_.front());
+      lines_.pop_front();
+    });
+    return line;
+  }
+
+  // REQUIRES: its signal has arrived.
+  Outcome take_outcome() { return std::exchange(outcome_, false); }
+
+ private:
+  using Job = std::unique_ptr<zkp_job, decltype(&zkp_job_free)>;
+
+  // A circuit that logs more waits for JavaScript.
+  static constexpr std::size_t kMostLines = 256;
+
+  static Job new_job() {
+    zkp_job* job = nullptr;
+    zkp_error_free(zkp_job_new(&job));
+    if (job == nullptr) throw std::bad_alloc();
+    return {job, zkp_job_free};
+  }
+
+  void change(const auto& action) {
+    {
+      const std::lock_guard lock(mutex_);
+      action();
+    }
+    changed_.notify_all();
+  }
+
+  Work next_work() {
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [&] { return cancelled_ || work_; });
+    return std::exchange(work_, nullptr);
+  }
+
+  void serve() {
+    while (Work work = next_work()) {
+      try {
+        outcome_ = work(job_.get());
+      } catch (const std::bad_alloc&) {
+        outcome_ = Failure{"out of memory"};
+      }
+      work = nullptr;
+      napi_call_threadsafe_function(signal_, this, napi_tsfn_nonblocking);
+    }
+  }
+
+  void send_line(std::string_view line) {
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [&] { return cancelled_ || lines_.size() < kMostLines; });
+    if (cancelled_) return;
+    try {
+      lines_.push_back(std::make_unique<Bytes>(line));
+    } catch (const std::bad_alloc&) {
+      return;
+    }
+    lock.unlock();
+    napi_call_threadsafe_function(signal_, this, napi_tsfn_nonblocking);
+  }
+
+  napi_threadsafe_function signal_;
+  Job job_;
+  Outcome outcome_;
+
+  std::mutex mutex_;  // for the next three
+  Work work_;
+  std::deque<std::unique_ptr<Bytes>> lines_;
+  bool cancelled_ = false;
+  std::condition_variable changed_;
+
+  std::thread thread_;
+};
+
+Runner::Runner(napi_env env) : env_(env) {}
+Runner::~Runner() = default;
+
+bool Runner::install(napi_env env) {
+  auto owned = std::make_unique<Runner>(env);
+  const auto destroy = [](napi_env, void* self, void*) { delete static_cast<Runner*>(self); };
+  if (napi_set_instance_data(env, owned.get(), destroy, nullptr) != napi_ok) return false;
+  Runner* runner = owned.release();
+
+  const auto on_signal = [](napi_env living, napi_value, void* self, void* thread) {
+    if (living == nullptr || static_cast<Runner*>(self)->stopped_) return;
+    static_cast<Runner*>(self)->receive(*static_cast<Thread*>(thread));
+  };
+  const auto on_end = [](void* self) { static_cast<Runner*>(self)->stop(); };
+  napi_value name = nullptr;
+  // Hooks run in reverse order, so the threads end before Node closes the function that they call.
+  return napi_create_string_utf8(env, "zkp", NAPI_AUTO_LENGTH, &name) == napi_ok &&
+         napi_create_threadsafe_function(env, nullptr, nullptr, name, 0, 1, nullptr, nullptr,
+                                         runner, on_signal, &runner->signal_) == napi_ok &&
+         napi_unref_threadsafe_function(env, runner->signal_) == napi_ok &&
+         napi_add_env_cleanup_hook(env, on_end, runner) == napi_ok;
+}
+
+Runner& Runner::of(napi_env env) {
+  void* runner = nullptr;
+  napi_get_instance_data(env, &runner);
+  return *static_cast<Runner*>(runner);
+}
+
+napi_value Runner::run(Work work, napi_value log) {
+  if (stopped_) return nullptr;
+  if (idle_.empty()) {
+    idle_.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
+    idle_.push_back(threads_.emplace_back(std::make_unique<Thread>(signal_)).get());
+  }
+  Thread& thread = *idle_.back();
+  napi_value promise = nullptr;
+  if (napi_create_promise(env_, &thread.promise, &promise) != napi_ok) return nullptr;
+  if (log != nullptr) napi_create_reference(env_, log, 1, &thread.log);
+  napi_ref_threadsafe_function(env_, signal_);
+  idle_.pop_back();
+  thread.start(std::move(work));
+  return promise;
+}
+
+// In a worker that is being terminated, functions of Node-API fail. Nobody waits for them then.
+void Runner::receive(Thread& thread) {
+  if (const auto line = thread.take_line()) {
+    napi_value log = nullptr;
+    napi_value text = nullptr;
+    if (napi_get_reference_value(env_, thread.log, &log) == napi_ok &&
+        napi_create_string_utf8(env_, line->data(), line->size(), &text) == napi_ok) {
+      napi_call_function(env_, log, log, 1, &text, nullptr);
+    }
+    return;
+  }
+  Outcome outcome = thread.take_outcome();
+  const auto settle =
+      std::holds_alternative<Failure>(outcome) ? napi_reject_deferred : napi_resolve_deferred;
+  settle(env_, thread.promise, to_javascript(env_, std::move(outcome)));
+  if (thread.log != nullptr) napi_delete_reference(env_, std::exchange(thread.log, nullptr));
+  idle_.push_back(&thread);
+  if (idle_.size() == threads_.size()) napi_unref_threadsafe_function(env_, signal_);
+}
+
+void Runner::stop() {
+  stopped_ = true;
+  for (const auto& thread : threads_) thread->cancel();
+  idle_.clear();
+  threads_.clear();
+}
+
+}  // namespace zkp::bindings::node

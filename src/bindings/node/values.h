@@ -1,0 +1,68 @@
+// Values on their way from JavaScript and back. Only the thread of `env` calls these functions.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <node_api.h>
+#include <span>
+#include <string>
+#include <variant>
+#include <zkp.h>
+
+#include "bindings/node/bytes.h"
+
+namespace zkp::bindings::node {
+
+// What a handle stands for; nothing once it is freed. The calls that use it share it.
+using Resource = std::variant<std::monostate, std::shared_ptr<Bytes>, std::shared_ptr<zkp_key>,
+                              std::shared_ptr<zkp_program>, std::shared_ptr<zkp_verifier>>;
+
+struct Proof {
+  std::string proof;
+  std::string public_signals;
+};
+
+struct Failure {
+  std::string message;
+};
+
+using Outcome = std::variant<bool, Resource, Proof, Failure>;
+
+// A boolean, a handle, {proof, publicSignals} or an Error. Null if `env` is ending.
+napi_value to_javascript(napi_env env, Outcome outcome);
+
+// The arguments of one call. One that is not as wanted throws a TypeError in JavaScript and gives
+// an empty value, and ok() is false from then on.
+class Arguments {
+ public:
+  Arguments(napi_env env, napi_callback_info info);
+
+  napi_env env() const { return env_; }
+  bool ok() const { return ok_; }
+  void refuse(const char* message);
+
+  bool is_text(std::size_t index) const;
+  std::shared_ptr<Bytes> text(std::size_t index);
+  std::string path(std::size_t index);
+  std::size_t size(std::size_t index);
+  napi_value function(std::size_t index);
+  // Of a Uint8Array. Valid only until JavaScript runs again.
+  std::span<char> array(std::size_t index);
+  Resource* handle(std::size_t index);
+
+  template <typename T>
+  std::shared_ptr<T> resource(std::size_t index) {
+    if (const auto* found = std::get_if<std::shared_ptr<T>>(handle(index))) return *found;
+    refuse("the handle is freed, or of another kind");
+    return nullptr;
+  }
+
+ private:
+  bool has_type(std::size_t index, napi_valuetype wanted) const;
+
+  napi_env env_;
+  std::array<napi_value, 4> values_ = {};
+  bool ok_ = true;
+};
+
+}  // namespace zkp::bindings::node
