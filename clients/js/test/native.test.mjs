@@ -1,0 +1,287 @@
+// Proofs with the addon, in this process.
+import assert from "node:assert/strict";
+import fs, { readFileSync, renameSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { gzipSync } from "node:zlib";
+
+import { addonPath, interop, scratchFolder, slowWasm, testdata, verificationKey, withAddon, zkey } from "./native.mjs";
+import { product } from "./product.mjs";
+import { load } from "./source.mjs";
+
+const { InProcess } = await load("node/in_process.ts");
+const bytes = await load("node/bytes.ts");
+const snarkjs = interop("snarkjs");
+const addon = withAddon.skip ? undefined : interop(addonPath);
+const folder = scratchFolder();
+const { wasm, zkeyBytes } = product;
+const INPUTS = '{"x": "2", "y": "5"}';
+const ignore = () => {};
+after(() => globalThis.curve_bn128?.terminate());
+
+// A key as long as product.zkey, whose proofs verification_key.json rejects: the key before the contribution.
+const otherKey = (() => {
+  const first = readFileSync(testdata("product_0000.zkey"));
+  let end = 12;
+  while (first.readUInt32LE(end) !== 10) end += 12 + first.readUInt32LE(end + 4);
+  return Buffer.concat([first.subarray(0, end), zkeyBytes.subarray(end)]);
+})();
+
+// Counts the calls of the addon, and knows the handles that are not freed. `hooks` run after a function has succeeded.
+function start(limits = {}, hooks = {}) {
+  const calls = {};
+  const held = new Set();
+  const watched = { ...addon, free: (handle) => (assert.ok(held.delete(handle)), addon.free(handle)) };
+  const hold = (handle) => (held.add(handle), handle);
+  watched.allocate = (size) => hold(addon.allocate(size));
+  for (const name of ["loadKey", "loadProgram", "loadVerifier", "calculateWitness"]) {
+    calls[name] = 0;
+    watched[name] = async (...args) => {
+      calls[name] += 1;
+      const handle = hold(await addon[name](...args));
+      hooks[name]?.();
+      return handle;
+    };
+  }
+  const native = new InProcess(watched, "", { proofsAtOnce: 2, verificationsAtOnce: 2, cacheBytes: 2 ** 30, ...limits });
+  const prove = (key) => native.fullProve(INPUTS, wasm, key, ignore);
+  const isValid = ({ proof, publicSignals }) => native.verify(verificationKey, publicSignals, proof);
+  return { native, calls, held, prove, usesProductKey: async (key) => isValid(await prove(key)) };
+}
+const times = (count, call) => Promise.all(Array.from({ length: count }, (_, index) => call(index)));
+
+test("snarkjs accepts the proofs from paths and bytes, compressed or not", withAddon, async () => {
+  const { native, held } = start();
+  const packed = (path) => {
+    const copy = join(folder, `${path.slice(-4)}.gz`);
+    writeFileSync(copy, gzipSync(readFileSync(path)));
+    return copy;
+  };
+  const unaligned = (path) => Buffer.concat([Buffer.alloc(3), readFileSync(path)]).subarray(3);
+  const expected = { type: "mem" };
+  await snarkjs.wtns.calculate(JSON.parse(INPUTS), wasm, expected);
+  for (const form of [(path) => path, unaligned, packed, (path) => readFileSync(packed(path))]) {
+    const witness = await native.calculateWitness(INPUTS, form(wasm), ignore);
+    assert.deepEqual(witness, expected.data);
+    for (const made of [
+      await native.fullProve(INPUTS, form(wasm), form(zkey), ignore),
+      await native.prove(witness, form(zkey)),
+    ]) {
+      const [key, signals, proof] = [verificationKey, made.publicSignals, made.proof].map((text) => JSON.parse(text));
+      assert.deepEqual(signals, ["23"]);
+      assert.equal(await snarkjs.groth16.verify(key, signals, proof), true);
+    }
+  }
+  await native.release();
+  assert.equal(held.size, 0);
+});
+
+test("verifies a proof of snarkjs with one load of the key, and keeps 64 keys", withAddon, async () => {
+  const { native, calls, held } = start();
+  const [signals, proof] = ["public.json", "proof.json"].map((name) => readFileSync(testdata(name), "utf8"));
+  assert.deepEqual(await times(5, () => native.verify(verificationKey, signals, proof)), Array(5).fill(true));
+  for (const wrong of [
+    ['["1"]', proof],
+    ["[]", proof],
+    [signals, "{}"],
+    [signals, "not JSON"],
+  ]) {
+    assert.equal(await native.verify(verificationKey, ...wrong), false);
+  }
+  assert.equal(calls.loadVerifier, 1);
+  await assert.rejects(native.verify("{}", signals, proof), { code: "native", message: /verification key/ });
+  await times(70, (index) => native.verify(verificationKey + " ".repeat(index), signals, proof));
+  assert.equal(held.size, 64);
+});
+
+test("errors name the file once, leave nothing behind, and are not cached", withAddon, async () => {
+  const { native, held, prove } = start();
+  const late = join(folder, "late.zkey");
+  const refuses = (call, name, reason) =>
+    assert.rejects(call, (error) => {
+      assert.deepEqual([error.name, error.code], ["ZkpError", "native"]);
+      assert.equal(error.message.split(name).length, 2, error.message);
+      assert.match(error.message, reason);
+      return true;
+    });
+  await refuses(prove(late), late, /no such file/i);
+  await refuses(prove(folder), folder, /folder|directory/);
+  await refuses(prove(`${zkey}\0`), zkey, /zero byte/);
+  await refuses(prove(product.r1cs), product.r1cs, /want a proving key/);
+  await refuses(prove(zkeyBytes.subarray(0, 1000)), "the .zkey in memory", /section/);
+  await refuses(prove(new Uint8Array()), "the .zkey in memory", /empty/);
+  await refuses(native.fullProve(INPUTS, zkeyBytes, zkey, ignore), "the .wasm in memory", /want a witness program/);
+  await refuses(native.fullProve('{"x": "2"}', wasm, zkey, ignore), wasm, /input/);
+  await refuses(native.fullProve('{"x": "0", "y": "13"}', slowWasm(), zkey, ignore), slowWasm(), /Assert Failed/);
+  const witness = await native.calculateWitness(INPUTS, wasm, ignore);
+  witness[witness.length - 32] ^= 1;
+  await refuses(native.prove(witness, zkey), zkey, /satisf|verify/);
+  writeFileSync(late, zkeyBytes);
+  await prove(late);
+  await native.release();
+  assert.equal(held.size, 0);
+});
+
+test("all lines of log() arrive in order before the result, or the error", withAddon, async () => {
+  const { native } = start();
+  const expected = Array.from({ length: 3000 }, (_, index) => `line ${index}`);
+  const linesOf = async (call) => {
+    const lines = [];
+    const outcome = await call((line) => lines.push(line)).catch((error) => error);
+    return [outcome instanceof Error, [...lines]];
+  };
+  for (const y of [1, 13]) {
+    const inputs = JSON.stringify({ x: expected.length, y });
+    const outcomes = await Promise.all([
+      linesOf((log) => native.fullProve(inputs, slowWasm(), zkey, log)),
+      linesOf((log) => native.calculateWitness(inputs, slowWasm(), log)),
+    ]);
+    for (const outcome of outcomes) assert.deepEqual(outcome, [y === 13, expected]);
+  }
+  const throwing = () => assert.fail("no console");
+  await assert.rejects(native.fullProve(INPUTS, slowWasm(), zkey, throwing), { message: "no console" });
+});
+
+test("50 calls share one load, also of a key that is larger than the cache", withAddon, async () => {
+  for (const cacheBytes of [2 ** 30, 0]) {
+    for (const key of [() => zkey, () => zkeyBytes, () => readFileSync(zkey)]) {
+      const { native, calls, held } = start({ cacheBytes });
+      const made = await times(50, (y) => native.fullProve(`{"x": 1, "y": ${y}}`, wasm, key(), ignore));
+      made.forEach(({ publicSignals }, y) => assert.deepEqual(JSON.parse(publicSignals), [`${y + 3}`]));
+      assert.deepEqual([calls.loadKey, calls.loadProgram, held.size > 0], [1, 1, cacheBytes > 0]);
+    }
+  }
+});
+
+test("release() lets calls finish, and later ones load again", withAddon, async () => {
+  const { native, calls, held, prove, usesProductKey } = start();
+  let released;
+  await native.fullProve('{"x": 1000, "y": 1}', slowWasm(), zkeyBytes, () => (released ??= native.release()));
+  await released;
+  assert.equal(held.size, 0);
+  assert.equal(await usesProductKey(zkeyBytes), true);
+  await prove(zkeyBytes);
+  assert.equal(calls.loadKey, 2);
+});
+
+const changes = {
+  "is overwritten, with its size and time restored"(path) {
+    writeFileSync(path, otherKey);
+    utimesSync(path, 1, 1);
+  },
+  "is replaced by rename"(path) {
+    writeFileSync(`${path}.new`, otherKey);
+    utimesSync(`${path}.new`, 1, 1);
+    renameSync(`${path}.new`, path);
+  },
+  "is a link that gets another target"(path) {
+    writeFileSync(`${path}.new`, otherKey);
+    symlinkSync(`${path}.new`, `${path}.link`);
+    renameSync(`${path}.link`, path);
+  },
+};
+for (const [how, change] of Object.entries(changes)) {
+  const pathOf = (when) => {
+    const path = join(folder, `${how} ${when}`);
+    writeFileSync(how.includes("link") ? `${path}.old` : path, zkeyBytes);
+    if (how.includes("link")) symlinkSync(`${path}.old`, path);
+    utimesSync(path, 1, 1);
+    return path;
+  };
+  test(`notices a key that ${how}, and frees the old one`, withAddon, async () => {
+    const { calls, held, usesProductKey } = start();
+    const path = pathOf("later");
+    assert.deepEqual([await usesProductKey(path), await usesProductKey(path)], [true, true]);
+    const before = held.size;
+    change(path);
+    assert.deepEqual([await usesProductKey(path), await usesProductKey(path)], [false, false]);
+    assert.deepEqual([calls.loadKey, held.size], [2, before]);
+  });
+  test(`notices a key that ${how} while it is loaded`, withAddon, async () => {
+    const path = pathOf("meanwhile");
+    const { calls, usesProductKey } = start({}, { loadKey: () => calls.loadKey === 1 && change(path) });
+    assert.deepEqual([await usesProductKey(path), await usesProductKey(path)], [true, false]);
+  });
+}
+
+test("notices a change on a file system that counts whole seconds", withAddon, async (t) => {
+  const { stat } = fs.promises;
+  t.after(() => ((fs.promises.stat = stat), syncBuiltinESMExports()));
+  fs.promises.stat = async (...args) => {
+    const file = await stat(...args);
+    const ctimeMs = file.ctimeMs - (file.ctimeMs % 2000n);
+    return Object.assign(file, { ctimeMs, ctimeNs: ctimeMs * 1_000_000n, mtimeNs: 0n });
+  };
+  syncBuiltinESMExports();
+  const { usesProductKey } = start();
+  const path = join(folder, "coarse.zkey");
+  for (const key of [zkeyBytes, otherKey]) {
+    writeFileSync(path, key);
+    assert.equal(await usesProductKey(path), key === zkeyBytes);
+  }
+});
+
+test("a relative path means the folder at the time of the call", withAddon, async (t) => {
+  const { usesProductKey } = start();
+  const before = process.cwd();
+  t.after(() => process.chdir(before));
+  const calls = [zkeyBytes, otherKey, zkeyBytes, otherKey].map((key) => {
+    process.chdir(fs.mkdtempSync(join(folder, "cwd")));
+    writeFileSync("circuit.zkey", key);
+    return usesProductKey("circuit.zkey");
+  });
+  assert.deepEqual(await Promise.all(calls), [true, false, true, false]);
+});
+
+test("notices bytes that have changed, and keeps both versions", withAddon, async () => {
+  const { calls, usesProductKey } = start();
+  const array = new Uint8Array(zkeyBytes.length);
+  for (const key of [zkeyBytes, otherKey, zkeyBytes, otherKey]) {
+    array.set(key);
+    assert.equal(await usesProductKey(array), key === zkeyBytes);
+  }
+  assert.equal(calls.loadKey, 2);
+});
+
+test("a proof does not depend on arrays that are wiped and transferred meanwhile", withAddon, async () => {
+  const { native } = start();
+  const arrays = [slowWasm(), zkey].map((path) => new Uint8Array(readFileSync(path)));
+  const take = (line) => {
+    if (line === "line 0") for (const array of arrays) structuredClone(array.fill(0), { transfer: [array.buffer] });
+  };
+  const { proof, publicSignals } = await native.fullProve('{"x": 1000, "y": 1}', ...arrays, take);
+  assert.equal(await native.verify(verificationKey, publicSignals, proof), true);
+  await assert.rejects(native.fullProve(INPUTS, ...arrays, ignore), { code: "native" });
+});
+
+test("large arrays are copied and compared while the event loop runs", withAddon, async () => {
+  const array = new Uint8Array(9 * 2 ** 20 + 1).map((_, index) => index % 251);
+  const copy = await bytes.copyIn(addon, array);
+  assert.equal(await bytes.equals(addon, copy, array), true);
+  for (const index of [0, 4 * 2 ** 20 - 1, 4 * 2 ** 20, array.length - 1]) {
+    array[index] ^= 1;
+    assert.equal(await bytes.equals(addon, copy, array), false);
+    array[index] ^= 1;
+  }
+  assert.equal(Buffer.compare(await bytes.moveOut(addon, copy), array), 0);
+  setImmediate(() => structuredClone(array, { transfer: [array.buffer] }));
+  await assert.rejects(bytes.copyIn(addon, array), /transferred or resized/);
+});
+
+test("the addon refuses wrong handles and pieces", withAddon, async () => {
+  const [key, program] = await Promise.all([addon.loadKey(zkey), addon.loadProgram(wasm)]);
+  for (const wrong of [program, {}, Object.create(key), undefined, 1]) {
+    assert.throws(() => addon.fullProve(wrong, program, INPUTS, ignore), TypeError);
+  }
+  assert.throws(() => addon.fullProve(key, program, 1, ignore), /want a string/);
+  assert.throws(() => addon.fullProve(key, program, INPUTS), /want a function/);
+  for (const offset of [-1, 1, 5, 2 ** 60]) {
+    assert.throws(() => addon.copyIn(addon.allocate(4), offset, new Uint8Array(4)), TypeError);
+  }
+  assert.throws(() => addon.copyOut(addon.allocate(4), 0, new Uint32Array(4)), /want a Uint8Array/);
+  const underWay = addon.fullProve(key, program, INPUTS, ignore);
+  await Promise.all([key, program, key].map((handle) => addon.free(handle)));
+  assert.deepEqual(JSON.parse((await underWay).publicSignals), ["23"]);
+  assert.throws(() => addon.fullProve(key, program, INPUTS, ignore), /freed/);
+});

@@ -1,0 +1,155 @@
+// Which prover a process finds, and how it lives and ends with it.
+import assert from "node:assert/strict";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+
+import { addonPath, dist, runScript, scratchFolder, slowWasm, testdata, withAddon, zkey } from "./native.mjs";
+import { product } from "./product.mjs";
+import { load } from "./source.mjs";
+
+const { Program } = await load("node/program.ts");
+const folder = scratchFolder();
+const text = JSON.stringify;
+const zkpProgram = process.env.ZKP ?? join(dist, "../../../build/release/bin/zkp");
+const withProgram = { skip: !existsSync(zkpProgram) && "there is no program zkp: set ZKP" };
+
+function write(path, content) {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), content, { mode: 0o700 });
+  return join(folder, path);
+}
+
+// Text for scripts. logged(n) waits for n lines of log(), which tell that witnesses are under way.
+const quick = `zkp.groth16.fullProve({ x: 2, y: 5 }, ${text(product.wasm)}, ${text(zkey)})`;
+const endless = (x) => `zkp.groth16.fullProve({ x: ${x}, y: -1 }, ${text(slowWasm())}, ${text(zkey)})`;
+const logged = (count) =>
+  `new Promise((resolve) => { let left = ${count}; console.log = () => --left === 0 && resolve(); })`;
+const inWorker = (script) => {
+  const code = `const zkp = require(${text(join(dist, "cjs/node.js"))});
+    const { parentPort } = require("worker_threads"); (async () => { ${script} })()`;
+  return `new (require("worker_threads").Worker)(${text(code)}, { eval: true })`;
+};
+const once = 'require("events").once';
+const ended = (status, stdout = "") => ({ status, stdout, stderr: "" });
+
+test("a process waits for its proofs, and then ends by itself", withAddon, () => {
+  const script = `for (let i = 0; i < 3; ++i) ${quick}.then(({ publicSignals }) => console.log(publicSignals[0]));`;
+  assert.deepEqual(runScript(script), ended(0, "23\n23\n23\n"));
+});
+
+test("a process exits while a program is translated", withAddon, () => {
+  assert.deepEqual(runScript(`await ${quick}; await ${quick}; process.exit(3);`), ended(3));
+});
+
+for (const [when, x] of [
+  ["calculates", 1],
+  ["waits for its lines to be printed", 1e9],
+]) {
+  const begin = () => `${endless(x)}; ${endless(x)}; await ${logged(2)};`;
+  test(`a process exits while a witness ${when}`, withAddon, () => {
+    assert.deepEqual(runScript(`${begin()} process.exit(3);`), ended(3));
+    assert.deepEqual(runScript(`${endless(x)}; console.log = () => process.exit(4);`), ended(4));
+    assert.equal(runScript(`${begin()} throw new Error("uncaught");`).status, 1);
+  });
+
+  test(`a worker ends while a witness ${when}`, withAddon, () => {
+    const worker = inWorker(`await ${quick}; await ${quick}; ${begin()} parentPort.postMessage(0);`);
+    const script = `
+      for (let round = 0; round < 3; ++round) {
+        const worker = ${worker};
+        await ${once}(worker, "message");
+        await worker.terminate();
+      }
+      console.log((await ${once}(${inWorker(`${begin()} process.exit(5);`)}, "exit")).join());
+      await ${once}(${worker}, "message");
+      process.exit(3);`;
+    assert.deepEqual(runScript(script), ended(3, "5\n"));
+  });
+}
+
+test("workers prove side by side, and end by themselves", withAddon, () => {
+  const worker = inWorker(`await ${quick}; parentPort.postMessage((await ${quick}).publicSignals[0]);`);
+  const script = `
+    const results = await Promise.all([1, 2, 3].map(() => ${once}(${worker}, "message")));
+    console.log(results.join(), (await ${quick}).publicSignals[0]);`;
+  assert.deepEqual(runScript(script), ended(0, "23,23,23 23\n"));
+});
+
+test("files and verifications do not wait for proofs", withAddon, () => {
+  const files = ["verification_key.json", "public.json", "proof.json"].map(testdata);
+  const script = `
+    for (let i = 0; i < 10; ++i) ${endless(1)};
+    await ${logged(2)};
+    const read = async (path) => JSON.parse(await require("fs/promises").readFile(path, "utf8"));
+    process.exit((await zkp.groth16.verify(...(await Promise.all(${text(files)}.map(read))))) ? 3 : 4);`;
+  assert.deepEqual(runScript(script, { env: { UV_THREADPOOL_SIZE: "1" } }), ended(3));
+});
+
+test("a wrong limit is named", () => {
+  for (const [name, value] of [
+    ["ZKP_CACHE_MB", "1GB"],
+    ["ZKP_PROOFS_AT_ONCE", "0"],
+  ]) {
+    const { stdout } = runScript(`await ${quick}.catch((error) => console.log(error.message));`, {
+      env: { [name]: value },
+    });
+    assert.match(stdout, new RegExp(`^${name} is '${value}', want a whole number`));
+  }
+});
+
+test("ZKP_PROGRAM comes first, then the addon, then the program", withAddon, () => {
+  const main = join(folder, "app/client.cjs");
+  cpSync(join(dist, "cjs/node.js"), main);
+  const installed = `app/node_modules/@zkp-network/${process.platform}-${process.arch}`;
+  write(`${installed}/package.json`, "{}");
+  write(`${installed}/bin/zkp`, "#!/bin/sh\necho packaged >&2; exit 1");
+  const chosen = write("chosen", "#!/bin/sh\necho chosen >&2; exit 1");
+  const script = `console.log(await ${quick}.then(() => "addon", (error) => error.message));`;
+  const proverWith = (env) => runScript(script, { main, env }).stdout.trim();
+  assert.equal(proverWith({}), "packaged");
+  write(`${installed}/lib/node/zkp.node`, "for another system");
+  assert.equal(proverWith({}), "packaged");
+  write(`${installed}/lib/node/zkp.node`, readFileSync(addonPath));
+  assert.equal(proverWith({}), "addon");
+  assert.equal(proverWith({ ZKP_PROGRAM: chosen }), "chosen");
+});
+
+test("only two programs run at a time", async () => {
+  const events = join(folder, "events");
+  const script = `#!/bin/sh\necho + >>${events}; cat >"$5"; echo [] >"$6"; echo - >>${events}`;
+  const native = new Program(write("counting", script), { proofsAtOnce: 2 });
+  const witnesses = Array.from({ length: 30 }, (_, index) => `witness ${index}`);
+  const made = await Promise.all(witnesses.map((witness) => native.prove(Buffer.from(witness), zkey)));
+  assert.deepEqual(
+    made.map(({ proof }) => proof),
+    witnesses,
+  );
+  let running = 0;
+  for (const event of readFileSync(events, "utf8").match(/[+-]/g)) assert.ok((running += event === "+" ? 1 : -1) <= 2);
+});
+
+async function outcomeOf(program, inputs, wasm) {
+  const lines = [];
+  const call = new Program(program, { proofsAtOnce: 1 }).fullProve(inputs, wasm, zkey, (line) => lines.push(line));
+  return { error: await call.then(() => undefined).catch((error) => error), lines };
+}
+
+test("the program's lines of log() are passed on, and are in no error", withProgram, async () => {
+  for (const x of [2, 300]) {
+    const lines = Array.from({ length: x }, (_, index) => `line ${index}`);
+    assert.deepEqual(await outcomeOf(zkpProgram, text({ x, y: 1 }), slowWasm()), { error: undefined, lines });
+    const refused = await outcomeOf(zkpProgram, text({ x, y: 13 }), slowWasm());
+    assert.deepEqual([refused.error.code, refused.lines], ["native", lines]);
+    assert.match(refused.error.message, /^zkp: .*slow\.wasm: Assert Failed.*$/);
+  }
+  const reduced = text({ x: `1${"0".repeat(80)}`, y: 1 }); // gets a warning
+  assert.deepEqual(await outcomeOf(zkpProgram, reduced, product.wasm), { error: undefined, lines: [] });
+});
+
+test("a program that is killed or missing is reported", async () => {
+  const killed = await outcomeOf(write("killed", "#!/bin/sh\necho secret >&2; kill -9 $$"), "{}", product.wasm);
+  assert.match(killed.error.message, /killed ended with signal SIGKILL$/);
+  assert.deepEqual(killed.lines, ["secret"]);
+  assert.equal((await outcomeOf(join(folder, "missing"), "{}", product.wasm)).error.code, "ENOENT");
+});

@@ -1,0 +1,148 @@
+// Proofs and verification in Node's own process, beside `zkp bench` and snarkjs.
+//
+//   ZKP=build/release/bin/zkp node test/perf/node.mjs [--rounds 7] [--proofs 5000] [--memory FOLDER] [FOLDER...]
+//
+// A folder has circuit.wasm, circuit.zkey and input.json. The default circuits are Semaphore of depth 20 and SHA-256,
+// with development keys. Prints medians of the rounds, in which everything runs in turn, and their ratios. Then shows
+// the memory during --proofs proofs of a tiny circuit, or of --memory. Needs clients/js/dist/zkp.node. Run nothing else
+// meanwhile.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { parseArgs } from "node:util";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+
+import { groth16, where, zKey } from "../../clients/js/dist/node.js";
+import { product } from "../../clients/js/test/product.mjs";
+import { circuitPath, compileCircuit, file, here, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
+
+const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
+const { values: options, positionals: folders } = parseArgs({
+  options: { rounds: { type: "string" }, proofs: { type: "string" }, memory: { type: "string" } },
+  allowPositionals: true,
+});
+const rounds = Number(options.rounds ?? 7);
+const proofs = Number(options.proofs ?? 5000);
+const RUNS = 3; // of each kind in a round
+const BURSTS = 3;
+
+const DEFAULT_INPUTS = {
+  semaphore: {
+    secret: "123456789012345678901234567890",
+    merkleProofLength: 20,
+    merkleProofIndex: 54321,
+    merkleProofSiblings: Array.from({ length: 20 }, (_, i) => String(3n ** BigInt(130 + i))),
+    message: 1,
+    scope: 2,
+  },
+  sha256: { in: Array.from({ length: 64 }, (_, i) => Number(i % 3 === 0)) },
+};
+
+function compiled(name) {
+  compileCircuit(circuitPath(name), "--O2");
+  zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
+  return { name, inputs: DEFAULT_INPUTS[name], wasm: file(`${name}_js/${name}.wasm`), zkey: file(`${name}.zkey`) };
+}
+
+const inFolder = (folder) => ({
+  name: basename(folder),
+  inputs: JSON.parse(readFileSync(join(folder, "input.json"), "utf8")),
+  wasm: join(folder, "circuit.wasm"),
+  zkey: join(folder, "circuit.zkey"),
+});
+
+const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
+
+async function medianMs(runs, call) {
+  const times = [];
+  for (let run = 0; run < runs; run += 1) {
+    const begin = performance.now();
+    await call();
+    times.push(performance.now() - begin);
+  }
+  return median(times);
+}
+
+async function burstOf50(call) {
+  const begin = performance.now();
+  const calls = Array.from({ length: 50 }, call);
+  await Promise.race(calls);
+  const first = performance.now() - begin;
+  await Promise.all(calls);
+  return { first, each: (performance.now() - begin) / calls.length };
+}
+
+async function measure({ name, inputs, wasm, zkey }) {
+  const [input, wtns] = [file("input.json"), file("witness.wtns")];
+  writeFileSync(input, JSON.stringify(inputs));
+  zkpOk("wtns", "calculate", wasm, input, wtns);
+  const witness = zkpJson("bench", "witness", wasm, input);
+  const witnessMs = witness.is_used ? witness.unrolled_ms : witness.interpreted_ms;
+  const key = await zKey.exportVerificationKey(zkey);
+  const inMemory = [wasm, zkey].map((path) => readFileSync(path));
+
+  let made;
+  const prove = async () => (made = await groth16.fullProve(inputs, wasm, zkey));
+  const verifyWith = (library) => async () => assert.ok(await library.verify(key, made.publicSignals, made.proof));
+  const times = { first: [await medianMs(1, prove)], next: [await medianMs(5, prove)] };
+  const note = (what, ms) => (times[what] ??= []).push(ms);
+  for (let round = 0; round < rounds; round += 1) {
+    note("bench", witnessMs + 1000 * zkpJson("bench", "groth16", zkey, wtns, "--runs", String(RUNS)).seconds);
+    note("paths", await medianMs(RUNS, prove));
+    note("bytes", await medianMs(RUNS, () => groth16.fullProve(inputs, ...inMemory)));
+    note("snarkjs", await medianMs(RUNS, verifyWith(snarkjs.groth16)));
+    note("verify", await medianMs(RUNS, verifyWith(groth16)));
+    if (round < rounds - BURSTS) continue;
+    const { first, each } = await burstOf50(prove);
+    note("burst", first);
+    note("each", each);
+  }
+
+  console.log(`\n| ${name}, ${witness.wires} wires | ms | ratio | goal |\n|---|---|---|---|`);
+  for (const [label, what, base, goal = ""] of [
+    ["witness plus proof in `zkp bench`", "bench", "bench"],
+    ["first `fullProve`", "first", "bench"],
+    ["the next five", "next", "bench"],
+    ["repeated, with paths", "paths", "bench", 1.1],
+    ["repeated, with bytes", "bytes", "bench", 1.1],
+    ["first of 50 at once", "burst", "bench", 3],
+    ["all 50, per proof", "each", "bench"],
+    ["`verify` of snarkjs", "snarkjs", "snarkjs"],
+    ["`verify`", "verify", "snarkjs"],
+  ]) {
+    const ratio = median(times[what]) / median(times[base]);
+    const verdict = goal && `${goal}: ${ratio <= goal ? "met" : "MISSED"}`;
+    console.log(`| ${label} | ${median(times[what]).toFixed(1)} | ${ratio.toFixed(2)} | ${verdict} |`);
+  }
+}
+
+// Every other proof is from bytes that are read anew, and every tenth is verified.
+async function watchMemory({ name, inputs, wasm, zkey }) {
+  setFlagsFromString("--expose-gc");
+  const collectGarbage = runInNewContext("gc");
+  const key = await zKey.exportVerificationKey(zkey);
+  console.log(`\n| proofs of ${name} | resident memory after a garbage collection, MB |\n|---|---|`);
+  for (let done = 1; done <= proofs; done += 1) {
+    const files = [wasm, zkey].map((path) => (done % 2 === 0 ? readFileSync(path) : path));
+    const { proof, publicSignals } = await groth16.fullProve(inputs, ...files);
+    if (done % 10 === 0) assert.ok(await groth16.verify(key, publicSignals, proof));
+    if (done % Math.ceil(proofs / 10) !== 0) continue;
+    collectGarbage();
+    await setImmediate();
+    console.log(`| ${done} | ${(process.memoryUsage.rss() / 2 ** 20).toFixed(1)} |`);
+  }
+}
+
+await runChecks("node", async () => {
+  const place = await where();
+  assert.ok(place.inProcess, `proofs are not made in this process: ${JSON.stringify(place)}`);
+  // First, so that a leak cannot hide in memory that larger circuits have left free.
+  const zkey = product.wasm.replace(/wasm$/, "zkey");
+  const tiny = { name: "product", inputs: { x: 2, y: 5 }, wasm: product.wasm, zkey };
+  await watchMemory(options.memory ? inFolder(options.memory) : tiny);
+  const circuits = folders.length > 0 ? folders.map(inFolder) : Object.keys(DEFAULT_INPUTS).map(compiled);
+  for (const circuit of circuits) await measure(circuit);
+});
