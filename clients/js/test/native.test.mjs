@@ -106,7 +106,7 @@ test("errors name the file once, leave nothing behind, and are not cached", with
       return true;
     });
   await refuses(prove(late), late, /no such file/i);
-  await refuses(prove(folder), folder, /folder|directory/);
+  await refuses(prove(folder), folder, /want a regular file/);
   await refuses(prove(`${zkey}\0`), zkey, /zero byte/);
   await refuses(prove(product.r1cs), product.r1cs, /want a proving key/);
   await refuses(prove(zkeyBytes.subarray(0, 1000)), "the .zkey in memory", /section/);

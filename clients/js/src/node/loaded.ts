@@ -64,12 +64,13 @@ async function wantedPath(addon: Addon, kind: FileKind, path: string): Promise<W
   };
 }
 
-// Comparing all bytes is exact, and faster than any hash. The copy costs nothing for a key, which points into it.
+// Comparing all bytes is exact, and faster than a hash. A key that is not compressed is used where its copy lies.
 function wantedBytes(addon: Addon, kind: FileKind, array: Uint8Array): Wanted<LoadedFile> {
   return {
     name: `${kind} of ${array.length} bytes`,
     compare: async ({ copy }) => ((await equals(addon, copy!, array)) ? "same" : "other"),
     async load() {
+      const isInPlace = kind === "key" && String.fromCharCode(...array.slice(0, 4)) === "zkey";
       const copy = await copyIn(addon, array);
       const handle = await loadFile(addon, kind, copy).catch(async (error: unknown) => {
         await addon.free(copy);
@@ -78,7 +79,7 @@ function wantedBytes(addon: Addon, kind: FileKind, array: Uint8Array): Wanted<Lo
       return {
         handle,
         copy,
-        sizeBytes: () => addon.sizeOf(handle) + addon.sizeOf(copy),
+        sizeBytes: () => addon.sizeOf(handle) + (isInPlace ? 0 : addon.sizeOf(copy)),
         free: () => addon.free(handle).then(() => addon.free(copy)),
       };
     },
