@@ -7,7 +7,7 @@
 // the memory during --proofs proofs of a tiny circuit, or of --memory. Needs clients/js/dist/zkp.node. Run nothing else
 // meanwhile.
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
@@ -42,7 +42,9 @@ const DEFAULT_INPUTS = {
 };
 
 function compiled(name) {
-  compileCircuit(circuitPath(name), "--O2");
+  const libraries = ["circomlib/circuits", "@zk-kit/binary-merkle-root.circom/src"];
+  const folderOf = (library) => realpathSync(join(here, "node_modules", library));
+  compileCircuit(circuitPath(name), "--O2", ...libraries.flatMap((library) => ["-l", folderOf(library)]));
   zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
   return { name, inputs: DEFAULT_INPUTS[name], wasm: file(`${name}_js/${name}.wasm`), zkey: file(`${name}.zkey`) };
 }
