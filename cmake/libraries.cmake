@@ -69,7 +69,7 @@ function(zkp_library name module pattern headers shared static)
   endforeach()
   target_link_libraries(zkp_lib${name}_shared PRIVATE ${third_party})
   zkp_export_only(zkp_lib${name}_shared ${pattern})
-  target_link_libraries(zkp_lib${name}_static INTERFACE
+  target_link_libraries(zkp_lib${name}_static PRIVATE
     "$<BUILD_INTERFACE:${third_party}>" "$<INSTALL_INTERFACE:${third_party_names}>" stdc++ m)
 
   list(JOIN third_party_names " -l" private_libraries)
