@@ -4,7 +4,7 @@ include(GNUInstallDirs)
 
 set(output ${PROJECT_BINARY_DIR}/lib)
 set(third_party TBB::tbb fmt::fmt ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD} Threads::Threads)
-set(third_party_names tbb fmt z lzma bz2 zstd pthread)
+set(third_party_names tbb fmt z lzma bz2 zstd pthread)  # an installed library finds them without their CMake packages
 add_custom_target(zkp_libraries DEPENDS zkp-prover)
 
 # zkp_archives(OUT TARGET): the static libraries of a module and of all modules below it.
@@ -69,8 +69,10 @@ function(zkp_library name module pattern headers shared static)
   endforeach()
   target_link_libraries(zkp_lib${name}_shared PRIVATE ${third_party})
   zkp_export_only(zkp_lib${name}_shared ${pattern})
-  target_link_libraries(zkp_lib${name}_static PRIVATE
-    "$<BUILD_INTERFACE:${third_party}>" "$<INSTALL_INTERFACE:${third_party_names}>" stdc++ m)
+  foreach(found plain IN ZIP_LISTS third_party third_party_names)
+    target_link_libraries(zkp_lib${name}_static PRIVATE $<BUILD_INTERFACE:${found}>$<INSTALL_INTERFACE:${plain}>)
+  endforeach()
+  target_link_libraries(zkp_lib${name}_static PRIVATE stdc++ m)
 
   list(JOIN third_party_names " -l" private_libraries)
   cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_INCLUDEDIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_LIBDIR} OUTPUT_VARIABLE to_headers)

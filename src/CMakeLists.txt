@@ -68,7 +68,7 @@ zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
 zkp_module(bindings DEPS files prover/engine)
 zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
-zkp_module(bindings/rapidsnark DEPS bindings)
+zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
 zkp_module(cli/output_files DEPS files)
 zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
 
@@ -196,7 +196,7 @@ add_dependencies(zkp_cli_program revision)
 set_source_files_properties(cli/program/version.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/revision)
 zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
-zkp_module(cli/sandbox DEPS base/log base/os TEST_DEPS escape)
+zkp_module(cli/sandbox DEPS base/log base/os TEST_DEPS escape OpenSSL::Crypto)
 target_link_libraries(zkp_cli_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(cli/cluster DEPS cli/program network/consensus network/store/postgres)
 zkp_module(cli/client
