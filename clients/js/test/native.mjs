@@ -48,7 +48,8 @@ export function slowWasm() {
   if (!slow) {
     const cwd = scratchFolder();
     writeFileSync(join(cwd, "slow.circom"), SLOW);
-    execFileSync(process.execPath, [interop.resolve("circom2/cli.js"), "slow.circom", "--wasm"], { cwd, stdio: "pipe" });
+    const circom = interop.resolve("circom2/cli.js");
+    execFileSync(process.execPath, [circom, "slow.circom", "--wasm"], { cwd, stdio: "pipe" });
     slow = join(cwd, "slow_js/slow.wasm");
   }
   return slow;

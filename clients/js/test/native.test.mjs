@@ -44,7 +44,8 @@ function start(limits = {}, hooks = {}) {
       return handle;
     };
   }
-  const native = new InProcess(watched, "", { proofsAtOnce: 2, verificationsAtOnce: 2, cacheBytes: 2 ** 30, ...limits });
+  const defaults = { proofsAtOnce: 2, verificationsAtOnce: 2, cacheBytes: 2 ** 30 };
+  const native = new InProcess(watched, "", { ...defaults, ...limits });
   const prove = (key) => native.fullProve(INPUTS, wasm, key, ignore);
   const isValid = ({ proof, publicSignals }) => native.verify(verificationKey, publicSignals, proof);
   return { native, calls, held, prove, usesProductKey: async (key) => isValid(await prove(key)) };
