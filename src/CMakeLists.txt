@@ -196,7 +196,7 @@ add_dependencies(zkp_cli_program revision)
 set_source_files_properties(cli/program/version.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/revision)
 zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
-zkp_module(cli/sandbox DEPS base/log base/os TEST_DEPS escape OpenSSL::Crypto)
+zkp_module(cli/sandbox DEPS base/log base/os OpenSSL::Crypto TEST_DEPS escape)
 target_link_libraries(zkp_cli_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(cli/cluster DEPS cli/program network/consensus network/store/postgres)
 zkp_module(cli/client
