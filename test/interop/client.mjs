@@ -2,7 +2,7 @@
 // the program zkp, and with snarkjs itself. A process that is killed while its proof is made gets that proof later.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { createHash, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -17,9 +17,6 @@ import { check, circuitPath, compileCircuit, file, here, skip, zkpOk, zkpProgram
 const require = createRequire(import.meta.url);
 const snarkjsFolder = join(dirname(require.resolve("snarkjs")), "..");
 const client = join(here, "../../clients/js");
-// Under which the client registers the example's key.
-const circuitName = () =>
-  `circuit_final-${createHash("sha256").update(readFileSync(file("app/circuit_final.zkey"))).digest("hex").slice(0, 16)}`;
 
 // A folder as the example expects it: with the circuit's files, and with the package as npm installs it.
 function makeProject() {
@@ -58,17 +55,16 @@ function run(program, settings) {
 const tasksOf = async (url) => (await (await fetch(`${url}/api/v1/proof`)).json()).tasks.map((task) => task.task_id);
 
 // Proves, and kills its own process as soon as the server has the task, unless it finds a task of a killed process.
-const interrupted = () => `
+const interrupted = `
   import { Client } from "zkp-network";
   const client = new Client({ url: process.env.ZKP_URL });
   const onProgress = process.env.KILL && (() => process.kill(process.pid, "SIGKILL"));
-  console.log((await client.prove("${circuitName()}", { a: 3, b: 4 }, { onProgress })).taskId);
+  console.log((await client.prove("circuit_final", { a: 3, b: 4 }, { onProgress })).taskId);
 `;
 
 async function checkFunctions() {
   const ours = await import(pathToFileURL(file("app/node_modules/zkp-network/dist/node.js")));
   const [wasm, zkey] = ["app/circuit.wasm", "app/circuit_final.zkey"].map(file);
-  process.env.ZKP_PROGRAM = resolve(zkpProgram);
   const inputs = { a: "-3", b: ["0x10"] };
   await check("client: the functions of snarkjs return what snarkjs returns", async () => {
     const theirs = { type: "mem" };
@@ -92,6 +88,7 @@ async function checkFunctions() {
       assert.ok(!(await ours.groth16.verify(key, publicSignals, { ...proof, ...wrong })));
     }
 
+    process.env.ZKP_PROGRAM = resolve(zkpProgram);
     const inMemory = { type: "mem", data: readFileSync(zkey) };
     assert.deepEqual((await ours.groth16.fullProve(inputs, wasm, inMemory)).publicSignals, publicSignals);
   });
@@ -100,7 +97,7 @@ async function checkFunctions() {
 async function checkReceipts(url, ca) {
   await check("client: a receipt shows that a worker of this network has made the proof", async () => {
     const { Client, verifyReceipt } = await import(pathToFileURL(file("app/node_modules/zkp-network/dist/node.js")));
-    const made = await new Client({ url }).prove(circuitName(), { a: 3, b: 4 });
+    const made = await new Client({ url }).prove("circuit_final", { a: 3, b: 4 });
     assert.equal((await verifyReceipt(made, ca)).task, made.taskId);
 
     const [header, payload, signature] = made.receipt.split(".");
@@ -133,11 +130,11 @@ const click = `
     shown.observe(resultComponent, { childList: true });
     bGenProof.click();
   </script>`;
-const prove = () => `
+const prove = `
   <script src="snarkjs.min.js"></script>
   <script>
     const onProgress = (progress) => say({ progress });
-    new snarkjs.Client(network).prove("${circuitName()}", { a: 5, b: 6 }, { onProgress }).then(say);
+    new snarkjs.Client(network).prove("circuit_final", { a: 5, b: 6 }, { onProgress }).then(say);
   </script>`;
 
 async function checkPages() {
@@ -146,9 +143,9 @@ async function checkPages() {
     ...Object.fromEntries(names.map((name) => [name, readFileSync(file(`app/${name}`))])),
     "snarkjs.min.js": readFileSync(join(client, "dist/snarkjs.min.js")),
     "example.html": exampleOf("html") + click,
-    "prove.html": prove(),
+    "prove.html": prove,
   };
-  await withWebsite(files, [circuitName()], async (url, visit) => {
+  await withWebsite(files, ["circuit_final"], async (url, visit) => {
     await check("client: snarkjs' example runs in a page of another website, with a token", async () => {
       assert.deepEqual(await visit("example.html"), { valid: "true" });
     });
@@ -189,7 +186,7 @@ export async function checkClient() {
       });
     }
     await check("client: a process that was killed while it waited gets its proof, and not another one", async () => {
-      writeFileSync(file("app/interrupted.mjs"), interrupted());
+      writeFileSync(file("app/interrupted.mjs"), interrupted);
       const before = await tasksOf(url);
       assert.equal(run("interrupted.mjs", { ZKP_URL: url, KILL: "1" }).signal, "SIGKILL");
       const { stdout, stderr } = run("interrupted.mjs", { ZKP_URL: url });

@@ -139,6 +139,17 @@ export class Client {
     return registered.circuit;
   }
 
+  /** Whether a built-in circuit or one of this project has the name. */
+  async hasCircuit(name: string): Promise<boolean> {
+    try {
+      await this.call(`/api/v1/circuits/${encodeURIComponent(name)}`, {});
+      return true;
+    } catch (error) {
+      if (error instanceof ZkpError && error.code === "not_found") return false;
+      throw error;
+    }
+  }
+
   // Returns the completed task.
   private async run(request: BlobPart[], init: RequestInit, options: ProveOptions): Promise<Task> {
     const { signal, onProgress, idempotencyKey } = options;

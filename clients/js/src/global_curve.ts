@@ -23,8 +23,11 @@ interface State {
   hasFfjavascript: boolean;
   isInUse: boolean;
   releases: Set<() => Promise<void>>;
+  releaseTimer?: ReturnType<typeof setTimeout>;
 }
 
+// Libraries call terminate() after each proof. Their next proof should not have to load its key again.
+const RELEASE_AFTER_MS = 10_000;
 const NAME = "curve_bn128";
 const globals = globalThis as { [NAME]?: Curve | null | false; [shared: symbol]: State | undefined };
 
@@ -42,10 +45,14 @@ export const realCurve = (): Curve | undefined => (isWatched() ? state.real : gl
 
 async function terminate(): Promise<void> {
   state.isInUse = false;
-  await Promise.all([realCurve()?.terminate(), ...Array.from(state.releases, (release) => release())]);
+  clearTimeout(state.releaseTimer);
+  const releaseAll = () => Promise.allSettled(Array.from(state.releases, (release) => release()));
+  state.releaseTimer = setTimeout(releaseAll, RELEASE_AFTER_MS);
+  state.releaseTimer.unref?.(); // a number in browsers
+  await realCurve()?.terminate();
 }
 
-/** BN254 without arithmetic. Its terminate() frees the circuits that are loaded. */
+/** BN254 without arithmetic. Its terminate() frees the loaded circuits, unless a proof follows soon. */
 export const standIn: Curve = { name: "bn128", q: FIELD_ORDER, r: SCALAR_ORDER, terminate };
 for (const member of ["Fr", "F1", "F2", "F6", "F12", "G1", "G2", "Gt", "pairing", "pairingEq"]) {
   Object.defineProperty(standIn, member, {
@@ -76,6 +83,7 @@ async function release(): Promise<void> {
 /** From now on, globalThis.curve_bn128.terminate() works. */
 export function offerCurve(): void {
   state.isInUse = true;
+  clearTimeout(state.releaseTimer);
   state.releases.add(release);
   if (isWatched()) return;
   state.real = realCurve();

@@ -16,21 +16,31 @@ export interface CircuitFiles {
   wasm?: ZKArtifact;
 }
 
-// A name has at most 48 of these characters, and begins with a letter. With a part of the digest, it is not that of a
-// built-in circuit, of another key in a file of the same name, or one that a person has chosen or will choose.
-function nameFor(zkey: ZKArtifact, digest: string): string {
-  const file = (nameOf(zkey) ?? "").replace(/[^A-Za-z0-9_.-]/g, "-").replace(/^[^A-Za-z]+/, "");
-  return `${file.slice(0, 31) || "key"}-${digest.slice("sha256:".length).slice(0, 16)}`;
+// A name has at most 48 of these characters, and begins with a letter. If another circuit has the name of the file, the
+// key would become its next version. So it gets a part of its digest, too.
+async function nameFor(client: Client, zkey: ZKArtifact, digest: string): Promise<string> {
+  const file = (nameOf(zkey) ?? "").replace(/[^A-Za-z0-9_.-]/g, "-").slice(0, 48);
+  const digits = digest.slice("sha256:".length);
+  if (!/^[A-Za-z]/.test(file)) return `key-${digits.slice(0, 12)}`;
+  return (await client.hasCircuit(file)) ? `${file.slice(0, 31)}-${digits.slice(0, 16)}` : file;
 }
 
-// Calls at the same time share one upload.
+// Calls at the same time share one upload. Different keys take turns, so that two do not find the same name free.
 const uploads = new Map<string, Promise<string>>();
+const lastUploads = new Map<string, Promise<unknown>>();
 
 function register(client: Client, digest: string, wasm: ZKArtifact, zkey: ZKArtifact): Promise<string> {
   const id = `${client.url} ${digest}`;
-  const start = async () => client.register(nameFor(zkey, digest), await blobOf(wasm), await blobOf(zkey));
-  const upload = uploads.get(id) ?? start().finally(() => uploads.delete(id));
-  uploads.set(id, upload);
+  const start = async () => {
+    await lastUploads.get(client.url)?.catch(() => {});
+    return client.register(await nameFor(client, zkey, digest), await blobOf(wasm), await blobOf(zkey));
+  };
+  let upload = uploads.get(id);
+  if (!upload) {
+    upload = start().finally(() => uploads.delete(id));
+    uploads.set(id, upload);
+    lastUploads.set(client.url, upload);
+  }
   return upload;
 }
 

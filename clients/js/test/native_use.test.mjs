@@ -40,10 +40,15 @@ test("only the native prover reads the files of a proof that succeeds", async ()
   assert.deepEqual(publicSignals, ["1"]);
 });
 
-test("terminate() frees the loaded circuits", async () => {
+test("terminate() frees the loaded circuits, unless a proof follows soon", async (t) => {
+  const timers = new Set();
+  t.mock.method(globalThis, "setTimeout", (action) => (timers.add(action), action));
+  t.mock.method(globalThis, "clearTimeout", (action) => timers.delete(action));
   await groth16.fullProve({ x: 1 }, "a.wasm", "a.zkey");
   await globalThis.curve_bn128.terminate();
-  assert.equal(native.release.mock.callCount(), 1);
+  await groth16.fullProve({ x: 1 }, "a.wasm", "a.zkey");
+  assert.deepEqual([timers.size, native.release.mock.callCount()], [0, 0]);
   await (await curves.getCurveFromName("bn128")).terminate();
-  assert.equal(native.release.mock.callCount(), 2);
+  for (const action of timers) await action();
+  assert.equal(native.release.mock.callCount(), 1);
 });

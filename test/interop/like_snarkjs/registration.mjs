@@ -30,13 +30,14 @@ export async function checkRegistration({ groth16 }, url) {
     }
   });
   await check(
-    "registration: files of the same name are different circuits, and leave that name to people",
+    "registration: files of the same name are different circuits, and the first gets that name",
     async () => {
       const zkeys = [1, 2, 3].map(() => newKey("circuit_final.zkey"));
       await Promise.all(zkeys.map(assertProves));
       const names = (await registered()).filter((name) => name.startsWith("circuit_final"));
       assert.equal(names.length, 3);
-      for (const name of names) assert.match(name, /^circuit_final-[0-9a-f]{16}@1$/);
+      for (const name of names) assert.match(name, /^circuit_final(-[0-9a-f]{16})?@1$/);
+      assert.ok(names.includes("circuit_final@1"));
     },
   );
   await check("registration: first calls at the same time upload the key once", async () => {
@@ -51,7 +52,7 @@ export async function checkRegistration({ groth16 }, url) {
         await allRefused;
       }
       const response = await fetch(address, init);
-      if (response.status === 404 && ++refused === 12) release();
+      if (init.method === "POST" && response.status === 404 && ++refused === 12) release();
       return response;
     };
     const xs = Array.from({ length: 12 }, (_, x) => x);

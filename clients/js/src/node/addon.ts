@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import type { NativeProof } from "../platform.js";
@@ -49,6 +50,18 @@ const PLACES = [
   [`${PACKAGE}/lib/node/zkp.node`, "."],
 ];
 
+/** Why the installation from a git URL could not build it. */
+function failureOfBuild(): string | undefined {
+  for (const place of ["./zkp.node.missing", "../zkp.node.missing"]) {
+    try {
+      return readFileSync(optionalRequire().resolve(place), "utf8").trim();
+    } catch {
+      // not here
+    }
+  }
+  return undefined;
+}
+
 /** The first addon that loads. Otherwise, the reason why there is none. */
 export function findAddon(): { addon: Addon; path: string } | string {
   let reason;
@@ -67,5 +80,6 @@ export function findAddon(): { addon: Addon; path: string } | string {
       reason ??= `${path} does not load: ${(error as Error).message}`;
     }
   }
+  reason ??= failureOfBuild();
   return reason ?? `there is no zkp.node: ${PACKAGE} is missing or too old, and the addon was not built from source`;
 }

@@ -7,9 +7,8 @@ import { findProgram, Program } from "./program.js";
 let reason: string | undefined;
 
 // ZKP_PROGRAM, the addon, then the program zkp.
-async function find(): Promise<NativeProver | undefined> {
+async function find(chosen: string): Promise<NativeProver | undefined> {
   const limits = readLimits();
-  const chosen = process.env.ZKP_PROGRAM;
   const program = chosen || (await findProgram());
   const found = chosen ? "ZKP_PROGRAM is set" : findAddon();
   if (typeof found !== "string") return new InProcess(found.addon, program ?? found.path, limits);
@@ -17,10 +16,12 @@ async function find(): Promise<NativeProver | undefined> {
   return program ? new Program(program, limits) : undefined;
 }
 
-let native: Promise<NativeProver | undefined> | undefined;
+// An application may set ZKP_PROGRAM after its first verification.
+const provers = new Map<string, Promise<NativeProver | undefined>>();
 export function findNative(): Promise<NativeProver | undefined> {
-  native ??= find();
-  return native;
+  const chosen = process.env.ZKP_PROGRAM ?? "";
+  if (!provers.has(chosen)) provers.set(chosen, find(chosen));
+  return provers.get(chosen)!;
 }
 
 /** After findNative(). */
