@@ -11,9 +11,17 @@ namespace {
 using field::FrParams;
 using field::Limbs;
 
+// Only Clang has this built in.
+std::uint64_t reversed_word(std::uint64_t word) {
+  word = (word & 0x5555'5555'5555'5555) << 1 | (word >> 1 & 0x5555'5555'5555'5555);
+  word = (word & 0x3333'3333'3333'3333) << 2 | (word >> 2 & 0x3333'3333'3333'3333);
+  word = (word & 0x0f0f'0f0f'0f0f'0f0f) << 4 | (word >> 4 & 0x0f0f'0f0f'0f0f'0f0f);
+  return __builtin_bswap64(word);
+}
+
 std::size_t reverse_bits(std::size_t value, std::size_t bits) {
   if (bits == 0) return 0;
-  return static_cast<std::size_t>(__builtin_bitreverse64(value) >> (64 - bits));
+  return static_cast<std::size_t>(reversed_word(value) >> (64 - bits));
 }
 
 constexpr std::size_t kTileLog = 4;  // tiles of 8 KiB
