@@ -19,6 +19,7 @@ struct Arguments {
 };
 
 base::Status prove(const Arguments& arguments) {
+  ZKP_CHECK(bindings::default_options());  // here, its errors name no file
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
                             {arguments.zkey, arguments.witness}, {}));
