@@ -1,0 +1,51 @@
+#!/usr/bin/env node
+// The command `snarkjs`: zkp for what that can do, and the real snarkjs for the rest.
+import { join } from "node:path";
+
+import { findNative } from "../node/native.js";
+import { findPackage, isOurs, type Package } from "../node/packages.js";
+import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
+import { endAs, run, type Ending } from "./child.js";
+
+// How zkp says that it lacks a command, a curve or a proof system. It has written no file then.
+const LACKS = /is a command of snarkjs|the prime of|an unknown prime|use snarkjs for it/;
+
+function runSnarkjs({ folder, manifest: { bin } }: Package, args: string[]): Promise<Ending> {
+  const script = typeof bin === "string" ? bin : (bin?.snarkjs ?? "cli.js");
+  return run(process.execPath, [...process.execArgv, join(folder, script), ...args]);
+}
+
+// `zkp zkey verify` refuses a key without contributions. Its other name accepts that, as snarkjs does.
+function forZkp(args: string[]): string[] {
+  const isVerify = /^zkey verify (?!(r1cs|init) )/i.test(`${args.join(" ")} `);
+  return isVerify ? ["zkv", ...args.slice(2)] : args;
+}
+
+async function main(args: string[]): Promise<Ending> {
+  // In a project that has not replaced snarkjs, this command has only won a clash of names.
+  const ofProject = findPackage("snarkjs", join(process.cwd(), "package.json"));
+  if (ofProject && !isOurs(ofProject)) return runSnarkjs(ofProject, args);
+
+  const real = locateSnarkjs();
+  const wantsList = args.every((word) => word.startsWith("-"));
+  if (real && wantsList) return runSnarkjs(real, args);
+
+  let lack = "the program zkp is not installed";
+  const zkp = (await findNative())?.program;
+  if (zkp && !zkp.endsWith(".node")) {
+    lack = "";
+    const ending = await run(zkp, forZkp(args), (line) => {
+      if (LACKS.test(line)) lack = line.replace(/\. Use `npx snarkjs.*/, "");
+      else console.error(line);
+    });
+    if (!lack || ending === 0 || typeof ending === "string") return ending;
+  }
+  if (real) return runSnarkjs(real, args);
+  console.error(`${lack}\nThis \`snarkjs\` is zkp-network's. For the real one, install ${ORIGINAL}@npm:snarkjs@0.7`);
+  return 1;
+}
+
+main(process.argv.slice(2)).then(endAs, (error: Error) => {
+  console.error(`snarkjs: ${error.message}`);
+  endAs(1);
+});
