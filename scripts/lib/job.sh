@@ -61,11 +61,13 @@ build_for_user() (
   cmake --build --preset release --target "$@"
 ) 9>build/release.lock
 
-# Builds the JavaScript client, unless it is newer than its sources.
+# Builds the JavaScript client, unless it is newer than its sources. Gives it the addon of build/release, if there is one.
 build_client() {
-  local last=clients/js/dist/snarkjs.min.js
-  if [[ -e $last && -z $(find clients/js/{src,*.json,build.mjs} -newer "$last") ]]; then return; fi
-  quietly client-build npm run --prefix clients/js build
+  local last=clients/js/dist/snarkjs.min.js addon=build/release/lib/zkp.node
+  if [[ ! -e $last || -n $(find clients/js/{src,*.json,build.mjs} -newer "$last") ]]; then
+    quietly client-build npm run --prefix clients/js build || return
+  fi
+  if [[ -e $addon ]]; then install --compare "$addon" clients/js/dist/; fi
 }
 
 # targets PRESET PATTERN: the names of the preset's targets that match.

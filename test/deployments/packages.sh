@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs each tarball on a machine that has nothing else, not even a C library, and the npm packages in an empty folder.
-# Makes a proof with each. Programs for ARM64 run in QEMU.
+# Makes a proof with each, and with libzkp. Programs for ARM64 run in QEMU.
 #
 #   test/deployments/packages.sh PACKAGES     the folder that packaging/build has written
 #
@@ -35,7 +35,7 @@ if [[ $1 == empty-machine ]]; then
 fi
 
 packages=$(realpath "$1")
-for tarball in "$packages"/*.tar.gz; do
+for tarball in "$packages"/zkp-*.tar.gz; do
   name=${tarball##*/}
   own_namespaces=(unshare --mount --pid --fork --kill-child --net)
   possible=(true)
@@ -66,3 +66,33 @@ npm install --offline --no-audit --no-fund --loglevel=error "$packages"/zkp-netw
 node prove.mjs
 npx zkp --version >/dev/null
 echo "ok the npm packages prove in an empty folder"
+
+# loads_its_own FILE FOLDER: all that it loads is in the folder, but for the libraries of C and C++.
+loads_its_own() {
+  local loaded
+  loaded=$(ldd "$1" | grep -vE 'vdso|ld-linux|lib(c|m|dl|rt|pthread|stdc\+\+|gcc_s)\.so')
+  ! grep -vF "=> $2/" <<<"$loaded" >&2
+}
+cpu=$(node -p process.arch)
+addon=$work/node_modules/@zkp-network/linux-$cpu/lib/node
+loads_its_own "$addon/zkp.node" "$addon"
+node -e 'require(process.argv[1])' "$addon/zkp.node"
+[[ -z $(find node_modules/zkp-network -name 'zkp.node*') ]]
+echo "ok the addon loads with the libraries of its package, and the client has none"
+
+mkdir library
+tar -xzf "$packages"/libzkp-*-"linux-$cpu.tar.gz" -C library --strip-components=1
+for file in bin/prover lib/libzkp.so lib/librapidsnark.so; do loads_its_own "$work/library/$file" "$work/library"; done
+cat >open.c <<'END'
+#include <zkp.h>
+int main(void) {
+  zkp_key* key;
+  return zkp_key_open("product.zkey", NULL, &key) != NULL;
+}
+END
+read -ra flags < <(PKG_CONFIG_PATH=$work/library/lib/pkgconfig pkg-config --cflags --libs zkp)
+clang-19 open.c "${flags[@]}" "-Wl,-rpath,$work/library/lib" -o open
+./open
+library/bin/prover product.zkey product.wtns proof.json public.json
+npx zkp groth16 verify "$top/src/prover/testdata/verification_key.json" public.json proof.json >/dev/null
+echo "ok libzkp works in another folder, with its own libraries"
