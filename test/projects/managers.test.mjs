@@ -1,0 +1,156 @@
+// Projects with a lock file replace snarkjs by the steps of docs/guides/from-snarkjs.md. Their libraries and their snarkjs are
+// small stand-ins in a registry of the test. ZKP_MANAGERS: names from project.mjs, or "all" for all, with more cases.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, cpSync, mkdirSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { describe, test } from "node:test";
+
+import { assertSnarkjsAccepts, MANAGERS, packages, Project } from "./project.mjs";
+import { startRegistry } from "./registry.mjs";
+
+const isThorough = process.env.ZKP_MANAGERS === "all";
+const managers = isThorough ? Object.keys(MANAGERS) : (process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp").split(" ");
+
+async function withLibraries() {
+  const registry = await startRegistry();
+  for (const version of ["0.5.0", "0.6.11", "0.7.5", "0.7.6"]) {
+    registry.publish(
+      { name: "snarkjs", version, bin: { snarkjs: "cli.js" }, dependencies: { plain: "^1.0.0" } },
+      {
+        "index.js": `exports.plonk = { verify: async () => "snarkjs ${version}" };`,
+        "cli.js": `#!/usr/bin/env node\nconsole.log("snarkjs ${version}");`,
+      },
+    );
+  }
+  const library = (name, manifest, inner = "snarkjs") =>
+    registry.publish({ name, version: "1.0.0", ...manifest }, { "index.js": `module.exports = require("${inner}");` });
+  library("pinned", { dependencies: { snarkjs: "0.7.5" } });
+  library("old", { dependencies: { snarkjs: "0.5.0" } });
+  library("outer", { dependencies: { old: "^1.0.0" } }, "old");
+  library("peer", { peerDependencies: { snarkjs: "^0.7.0" } });
+  library("of-workspace", { dependencies: { snarkjs: "^0.6.0" } });
+  library("later", { dependencies: { snarkjs: "0.6.11" } });
+  registry.publish({ name: "plain", version: "1.0.0" }, { "index.js": 'module.exports = "1.0.0";' });
+  return registry;
+}
+
+// Proves with the snarkjs of each library in its arguments.
+const APPLICATION = `
+  async function use(name) {
+    const snarkjs = require(name);
+    if (!snarkjs.zkpNetwork) return { plonk: await snarkjs.plonk.verify() };
+    const result = await snarkjs.groth16.fullProve({ x: 3, y: 5 }, "product.wasm", "product.zkey");
+    return { ...result, where: await snarkjs.where(), plonk: await snarkjs.plonk.verify().catch((error) => error.message) };
+  }
+  Promise.all(process.argv.slice(2).map(use)).then((uses) => console.log(JSON.stringify({ uses, plain: require("plain") })));
+`;
+
+async function assertReplaced(project, command, plonk) {
+  const { uses, plain } = await project.node(command);
+  assert.equal(plain, "1.0.0", "the lock file still holds");
+  for (const use of uses) {
+    assert.equal(use.where?.place, "native");
+    assert.ok(use.where.program.startsWith(project.folder), use.where.program);
+    assert.match(use.plonk, plonk);
+    await assertSnarkjsAccepts(use);
+  }
+}
+
+async function lockedProject(t, manager, files) {
+  const registry = await withLibraries();
+  const project = new Project(t, manager, registry.url);
+  project.write({ "application.js": APPLICATION, ...files });
+  project.copyCircuit();
+  await project.run(`${project.manager.name} install`);
+  registry.publish({ name: "plain", version: "1.1.0" }, { "index.js": 'module.exports = "1.1.0";' });
+  return { project, registry };
+}
+
+async function withWorkspaces(t, manager) {
+  const isPnpm = manager.startsWith("pnpm");
+  const { project, registry } = await lockedProject(t, manager, {
+    "package.json": {
+      private: true,
+      ...(isPnpm ? {} : { workspaces: ["parts/*"] }),
+      dependencies: { outer: "^1.0.0", peer: "^1.0.0", pinned: "^1.0.0", plain: "^1.0.0", snarkjs: "^0.7.0" },
+    },
+    ...(isPnpm && { "pnpm-workspace.yaml": "packages:\n  - 'parts/*'\n" }),
+    "parts/one/package.json": {
+      name: "one",
+      version: "1.0.0",
+      dependencies: { "of-workspace": "^1.0.0", plain: "^1.0.0" },
+      devDependencies: { snarkjs: "0.5.0" },
+    },
+    "parts/one/application.js": APPLICATION,
+  });
+  const commands = ["application.js snarkjs pinned outer peer", "parts/one/application.js snarkjs of-workspace"];
+  const { exec, name } = project.manager;
+  const [copy, add, change, install, check] = project.steps();
+
+  await project.run(`${copy}\n${add}`);
+  const before = await project.check(1);
+  assert.deepEqual(before.steps, [change, install]);
+  assert.deepEqual(Object.fromEntries(before.importers.map((one) => [one.package, one.gets])), {
+    "package.json": "snarkjs@0.7.6",
+    "parts/one/package.json": "snarkjs@0.5.0",
+    "pinned@1.0.0": "snarkjs@0.7.5",
+    "old@1.0.0": "snarkjs@0.5.0",
+    "peer@1.0.0": "snarkjs@0.7.6",
+    "of-workspace@1.0.0": "snarkjs@0.6.11",
+  });
+
+  await project.run([change, install, check].join("\n"));
+  for (const command of commands) await assertReplaced(project, command, /needs snarkjs/);
+  await project.run(`${exec} snarkjs groth16 prove product.zkey product.wtns`);
+  await assertSnarkjsAccepts(project.readProof());
+  assert.match((await project.run(`${exec} snarkjs plonk setup`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
+
+  await project.installOriginal();
+  assert.match((await project.run(`${exec} snarkjs plonk setup`)).stdout, /snarkjs 0\.7\.6/);
+  await project.reinstallElsewhere();
+  for (const command of commands) await assertReplaced(project, command, /^snarkjs 0\.7\.6$/);
+  const after = await project.check(0);
+  assert.deepEqual([after.manager, after.fallback, after.importers.length], [name, "snarkjs@0.7.6", 6]);
+  // Both have a command snarkjs, and the manager chooses.
+  if (!manager.endsWith("pnp")) {
+    const { stdout } = await project.run("node_modules/.bin/snarkjs groth16 prove product.zkey product.wtns");
+    assert.equal(after.command, stdout.includes("snarkjs 0.7.6") ? "snarkjs" : "zkp-network");
+  }
+  assert.deepEqual([...registry.unknown].filter((path) => path.includes("zkp-network")), []);
+}
+
+// The same version with other contents, as two commits give.
+function anotherBuild(folder) {
+  mkdirSync(folder);
+  const tarballs = readdirSync(packages).filter((name) => name.endsWith(".tgz"));
+  for (const name of tarballs) cpSync(join(packages, name), join(folder, name));
+  const client = tarballs.find((name) => /^zkp-network-\d/.test(name));
+  execFileSync("tar", ["-xzf", client], { cwd: folder });
+  appendFileSync(join(folder, "package/dist/cjs/node.js"), "module.exports = { ...module.exports, isNew: true };");
+  execFileSync("tar", ["-czf", client, "package"], { cwd: folder });
+  return folder;
+}
+
+async function onlyThroughLibraries(t, manager) {
+  const { project } = await lockedProject(t, manager, {
+    "package.json": { dependencies: { outer: "^1.0.0", pinned: "^1.0.0", plain: "^1.0.0" } },
+    "is_new.js": 'console.log(require("pinned").isNew ?? false);',
+  });
+  await project.run(project.steps().join("\n"));
+  await project.run(`${project.manager.add} later`);
+  await assertReplaced(project, "application.js pinned outer later", /needs snarkjs/);
+
+  const steps = project.steps(anotherBuild(join(project.scratch, "new"))).join("\n");
+  await project.run(manager === "yarn-1" ? steps.replaceAll("vendor", "vendor/2") : steps);
+  assert.equal(await project.node("is_new.js"), true);
+  await project.reinstallElsewhere();
+  assert.equal(await project.node("is_new.js"), true);
+}
+
+describe("package managers", { concurrency: 2 }, () => {
+  for (const manager of managers) {
+    test(`${manager}: a project with workspaces and a direct dependency`, (t) => withWorkspaces(t, manager));
+    if (isThorough) test(`${manager}: a project with libraries, and a new build`, (t) => onlyThroughLibraries(t, manager));
+  }
+});

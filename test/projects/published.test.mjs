@@ -1,0 +1,35 @@
+// A program outside the clone proves a published circuit in its own process. ZKP_SOURCE: "packages", or "git" for the last
+// commit of this clone as a git URL, which compiles for minutes.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { assertSnarkjsAccepts, packages, Project, top } from "./project.mjs";
+
+const isGit = process.env.ZKP_SOURCE === "git";
+const source = isGit ? `git+file://${top.replace(/\/$/, "")}` : join(packages, `zkp-network-{linux-${process.arch}-,}[0-9]*.tgz`);
+const circuit = "node_modules/@zk-kit/semaphore-artifacts/semaphore-1";
+
+const APPLICATION = `
+  import { groth16 } from "zkp-network";
+  const inputs = { secret: 1, merkleProofLength: 0, merkleProofIndex: 0, merkleProofSiblings: [0], message: 2, scope: 3 };
+  console.log(JSON.stringify(await groth16.fullProve(inputs, "${circuit}.wasm", "${circuit}.zkey")));
+`;
+
+test("Semaphore's circuit, whose proof snarkjs accepts", async (t) => {
+  const project = new Project(t, "npm-11");
+  project.write({ "package.json": {}, "application.mjs": APPLICATION });
+  await project.run(`npm install ${source} @zk-kit/semaphore-artifacts@4.13.0`);
+  assert.equal((await project.check(0)).proofs.why, "in the process of Node");
+  await assertSnarkjsAccepts(await project.node("application.mjs"), project.path(`${circuit}.json`));
+});
+
+test("a git URL under the name snarkjs, on a machine that cannot build the addon", { skip: !isGit }, async (t) => {
+  const project = new Project(t, "npm-11");
+  project.write({ "package.json": {}, "../bin/cmake": "#!/bin/sh\necho 'no compiler' >&2; exit 1" });
+  await project.run(`npm install snarkjs@${source}; npx zkp-network switch; npm install`);
+  assert.match(project.read("node_modules/snarkjs/dist/zkp.node.missing"), /no compiler\n.*\n +apt install cmake /);
+  const { steps, proofs } = await project.check(1);
+  assert.deepEqual([steps, proofs.place], [[], "nowhere"]);
+  assert.match(proofs.why, /apt install cmake /);
+});

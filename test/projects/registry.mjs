@@ -1,0 +1,54 @@
+// A registry of npm packages on this machine, so that a test decides which versions exist.
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+
+/** Writes { path: text, or what becomes JSON } below the folder. */
+export function writeFiles(folder, files) {
+  for (const [name, content] of Object.entries(files)) {
+    const text = typeof content === "string" ? content : `${JSON.stringify(content, null, 2)}\n`;
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text, { mode: text.startsWith("#!") ? 0o755 : 0o644 });
+  }
+}
+
+function pack(files) {
+  const folder = mkdtempSync(join(tmpdir(), "zkp-package-"));
+  writeFiles(join(folder, "package"), files);
+  const tarball = execFileSync("tar", ["-cz", "package"], { cwd: folder });
+  rmSync(folder, { recursive: true });
+  return tarball;
+}
+
+export async function startRegistry() {
+  const answers = new Map(); // by path: a tarball, or the description of a package
+  const unknown = new Set(); // what was asked for in vain
+  const server = createServer((request, response) => {
+    const path = decodeURIComponent(request.url.slice(1));
+    const answer = answers.get(path);
+    if (!answer) unknown.add(path);
+    response.writeHead(answer ? 200 : 404, { "Content-Type": "application/json" });
+    response.end(Buffer.isBuffer(answer) ? answer : JSON.stringify(answer ?? {}));
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const url = `http://127.0.0.1:${server.address().port}`;
+
+  function publish(manifest, files) {
+    const { name, version } = manifest;
+    const tarball = pack({ "package.json": manifest, ...files });
+    const path = `${name}/-/${name}-${version}.tgz`;
+    const integrity = `sha512-${createHash("sha512").update(tarball).digest("base64")}`;
+    const before = answers.get(name);
+    answers.set(path, tarball).set(name, {
+      name,
+      "dist-tags": { latest: version },
+      versions: { ...before?.versions, [version]: { ...manifest, dist: { tarball: `${url}/${path}`, integrity } } },
+      time: { ...before?.time, [version]: "2020-01-01T00:00:00.000Z" }, // managers shun new versions
+    });
+  }
+  return { url, publish, unknown };
+}
