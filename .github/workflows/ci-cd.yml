@@ -60,8 +60,10 @@ jobs:
               scripts/ci circuits && scripts/ci operations && scripts/ci deployments &&
               scripts/ci monitoring && scripts/ci upgrade
           - name: library
-            groups: package library
-            run: scripts/ci library && scripts/ci library git && scripts/ci projects && scripts/ci projects git
+            groups: library projects
+            run: >-
+              scripts/ci library && scripts/ci library git &&
+              for part in quick managers libraries git; do scripts/ci projects "$part"; done
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz

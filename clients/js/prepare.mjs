@@ -26,8 +26,12 @@ function cmake(...args) {
 function buildAddon() {
   if (process.platform !== "linux") return "it needs Linux";
   const jobs = Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / BYTES_PER_COMPILER)));
+  // Its code is faster than that of GCC.
+  const hasClang = !process.env.CXX && spawnSync("clang++-19", ["--version"]).status === 0;
+  const compiler = hasClang ? ["-DCMAKE_CXX_COMPILER=clang++-19"] : [];
   const failure =
-    cmake("-S", ".", "-B", "build/node") ?? cmake("--build", "build/node", "--target", "zkp_node", "--parallel", `${jobs}`);
+    cmake("-S", ".", "-B", "build/node", ...compiler) ??
+    cmake("--build", "build/node", "--target", "zkp_node", "--parallel", `${jobs}`);
   if (failure) return `${failure}\n${REMEDY}`;
   copyFileSync(join(top, "build/node/lib/zkp.node"), join(top, "dist/zkp.node"));
   return undefined;

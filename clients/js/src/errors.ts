@@ -37,7 +37,7 @@ export class ZkpError extends Error {
 }
 
 export const INSTALL_SNARKJS =
-  "npm install snarkjs, or npm install snarkjs-original@npm:snarkjs where this package has taken the name snarkjs";
+  "npm install snarkjs, or npm install snarkjs-original@npm:snarkjs@0.7 where this package has taken the name snarkjs";
 
 export function needsSnarkjs(what: string): ZkpError {
   return new ZkpError("no_prover", `${what} needs snarkjs: ${INSTALL_SNARKJS}`);

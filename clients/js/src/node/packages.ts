@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import module from "node:module";
-import { join } from "node:path";
+import { isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// import.meta.url is empty where a bundler has made CommonJS of this file.
-const here = typeof __filename === "undefined" ? import.meta.url : __filename;
+// import.meta.url is empty where a bundler has made CommonJS of this file. `node -e` has a __filename that is no path.
+const here = typeof __filename !== "undefined" && isAbsolute(__filename) ? __filename : import.meta.url;
 
 /**
  * require() for packages that need not be installed. It looks for them while the application runs. Bundlers do not see
