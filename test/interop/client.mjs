@@ -25,7 +25,8 @@ function makeProject() {
   cpSync(file("squares_js/squares.wasm"), file("app/circuit.wasm"));
   zkpOk("groth16", "setup", file("squares.r1cs"), file("app/circuit_final.zkey"));
   zkpOk("zkey", "export", "verificationkey", file("app/circuit_final.zkey"), file("app/verification_key.json"));
-  cpSync(join(client, "dist"), file("app/node_modules/zkp-network/dist"), { recursive: true });
+  const filter = (path) => !path.endsWith("zkp.node"); // like_snarkjs.mjs has the addon
+  cpSync(join(client, "dist"), file("app/node_modules/zkp-network/dist"), { recursive: true, filter });
   cpSync(join(client, "package.json"), file("app/node_modules/zkp-network/package.json"));
 }
 
