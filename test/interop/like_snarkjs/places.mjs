@@ -26,12 +26,13 @@ async function makePlace(folder, { addon, hasSnarkjs, env = {} }, expected) {
   const zkp = await import(pathToFileURL(join(installed, "dist/node.js")));
   /** Calls `body` with the client. */
   async function use(body) {
-    const environment = process.env;
+    const { env: environment, argv } = process;
     process.env = { ...environment, ...env };
+    process.argv = [argv[0]]; // the client also looks for snarkjs beside the application's script
     try {
       return await body(zkp);
     } finally {
-      process.env = environment;
+      Object.assign(process, { env: environment, argv });
     }
   }
   const found = await use(zkp.where);
