@@ -126,7 +126,7 @@ async function watchMemory({ name, inputs, wasm, zkey }) {
   setFlagsFromString("--expose-gc");
   const collectGarbage = runInNewContext("gc");
   const key = await zKey.exportVerificationKey(zkey);
-  console.log(`\n| proofs of ${name} | resident memory after a garbage collection, MB |\n|---|---|`);
+  console.log(`\n| proofs of ${name} | resident memory after a garbage collection, MiB |\n|---|---|`);
   for (let done = 1; done <= proofs; done += 1) {
     const files = [wasm, zkey].map((path) => (done % 2 === 0 ? readFileSync(path) : path));
     const { proof, publicSignals } = await groth16.fullProve(inputs, ...files);
