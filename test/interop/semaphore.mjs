@@ -1,4 +1,4 @@
-// Semaphore's packages, unmodified, with the client in the place of snarkjs: on a server, with the program zkp, and
+// Semaphore's packages, unmodified, with the client in the place of snarkjs: on a server, in the process, and
 // from a page of another website. Prints how long a proof takes beside snarkjs. Installs packages of about 200 MB from
 // npm.
 //
