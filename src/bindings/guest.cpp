@@ -6,6 +6,11 @@
 
 namespace zkp::bindings {
 
+base::Status require(const void* pointer, const char* name) {
+  if (pointer != nullptr) return {};
+  return base::Error{base::ErrorCode::invalid_argument, fmt::format("{} is null", name)};
+}
+
 base::Result<prover::engine::Options> default_options() {
   // Never destroyed, because the host's threads may outlive its main().
   static const auto& kernels = *new auto(prover::backend::choose_kernels());

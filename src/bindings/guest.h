@@ -26,6 +26,9 @@ base::Status without_exceptions(const Work& work) {
   }
 }
 
+// invalid_argument if the pointer is null.
+base::Status require(const void* pointer, const char* name);
+
 // With the kernels for this CPU and the system's random numbers. invalid_argument for a wrong
 // ZKP_KERNELS; unavailable without random numbers.
 base::Result<prover::engine::Options> default_options();

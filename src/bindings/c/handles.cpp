@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 namespace zkp::bindings {
 namespace {
 
@@ -50,11 +48,6 @@ zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept {
   } catch (const std::exception&) {
     return no_memory();
   }
-}
-
-base::Status require(const void* pointer, const char* name) {
-  if (pointer != nullptr) return {};
-  return base::Error{ErrorCode::invalid_argument, fmt::format("{} is null", name)};
 }
 
 base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,

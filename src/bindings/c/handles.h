@@ -1,6 +1,5 @@
 #pragma once
 
-#include <initializer_list>
 #include <string>
 #include <zkp.h>
 
@@ -61,8 +60,6 @@ zkp_error* call(zkp_code unmet, const Work& work, Handles**... outputs) {
   return to_handle(without_exceptions(checked), unmet);
 }
 
-// invalid_argument if the pointer is null.
-base::Status require(const void* pointer, const char* name);
 // The caller's bytes, unpacked if they need it.
 base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
                                      const char* name);

@@ -40,28 +40,20 @@ int answer(char* message, Size message_size, const Work& work) {
   return code;
 }
 
-Status require_all(std::initializer_list<std::pair<const void*, const char*>> arguments) {
-  for (const auto& [pointer, name] : arguments) {
-    if (pointer == nullptr)
-      return Error{ErrorCode::invalid_argument, fmt::format("{} is null", name)};
-  }
-  return {};
-}
-
 Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
-  ZKP_CHECK(require_all({{data, name}}));
+  ZKP_CHECK(require(data, name));
   return base::ByteView(static_cast<const std::uint8_t*>(data), size);
 }
 
 Result<HeldKey> key_of_file(const char* path) {
-  ZKP_CHECK(require_all({{path, "the key's path"}}));
+  ZKP_CHECK(require(path, "the key's path"));
   ZKP_TRY(HeldFile file, HeldFile::read(path, Kind::zkey));
   ZKP_TRY_FILE(HeldKey key, path, HeldKey::load(std::move(file)));
   return key;
 }
 
 Status find_public_size(base::ByteView zkey, Size* public_size) {
-  ZKP_CHECK(require_all({{public_size, "the size of the public signals"}}));
+  ZKP_CHECK(require(public_size, "the size of the public signals"));
   ZKP_TRY(const HeldFile file, HeldFile::borrow(zkey, Kind::zkey));
   ZKP_TRY(const auto sizes, prover::groth16::read_zkey_sizes(file.bytes()));
   *public_size = sizes.public_count * kSignalBytes + kListBytes;
@@ -79,10 +71,10 @@ struct Request {
 
 Status prove_into(const HeldKey& held, const Request& request, int& code) {
   const auto& [wtns, wtns_size, proof_json, proof_size, public_json, public_size] = request;
-  ZKP_CHECK(require_all({{proof_json, "the buffer for the proof"},
-                         {proof_size, "the size of the proof"},
-                         {public_json, "the buffer for the public signals"},
-                         {public_size, "the size of the public signals"}}));
+  ZKP_CHECK(require(proof_json, "the buffer for the proof"));
+  ZKP_CHECK(require(proof_size, "the size of the proof"));
+  ZKP_CHECK(require(public_json, "the buffer for the public signals"));
+  ZKP_CHECK(require(public_size, "the size of the public signals"));
   ZKP_TRY(const base::ByteView witness, view_of(wtns, wtns_size, "the witness"));
   ZKP_TRY(const HeldFile file, HeldFile::borrow(witness, Kind::wtns));
   const auto proof = compact_proof(*held.key, file.bytes());
@@ -131,7 +123,7 @@ int groth16_public_size_for_zkey_buf(const void* zkey, Size zkey_size, Size* pub
 int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, char* error,
                                       Size error_size) {
   return answer(error, error_size, [&](int&) -> Status {
-    ZKP_CHECK(require_all({{zkey_path, "the key's path"}}));
+    ZKP_CHECK(require(zkey_path, "the key's path"));
     // Mapped, because only a few pages of it are read.
     ZKP_TRY(const auto file, zkp::base::MappedFile::open(zkey_path));
     const Status found = find_public_size(file.bytes(), public_size);
@@ -142,7 +134,7 @@ int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, 
 int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char* error,
                           Size error_size) {
   return answer(error, error_size, [&](int&) -> Status {
-    ZKP_CHECK(require_all({{static_cast<const void*>(prover), "the place for the prover"}}));
+    ZKP_CHECK(require(static_cast<const void*>(prover), "the place for the prover"));
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     ZKP_TRY(HeldFile file, HeldFile::copy(bytes, Kind::zkey));
     ZKP_TRY(HeldKey key, HeldKey::load(std::move(file)));
@@ -154,7 +146,7 @@ int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char*
 int groth16_prover_create_zkey_file(void** prover, const char* zkey_path, char* error,
                                     Size error_size) {
   return answer(error, error_size, [&](int&) -> Status {
-    ZKP_CHECK(require_all({{static_cast<const void*>(prover), "the place for the prover"}}));
+    ZKP_CHECK(require(static_cast<const void*>(prover), "the place for the prover"));
     ZKP_TRY(HeldKey key, key_of_file(zkey_path));
     *prover = new HeldKey(std::move(key));
     return {};
@@ -167,7 +159,7 @@ int groth16_prover_prove(void* prover, const void* wtns, Size wtns_size, char* p
                          Size* proof_size, char* public_json, Size* public_size, char* error,
                          Size error_size) {
   return answer(error, error_size, [&](int& code) -> Status {
-    ZKP_CHECK(require_all({{prover, "the prover"}}));
+    ZKP_CHECK(require(prover, "the prover"));
     return prove_into(*static_cast<const HeldKey*>(prover),
                       {wtns, wtns_size, proof_json, proof_size, public_json, public_size}, code);
   });
