@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
-#include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
 #include "files/user_file.h"
@@ -41,7 +41,10 @@ Kind kind_by_name(const std::filesystem::path& path) {
       {".wasm", Kind::wasm}, {".sym", Kind::sym},   {".circom", Kind::circom_source}};
   // The last extension that is known counts.
   for (auto name = path.filename(); name.has_extension(); name = name.stem()) {
-    const std::string last = CLI::detail::to_lower(name.extension());
+    std::string last = name.extension();
+    for (char& letter : last) {
+      letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    }
     if (last == ".json" || last == ".wtns" || last == ".sol") break;
     for (const auto& [extension, kind] : kExtensions) {
       if (last == extension) return kind;
