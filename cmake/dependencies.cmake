@@ -10,11 +10,12 @@ find_package(ZLIB)
 find_package(LibLZMA)
 find_package(BZip2)
 find_library(ZKP_ZSTD zstd)
-foreach(found fmt_FOUND nlohmann_json_FOUND TBB_FOUND Boost_FOUND ZLIB_FOUND LibLZMA_FOUND BZip2_FOUND ZKP_ZSTD)
+find_path(ZKP_XXHASH xxhash.h)  # only its header
+foreach(found fmt_FOUND nlohmann_json_FOUND TBB_FOUND Boost_FOUND ZLIB_FOUND LibLZMA_FOUND BZip2_FOUND ZKP_ZSTD ZKP_XXHASH)
   if(NOT ${found})
     string(REGEX REPLACE "_FOUND|ZKP_" "" library ${found})
     message(FATAL_ERROR "The library ${library} is missing. On Debian and Ubuntu: apt install libfmt-dev nlohmann-json3-dev "
-      "libtbb-dev libboost-dev zlib1g-dev liblzma-dev libbz2-dev libzstd-dev")
+      "libtbb-dev libboost-dev zlib1g-dev liblzma-dev libbz2-dev libzstd-dev libxxhash-dev")
   endif()
 endforeach()
 find_path(ZKP_NODE_API_INCLUDE node_api.h  # without it, the addon for Node is left out

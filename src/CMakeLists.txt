@@ -44,7 +44,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
 endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
 zkp_module(prover/curve DEPS prover/backend prover/parallel)
-zkp_module(prover/poly DEPS prover/backend prover/parallel)
+zkp_module(prover/poly DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
 zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
@@ -59,10 +59,13 @@ zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover/systems/groth16/ceremony)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
+zkp_module(prover/systems/groth16/preparation DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/system
-  DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/private_proving
+  DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/preparation
+       prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
+target_include_directories(zkp_prover_engine SYSTEM PRIVATE ${ZKP_XXHASH})
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
 zkp_module(bindings DEPS files prover/engine)

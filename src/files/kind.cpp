@@ -22,6 +22,7 @@ constexpr auto kSignatures = std::to_array<Signature>({
     {"zkey", Kind::zkey},
     {"r1cs", Kind::r1cs},
     {"wtns", Kind::wtns},
+    {"zkpcache", Kind::cache},
     {"\0asm"sv, Kind::wasm},
     {"\x1f\x8b", Kind::gzip},
     {"\x28\xb5\x2f\xfd", Kind::zstd},
@@ -132,6 +133,8 @@ std::string_view describe(Kind kind) {
       return "circom source code";
     case Kind::solidity:
       return "a Solidity contract";
+    case Kind::cache:
+      return "the cache of a prepared key (.prepared)";
     case Kind::gzip:
       return "a file compressed with gzip";
     case Kind::zstd:

@@ -22,6 +22,7 @@ enum class Kind : std::uint8_t {
   sym,
   circom_source,
   solidity,
+  cache,  // of a prepared key
   // Wrappings around them, which unpack.h removes.
   gzip,
   zstd,

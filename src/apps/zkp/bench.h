@@ -15,7 +15,7 @@ struct BenchOptions {
   int runs = 5;
   int log_size = 16;
   std::size_t constraints = 65'520;
-  std::string group = "g1", zkey, witness, request, wasm, input, save;
+  std::string group = "g1", zkey, witness, request, wasm, input, save, cache;
   int at_once = 1;
   bool windows = false, scaling = false;
   AnswerFormat format;

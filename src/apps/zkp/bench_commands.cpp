@@ -232,6 +232,8 @@ void add_bench_commands(CLI::App& app, Chosen& chosen) {
         declare_common(command, options);
         CLI::Option* zkey = command.add_option("zkey", options.zkey, "Proving key (.zkey)");
         command.add_option("witness", options.witness, "Witness (.wtns)")->needs(zkey);
+        command.add_option("--cache", options.cache, "Use this result of `zkp zkey prepare`")
+            ->needs(zkey);
         command
             .add_option("--request", options.request,
                         "Prove the body of a POST /api/v1/proof (JSON) for a built-in circuit, "

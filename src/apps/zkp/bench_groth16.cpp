@@ -11,6 +11,7 @@
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/engine/prepared.h"
 #include "prover/formats/points.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/scaling.h"
@@ -34,6 +35,8 @@ struct ProvingWork {
   std::optional<base::MappedFile> made;
   groth16::ProvingKeyView key;
   prover::circuit::Witness witness;
+  std::optional<prover::engine::Cache> cache;
+  std::optional<groth16::PreparedKey> prepared;  // points into the cache
 };
 
 base::Status open_files(const std::string& zkey, const std::string& witness, ProvingWork& work) {
@@ -93,6 +96,12 @@ base::Result<ProvingWork> proving_work(const BenchOptions& options,
   if (options.zkey.empty()) return make_key(options, environment);
   ProvingWork work;
   ZKP_CHECK(open_files(options.zkey, options.witness, work));
+  if (options.cache.empty()) return work;
+  ZKP_TRY(auto file, base::MappedFile::open(options.cache));
+  ZKP_TRY_FILE(work.cache, options.cache,
+               prover::engine::Cache::read(base::SharedBytes::of(std::move(file))));
+  ZKP_TRY_FILE(auto part, options.cache, work.cache->part_of_key(work.file->bytes()));
+  ZKP_TRY_FILE(work.prepared, options.cache, groth16::read_prepared_key(part, work.key));
   return work;
 }
 
@@ -113,10 +122,12 @@ base::Status bench_groth16(const BenchOptions& options, const Environment& envir
   ZKP_TRY(const auto signals, groth16::public_signals_of(work.key, work.witness));
   groth16::ProveTimings timings;
   const auto prove = [&](groth16::ProveTimings* its_timings) {
-    return groth16::prove(
-        work.key, work.witness,
-        {.kernels = environment.kernels, .random = environment.random, .stop = environment.stop},
-        its_timings);
+    return groth16::prove(work.key, work.witness,
+                          {.kernels = environment.kernels,
+                           .random = environment.random,
+                           .stop = environment.stop,
+                           .prepared = work.prepared ? &*work.prepared : nullptr},
+                          its_timings);
   };
   // As many threads as asked for, also if there are fewer cores.
   const auto thread_count = static_cast<unsigned>(options.threads);

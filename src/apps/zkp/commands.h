@@ -10,6 +10,7 @@ void add_groth16_commands(CLI::App& app, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);  // subcommands of `zkp zkey`
+void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_proof_commands(CLI::App& app, Chosen& chosen);

@@ -5,6 +5,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/key_cache.h"
 #include "apps/zkp/witness_files.h"
 #include "prover/formats/points.h"
 #include "prover/formats/ptau.h"
@@ -134,9 +135,13 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   wtns.close();
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
-  return save_proof(
+  const KeyCache cache(arguments.zkey, arguments.threads);
+  cache.use_for(*key);
+  ZKP_CHECK(save_proof(
       arguments, arguments.witness, out, environment,
-      [&](const engine::Options& options) { return engine::prove(*key, witness, options); });
+      [&](const engine::Options& options) { return engine::prove(*key, witness, options); }));
+  cache.warn_if_refuted(*key);
+  return {};
 }
 
 struct FullProveArguments : ProofArguments {
@@ -151,15 +156,20 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
   // The key is checked while this thread calculates the witness.
   const auto key =
       std::async(std::launch::async, engine::load_key, zkey.bytes(), arguments.threads).share();
+  ZKP_TRY(const auto read, read_witness_files(arguments.files));
+  const KeyCache cache(arguments.zkey, arguments.threads);
+  cache.use_for(read.program);
   const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
+    cache.use_for(**key.get());
     return key.get()->get();
   };
-  ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  return save_proof(arguments, arguments.files.wasm, out, environment,
-                    [&](const engine::Options& options) {
-                      return engine::full_prove(await_key, read.program, read.inputs, options);
-                    });
+  ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
+                       [&](const engine::Options& options) {
+                         return engine::full_prove(await_key, read.program, read.inputs, options);
+                       }));
+  cache.warn_if_refuted(**key.get());
+  return {};
 }
 
 void declare_proof(CLI::App& command, ProofArguments& arguments) {

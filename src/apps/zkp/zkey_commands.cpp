@@ -67,6 +67,7 @@ base::Status export_solidity_calldata(const CalldataArguments& arguments, const 
 void add_zkey_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* group = add_command_group(app, "zkey", "Proving keys (.zkey)");
   add_key_ceremony_commands(*group, chosen);
+  add_prepare_command(*group, chosen);
   CLI::App* exports = add_command_group(*group, "export", "Export files for verifying proofs");
   const auto declare = [](const char* usual_out) {
     return [usual_out](CLI::App& command, ExportArguments& arguments) {

@@ -45,7 +45,7 @@ Kind kind_by_name(const std::filesystem::path& path) {
     for (char& letter : last) {
       letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
     }
-    if (last == ".json" || last == ".wtns" || last == ".sol") break;
+    if (last == ".json" || last == ".wtns" || last == ".sol" || last == ".prepared") break;
     for (const auto& [extension, kind] : kExtensions) {
       if (last == extension) return kind;
     }

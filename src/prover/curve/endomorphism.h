@@ -12,6 +12,13 @@ inline constexpr Fq kBeta =
 inline constexpr Fr kLambda =
     Fr::from_standard({0x8b17ea66b99c90dd, 0x5bfc41088d8daaa7, 0xb3c4d79d41a91758, 0});
 
+// On the twist, the other cube root belongs to lambda. REQUIRES: the point is in its group.
+inline G1Affine times_lambda(const G1Affine& p) { return {p.x * kBeta, p.y}; }
+inline G2Affine times_lambda(const G2Affine& p) {
+  constexpr Fq kOther = kBeta * kBeta;
+  return {{p.x.c0 * kOther, p.x.c1 * kOther}, p.y};
+}
+
 // An integer between -2^127 and 2^127.
 struct HalfScalar {
   field::Wide magnitude;

@@ -1,9 +1,7 @@
 #include "prover/curve/msm.h"
 
-#include <mutex>
-
 #include "base/os/large_array.h"
-#include "prover/curve/msm_buffers.h"
+#include "prover/curve/fill_buckets.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::curve {
@@ -11,9 +9,6 @@ namespace {
 
 using base::Error;
 using base::ErrorCode;
-
-// Entries of one task: enough for full batches, and their points fit into the L2 cache.
-constexpr std::size_t kGroupEntries = 16384;
 
 // A block is as many windows as have this many entries together, so that batches are full.
 constexpr std::size_t kBlockEntries = 32768;
@@ -45,35 +40,6 @@ JacobianPoint<Params> straus(base::UnalignedSpan<AffinePoint<Params>> points,
   return total;
 }
 
-// The entries of one task: those of several consecutive buckets, or a part of one large bucket.
-struct Group {
-  std::uint32_t first_bucket, bucket_count, first_entry, entry_count;
-};
-std::vector<Group> groups_of(std::span<const std::uint32_t> start) {
-  constexpr auto kMost = static_cast<std::uint32_t>(kGroupEntries);
-  std::vector<Group> groups;
-  Group group{};
-  const auto end_before = [&](std::uint32_t bucket) {
-    if (group.entry_count > 0) groups.push_back(group);
-    group = {bucket, 0, start[bucket], 0};
-  };
-  for (std::uint32_t bucket = 0; bucket + 1 < start.size(); ++bucket) {
-    const std::uint32_t count = start[bucket + 1] - start[bucket];
-    if (group.entry_count + count > kMost) end_before(bucket);
-    if (count > kMost) {
-      for (std::uint32_t first = 0; first < count; first += kMost) {
-        groups.push_back({bucket, 1, start[bucket] + first, std::min(kMost, count - first)});
-      }
-      end_before(bucket + 1);
-    } else {
-      ++group.bucket_count;
-      group.entry_count += count;
-    }
-  }
-  if (group.entry_count > 0) groups.push_back(group);
-  return groups;
-}
-
 // Pippenger's bucket method with signed digits (Bernstein, Doumen, Lange, Oosterwijk 2012, section
 // 4). Points are read in the order of the buckets, once per window, so they are copied to a chunk
 // that fits into the L3 cache. Groups of buckets are the unit of parallel work.
@@ -97,7 +63,8 @@ class Msm {
         options_(options),
         block_(std::clamp(kBlockEntries / (scalars_.long_term_count() + 1), std::size_t{1},
                           scalars_.windows().count)),
-        buckets_(scalars_.windows().count * scalars_.windows().buckets()) {}
+        buckets_(has_one_chunk() ? 0 : scalars_.windows().count * scalars_.windows().buckets()),
+        by_weight_(scalars_.windows().count * scalars_.windows().bits) {}
 
   base::Result<Point> run() {
     for (std::size_t term = 0; term < scalars_.terms().size(); term += kChunk) {
@@ -105,11 +72,9 @@ class Msm {
       const std::size_t count = std::min(kChunk, scalars_.terms().size() - term);
       scalars_.begin_chunk(term, count);
       copy_points(scalars_.terms().subspan(term, count));
-      for_blocks([&](std::size_t block) { fill_buckets(block, term == 0); });
+      for_blocks([&](std::size_t block) { add_chunk(block, term); });
       if (options_.progress && term + count < scalars_.terms().size()) options_.progress(count);
     }
-    by_weight_ = base::SecretVector<Point>(scalars_.windows().count * scalars_.windows().bits);
-    for_blocks([&](std::size_t block) { sum_buckets(block); });
     if (options_.stop.stop_requested()) return Error{ErrorCode::cancelled, "msm: cancelled"};
     Point total = Point::infinity();
     for (std::size_t i = by_weight_.size(); i-- > 0;) {
@@ -142,49 +107,30 @@ class Msm {
     return std::min(block_, scalars_.windows().count - block * block_);
   }
 
+  // With one chunk, a block needs its buckets only while a thread works on it.
+  [[nodiscard]] bool has_one_chunk() const { return scalars_.terms().size() <= kChunk; }
   [[nodiscard]] std::span<Affine> buckets_of_block(std::size_t block) const {
     const std::size_t buckets = scalars_.windows().buckets();
-    return buckets_.values().subspan(block * block_ * buckets, windows_of_block(block) * buckets);
+    const std::size_t count = windows_of_block(block) * buckets;
+    if (has_one_chunk()) return buffers_.empty_buckets<Params>(count);
+    return buckets_.values().subspan(block * block_ * buckets, count);
   }
 
-  // Adds the points of the chunk to the buckets of the block's windows. `empty`: see BucketAdder.
-  void fill_buckets(std::size_t block, bool empty) {
+  // Adds the points of the chunk that begins with this term to the buckets of the block's windows.
+  void add_chunk(std::size_t block, std::size_t first_term) {
     SortedEntries& sorted = buffers_.sorted.local();
     scalars_.sort(block * block_, windows_of_block(block), sorted);
-    const std::vector<Group> groups = groups_of(sorted.start());
-    // Isolated: otherwise this thread could start another block here, and overwrite `sorted`.
-    parallel::isolate([&] {
-      parallel::for_each(groups.size(), [&](std::size_t i) {
-        if (!options_.stop.stop_requested())
-          add_group(groups[i], sorted, buckets_of_block(block), empty);
-      });
-    });
-  }
-
-  void add_group(const Group& group, const SortedEntries& sorted, std::span<Affine> buckets,
-                 bool empty) {
-    BucketAdder<Params>& adder = buffers_.adder<Params>();
-    if (group.bucket_count != 1) {
-      adder.add_entries(sorted.start().subspan(group.first_bucket, group.bucket_count + 1),
-                        sorted.entries.reveal(), chunk_.values(),
-                        buckets.subspan(group.first_bucket, group.bucket_count), empty);
-      return;
-    }
-    // Other tasks may add to the same bucket.
-    const std::uint32_t start[] = {group.first_entry, group.first_entry + group.entry_count};
-    Affine sum;
-    adder.add_entries(start, sorted.entries.reveal(), chunk_.values(), {&sum, 1}, true);
-    const std::scoped_lock lock(shared_bucket_);
-    Affine& bucket = buckets[group.first_bucket];
-    bucket = (Point::from_affine(bucket) + sum).to_affine();
+    const std::span<Affine> buckets = buckets_of_block(block);
+    fill_buckets<Params>(buckets, sorted, chunk_.values(),
+                         {.buffers = buffers_, .stop = options_.stop, .empty = first_term == 0});
+    if (first_term + kChunk >= scalars_.terms().size()) sum_buckets(block, buckets);
   }
 
   // Bucket k of a window has the points with the digit k + 1.
-  void sum_buckets(std::size_t block) {
+  void sum_buckets(std::size_t block, std::span<const Affine> buckets) {
     const std::size_t bits = scalars_.windows().bits;
     const std::size_t window_count = windows_of_block(block);
-    const base::SecretVector<Affine> sums =
-        buffers_.adder<Params>().sum_by_bits(buckets_of_block(block), bits - 1);
+    const base::SecretVector<Affine> sums = buffers_.adder<Params>().sum_by_bits(buckets, bits - 1);
     const std::span<const Affine> by_bit = sums.reveal();
     for (std::size_t i = 0; i < window_count; ++i) {
       Point* const weight = &by_weight_.reveal_mutable()[(block * block_ + i) * bits];
@@ -198,7 +144,6 @@ class Msm {
   base::UnalignedSpan<Affine> points_;
   MsmScalars scalars_;
   MsmBuffers& buffers_;
-  std::mutex shared_bucket_;
   base::LargeArray<Affine> chunk_;  // the points of the terms that are being added
   const MsmOptions& options_;
   std::size_t block_;  // windows per block
@@ -233,6 +178,8 @@ base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field
   return run_msm<G2Params>(points, scalars, kernels, options);
 }
 
+double msm_cost(std::size_t count) { return count == 0 ? 0 : MsmScalars::cost_for(count).total; }
+
 MsmPlan plan_msm(std::span<const field::Limbs> scalars, std::size_t window_bits) {
   const MsmScalars planned(scalars, [](std::size_t) { return false; }, window_bits);
   return {planned.windows().bits, planned.cost().additions, planned.cost().total};
@@ -242,16 +189,17 @@ template <class Params>
 std::uint64_t msm_memory_bytes(std::size_t point_count) {
   using Affine = AffinePoint<Params>;
   const Windows windows = MsmScalars::windows_for(point_count);
+  const std::size_t kept_windows = point_count > kChunkPoints<Affine> ? windows.count : 0;
   return point_count * sizeof(Entry) +
          std::min(point_count, kChunkPoints<Affine>) *
              (windows.count * sizeof(std::int32_t) + sizeof(Affine)) +
-         windows.count * windows.buckets() * sizeof(Affine);
+         kept_windows * windows.buckets() * sizeof(Affine);
 }
 std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t sorted = std::clamp(point_count, kBlockEntries, kChunkPoints<G1Affine>);
-  // sum_by_bits() has copies of the buckets of a window, and of a quarter of them.
-  const std::size_t sums = 5 * MsmScalars::windows_for(point_count).buckets() / 4;
-  return kGroupEntries * (sizeof(G1Affine) + sizeof(G2Affine)) + sums * sizeof(G2Affine) +
+  // The buckets of a window. sum_by_bits() has copies of them, and of a quarter of them.
+  const std::size_t sums = 9 * MsmScalars::windows_for(point_count).buckets() / 4;
+  return kMostGroupEntries * (sizeof(G1Affine) + sizeof(G2Affine)) + sums * sizeof(G2Affine) +
          sorted * sizeof(Entry);
 }
 template std::uint64_t msm_memory_bytes<G1Params>(std::size_t);

@@ -47,6 +47,8 @@ struct MsmPlan {
   double cost;       // the whole time, in additions
 };
 MsmPlan plan_msm(std::span<const field::Limbs> scalars, std::size_t window_bits = 0);
+// The cost for this many random scalars.
+double msm_cost(std::size_t count);
 
 // The memory of msm() for this many points with scalars of 254 bits, without the inputs and the
 // buffers.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <tuple>
+
 #include "prover/curve/bucket_adder.h"
 #include "prover/parallel/loops.h"
 
@@ -24,9 +26,21 @@ struct MsmBuffers {
     }
   }
 
+  // This thread's buckets, all infinity. They are valid until it calls this again.
+  template <class Params>
+  std::span<AffinePoint<Params>> empty_buckets(std::size_t count) {
+    using Buckets = base::SecretVector<AffinePoint<Params>>;
+    Buckets& kept = std::get<Buckets>(buckets.local());
+    if (kept.size() < count) kept = Buckets(count);
+    std::ranges::fill(kept.reveal_mutable().first(count), AffinePoint<Params>::infinity());
+    return kept.reveal_mutable().first(count);
+  }
+
   Adders<G1Params> g1;
   Adders<G2Params> g2;
   parallel::PerThread<SortedEntries> sorted;
+  parallel::PerThread<std::tuple<base::SecretVector<G1Affine>, base::SecretVector<G2Affine>>>
+      buckets;
 };
 
 }  // namespace zkp::prover::curve

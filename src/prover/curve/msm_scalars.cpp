@@ -154,6 +154,10 @@ Windows MsmScalars::windows_for(std::size_t count) {
   return cheapest_windows(kMostScalarBits, count, count * kMostScalarBits);
 }
 
+MsmCost MsmScalars::cost_for(std::size_t count) {
+  return cost_of(windows_for(count), count, count * kMostScalarBits);
+}
+
 void MsmScalars::begin_chunk(std::size_t first_term, std::size_t count) {
   chunk_long_count_ = std::min(count, std::max(first_term, long_count_) - first_term);
   chunk_unit_count_ = count - chunk_long_count_;

@@ -88,6 +88,7 @@ class MsmScalars {
 
   // The cheapest windows for this many scalars of kMostScalarBits.
   static Windows windows_for(std::size_t count);
+  static MsmCost cost_for(std::size_t count);
 
   [[nodiscard]] const Windows& windows() const { return windows_; }
   [[nodiscard]] MsmCost cost() const { return cost_; }
@@ -95,6 +96,8 @@ class MsmScalars {
   [[nodiscard]] std::span<const Entry> terms() const { return terms_.reveal(); }
   // The number of terms other than 1 and -1.
   [[nodiscard]] std::size_t long_term_count() const { return long_count_; }
+  // The sum of their lengths.
+  [[nodiscard]] std::size_t total_bits() const { return total_bits_; }
 
   // Calculates the digits of the terms from first_term on. REQUIRES: first_term + count <= terms().size().
   void begin_chunk(std::size_t first_term, std::size_t count);

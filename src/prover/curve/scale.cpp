@@ -1,117 +1,81 @@
 #include "prover/curve/scale.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdlib>
-#include <utility>
+#include <numeric>
 
-#include "base/secret.h"
-#include "prover/curve/batch_adder.h"
-#include "prover/curve/endomorphism.h"
-#include "prover/curve/signed_digits.h"
+#include "prover/curve/bucket_adder.h"
+#include "prover/curve/multiplier.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::curve {
 namespace {
 
-// Points of one task. They share an inversion, and their tables fit into the L2 cache.
-constexpr std::size_t kPointsPerChunk = 256;
-
-constexpr int kDigitWidth = 5;                              // digits are 0 or odd, and below 2^4
-constexpr std::size_t kMultiples = 1 << (kDigitWidth - 2);  // P, 3 P ... 15 P
-using Digits = std::array<signed char, 128>;
-
-// The digits of the factor first + second * lambda, least significant first.
-struct Recoded {
-  Digits first, second;
-};
-
-Digits digits_of(const HalfScalar& scalar) {
-  Digits digits = non_adjacent_form<128, kDigitWidth>(scalar.magnitude);
-  if (scalar.negative) {
-    for (signed char& digit : digits) digit = static_cast<signed char>(-digit);
+template <class Params>
+base::Status scale_chunks(std::span<AffinePoint<Params>> points,
+                          const std::function<Fr(std::size_t)>& factor_of,
+                          const ScaleOptions& options) {
+  parallel::PerThread<Multiplier<Params>> multipliers(std::cref(options.kernels));
+  const auto scale_chunk = [&](std::size_t begin, std::size_t end) {
+    if (options.stop.stop_requested()) return;
+    base::SecretVector<Fr> factors(end - begin);
+    for (std::size_t i = begin; i < end; ++i) factors.reveal_mutable()[i - begin] = factor_of(i);
+    multipliers.local().multiply(points.subspan(begin, end - begin), factors.reveal());
+    if (options.progress) options.progress(end - begin);
+  };
+  parallel::for_chunks(points.size(), Multiplier<Params>::kCapacity, scale_chunk);
+  if (options.stop.stop_requested()) {
+    return base::Error{base::ErrorCode::cancelled, "multiplication of points: cancelled"};
   }
-  return digits;
+  return {};
 }
 
-// Multiplies a chunk of points by the factor. Every step is one batch of affine additions over all
-// points. For one thread at a time.
-class ChunkScaler {
- public:
-  explicit ChunkScaler(const backend::Kernels& kernels)
-      : adder_(make_batch_adder<G1Params>(kernels, kPointsPerChunk)) {}
-
-  // REQUIRES: at most kPointsPerChunk points.
-  void scale(std::span<G1Affine> points, const Recoded& factor) {
-    count_ = points.size();
-    fill_tables(points);
-    sums_.fill(G1Affine::infinity());
-    bool begun = false;  // skips doublings of infinity
-    for (std::size_t i = factor.first.size(); i-- > 0;) {
-      if (begun) add(sums_, sums_, sums_, 0);
-      for (const auto& [digit, table] : {std::pair{factor.first[i], &multiples_},
-                                         std::pair{factor.second[i], &lambda_multiples_}}) {
-        if (digit == 0) continue;
-        add(sums_, sums_, (*table)[std::size_t(std::abs(digit)) / 2], digit < 0 ? kNegateB : 0);
-        begun = true;
-      }
-    }
-    std::ranges::copy_n(sums_.begin(), static_cast<std::ptrdiff_t>(count_), points.begin());
+// sums[multiples[i].sum] += products[i]. Each sum is a bucket, as in an MSM.
+void add_products(std::span<G1Affine> sums, std::span<const Multiple> multiples,
+                  std::span<const G1Affine> products, BucketAdder<G1Params>& adder) {
+  const auto sum_of = [&](Entry entry) { return multiples[entry].sum; };
+  std::vector<Entry> entries(multiples.size());
+  std::iota(entries.begin(), entries.end(), 0);
+  std::ranges::sort(entries, {}, sum_of);
+  std::vector<std::uint32_t> start;
+  std::vector<G1Affine> buckets;
+  for (std::uint32_t i = 0; i < entries.size(); ++i) {
+    if (i > 0 && sum_of(entries[i]) == sum_of(entries[i - 1])) continue;
+    start.push_back(i);
+    buckets.push_back(sums[sum_of(entries[i])]);
   }
-
- private:
-  using Points = std::array<G1Affine, kPointsPerChunk>;
-
-  // multiples_[k] = (2 k + 1) P, lambda_multiples_[k] = lambda * multiples_[k]
-  void fill_tables(std::span<const G1Affine> points) {
-    std::ranges::copy(points, multiples_[0].begin());
-    add(sums_, multiples_[0], multiples_[0], 0);
-    for (std::size_t k = 1; k < kMultiples; ++k) add(multiples_[k], multiples_[k - 1], sums_, 0);
-    for (std::size_t k = 0; k < kMultiples; ++k) {
-      for (std::size_t i = 0; i < count_; ++i) {
-        lambda_multiples_[k][i] = {multiples_[k][i].x * kBeta, multiples_[k][i].y};
-      }
-    }
-  }
-
-  // out[i] = a[i] ± b[i] for each point of the chunk. `negate` is 0 or kNegateB.
-  void add(Points& out, const Points& a, const Points& b, std::uint8_t negate) {
-    for (std::size_t i = 0; i < count_; ++i) {
-      a_[i] = &a[i];
-      b_[i] = &b[i];
-      out_[i] = &out[i];
-    }
-    negate_.fill(negate);
-    adder_->add({a_.data(), b_.data(), out_.data(), negate_.data(), count_});
-  }
-
-  std::unique_ptr<BatchAdder<G1Params>> adder_;
-  std::size_t count_ = 0;
-  Points sums_;
-  std::array<Points, kMultiples> multiples_, lambda_multiples_;
-  std::array<const G1Affine*, kPointsPerChunk> a_, b_;
-  std::array<G1Affine*, kPointsPerChunk> out_;
-  std::array<std::uint8_t, kPointsPerChunk> negate_;
-};
+  start.push_back(static_cast<std::uint32_t>(entries.size()));
+  adder.add_entries(start, entries, products, buckets, false);
+  for (std::size_t i = 0; i < buckets.size(); ++i) sums[sum_of(entries[start[i]])] = buckets[i];
+}
 
 }  // namespace
 
 base::Status scale(std::span<G1Affine> points, const Fr& factor, const backend::Kernels& kernels,
                    std::stop_token stop) {
-  const base::Secret<HalfScalars> halves(split(factor));
-  const base::Secret<Recoded> recoded(
-      {digits_of(halves.reveal().first), digits_of(halves.reveal().second)});
-  parallel::PerThread<std::unique_ptr<ChunkScaler>> scalers(
-      [&kernels] { return std::make_unique<ChunkScaler>(kernels); });
-  const std::size_t chunks = (points.size() + kPointsPerChunk - 1) / kPointsPerChunk;
-  parallel::for_each(chunks, [&](std::size_t chunk) {
-    if (stop.stop_requested()) return;
-    const std::size_t first = chunk * kPointsPerChunk;
-    const std::size_t count = std::min(kPointsPerChunk, points.size() - first);
-    scalers.local()->scale(points.subspan(first, count), recoded.reveal());
-  });
-  if (stop.stop_requested()) {
-    return base::Error{base::ErrorCode::cancelled, "multiplication of points: cancelled"};
+  return scale_each(points, [&factor](std::size_t) { return factor; }, {kernels, std::move(stop)});
+}
+
+base::Status scale_each(std::span<G1Affine> points, const std::function<Fr(std::size_t)>& factor_of,
+                        const ScaleOptions& options) {
+  return scale_chunks<G1Params>(points, factor_of, options);
+}
+
+base::Status scale_each(std::span<G2Affine> points, const std::function<Fr(std::size_t)>& factor_of,
+                        const ScaleOptions& options) {
+  return scale_chunks<G2Params>(points, factor_of, options);
+}
+
+base::Status add_multiples(std::span<G1Affine> sums, std::span<const Multiple> multiples,
+                           std::span<const G1Affine> points, const ScaleOptions& options) {
+  constexpr std::size_t kAtOnce = 32768;
+  BucketAdder<G1Params> adder(options.kernels);
+  while (!multiples.empty()) {
+    const auto some = multiples.first(std::min(multiples.size(), kAtOnce));
+    multiples = multiples.subspan(some.size());
+    std::vector<G1Affine> products(some.size());
+    for (std::size_t i = 0; i < some.size(); ++i) products[i] = points[some[i].point];
+    ZKP_CHECK(scale_each(products, [some](std::size_t i) { return some[i].factor; }, options));
+    add_products(sums, some, products, adder);
   }
   return {};
 }

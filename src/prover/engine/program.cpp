@@ -2,23 +2,28 @@
 
 #include <atomic>
 
+#include "prover/parallel/threads.h"
+
 namespace zkp::prover::engine {
 
 struct Program::State {
-  State(witness::Program its_code, Options its_options)
-      : code(std::move(its_code)), options(std::move(its_options)) {}
+  State(witness::Program its_code, const Digest& its_digest, Options its_options)
+      : code(std::move(its_code)), digest(its_digest), options(std::move(its_options)) {}
 
   const witness::Program code;
+  const Digest digest;
   const Options options;
   std::atomic<std::uint64_t> witness_count = 0;
 };
 
 base::Result<Program> Program::read(base::ByteView wasm, const Options& options) {
   ZKP_TRY(witness::Program code, witness::Program::read(wasm, options.limits));
-  return Program(std::make_shared<State>(std::move(code), options));
+  const Digest digest = parallel::run_on(1, [wasm] { return digest_of(wasm); });
+  return Program(std::make_shared<State>(std::move(code), digest, options));
 }
 
 const witness::Program& Program::code() const { return state_->code; }
+const Digest& Program::digest() const { return state_->digest; }
 
 base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
                                                   const witness::CalculateOptions& options) const {

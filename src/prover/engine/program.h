@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "base/os/background_thread.h"
+#include "prover/engine/digest.h"
 #include "prover/witness/program.h"
 
 namespace zkp::prover::engine {
@@ -24,6 +25,7 @@ class Program {
   static base::Result<Program> read(base::ByteView wasm, const Options& options);
 
   [[nodiscard]] const witness::Program& code() const;
+  [[nodiscard]] const Digest& digest() const;  // of the .wasm
 
   // Errors: see witness::calculate().
   base::Result<circuit::Witness> calculate(const witness::Inputs& inputs,

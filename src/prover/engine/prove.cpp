@@ -28,6 +28,8 @@ Job job_of(const Options& options) {
           .progress = report};
 }
 
+}  // namespace
+
 base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
   const std::uint32_t wires = program.code().witness_size();
   if (wires == key.wire_count()) return {};
@@ -36,8 +38,6 @@ base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
       fmt::format("the witness program is of another circuit: it has {} wires, the key has {}",
                   wires, key.wire_count())};
 }
-
-}  // namespace
 
 Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
   return parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); });
@@ -68,16 +68,22 @@ Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program
 
 Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
                                     const witness::Inputs& inputs, const Options& options) {
+  const bool was_unrolled = program.code().unrolled().steps != nullptr;
   ZKP_TRY(const circuit::Witness witness, calculate_witness(program, inputs, options));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
   auto proof = prove(*key, witness, options);
-  // In case the unrolled program is wrong, the next witness comes from the interpreter.
-  if (!proof.ok() && proof.error().code == ErrorCode::failed_precondition &&
-      program.code().unrolled().steps) {
-    program.code().refute();
+  if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
+    return proof;
   }
-  return proof;
+  // In case the unrolled program is wrong, this witness and all later ones are the interpreter's.
+  program.code().refute();
+  Options again = options;
+  again.progress = nullptr;
+  again.log = nullptr;
+  ZKP_TRY(const circuit::Witness interpreted, calculate_witness(program, inputs, again));
+  if (std::ranges::equal(interpreted.reveal(), witness.reveal())) return proof;
+  return prove(*key, interpreted, again);
 }
 
 Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,

@@ -26,6 +26,9 @@ struct Options {
 // Errors: see ProofSystem::load_key(). REQUIRES: `zkey` outlives the result.
 base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0);
 
+// conflict if their circuits have different sizes.
+base::Status check_one_circuit(const LoadedKey& key, const Program& program);
+
 // Errors: see witness::calculate().
 base::Result<circuit::Witness> calculate_witness(const Program& program,
                                                  const witness::Inputs& inputs,

@@ -17,14 +17,15 @@ using circuit::SparseMatrix;
 using circuit::Term;
 using field::Fr;
 
-base::Status read_constraints(const R1csLayout& layout, ConstraintSystem& system) {
+// Skips a matrix that is null.
+base::Status read_constraints(const R1csLayout& layout, std::array<SparseMatrix*, 3> matrices) {
   R1csRows rows(layout);
   for (std::uint32_t i = 0; i < layout.constraint_count; ++i) {
-    for (SparseMatrix* matrix : {&system.a, &system.b, &system.c}) {
+    for (SparseMatrix* matrix : matrices) {
       ZKP_CHECK(rows.next([&](const R1csTerm& term) {
-        matrix->terms.push_back({term.wire, Fr::from_standard(term.coefficient)});
+        if (matrix) matrix->terms.push_back({term.wire, Fr::from_standard(term.coefficient)});
       }));
-      matrix->row_start.push_back(static_cast<std::uint32_t>(matrix->terms.size()));
+      if (matrix) matrix->row_start.push_back(static_cast<std::uint32_t>(matrix->terms.size()));
     }
   }
   return rows.finish();
@@ -73,12 +74,20 @@ base::Result<ConstraintSystem> read_r1cs(base::ByteView bytes) {
   system.private_input_count = layout.private_input_count;
   system.label_count = layout.label_count;
   read_labels(layout, system);
-  ZKP_CHECK(read_constraints(layout, system));
+  ZKP_CHECK(read_constraints(layout, {&system.a, &system.b, &system.c}));
   return system;
 }
 
 // Writes the sections in the order of the circom compiler, so that its
 // files are reproduced exactly.
+base::Result<SparseMatrix> read_r1cs_matrix_c(base::ByteView file) {
+  ZKP_TRY(const R1csLayout layout, R1csLayout::parse(file));
+  SparseMatrix c;
+  ZKP_CHECK(read_constraints(layout, {nullptr, nullptr, &c}));
+  c.terms.shrink_to_fit();
+  return c;
+}
+
 base::Bytes write_r1cs(const ConstraintSystem& system) {
   const std::array sizes = {constraints_bytes(system), kR1csHeaderBytes,
                             std::size_t{system.wire_count} * 8};

@@ -8,6 +8,8 @@ namespace zkp::prover::formats {
 
 // .r1cs v1
 base::Result<circuit::ConstraintSystem> read_r1cs(base::ByteView file);
+// Only the matrix C.
+base::Result<circuit::SparseMatrix> read_r1cs_matrix_c(base::ByteView file);
 base::Bytes write_r1cs(const circuit::ConstraintSystem& system);
 
 }  // namespace zkp::prover::formats

@@ -52,6 +52,11 @@ void isolate(const Work& work) {
   tbb::this_task_arena::isolate(work);
 }
 
+// How many threads can work on a loop.
+inline std::size_t thread_count() {
+  return static_cast<std::size_t>(tbb::this_task_arena::max_concurrency());
+}
+
 // One T for each thread that asks for local().
 template <class T>
 using PerThread = tbb::enumerable_thread_specific<T>;

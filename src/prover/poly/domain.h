@@ -41,6 +41,9 @@ class Domain {
   // Threads and errors as above. REQUIRES: log_size < kMostLog.
   base::Status to_odd_coset(std::span<Fr> values, std::stop_token stop = {}) const;
 
+  // Replaces the values of a polynomial p at w^i by those of X p'(X). Threads and errors as above.
+  base::Status to_derivative(std::span<Fr> values, std::stop_token stop = {}) const;
+
   // out[i] = a[i] * b[i] - c[i], in standard form. Overwrites `a`. Runs on the calling thread.
   // REQUIRES: all spans have the same length, which is size() or a multiple of 8.
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,

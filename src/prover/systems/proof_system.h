@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/arrays.h"
 #include "base/bytes.h"
 #include "base/result.h"
 #include "base/secret.h"
@@ -20,6 +21,14 @@
 // and a line in engine/systems.cpp.
 namespace zkp::prover {
 
+enum class CacheState : std::uint8_t {
+  none,
+  in_use,
+  // The cache gave an invalid proof, and the key alone a valid one, which the caller got. The key has
+  // dropped the cache. Whoever stores it should remove it.
+  refuted,
+};
+
 // A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads
 // of the calling tbb arena.
 class LoadedKey {
@@ -28,7 +37,8 @@ class LoadedKey {
 
   [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
   [[nodiscard]] virtual std::uint32_t public_count() const = 0;
-  // Including the file.
+  [[nodiscard]] virtual base::ByteView file() const = 0;
+  // Including the file, and a cache that is in use.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual std::string verification_key_json() const = 0;
 
@@ -45,6 +55,15 @@ class LoadedKey {
                                                       const Job& /*job*/) const {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
   }
+
+  // The key's part of a cache. Arguments and errors: see engine/prepared.h.
+  virtual base::Status prepare(std::optional<base::ByteView> constraints,
+                               std::uint64_t memory_bytes, const Job& job,
+                               base::ArrayWriter& out) const = 0;
+  // Reads that part, which is the rest of `cache`, for the proofs that begin from now on. Whatever
+  // it contains, they stay valid and zero-knowledge. Error: data_loss.
+  virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
+  [[nodiscard]] virtual CacheState cache_state() const = 0;
 };
 
 // What a key says about its circuit.

@@ -160,9 +160,9 @@ Program::Unrolled Program::unrolled() const {
   return state_->unrolled;
 }
 
-void Program::use(std::shared_ptr<const Steps> steps) const {
+void Program::use(std::shared_ptr<const Steps> steps, Trust trust) const {
   const std::lock_guard lock(state_->mutex);
-  state_->unrolled = {std::move(steps), Trust::untested};
+  state_->unrolled = {std::move(steps), trust};
 }
 
 void Program::refute() const {

@@ -61,7 +61,7 @@ class Program {
   };
   [[nodiscard]] Unrolled unrolled() const;
   // Uses steps from disk. REQUIRES: steps.is_valid().
-  void use(std::shared_ptr<const Steps> steps) const;
+  void use(std::shared_ptr<const Steps> steps, Trust trust = Trust::untested) const;
   // Call it if a witness turns out to be wrong: the program is interpreted from now on.
   void refute() const;
 

@@ -2,20 +2,18 @@
 
 #include <optional>
 
+#include "prover/systems/groth16/blinding.h"
+#include "prover/systems/groth16/prepared_key.h"
 #include "prover/systems/groth16/setup.h"
 
 namespace zkp::prover::groth16 {
-
-// The blinding factors of a proof, uniformly random modulo r.
-struct Blinding {
-  Fr r, s;
-};
 
 struct ProveOptions {
   const backend::Kernels& kernels;
   base::Random& random;
   std::stop_token stop = {};
   Progress progress = {};
+  const PreparedKey* prepared = nullptr;     // of this key
   const Blinding* fixed_blinding = nullptr;  // for known answers in tests only
 };
 
@@ -23,7 +21,9 @@ struct ProveOptions {
 struct ProveTimings {
   double rows = 0;  // A w and B w for the witness w
   double ntt = 0;
-  double msm_a = 0, msm_b1 = 0, msm_b2 = 0, msm_c = 0, msm_h = 0;
+  double msm_a = 0, msm_b2 = 0, msm_c = 0;
+  double msm_h = 0;   // 0 with a prepared key, where it is a part of msm_c
+  double msm_b1 = 0;  // 0 unless the proof needs blind()
   double total = 0;
 };
 
@@ -41,8 +41,7 @@ base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& wit
 // Errors: as prove(), but share[0] can have any value.
 base::Result<base::Secret<Proof>> prove_share(const ProvingKeyView& key,
                                               const circuit::Witness& share,
-                                              const ProveOptions& options,
-                                              ProveTimings* timings = nullptr);
+                                              const ProveOptions& options);
 
 // The public signals of a witness, in order.
 base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,

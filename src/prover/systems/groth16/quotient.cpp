@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "base/os/large_vector.h"
+#include "prover/curve/msm_scalars.h"
 #include "prover/parallel/loops.h"
 #include "prover/poly/domain.h"
 
@@ -88,6 +89,50 @@ std::size_t first_term_of(std::size_t row, base::UnalignedSpan<KeyTerm> terms) {
   return first;
 }
 
+// A Montgomery multiplication by this leaves the standard form.
+constexpr Fr kToStandard{{1, 0, 0, 0}};
+
+std::span<const Limbs> limbs_of(const base::SecretVector<Fr>& values) {
+  static_assert(sizeof(Fr) == sizeof(Limbs));
+  return {reinterpret_cast<const Limbs*>(values.reveal().data()), values.size()};
+}
+
+// Replaces rows.a by the values of a b - c on the odd coset, where c interpolates the products.
+base::Status quotient_on_coset(RowValues& rows, const poly::Domain& domain,
+                               const std::stop_token& stop) {
+  const std::span<Fr> a = rows.a.reveal_mutable();
+  const std::span<Fr> b = rows.b.reveal_mutable();
+  const std::span<Fr> c = rows.products.reveal_mutable();
+  for (const std::span<Fr> values : {a, b, c}) ZKP_CHECK(domain.to_odd_coset(values, stop));
+  return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
+    const std::size_t count = end - begin;
+    base::SecretVector<Limbs> out(count);
+    domain.multiply_subtract(a.subspan(begin, count), b.subspan(begin, count),
+                             c.subspan(begin, count), out.reveal_mutable());
+    std::ranges::transform(out.reveal(), a.subspan(begin, count).begin(),
+                           [](const Limbs& limbs) { return Fr{limbs}; });
+  });
+}
+
+// Replaces rows.a by the values of X (a b)' = (X a') b + a (X b') on the domain.
+base::Status derivative_of_product(RowValues& rows, const poly::Domain& domain,
+                                   const backend::Kernels& kernels, const std::stop_token& stop) {
+  const std::span<Fr> a = rows.a.reveal_mutable();
+  const std::span<Fr> b = rows.b.reveal_mutable();
+  const std::span<Fr> first = rows.products.reveal_mutable();
+  std::ranges::copy(a, first.begin());
+  ZKP_CHECK(domain.to_derivative(first, stop));
+  ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
+    kernels.fr.multiply(&first[begin], &first[begin], &b[begin], end - begin);
+  }));
+  ZKP_CHECK(domain.to_derivative(b, stop));
+  return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
+    kernels.fr.multiply(&a[begin], &a[begin], &b[begin], end - begin);
+    kernels.fr.add(&a[begin], &a[begin], &first[begin], end - begin);
+    kernels.fr.scale(&a[begin], &a[begin], &kToStandard, end - begin);
+  });
+}
+
 }  // namespace
 
 base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::Witness& witness,
@@ -97,14 +142,15 @@ base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::
   const auto allocate = [size](base::SecretVector<Fr>& values) {
     values = base::SecretVector<Fr>(base::large_vector<Fr>(size));
   };
-  parallel::invoke([&] { allocate(rows.a); }, [&] { allocate(rows.b); }, [&] { allocate(rows.c); });
+  parallel::invoke([&] { allocate(rows.a); }, [&] { allocate(rows.b); },
+                   [&] { allocate(rows.products); });
   // After an exception in another part of the proof, tbb leaves out tasks.
-  for (const auto* values : {&rows.a, &rows.b, &rows.c}) {
+  for (const auto* values : {&rows.a, &rows.b, &rows.products}) {
     if (values->size() != size) return cancelled();
   }
   const std::span<Fr> a = rows.a.reveal_mutable();
   const std::span<Fr> b = rows.b.reveal_mutable();
-  const std::span<Fr> c = rows.c.reveal_mutable();
+  const std::span<Fr> c = rows.products.reveal_mutable();
   std::atomic<bool> changed = false;
   ZKP_CHECK(for_rows(size, stop, [&](std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin;
@@ -117,25 +163,32 @@ base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::
   return rows;
 }
 
-base::Result<base::SecretVector<Fr>> quotient_values(RowValues rows, std::uint32_t domain_log,
-                                                     const backend::Kernels& kernels,
-                                                     std::stop_token stop) {
-  const std::span<Fr> a = rows.a.reveal_mutable();
-  const std::span<Fr> b = rows.b.reveal_mutable();
-  const std::span<Fr> c = rows.c.reveal_mutable();
-  const poly::Domain domain(domain_log, kernels);
-  for (const std::span<Fr> values : {a, b, c}) ZKP_CHECK(domain.to_odd_coset(values, stop));
-
-  // The quotient replaces a, which saves the memory of another array.
-  ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    const std::size_t count = end - begin;
-    base::SecretVector<Limbs> out(count);
-    domain.multiply_subtract(a.subspan(begin, count), b.subspan(begin, count),
-                             c.subspan(begin, count), out.reveal_mutable());
-    std::ranges::transform(out.reveal(), a.subspan(begin, count).begin(),
-                           [](const Limbs& limbs) { return Fr{limbs}; });
+std::size_t count_long(std::span<const Fr> values) {
+  return static_cast<std::size_t>(std::ranges::count_if(values, [](const Fr& value) {
+    return !value.is_zero() && curve::signed_of(value.to_standard()).bits > 64;
   }));
-  return std::move(rows.a);
+}
+
+std::span<const Limbs> QuotientValues::quotient() const { return limbs_of(stored_quotient); }
+std::span<const Limbs> QuotientValues::products() const { return limbs_of(stored_products); }
+
+base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
+                                             const backend::Kernels& kernels,
+                                             std::stop_token stop) {
+  const poly::Domain domain(static_cast<std::size_t>(std::countr_zero(rows.a.size())), kernels);
+  if (kind == Quotient::coset) {
+    ZKP_CHECK(quotient_on_coset(rows, domain, stop));
+    return QuotientValues{std::move(rows.a), {}};
+  }
+  QuotientValues values;
+  if (kind == Quotient::domain) {
+    values.stored_products = base::SecretVector<Fr>::copy_of(rows.products.reveal());
+    const std::span<Fr> products = values.stored_products.reveal_mutable();
+    kernels.fr.scale(products.data(), products.data(), &kToStandard, products.size());
+  }
+  ZKP_CHECK(derivative_of_product(rows, domain, kernels, stop));
+  values.stored_quotient = std::move(rows.a);
+  return values;
 }
 
 }  // namespace zkp::prover::groth16

@@ -290,4 +290,11 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
   return facts;
 }
 
+base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_file,
+                                     const CircuitCheckOptions& options) {
+  ZKP_TRY(const ZkeyLayout zkey, ZkeyLayout::parse(zkey_file));
+  ZKP_CHECK(check_matrices(Checker(zkey, options), zkey, r1cs));
+  return {};
+}
+
 }  // namespace zkp::prover::groth16

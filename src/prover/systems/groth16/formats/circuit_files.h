@@ -47,4 +47,8 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
                                                base::ByteView zkey,
                                                const CircuitCheckOptions& options);
 
+// Only the checks of sizes and matrices.
+base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey,
+                                     const CircuitCheckOptions& options);
+
 }  // namespace zkp::prover::groth16

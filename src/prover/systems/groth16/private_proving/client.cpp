@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "base/os/system_random.h"
+#include "prover/systems/groth16/blinding.h"
 #include "prover/systems/groth16/verify.h"
 
 namespace zkp::prover::private_proving {
@@ -74,18 +75,6 @@ std::optional<Secret<Answers>> read_answers(const std::array<base::ByteView, kOp
       {values(&groth16::Proof::a), values(&groth16::Proof::b), values(&groth16::Proof::c)});
 }
 
-// (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same as
-// (A, B, C), with the distribution of an ordinary proof: the first two points are uniform and
-// independent, and determine the third (docs/PRIVATE_PROVING.md, lemma 4).
-groth16::Proof blind(const G1& a, const G2& b, const G1& c, const curve::G2Affine& delta,
-                     base::Random& random) {
-  Secret<Fr> u, s(Fr::random(random));
-  while (u.reveal().is_zero()) u.reveal_mutable() = Fr::random(random);
-  const G2 shifted_b = b + G2::from_affine(delta) * s.reveal();
-  return {(a * u.reveal().inverse()).to_affine(), (shifted_b * u.reveal()).to_affine(),
-          (c + a * s.reveal()).to_affine()};
-}
-
 }  // namespace
 
 base::Result<Attempt> split(const circuit::ConstraintSystem& system, const circuit::Witness& w,
@@ -122,7 +111,8 @@ base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
   const auto& [a, b, c] = read->reveal();
   if (!a.on_a_line() || !b.on_a_line()) return wrong;
   if (a.at_0().is_infinity() || b.at_0().is_infinity()) return wrong;
-  const groth16::Proof proof = blind(a.at_0(), b.at_0(), c.at_0(), key.delta2, random);
+  const groth16::Proof proof =
+      groth16::rerandomize({a.at_0(), b.at_0(), c.at_0()}, key.delta2, random);
   if (!groth16::verify(key, public_signals, proof).valid) return wrong;
   return proof;
 }

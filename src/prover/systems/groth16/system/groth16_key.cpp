@@ -1,21 +1,39 @@
 #include "prover/systems/groth16/system/groth16_key.h"
 
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
-#include "prover/systems/groth16/prove.h"
 
 namespace zkp::prover::groth16 {
 namespace {
 
-ProveOptions options_of(const Job& job) {
-  return {.kernels = job.kernels, .random = job.random, .stop = job.stop, .progress = job.progress};
+ProveOptions options_of(const Job& job, const PreparedKey* prepared) {
+  return {.kernels = job.kernels,
+          .random = job.random,
+          .stop = job.stop,
+          .progress = job.progress,
+          .prepared = prepared};
+}
+
+// The messages of the readers begin with the kind of file that is at fault.
+base::Status check_constraints(base::ByteView r1cs, base::ByteView zkey, const Job& job) {
+  constexpr std::string_view kOfKey = "zkey: ";
+  base::Status checked = check_constraint_system(
+      r1cs, zkey, {.kernels = job.kernels, .random = job.random, .stop = job.stop});
+  if (checked.ok() || !checked.error().message.starts_with(kOfKey)) return checked;
+  return base::Error{base::ErrorCode::conflict,
+                     "the constraint system is of another circuit than the key: " +
+                         checked.error().message.substr(kOfKey.size())};
 }
 
 }  // namespace
 
 std::uint64_t Groth16Key::memory_bytes() const {
   const std::size_t copied = key_.sorted_terms ? key_.terms.bytes().size() : 0;
-  return file_bytes_ + copied + sizeof(*this);
+  const auto cache = cached();
+  return file_.size() + copied + (cache ? cache->file.bytes.size() : 0) + sizeof(*this);
 }
 
 std::string Groth16Key::verification_key_json() const {
@@ -30,9 +48,23 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
   return verify(prepared, public_signals, proof).valid;
 }
 
+// If a proof with the cache is invalid, only one without it shows whose fault that is.
 base::Result<statement::Proof> Groth16Key::prove(const circuit::Witness& witness,
                                                  const Job& job) const {
-  ZKP_TRY(const Proof proof, groth16::prove(key_, witness, options_of(job)));
+  const auto cache = cached();
+  auto proof = prove_and_verify(witness, options_of(job, cache ? &cache->prepared : nullptr));
+  if (!cache || proof.ok() || proof.error().code != base::ErrorCode::failed_precondition) {
+    return proof;
+  }
+  proof =
+      prove_and_verify(witness, {.kernels = job.kernels, .random = job.random, .stop = job.stop});
+  if (proof.ok()) refute(cache);
+  return proof;
+}
+
+base::Result<statement::Proof> Groth16Key::prove_and_verify(const circuit::Witness& witness,
+                                                            const ProveOptions& options) const {
+  ZKP_TRY(const Proof proof, groth16::prove(key_, witness, options));
   ZKP_TRY(const auto signals, public_signals_of(key_, witness));
   if (!is_valid(signals, proof)) {
     return base::Error{base::ErrorCode::failed_precondition,
@@ -45,9 +77,50 @@ base::Result<statement::Proof> Groth16Key::prove(const circuit::Witness& witness
 base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,
                                                         const Job& job) const {
   ZKP_TRY(const private_proving::Share values, private_proving::read_share(share));
+  const auto cache = cached();
   ZKP_TRY(const private_proving::Answer answer,
-          groth16::prove_share(key_, values, options_of(job)));
+          groth16::prove_share(key_, values, options_of(job, cache ? &cache->prepared : nullptr)));
   return private_proving::write_answer(answer);
+}
+
+base::Status Groth16Key::prepare(std::optional<base::ByteView> constraints,
+                                 std::uint64_t memory_bytes, const Job& job,
+                                 base::ArrayWriter& out) const {
+  std::optional<circuit::SparseMatrix> c;
+  if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
+  // While the matrix is read, and with what is derived from it, it can be three times as large.
+  if (constraints && 3 * constraints->size() <= memory_bytes) {
+    ZKP_TRY(c, formats::read_r1cs_matrix_c(*constraints));
+  }
+  ZKP_TRY(auto prepared, groth16::prepare(key_, c ? &*c : nullptr, memory_bytes, job));
+  write_prepared_key(std::move(prepared), out);
+  return {};
+}
+
+base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cache) const {
+  ZKP_TRY(PreparedKey prepared, read_prepared_key(part, key_));
+  auto next = std::make_shared<const Cached>(Cached{std::move(cache), std::move(prepared)});
+  const std::scoped_lock lock(cache_mutex_);
+  cached_.swap(next);
+  cache_state_ = CacheState::in_use;
+  return {};
+}
+
+CacheState Groth16Key::cache_state() const {
+  const std::scoped_lock lock(cache_mutex_);
+  return cache_state_;
+}
+
+std::shared_ptr<const Groth16Key::Cached> Groth16Key::cached() const {
+  const std::scoped_lock lock(cache_mutex_);
+  return cached_;
+}
+
+void Groth16Key::refute(const std::shared_ptr<const Cached>& wrong) const {
+  const std::scoped_lock lock(cache_mutex_);
+  if (cached_ != wrong) return;
+  cached_ = nullptr;
+  cache_state_ = CacheState::refuted;
 }
 
 }  // namespace zkp::prover::groth16

@@ -4,6 +4,7 @@
 #include <mutex>
 #include <optional>
 
+#include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/verify.h"
 #include "prover/systems/proof_system.h"
 
@@ -11,23 +12,38 @@ namespace zkp::prover::groth16 {
 
 class Groth16Key final : public LoadedKey {
  public:
-  // REQUIRES: the file that `key` refers to outlives this.
-  Groth16Key(ProvingKeyView key, std::uint64_t file_bytes)
-      : key_(std::move(key)), file_bytes_(file_bytes) {}
+  // REQUIRES: `key` refers to `file`, which outlives this.
+  Groth16Key(ProvingKeyView key, base::ByteView file) : key_(std::move(key)), file_(file) {}
 
   [[nodiscard]] std::uint32_t wire_count() const override { return key_.wire_count; }
   [[nodiscard]] std::uint32_t public_count() const override { return key_.public_count; }
+  [[nodiscard]] base::ByteView file() const override { return file_; }
   [[nodiscard]] std::uint64_t memory_bytes() const override;
   [[nodiscard]] std::string verification_key_json() const override;
   base::Result<statement::Proof> prove(const circuit::Witness& witness,
                                        const Job& job) const override;
   base::Result<base::SecretBytes> prove_share(base::ByteView share, const Job& job) const override;
+  base::Status prepare(std::optional<base::ByteView> constraints, std::uint64_t memory_bytes,
+                       const Job& job, base::ArrayWriter& out) const override;
+  base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const override;
+  [[nodiscard]] CacheState cache_state() const override;
 
  private:
+  struct Cached {
+    base::SharedBytes file;
+    PreparedKey prepared;
+  };
+  [[nodiscard]] std::shared_ptr<const Cached> cached() const;
+  void refute(const std::shared_ptr<const Cached>& wrong) const;
+  base::Result<statement::Proof> prove_and_verify(const circuit::Witness& witness,
+                                                  const ProveOptions& options) const;
   [[nodiscard]] bool is_valid(std::span<const Fr> public_signals, const Proof& proof) const;
 
   const ProvingKeyView key_;
-  const std::uint64_t file_bytes_;
+  const base::ByteView file_;
+  mutable std::mutex cache_mutex_;
+  mutable std::shared_ptr<const Cached> cached_;
+  mutable CacheState cache_state_ = CacheState::none;
   // Preparing the verifying key pays from the second proof on.
   mutable std::atomic<bool> is_used_ = false;
   mutable std::mutex preparing_;

@@ -19,8 +19,7 @@ class Groth16System final : public ProofSystem {
   // The subgroup of the points in section B2 needs no check, because each proof is verified.
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
     ZKP_TRY(auto key, view_zkey(zkey, formats::PointChecks::curve));
-    return std::unique_ptr<const LoadedKey>(
-        std::make_unique<Groth16Key>(std::move(key), zkey.size()));
+    return std::unique_ptr<const LoadedKey>(std::make_unique<Groth16Key>(std::move(key), zkey));
   }
 
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const override {

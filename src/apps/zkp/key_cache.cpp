@@ -1,0 +1,45 @@
+#include "apps/zkp/key_cache.h"
+
+#include <fmt/format.h>
+
+#include "base/os/file.h"
+
+namespace zkp::apps {
+
+KeyCache::KeyCache(std::string zkey_path, unsigned threads)
+    : zkey_path_(std::move(zkey_path)), threads_(threads) {
+  const std::string path = cache_path_of(zkey_path_);
+  if (std::error_code none; !std::filesystem::exists(path, none)) return;
+  auto file = base::MappedFile::open(path);
+  auto cache = file.ok()
+                   ? prover::engine::Cache::read(base::SharedBytes::of(*std::move(file)), threads)
+                   : file.error();
+  if (cache.ok()) {
+    cache_ = *std::move(cache);
+  } else {
+    ignore(cache.error().message);
+  }
+}
+
+void KeyCache::use_for(const prover::LoadedKey& key) const {
+  if (!cache_) return;
+  if (const base::Status used = cache_->use_for(key, threads_); !used.ok()) {
+    ignore(used.error().message);
+  }
+}
+
+void KeyCache::use_for(const prover::engine::Program& program) const {
+  if (cache_) cache_->use_for(program);
+}
+
+void KeyCache::warn_if_refuted(const prover::LoadedKey& key) const {
+  if (key.cache_state() != prover::CacheState::refuted) return;
+  ignore("it gave an invalid proof, perhaps because it was made with another .r1cs");
+}
+
+void KeyCache::ignore(std::string_view reason) const {
+  fmt::print(stderr, "zkp: {} is not used: {}. `zkp zkey prepare` makes a new one\n",
+             cache_path_of(zkey_path_), reason);
+}
+
+}  // namespace zkp::apps

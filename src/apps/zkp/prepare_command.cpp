@@ -1,0 +1,98 @@
+// zkp zkey prepare
+#include <fmt/format.h>
+
+#include "apps/zkp/commands.h"
+#include "apps/zkp/files.h"
+#include "apps/zkp/key_cache.h"
+
+namespace zkp::apps {
+namespace {
+
+struct PrepareArguments {
+  std::string zkey = "circuit_final.zkey", r1cs, wasm, out;
+  unsigned threads = 0;
+  std::uint64_t memory_mb = prover::engine::Preparation{}.memory_bytes >> 20;
+};
+
+base::Result<std::optional<prover::engine::Program>> read_program(const std::string& path,
+                                                                  const prover::LoadedKey& key) {
+  if (path.empty()) return std::optional<prover::engine::Program>();
+  ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
+  ZKP_TRY_FILE(auto program, path, prover::engine::Program::read(wasm.bytes(), {}));
+  if (const base::Status fits = prover::engine::check_one_circuit(key, program); !fits.ok()) {
+    return about_file(path, fits.error());
+  }
+  return std::optional(std::move(program));
+}
+
+base::Result<std::string> output_path(const PrepareArguments& arguments) {
+  if (!arguments.out.empty()) return arguments.out;
+  std::error_code error;
+  const auto status = std::filesystem::status(arguments.zkey, error);
+  if (arguments.zkey != "-" && (error || std::filesystem::is_regular_file(status))) {
+    return cache_path_of(arguments.zkey);
+  }
+  return base::Error{base::ErrorCode::invalid_argument,
+                     "the key is not a regular file, so say with --output where its cache goes"};
+}
+
+base::Status prepare_key(const PrepareArguments& arguments, const Environment& environment) {
+  namespace engine = prover::engine;
+  ZKP_TRY(const std::string path, output_path(arguments));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  ZKP_TRY(auto out,
+          OutputFiles::open({{path, Kind::cache}}, {arguments.zkey, arguments.r1cs, arguments.wasm},
+                            environment.stop));
+  ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
+  ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
+  engine::Preparation preparation{.program = program ? &*program : nullptr,
+                                  .memory_bytes = arguments.memory_mb << 20};
+  std::optional<UserFile> r1cs;
+  if (!arguments.r1cs.empty()) {
+    ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+    preparation.constraints = r1cs->bytes();
+  }
+  ProgressLine progress("prepare");
+  const auto cache = engine::prepare(
+      *key, preparation,
+      {.kernels = environment.kernels,
+       .random = environment.random,
+       .threads = arguments.threads,
+       .stop = environment.stop,
+       .progress = [&](prover::Stage, double fraction) { progress.show(fraction, ""); }});
+  progress.end();
+  if (!cache.ok()) {
+    const base::ErrorCode code = cache.error().code;
+    const bool is_of_r1cs =
+        code == base::ErrorCode::conflict || code == base::ErrorCode::invalid_argument;
+    return is_of_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();
+  }
+  ZKP_CHECK(out.save({cache->bytes}));
+  fmt::print(out.messages(), "{}: {:.1f} MiB\n", path, double(cache->bytes.size()) / (1 << 20));
+  if (program && !program->code().unrolled().steps) {
+    fmt::print(stderr, "zkp: {} cannot be unrolled, and remains interpreted\n", arguments.wasm);
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_prepare_command(CLI::App& zkey, Chosen& chosen) {
+  add_command<PrepareArguments>(
+      zkey, chosen, "prepare", "Make the cache KEY.zkey.prepared, with which proofs are faster",
+      [](CLI::App& command, PrepareArguments& arguments) {
+        constexpr std::uint64_t kMostMb = std::uint64_t{1} << 30;
+        add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+        command.add_option("--r1cs", arguments.r1cs, "Its constraint system: most keys gain more");
+        command.add_option("--wasm", arguments.wasm, "Its witness program, to be unrolled");
+        command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
+        command.add_option("--memory-mb", arguments.memory_mb, "Memory that it may take, in MiB")
+            ->capture_default_str()
+            ->check(CLI::Range(std::uint64_t{1}, kMostMb));
+        command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
+            ->check(CLI::Range(1, 1024));
+      },
+      prepare_key);
+}
+
+}  // namespace zkp::apps

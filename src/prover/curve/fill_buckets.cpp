@@ -1,0 +1,72 @@
+#include "prover/curve/fill_buckets.h"
+
+#include <mutex>
+
+namespace zkp::prover::curve {
+namespace {
+
+// The entries of one task: those of several consecutive buckets, or a part of one large bucket.
+struct Group {
+  std::uint32_t first_bucket, bucket_count, first_entry, entry_count;
+};
+std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t most) {
+  std::vector<Group> groups;
+  Group group{};
+  const auto end_before = [&](std::uint32_t bucket) {
+    if (group.entry_count > 0) groups.push_back(group);
+    group = {bucket, 0, start[bucket], 0};
+  };
+  for (std::uint32_t bucket = 0; bucket + 1 < start.size(); ++bucket) {
+    const std::uint32_t count = start[bucket + 1] - start[bucket];
+    if (group.entry_count + count > most) end_before(bucket);
+    if (count > most) {
+      for (std::uint32_t first = 0; first < count; first += most) {
+        groups.push_back({bucket, 1, start[bucket] + first, std::min(most, count - first)});
+      }
+      end_before(bucket + 1);
+    } else {
+      ++group.bucket_count;
+      group.entry_count += count;
+    }
+  }
+  if (group.entry_count > 0) groups.push_back(group);
+  return groups;
+}
+
+}  // namespace
+
+template <class Params>
+void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
+                  std::span<const AffinePoint<Params>> points, const FillOptions& options) {
+  std::mutex shared_bucket;
+  const auto add_group = [&](const Group& group) {
+    BucketAdder<Params>& adder = options.buffers.adder<Params>();
+    if (group.bucket_count != 1) {
+      adder.add_entries(sorted.start().subspan(group.first_bucket, group.bucket_count + 1),
+                        sorted.entries.reveal(), points,
+                        buckets.subspan(group.first_bucket, group.bucket_count), options.empty);
+      return;
+    }
+    // Other tasks may add to the same bucket.
+    const std::uint32_t start[] = {group.first_entry, group.first_entry + group.entry_count};
+    AffinePoint<Params> sum;
+    adder.add_entries(start, sorted.entries.reveal(), points, {&sum, 1}, true);
+    const std::scoped_lock lock(shared_bucket);
+    AffinePoint<Params>& bucket = buckets[group.first_bucket];
+    bucket = (JacobianPoint<Params>::from_affine(bucket) + sum).to_affine();
+  };
+  const std::vector<Group> groups =
+      groups_of(sorted.start(), static_cast<std::uint32_t>(options.group_entries));
+  parallel::isolate([&] {
+    parallel::for_each(groups.size(), [&](std::size_t i) {
+      if (!options.stop.stop_requested()) add_group(groups[i]);
+    });
+  });
+}
+
+template void fill_buckets(std::span<G1Affine>, const SortedEntries&, std::span<const G1Affine>,
+                           const FillOptions&);
+template void fill_buckets(std::span<G2Affine>, const SortedEntries&, std::span<const G2Affine>,
+                           const FillOptions&);
+
+}  // namespace zkp::prover::curve

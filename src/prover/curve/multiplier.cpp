@@ -1,0 +1,135 @@
+#include "prover/curve/multiplier.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "prover/curve/endomorphism.h"
+#include "prover/curve/msm_scalars.h"
+#include "prover/curve/signed_digits.h"
+
+namespace zkp::prover::curve {
+namespace {
+
+constexpr int kDigitWidth = 5;                              // digits are 0 or odd, and below 2^4
+constexpr std::size_t kMultiples = 1 << (kDigitWidth - 2);  // P, 3 P ... 15 P
+constexpr std::size_t kTablePoints = 2 * kMultiples;
+constexpr std::size_t kHalfDigits = 128;
+
+constexpr std::uint8_t kSubtract = 0x40;
+constexpr std::uint8_t kDouble = 0x80;
+
+}  // namespace
+
+template <class Params>
+Multiplier<Params>::Chain Multiplier<Params>::chain_of(const Fr& factor) {
+  // So that the halves of a small negative factor are small.
+  const bool negative = signed_of(factor.to_standard()).negative;
+  const HalfScalars split_factor = split(negative ? -factor : factor);
+  const std::array halves = {split_factor.first, split_factor.second};
+  const std::array digits = {non_adjacent_form<kHalfDigits, kDigitWidth>(halves[0].magnitude),
+                             non_adjacent_form<kHalfDigits, kDigitWidth>(halves[1].magnitude)};
+  Chain chain{};
+  chain.needs_lambda = halves[1].magnitude != 0;
+  for (std::size_t i = kHalfDigits; i-- > 0;) {
+    if (chain.length > 0) chain.steps[chain.length++] = kDouble;
+    for (std::size_t half = 0; half < 2; ++half) {
+      const signed char digit = digits[half][i];
+      if (digit == 0) continue;
+      const auto multiple = static_cast<std::uint8_t>(std::abs(digit) / 2);
+      const bool subtract = ((digit < 0) != halves[half].negative) != negative;
+      chain.steps[chain.length++] =
+          static_cast<std::uint8_t>(half * kMultiples + multiple + (subtract ? kSubtract : 0));
+      chain.multiples = std::max(chain.multiples, static_cast<std::uint8_t>(multiple + 1));
+    }
+  }
+  return chain;
+}
+
+template <class Params>
+void Multiplier<Params>::multiply(std::span<Affine> points, std::span<const Fr> factors) {
+  ZKP_ASSERT(points.size() == factors.size() && points.size() <= kCapacity);
+  if (chains_.size() < points.size()) {
+    tables_.resize(points.size() * kTablePoints);
+    chains_ = base::SecretVector<Chain>(points.size());
+  }
+  const std::span<Chain> chains = chains_.reveal_mutable();
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    chains[i] = i > 0 && factors[i] == factors[i - 1] ? chains[i - 1] : chain_of(factors[i]);
+  }
+  fill_tables(points);
+  run_chains(points);
+}
+
+// Overwrites the points.
+template <class Params>
+void Multiplier<Params>::fill_tables(std::span<Affine> points) {
+  const std::span<const Chain> chains = chains_.reveal();
+  for (std::size_t k = 0; k < kMultiples; ++k) {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < points.size(); ++i) {
+      Affine* const table = &tables_[i * kTablePoints];
+      Affine& twice = points[i];
+      if (k == 0) table[0] = points[i];
+      if (k == 0 && chains[i].multiples > 1) set_addition(count++, twice, table[0], table[0]);
+      if (k > 0 && chains[i].multiples > k) set_addition(count++, table[k], table[k - 1], twice);
+    }
+    add(count);
+  }
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    Affine* const table = &tables_[i * kTablePoints];
+    if (!chains[i].needs_lambda) continue;
+    std::transform(table, table + chains[i].multiples, table + kMultiples,
+                   [](const Affine& point) { return times_lambda(point); });
+  }
+}
+
+// The doublings of a batch come first: the kernels are fastest if all lanes do the same.
+template <class Params>
+void Multiplier<Params>::run_chains(std::span<Affine> points) {
+  const std::span<const Chain> chains = chains_.reveal();
+  const auto addend = [&](std::size_t i, std::uint8_t step) -> const Affine& {
+    return tables_[i * kTablePoints + step % kTablePoints];
+  };
+  std::vector<std::size_t> running;
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    const std::uint8_t first = chains[i].steps[0];
+    points[i] = chains[i].length == 0 ? Affine::infinity() : addend(i, first);
+    if ((first & kSubtract) != 0) points[i] = -points[i];
+    running.push_back(i);
+  }
+  for (std::size_t at = 1; !running.empty(); ++at) {
+    std::erase_if(running, [&](std::size_t i) { return chains[i].length <= at; });
+    std::size_t front = 0, back = running.size();
+    for (const std::size_t i : running) {
+      const std::uint8_t step = chains[i].steps[at];
+      // Without branches, which would often be mispredicted.
+      const std::size_t doubles = step / kDouble;
+      const std::array<const Affine*, 2> operand = {&addend(i, step), &points[i]};
+      const std::array<std::size_t, 2> place = {back - 1, front};
+      set_addition(place[doubles], points[i], points[i], *operand[doubles],
+                   static_cast<std::uint8_t>((step & kSubtract) / kSubtract * kNegateB));
+      front += doubles;
+      back -= 1 - doubles;
+    }
+    add(running.size());
+  }
+}
+
+template <class Params>
+void Multiplier<Params>::set_addition(std::size_t place, Affine& out, const Affine& a,
+                                      const Affine& b, std::uint8_t negate) {
+  out_[place] = &out;
+  a_[place] = &a;
+  b_[place] = &b;
+  negate_[place] = negate;
+}
+
+template <class Params>
+void Multiplier<Params>::add(std::size_t count) {
+  if (count > 0) adder_->add({a_.data(), b_.data(), out_.data(), negate_.data(), count});
+}
+
+template class Multiplier<G1Params>;
+template class Multiplier<G2Params>;
+
+}  // namespace zkp::prover::curve

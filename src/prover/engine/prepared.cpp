@@ -1,0 +1,158 @@
+#include "prover/engine/prepared.h"
+
+#include <algorithm>
+#include <cstring>
+
+#include <fmt/format.h>
+
+#include "base/os/pages.h"
+#include "prover/parallel/threads.h"
+#include "prover/witness/unrolled/stored_steps.h"
+
+namespace zkp::prover::engine {
+namespace {
+
+using base::ByteView;
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+
+constexpr std::array<char, 8> kCacheMagic = {'z', 'k', 'p', 'c', 'a', 'c', 'h', 'e'};
+// Change it with the layout or the meaning of anything in a cache.
+constexpr std::uint64_t kCacheVersion = 1;
+
+// The arrays of base/arrays.h follow: one with those of the program, or empty; then those of the key.
+struct CacheHead {
+  std::array<char, 8> magic;
+  std::uint64_t version;
+  Digest checksum;  // of all that follows it
+  Digest key, program;
+};
+static_assert(sizeof(CacheHead) == base::kArrayAlignment);
+constexpr std::size_t kCheckedFrom = offsetof(CacheHead, key);
+
+CacheHead head_of(ByteView file) { return base::load_le<CacheHead>(file.data()); }
+
+Digest digest_on(unsigned threads, ByteView bytes) {
+  return parallel::run_on(threads, [bytes] { return digest_of(bytes); });
+}
+
+base::SharedBytes shared(base::Pages pages) {
+  const auto kept = std::make_shared<const base::Pages>(std::move(pages));
+  return {{kept->data(), kept->size_bytes()}, kept};
+}
+
+// Null if the program cannot be unrolled, or its steps have proved to be wrong.
+std::shared_ptr<const witness::Steps> steps_of(const witness::Program& code,
+                                               std::uint64_t memory_bytes,
+                                               const std::stop_token& stop) {
+  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
+  const auto [steps, trust] = code.unrolled();
+  if (steps || trust == witness::Program::Trust::refuted) return steps;
+  std::vector<witness::Signal> signals;
+  for (const statement::InputSignal& signal : code.image().inputs.signals()) {
+    signals.push_back({signal.name_hash, signal.value_count});
+  }
+  if (signals.empty() && code.input_count() != 0) return nullptr;
+  witness::UnrollLimits limits{.stop = stop};
+  limits.nodes = std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes);
+  return code.unroll(signals, limits).ok() ? code.unrolled().steps : nullptr;
+}
+
+base::Bytes part_of_program(const Preparation& preparation, const std::stop_token& stop) {
+  if (preparation.program == nullptr) return {};
+  const auto steps = steps_of(preparation.program->code(), preparation.memory_bytes, stop);
+  if (!steps || 4 * steps->memory_bytes() > preparation.memory_bytes) return {};
+  base::ArrayWriter arrays;
+  witness::write_steps(*steps, arrays);
+  return std::move(arrays).to_bytes();
+}
+
+Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& preparation,
+                                     const Job& job) {
+  base::Bytes program = part_of_program(preparation, job.stop);
+  const std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
+  CacheHead head{.magic = kCacheMagic,
+                 .version = kCacheVersion,
+                 .checksum = {},
+                 .key = digest_of(key.file()),
+                 .program = program.empty() ? Digest{} : preparation.program->digest()};
+  base::ArrayWriter arrays;
+  arrays.add(std::move(program));
+  ZKP_CHECK(key.prepare(preparation.constraints, memory_bytes, job, arrays));
+  if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
+
+  ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
+  const std::span<std::uint8_t> file(pages.data(), pages.size_bytes());
+  std::move(arrays).move_to(file.subspan(sizeof head));
+  base::store_le(file.data(), head);
+  head.checksum = digest_of(file.subspan(kCheckedFrom));
+  base::store_le(file.data(), head);
+  return shared(std::move(pages));
+}
+
+}  // namespace
+
+Result<base::SharedBytes> prepare(const LoadedKey& key, const Preparation& preparation,
+                                  const Options& options) {
+  if (preparation.program != nullptr) ZKP_CHECK(check_one_circuit(key, *preparation.program));
+  const auto report = [&options](double fraction, const char* /*part*/) {
+    if (options.progress) options.progress(Stage::key, fraction);
+  };
+  report(0, "");
+  const Job job{options.kernels, options.random, options.stop, report};
+  ZKP_TRY(auto cache,
+          parallel::run_on(options.threads, [&] { return make_cache(key, preparation, job); }));
+  report(1, "");
+  return cache;
+}
+
+Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
+  const ByteView bytes = file.bytes;
+  if (!base::as_text(bytes).starts_with({kCacheMagic.data(), kCacheMagic.size()})) {
+    return Error{ErrorCode::data_loss, "it is not the cache of a prepared key"};
+  }
+  const Error damaged{ErrorCode::data_loss, "it is damaged or incomplete"};
+  if (bytes.size() < sizeof(CacheHead)) return damaged;
+  const CacheHead head = head_of(bytes);
+  if (head.version != kCacheVersion) {
+    return Error{ErrorCode::data_loss,
+                 fmt::format("it has the version {}, want {}", head.version, kCacheVersion)};
+  }
+  if (digest_on(threads, bytes.subspan(kCheckedFrom)) != head.checksum) return damaged;
+  if (reinterpret_cast<std::uintptr_t>(bytes.data()) % base::kArrayAlignment == 0) {
+    return Cache(std::move(file));
+  }
+  ZKP_TRY(auto aligned, base::Pages::reserve(bytes.size(), "a prepared key"));
+  std::ranges::copy(bytes, aligned.data());
+  return Cache(shared(std::move(aligned)));
+}
+
+Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) const {
+  if (digest_on(threads, zkey) != head_of(file_.bytes).key) {
+    return Error{ErrorCode::data_loss, "it is of another key"};
+  }
+  base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));
+  arrays.view<std::uint8_t>();  // the program
+  return arrays;
+}
+
+base::Status Cache::use_for(const LoadedKey& key, unsigned threads) const {
+  ZKP_TRY(const base::ArrayReader part, part_of_key(key.file(), threads));
+  return key.use_cache(part, file_);
+}
+
+// The steps are trusted at once. full_prove() notices a wrong witness, and then interprets.
+bool Cache::use_for(const Program& program) const {
+  if (program.digest() != head_of(file_.bytes).program) return false;
+  base::ArrayReader parts(file_.bytes.subspan(sizeof(CacheHead)));
+  base::ArrayReader arrays(parts.view<std::uint8_t>());
+  auto steps = witness::read_steps(arrays);
+  if (!steps || !arrays.is_complete() || steps->witness_size != program.code().witness_size()) {
+    return false;
+  }
+  program.code().use(std::move(steps), witness::Program::Trust::confirmed);
+  return true;
+}
+
+}  // namespace zkp::prover::engine

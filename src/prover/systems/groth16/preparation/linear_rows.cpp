@@ -1,0 +1,107 @@
+#include "prover/systems/groth16/preparation/linear_rows.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace zkp::prover::groth16 {
+namespace {
+
+// A round takes up to a millisecond, however small it is. Poseidon needs about 130.
+constexpr std::size_t kMostRounds = 4096;
+
+// Each round solves rows for a wire that no other remaining row has. So no row changes, and the
+// point of a wire is complete when it is passed on.
+class Peeling {
+ public:
+  Peeling(const circuit::SparseMatrix& c, const Structure& structure, std::uint32_t public_count)
+      : c_(c),
+        structure_(structure),
+        public_count_(public_count),
+        uses_(structure.is_long.size()),
+        is_solved_(c.row_count()) {
+    for (std::uint32_t row = 0; row < c.row_count(); ++row) {
+      if (!structure.rows[row].has_product()) count_uses(row, 1);
+    }
+    result_.is_removed.resize(uses_.size());
+  }
+
+  Elimination run() && {
+    std::vector<std::uint32_t> candidates(uses_.size());
+    std::iota(candidates.begin(), candidates.end(), 0);
+    while (!candidates.empty() && result_.rounds.size() < kMostRounds) {
+      candidates = run_round(candidates);
+    }
+    return std::move(result_);
+  }
+
+ private:
+  // Of a wire, in the remaining rows.
+  struct Uses {
+    std::int64_t count = 0;
+    std::uint32_t rows = 0;  // their exclusive or
+  };
+
+  void count_uses(std::uint32_t row, int change) {
+    for (const circuit::Term& term : c_.row(row)) {
+      if (term.coefficient.is_zero()) continue;
+      uses_[term.wire].count += change;
+      uses_[term.wire].rows ^= row;
+    }
+  }
+
+  // Returns the wires that have lost a use.
+  std::vector<std::uint32_t> run_round(std::span<const std::uint32_t> candidates) {
+    std::vector<std::uint32_t> solved;
+    std::vector<curve::Multiple> multiples;
+    for (const std::uint32_t wire : candidates) {
+      const auto [count, row] = uses_[wire];
+      if (count != 1 || is_solved_[row] || wire <= public_count_ || !structure_.is_long[wire]) {
+        continue;
+      }
+      solve(row, wire, multiples);
+      solved.push_back(row);
+    }
+    for (const std::uint32_t row : solved) count_uses(row, -1);
+    std::vector<std::uint32_t> changed(multiples.size());
+    std::ranges::transform(multiples, changed.begin(), &curve::Multiple::sum);
+    if (!multiples.empty()) result_.rounds.push_back(std::move(multiples));
+    return changed;
+  }
+
+  void solve(std::uint32_t row, std::uint32_t wire, std::vector<curve::Multiple>& multiples) {
+    is_solved_[row] = true;
+    result_.is_removed[wire] = true;
+    result_.check.resize(uses_.size());
+    weight_ *= kWeightRatio;
+    Fr own;
+    for (const circuit::Term& term : c_.row(row)) {
+      if (term.wire == wire) own += term.coefficient;
+      result_.check[term.wire] += weight_ * term.coefficient;
+    }
+    const Fr factor = -own.inverse();
+    for (const circuit::Term& term : c_.row(row)) {
+      if (term.wire != wire) multiples.push_back({term.wire, wire, factor * term.coefficient});
+    }
+  }
+
+  // The check is the sum of the solved rows, times the powers of an arbitrary number. It finds
+  // mistakes. Who constructs a witness that passes it gets the proof of a valid one, or none.
+  static constexpr Fr kWeightRatio = Fr::from_u64(5).power(~std::uint64_t{0});
+
+  const circuit::SparseMatrix& c_;
+  const Structure& structure_;
+  const std::uint32_t public_count_;
+  std::vector<Uses> uses_;
+  std::vector<bool> is_solved_;
+  Fr weight_ = Fr::one();
+  Elimination result_;
+};
+
+}  // namespace
+
+Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& structure,
+                            std::uint32_t public_count) {
+  return Peeling(c, structure, public_count).run();
+}
+
+}  // namespace zkp::prover::groth16

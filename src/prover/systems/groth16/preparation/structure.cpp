@@ -1,0 +1,146 @@
+#include "prover/systems/groth16/preparation/structure.h"
+
+#include <algorithm>
+#include <bit>
+#include <numeric>
+
+namespace zkp::prover::groth16 {
+namespace {
+
+// A row of A or B.
+struct Factor {
+  std::vector<std::uint32_t> wires;  // sorted, without wire 0
+  Fr constant;                       // its coefficient, times a constant
+  bool has_terms = false;
+};
+
+// Calls use(row, a, b) for each row with terms.
+template <class Use>
+base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
+  std::array<Factor, 2> factors;
+  for (std::size_t next = 0; next < key.terms.size();) {
+    for (Factor& factor : factors) {
+      factor.wires.clear();
+      factor.constant = Fr::zero();
+      factor.has_terms = false;
+    }
+    const std::uint32_t row = key.terms[next].row;
+    do {
+      const KeyTerm term = key.terms[next];
+      if (row >= key.domain_size() || term.matrix > 1 || term.wire >= key.wire_count) {
+        return base::Error{base::ErrorCode::data_loss,
+                           "the proving key was changed while it was used"};
+      }
+      Factor& factor = factors[term.matrix];
+      factor.has_terms = true;
+      if (term.wire == 0) factor.constant += Fr{std::bit_cast<field::Limbs>(term.coefficient_r2)};
+      if (term.wire != 0) factor.wires.push_back(term.wire);
+    } while (++next < key.terms.size() && key.terms[next].row == row);
+    for (Factor& factor : factors) std::ranges::sort(factor.wires);
+    use(row, factors[0], factors[1]);
+  }
+  return {};
+}
+
+// Like x (x - 1), where x may be a sum.
+bool tests_a_bit(const Factor& a, const Factor& b) {
+  return !a.wires.empty() && a.wires == b.wires && a.constant != b.constant &&
+         a.constant != -b.constant;
+}
+
+// The wires that constraints connect, by union and find. Bits connect nothing.
+class Components {
+ public:
+  explicit Components(std::vector<bool> is_bit)
+      : is_bit_(std::move(is_bit)),
+        parent_(is_bit_.size()),
+        is_used_(is_bit_.size()),
+        is_squared_(is_bit_.size()) {
+    std::iota(parent_.begin(), parent_.end(), 0);
+  }
+
+  void connect(std::span<const std::uint32_t> wires) {
+    std::optional<std::uint32_t> root;
+    for (const std::uint32_t wire : wires) {
+      if (is_bit_[wire]) continue;
+      is_used_[wire] = true;
+      if (!root) root = root_of(wire);
+      parent_[root_of(wire)] = *root;
+    }
+  }
+  void mark_squared(std::uint32_t wire) { is_squared_[wire] = !is_bit_[wire]; }
+
+  // Hashes and curves multiply values by themselves, and circuits of bits have no reason to. So a
+  // wire is long if its component has such a value. Wires in no known row are like most others.
+  std::vector<bool> long_wires() {
+    std::vector<bool> is_long(parent_.size());
+    for (std::uint32_t wire = 0; wire < parent_.size(); ++wire) {
+      if (is_squared_[wire]) is_long[root_of(wire)] = true;
+    }
+    std::int64_t majority = 0;
+    for (std::uint32_t wire = 0; wire < parent_.size(); ++wire) {
+      is_long[wire] = is_long[root_of(wire)];
+      if (is_used_[wire] || is_bit_[wire]) majority += is_long[wire] ? 1 : -1;
+    }
+    for (std::uint32_t wire = 0; wire < parent_.size(); ++wire) {
+      if (!is_used_[wire] && !is_bit_[wire]) is_long[wire] = majority > 0;
+    }
+    return is_long;
+  }
+
+ private:
+  std::uint32_t root_of(std::uint32_t wire) {
+    while (parent_[wire] != wire) wire = parent_[wire] = parent_[parent_[wire]];
+    return wire;
+  }
+
+  std::vector<bool> is_bit_;
+  std::vector<std::uint32_t> parent_;
+  std::vector<bool> is_used_, is_squared_;
+};
+
+base::Result<std::vector<bool>> guess_long_wires(const ProvingKeyView& key,
+                                                 const circuit::SparseMatrix* c) {
+  std::vector<bool> is_bit(key.wire_count);
+  is_bit[0] = true;
+  ZKP_CHECK(for_each_row(key, [&](std::size_t, const Factor& a, const Factor& b) {
+    if (a.wires.size() == 1 && tests_a_bit(a, b)) is_bit[a.wires[0]] = true;
+  }));
+  Components components(std::move(is_bit));
+  std::vector<std::uint32_t> wires;
+  const std::size_t known_rows = c != nullptr ? c->row_count() : 0;
+  const auto connect_with_c = [&](std::size_t row) {
+    for (const circuit::Term& term : row < known_rows ? c->row(row) : std::span<circuit::Term>()) {
+      wires.push_back(term.wire);
+    }
+    components.connect(wires);
+    wires.clear();
+  };
+  for (std::size_t row = 0; row < known_rows; ++row) connect_with_c(row);
+  ZKP_CHECK(for_each_row(key, [&](std::size_t row, const Factor& a, const Factor& b) {
+    if (tests_a_bit(a, b)) return;
+    for (const std::uint32_t wire : a.wires) {
+      if (std::ranges::binary_search(b.wires, wire)) components.mark_squared(wire);
+    }
+    std::ranges::merge(a.wires, b.wires, std::back_inserter(wires));
+    connect_with_c(row);
+  }));
+  return components.long_wires();
+}
+
+}  // namespace
+
+base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c) {
+  Structure structure;
+  ZKP_TRY(structure.is_long, guess_long_wires(key, c));
+  structure.rows.resize(key.domain_size());
+  const auto has_long = [&](const Factor& factor) {
+    return std::ranges::any_of(factor.wires, [&](std::uint32_t i) { return structure.is_long[i]; });
+  };
+  ZKP_CHECK(for_each_row(key, [&](std::size_t row, const Factor& a, const Factor& b) {
+    structure.rows[row] = {a.has_terms, b.has_terms, has_long(a) || has_long(b)};
+  }));
+  return structure;
+}
+
+}  // namespace zkp::prover::groth16
