@@ -68,8 +68,10 @@ std::string names() {
 
 #if defined(__x86_64__)
 // The shortest of several runs of both, in turn. Other programs do not matter, because a run takes
-// about 1 us.
-bool multiplies_faster(const FieldKernels<field::Fq>& one, const FieldKernels<field::Fq>& other) {
+// about 1 us. `one` may take a quarter longer: where arrays take the same time, as on Skylake, a
+// proof with vectors is 1.3 times as fast, because it converts less often.
+bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
+                            const FieldKernels<field::Fq>& other) {
   using Clock = std::chrono::steady_clock;
   std::array<field::Fq, 64> values;
   values.fill(field::Fq::one());
@@ -84,7 +86,7 @@ bool multiplies_faster(const FieldKernels<field::Fq>& one, const FieldKernels<fi
     shortest = std::min(shortest, time(one));
     other_shortest = std::min(other_shortest, time(other));
   }
-  return shortest < other_shortest;
+  return 4 * shortest < 5 * other_shortest;
 }
 #endif
 
@@ -107,7 +109,7 @@ CpuFeatures detect_cpu() {
   cpu.fast_ifma = false;
 #endif
   cpu.fast_fma =
-      cpu.avx2fma && multiplies_faster(kAvx2FmaFq, cpu.bmi2 && cpu.adx ? kAdxFq : kPortableFq);
+      cpu.avx2fma && multiplies_fast_enough(kAvx2FmaFq, cpu.bmi2 && cpu.adx ? kAdxFq : kPortableFq);
   return cpu;
 #elif defined(__aarch64__)
   return {.arm64 = true};

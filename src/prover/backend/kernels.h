@@ -40,7 +40,7 @@ struct CpuFeatures {
   bool bmi2 = false;
   bool adx = false;
   bool avx2fma = false;     // AVX2 and FMA
-  bool fast_fma = false;    // a field multiplication is faster with AVX2 and FMA than without
+  bool fast_fma = false;    // proofs are faster with AVX2 and FMA than without
   bool avx512ifma = false;  // and AVX-512 F, DQ and VBMI2
   bool fast_ifma = false;   // not emulated, which only builds for tests do
 };

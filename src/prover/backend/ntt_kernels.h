@@ -36,15 +36,19 @@ struct NttPlan {
   const Twiddle* dif;         // dif[i] = w_columns^rev(i) for i < columns / 2
   const Twiddle* dit;         // dit[k + i] = w_(2k)^-i for i < k, for every k < columns
   const Twiddle* coset;       // coset[i] = s^(-rows * rev(i)) for i < columns
+  const Twiddle* degree;      // degree[i] = -rows * rev(i) for i < columns
   // For each block of eight rows, one row to a lane, with k = rev(row):
   //   w_n^(k * fine * i)        for i < coarse
   //   w_n^(k * i)               for i < fine
   //   1, but -1 for row 0
   //   w_n^(-k * i) * -s^-k / n  for i < fine
   //   w_n^(-k * fine * i)       for i < coarse
+  //   n - k
+  //   n - k, but 0 for row 0
+  //   w_n^(-k * i) / n          for i < fine
   const LaneTwiddle* rows_of_eight;
 
-  [[nodiscard]] std::size_t twiddles_per_block() const { return 2 * (coarse + fine) + 1; }
+  [[nodiscard]] std::size_t twiddles_per_block() const { return 2 * coarse + 3 * fine + 3; }
 };
 
 // Each step works on eight columns from `column` on, or eight rows from `row` on. `scratch` has
@@ -62,8 +66,11 @@ struct NttKernel {
   void (*dit_columns)(const NttPlan& plan, ElementWords* values, std::size_t column, void* scratch);
   // Rows, after dif_columns(). dif_rows() finishes the NTT. coset_rows() also multiplies by powers
   // of 1 / s and transforms back, as far as dit_columns() needs it for the values on the coset.
+  // derivative_rows() does so with the degree of each coefficient as its factor.
   void (*dif_rows)(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch);
   void (*coset_rows)(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch);
+  void (*derivative_rows)(const NttPlan& plan, ElementWords* values, std::size_t row,
+                          void* scratch);
   // out[i] = a[i] * b[i] - c[i] in standard form, not Montgomery form. REQUIRES: count is a
   // multiple of 8.
   void (*multiply_subtract)(const ElementWords* a, const ElementWords* b, const ElementWords* c,

@@ -182,20 +182,19 @@ void dif_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* 
   }
 }
 
-void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
+// Transforms eight rows, lets multiply(strip, lane) change the coefficients, and transforms back.
+// `twiddles` are those of the block, and `fine` those among them that are for the way back.
+template <class Multiply>
+ZKP_LANES void there_and_back(const NttPlan& plan, ElementWords* values,
+                              const LaneTwiddle* twiddles, const LaneTwiddle* fine, Value* strip,
+                              const Multiply& multiply) {
   const ArithmeticMode mode;
-  auto* const strip = static_cast<Value*>(scratch);
-  const LaneTwiddle* const twiddles =
-      plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
-  const LaneTwiddle* const sign = twiddles + plan.coarse + plan.fine;
-  const LaneTwiddle* const fine = sign + 1;
-  const LaneTwiddle* const coarse = fine + plan.fine;
+  const LaneTwiddle* const coarse = twiddles + plan.coarse + 2 * plan.fine + 1;
   for (std::size_t lane = 0; lane < kNttLanes; lane += kLanes) {
-    ElementWords* const first = values + (row + lane) * plan.columns;
+    ElementWords* const first = values + lane * plan.columns;
     load_rows(plan, twiddles, twiddles + plan.coarse, lane, first, strip);
     LaneNtts{strip, plan.dif, kSteps<kLaneProductBound>}.dif(plan.columns);
-    strip[0] = reduced(product(strip[0], PartOfTwiddle{*sign, lane}));
-    for (std::size_t i = 1; i < plan.columns; ++i) strip[i] = product(strip[i], plan.coset[i]);
+    multiply(strip, lane);
     LaneNtts{strip, plan.dit, kSteps<kProductBound>}.dit(plan.columns);
     const auto twisted = [&](std::size_t i) {
       return product(product(strip[i], PartOfTwiddle{fine[i % plan.fine], lane}),
@@ -203,6 +202,36 @@ void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void
     };
     store_rows<false>(plan, twisted, first);
   }
+}
+
+void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
+  const LaneTwiddle* const twiddles =
+      plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
+  const LaneTwiddle* const sign = twiddles + plan.coarse + plan.fine;
+  const auto multiply = [&](Value* strip, std::size_t lane) {
+    strip[0] = reduced(product(strip[0], PartOfTwiddle{*sign, lane}));
+    for (std::size_t i = 1; i < plan.columns; ++i) strip[i] = product(strip[i], plan.coset[i]);
+  };
+  there_and_back(plan, values + row * plan.columns, twiddles, sign + 1,
+                 static_cast<Value*>(scratch), multiply);
+}
+
+// Column i of row k has the coefficient of the degree n - k - rows * rev(i), mod n.
+void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
+  const LaneTwiddle* const twiddles =
+      plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
+  const LaneTwiddle* const of_row = twiddles + 2 * (plan.coarse + plan.fine) + 1;
+  const auto multiply = [&](Value* strip, std::size_t lane) {
+    strip[0] = reduced(product(strip[0], PartOfTwiddle{of_row[1], lane}));
+    for (std::size_t i = 1; i < plan.columns; ++i) {
+      Value sum = product(strip[i], PartOfTwiddle{of_row[0], lane});
+      const Value of_column = product(strip[i], plan.degree[i]);
+      for (std::size_t j = 0; j < kLimbs; ++j) sum.limb[j] = sum.limb[j] + of_column.limb[j];
+      strip[i] = reduced(sum);
+    }
+  };
+  there_and_back(plan, values + row * plan.columns, twiddles, of_row + 2,
+                 static_cast<Value*>(scratch), multiply);
 }
 
 // d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in Montgomery form, and
@@ -236,6 +265,7 @@ constexpr NttKernel kNttKernel = {
     .dit_columns = dit_columns,
     .dif_rows = dif_rows,
     .coset_rows = coset_rows,
+    .derivative_rows = derivative_rows,
     .multiply_subtract = multiply_subtract,
 };
 

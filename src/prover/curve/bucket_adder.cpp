@@ -1,9 +1,20 @@
 #include "prover/curve/bucket_adder.h"
 
 #include <algorithm>
+#include <bit>
 #include <numeric>
 
 namespace zkp::prover::curve {
+namespace {
+
+// Grows in large steps, because new memory must be cleared, and old memory wiped.
+template <class T>
+T* room_for(std::size_t count, base::SecretVector<T>& buffer) {
+  if (buffer.size() < count) buffer = base::SecretVector<T>(std::bit_ceil(count));
+  return buffer.reveal_mutable().data();
+}
+
+}  // namespace
 
 // Every pass adds the points of each bucket in pairs, so that the additions of a pass are
 // independent. After the first pass, n pairs take ceil(log2(n)) more passes. If a bucket has an odd
@@ -43,8 +54,7 @@ void BucketAdder<Params>::order_by_size(std::span<const std::uint32_t> start) {
     return std::min(start[bucket + 1] - start[bucket], kMany);
   };
   bucket_count_ = start.size() - 1;
-  if (order_.size() < bucket_count_) order_ = base::SecretVector<std::uint32_t>(bucket_count_);
-  const std::span<std::uint32_t> order = order_.reveal_mutable();
+  std::uint32_t* const order = room_for(bucket_count_, order_);
   for (std::size_t i = 0; i < bucket_count_; ++i) ++place[size_of(i) + 1];
   std::partial_sum(place.begin(), place.end(), place.begin());
   for (std::uint32_t i = 0; i < bucket_count_; ++i) order[place[size_of(i)]++] = i;
@@ -54,17 +64,9 @@ template <class Params>
 void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
                                     std::span<const Entry> entries,
                                     std::span<const Affine> points) {
-  const std::size_t most = (start.back() - start.front()) / 2;
-  if (buffer_.size() < most) {
-    next_ = base::SecretVector<Affine>(most);
-    buffer_ = base::SecretVector<Affine>(most);  // last, because its size is compared above
-  }
   order_by_size(start);
-  if (unfinished_.size() < bucket_count_) {
-    unfinished_ = base::SecretVector<Unfinished>(bucket_count_);
-  }
-  Unfinished* unfinished = unfinished_.reveal_mutable().data();
-  Affine* out = buffer_.reveal_mutable().data();
+  Unfinished* unfinished = room_for(bucket_count_, unfinished_);
+  Affine* out = room_for((start.back() - start.front()) / 2, buffer_);
   for (const std::uint32_t bucket : order_.reveal().first(bucket_count_)) {
     const std::uint32_t pairs = (start[bucket + 1] - start[bucket]) / 2;
     if (pairs == 0) continue;
@@ -84,7 +86,7 @@ void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
 template <class Params>
 void BucketAdder<Params>::add_pairs_of_buffer() {
   const Affine* from = buffer_.reveal().data();
-  Affine* out = next_.reveal_mutable().data();
+  Affine* out = room_for(buffer_.size(), next_);
   for (auto& [bucket, count] : unfinished_.reveal_mutable().first(unfinished_count_)) {
     for (std::uint32_t i = count / 2; i > 0; --i, from += 2) adder_.add(out++, from[0], from[1]);
     if (count % 2 != 0) *out++ = *from++;
@@ -103,18 +105,17 @@ base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
     std::span<const Affine> buckets, std::size_t log) {
   const std::size_t rows = buckets.size() >> log;
   const std::size_t most_bits = std::max(buckets.size() / 4, (log + 1) * rows);
-  base::SecretVector<Affine> bits(most_bits), next_bits(most_bits);
-  base::SecretVector<Affine> held(buckets.size() / 4), halved(buckets.size() / 2);
+  Affine* halved = room_for(buckets.size() / 2 + most_bits, buffer_);
+  Affine* held = room_for(buckets.size() / 4 + most_bits, next_);
+  Affine* next = halved + buckets.size() / 2;
+  Affine* old = held + buckets.size() / 4;
   std::size_t bit_count = 0;
   for (std::size_t k = 0; k < log; ++k) {
     const bool one_left = k + 1 == log;  // of each tree
     const std::size_t odd_count = one_left ? buckets.size() / 2 : buckets.size() / 4;
     const std::size_t old_count = one_left ? bit_count : bit_count / 2;
-    Affine* const sums = halved.reveal_mutable().data();
-    const Affine* const old = bits.reveal().data();
-    Affine* const next = next_bits.reveal_mutable().data();
     for (std::size_t i = 0; i < buckets.size() / 2; ++i) {
-      adder_.add(&sums[i], buckets[2 * i], buckets[2 * i + 1]);
+      adder_.add(&halved[i], buckets[2 * i], buckets[2 * i + 1]);
     }
     if (one_left) {
       std::copy_n(old, old_count, next);
@@ -127,13 +128,12 @@ base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
     }
     adder_.flush();
     std::swap(held, halved);
-    std::swap(bits, next_bits);
+    std::swap(old, next);
     bit_count = old_count + odd_count;
-    buckets = held.reveal().first(buckets.size() / 2);
+    buckets = {held, buckets.size() / 2};
   }
-  std::ranges::copy(buckets,
-                    bits.reveal_mutable().begin() + static_cast<std::ptrdiff_t>(bit_count));
-  return bits;
+  std::ranges::copy(buckets, old + bit_count);
+  return base::SecretVector<Affine>::copy_of({old, bit_count + rows});
 }
 
 template class BucketAdder<G1Params>;

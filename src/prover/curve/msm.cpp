@@ -197,10 +197,11 @@ std::uint64_t msm_memory_bytes(std::size_t point_count) {
 }
 std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t sorted = std::clamp(point_count, kBlockEntries, kChunkPoints<G1Affine>);
-  // The buckets of a window. sum_by_bits() has copies of them, and of a quarter of them.
-  const std::size_t sums = 9 * MsmScalars::windows_for(point_count).buckets() / 4;
-  return kMostGroupEntries * (sizeof(G1Affine) + sizeof(G2Affine)) + sums * sizeof(G2Affine) +
-         sorted * sizeof(Entry);
+  const std::size_t buckets = MsmScalars::windows_for(point_count).buckets();
+  const std::size_t kept_buckets = point_count <= kChunkPoints<G1Affine> ? buckets : 0;
+  // Of BucketAdder: for the sums of a group, or those of a window.
+  const std::size_t sums = std::max(kMostGroupEntries, 3 * buckets / 2);
+  return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);
 }
 template std::uint64_t msm_memory_bytes<G1Params>(std::size_t);
 template std::uint64_t msm_memory_bytes<G2Params>(std::size_t);

@@ -98,6 +98,7 @@ Limbs recode(const Limbs& magnitude, const Windows& windows) {
 }
 
 SignedScalar signed_of(const Limbs& scalar) {
+  if (scalar[3] == 0) return {scalar, bits_of(scalar), false};  // most wires of many circuits
   ZKP_ASSERT(field::less_than(scalar, Fr::kModulus));
   Limbs magnitude = minus(Fr::kModulus, scalar);
   const bool negative = field::less_than(magnitude, scalar);

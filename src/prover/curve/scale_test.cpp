@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "prover/backend/testing_kernels.h"
 #include "prover/curve/endomorphism.h"
 #include "prover/curve/testing_points.h"
 
@@ -59,6 +60,46 @@ TEST(Scale, TakesAnyNumberOfPoints) {
     const G1Affine want = G1::from_affine(g1_generator()).doubled().to_affine();
     EXPECT_EQ(points, std::vector<G1Affine>(count, want));
   }
+}
+
+template <class Params>
+void expect_own_factors(const AffinePoint<Params>& generator) {
+  const std::vector<AffinePoint<Params>> some = points_that_meet(generator);
+  std::vector<Fr> all = factors();
+  for (std::uint64_t small = 2; small < 20; ++small) all.push_back(-Fr::from_u64(small));
+  std::vector<AffinePoint<Params>> points, want;
+  for (std::size_t i = 0; i < 2 * all.size(); ++i) {
+    points.push_back(some[i % some.size()]);
+    want.push_back((JacobianPoint<Params>::from_affine(points[i]) * all[i / 2]).to_affine());
+  }
+  for (const backend::Kernels* kernels : backend::tested_kernels()) {
+    auto scaled = points;
+    ASSERT_TRUE(scale_each(scaled, [&](std::size_t i) { return all[i / 2]; }, {*kernels}).ok());
+    EXPECT_TRUE(scaled == want) << kernels->name << ' ' << Params::kName;
+  }
+}
+
+TEST(ScaleEach, MultipliesEachPointByItsFactorInBothGroups) {
+  expect_own_factors(g1_generator());
+  expect_own_factors(g2_generator());
+}
+
+TEST(AddMultiples, IsASparseMatrixTimesPoints) {
+  const std::vector<G1Affine> points = points_that_meet(g1_generator());
+  const std::vector<Fr> all = factors();
+  base::SeededRandom random(3);
+  std::vector<G1Affine> sums(points.begin(), points.begin() + 6);
+  std::vector<G1> want(sums.size());
+  std::ranges::transform(sums, want.begin(), G1::from_affine);
+  std::vector<Multiple> multiples;
+  for (std::size_t i = 0; i < 33'000; ++i) {  // more than it takes at once; none for the last sum
+    const Multiple& next = multiples.emplace_back(
+        Multiple{std::uint32_t(random.next_u64() % 5), std::uint32_t(random.next_u64() % 17),
+                 i % 1000 < 2 ? all[random.next_u64() % all.size()] : Fr::one()});
+    want[next.sum] = want[next.sum] + G1::from_affine(points[next.point]) * next.factor;
+  }
+  ASSERT_TRUE(add_multiples(sums, multiples, points, {**backend::choose_kernels()}).ok());
+  EXPECT_EQ(sums, to_affine_batch<G1Params>(want));
 }
 
 TEST(Scale, IsCancelled) {

@@ -14,7 +14,7 @@ using field::Limbs;
 // As cost_of() in msm_scalars.cpp. An addition costs more, because its points are not in the cache.
 double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_bits) {
   constexpr double kDigitCost = 1.1;
-  constexpr double kBucketCost = 1.7;
+  constexpr double kBucketCost = 2.2;
   constexpr double kFixedCost = 1000;
   const double digits = double(total_bits) / double(window_bits) + double(terms) / 2;
   return kDigitCost * digits + kBucketCost * double(std::size_t{1} << (window_bits - 1)) +
@@ -30,9 +30,16 @@ class DigitSorter {
         terms_(terms),
         windows_(windows),
         slices_(std::min({parallel::thread_count(), kMostSlices, terms.size() / kLeastSlice + 1})),
+        recoded_(terms.size()),
         places_(slices_ * windows.buckets()) {}
 
   SortedEntries run() {
+    parallel::for_chunks(terms_.size(), kLeastSlice, [&](std::size_t begin, std::size_t end) {
+      for (std::size_t i = begin; i < end; ++i) {
+        const SignedScalar scalar = signed_of(scalars_[terms_[i] & ~kNegative]);
+        recoded_.reveal_mutable()[i] = recode(scalar.magnitude, windows_);
+      }
+    });
     for_digits([](std::uint32_t& count, Entry) { ++count; });
     SortedEntries sorted;
     sorted.bucket_count = windows_.buckets();
@@ -67,7 +74,7 @@ class DigitSorter {
       const std::size_t end = terms_.size() * (slice + 1) / slices_;
       for (std::size_t i = terms_.size() * slice / slices_; i < end; ++i) {
         Entry entry = terms_[i];
-        const Limbs recoded = recode(signed_of(scalars_[entry & ~kNegative]).magnitude, windows);
+        const Limbs& recoded = recoded_.reveal()[i];
         for (std::size_t window = 0; window < windows.count; ++window, entry += columns) {
           const std::int32_t digit = digit_of(recoded, windows, window);
           if (digit == 0) continue;
@@ -81,6 +88,7 @@ class DigitSorter {
   const std::span<const Entry> terms_;
   const Windows windows_;
   const std::size_t slices_;
+  base::SecretVector<Limbs> recoded_;
   base::SecretVector<std::uint32_t> places_;  // counts, and then where the next entry goes
 };
 
@@ -111,12 +119,11 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
   return total + rows;
 }
 
-// So small that all threads end at about the same time.
+// Each point of a table is read once, so larger groups than these only need more memory. With many
+// threads, small groups let all of them end at about the same time.
 std::size_t group_entries(std::size_t entries) {
-  constexpr std::size_t kLeast = 4096, kGroupsPerThread = 8;
-  const std::size_t threads = parallel::thread_count();
-  if (threads == 1) return kMostGroupEntries;
-  return std::clamp(entries / (kGroupsPerThread * threads), kLeast, kMostGroupEntries);
+  constexpr std::size_t kLeast = 4096, kMost = 8192, kGroupsPerThread = 8;
+  return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kLeast, kMost);
 }
 
 }  // namespace

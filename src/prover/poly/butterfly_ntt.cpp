@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "prover/parallel/loops.h"
+#include "prover/poly/chunks.h"
 #include "prover/poly/domain.h"
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"
@@ -166,6 +167,24 @@ class ButterflyNtt final : public Ntt {
   void to_odd_coset(std::span<Fr> values, const std::stop_token& stop) const override {
     butterflies(stop).coset(values.data(), values.size(), 0);
     if (!stop.stop_requested()) negate_indices(values);
+  }
+
+  // The NTT leaves n times the coefficient of X^k at -k. From that order, it gives the value at w^i
+  // at -i.
+  void to_derivative(std::span<Fr> values, const std::stop_token& stop) const override {
+    const Fr over_size = Fr::from_u64(values.size()).inverse();
+    dif(values, stop);
+    bit_reverse(values);
+    for_chunks(values.size(), [&](std::size_t begin, std::size_t end) {
+      std::vector<Fr> factors(end - begin);  // k / n
+      Fr factor = Fr::from_u64(values.size() - begin) * over_size;
+      for (Fr& next : factors) next = std::exchange(factor, factor - over_size);
+      kernels_.multiply(&values[begin], &values[begin], factors.data(), factors.size());
+    });
+    values[0] = Fr::zero();
+    dif(values, stop);
+    bit_reverse(values);
+    negate_indices(values);
   }
 
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,

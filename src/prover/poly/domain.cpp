@@ -67,20 +67,10 @@ base::Status Domain::to_odd_coset(std::span<Fr> values, std::stop_token stop) co
   return finished(stop);
 }
 
-// forward() leaves size() times the coefficient of X^k at -k. From that order, it gives the value
-// at w^i at -i.
 base::Status Domain::to_derivative(std::span<Fr> values, std::stop_token stop) const {
-  ZKP_CHECK(forward(values, stop));
-  for_chunks(size(), [&](std::size_t begin, std::size_t end) {
-    std::vector<Fr> factors(end - begin);  // k / size()
-    Fr factor = Fr::from_u64(size() - begin) * tables_->size_inverse;
-    for (Fr& next : factors) next = std::exchange(factor, factor - tables_->size_inverse);
-    tables_->kernels->multiply(&values[begin], &values[begin], factors.data(), factors.size());
-  });
-  values[0] = Fr::zero();
-  ZKP_CHECK(forward(values, stop));
-  negate_indices(values);
-  return {};
+  ZKP_ASSERT(values.size() == size());
+  tables_->ntt->to_derivative(values, stop);
+  return finished(stop);
 }
 
 void Domain::multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,

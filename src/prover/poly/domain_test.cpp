@@ -104,6 +104,15 @@ TEST_P(EverySmallSize, OddCosetIsTheSamePolynomialBetweenTheRoots) {
   }
 }
 
+TEST_P(EverySmallSize, DerivativeMultipliesEachCoefficientByItsDegree) {
+  std::vector<Fr> values = coefficients_;
+  ASSERT_TRUE(domain().forward(values));
+  ASSERT_TRUE(domain().to_derivative(values));
+  for (std::size_t k = 0; k < size_; ++k) coefficients_[k] *= Fr::from_u64(k);
+  ASSERT_TRUE(domain().forward(coefficients_));
+  EXPECT_EQ(values, coefficients_);
+}
+
 TEST_P(EverySmallSize, LagrangePolynomialsInterpolate) {
   std::vector<Fr> values = coefficients_;
   ASSERT_TRUE(domain().forward(values));
@@ -203,7 +212,8 @@ INSTANTIATE_TEST_SUITE_P(Domain, EveryKernels,
 TEST_P(EveryKernels, TransformExtremeValuesLikePortable) {
   const Domain portable(log_, backend::portable_kernels());
   using Operation = base::Status (Domain::*)(std::span<Fr>, std::stop_token) const;
-  for (const Operation operation : {&Domain::forward, &Domain::inverse, &Domain::to_odd_coset}) {
+  for (const Operation operation :
+       {&Domain::forward, &Domain::inverse, &Domain::to_odd_coset, &Domain::to_derivative}) {
     for (const std::vector<Fr>& values : extreme_values(size_)) {
       std::vector<Fr> expected = values;
       ASSERT_TRUE((portable.*operation)(expected, {}));

@@ -50,6 +50,14 @@ std::vector<Twiddle> twiddles(const NttKernel& kernel, std::vector<Fr> numbers) 
   return result;
 }
 
+// result[i] = rev(i) * step for i < size.
+std::vector<Fr> bit_reversed_multiples(std::size_t size, const Fr& step) {
+  std::vector<Fr> multiples(size);
+  for (std::size_t i = 1; i < size; ++i) multiples[i] = multiples[i - 1] + step;
+  bit_reverse(multiples);
+  return multiples;
+}
+
 // Geometric sequences, one in each lane: with the ratio ratio[lane], or ratio[lane]^fine.
 class LanePowers {
  public:
@@ -100,10 +108,12 @@ class LaneNtt final : public Ntt {
     const Fr shift = root_of_order(std::min(log + 1, Domain::kMostLog)).inverse();
     coset_ =
         twiddles(kernel, bit_reversed_powers(plan_.columns, shift.power(plan_.rows), Fr::one()));
+    degree_ = twiddles(kernel, bit_reversed_multiples(plan_.columns, -Fr::from_u64(plan_.rows)));
     make_lane_twiddles(log, shift, field);
     plan_.dif = dif_.data();
     plan_.dit = dit_.data();
     plan_.coset = coset_.data();
+    plan_.degree = degree_.data();
     plan_.rows_of_eight = rows_of_eight_.data();
   }
 
@@ -117,6 +127,13 @@ class LaneNtt final : public Ntt {
     ElementWords* const elements = words_of(values);
     for_blocks(plan_.columns, plan_.rows, kernel_.dif_columns, elements, stop);
     for_blocks(plan_.rows, plan_.columns, kernel_.coset_rows, elements, stop);
+    for_blocks(plan_.columns, plan_.rows, kernel_.dit_columns, elements, stop);
+  }
+
+  void to_derivative(std::span<Fr> values, const std::stop_token& stop) const override {
+    ElementWords* const elements = words_of(values);
+    for_blocks(plan_.columns, plan_.rows, kernel_.dif_columns, elements, stop);
+    for_blocks(plan_.rows, plan_.columns, kernel_.derivative_rows, elements, stop);
     for_blocks(plan_.columns, plan_.rows, kernel_.dit_columns, elements, stop);
   }
 
@@ -146,12 +163,15 @@ class LaneNtt final : public Ntt {
   void make_lane_twiddles(std::size_t log, const Fr& shift,
                           const backend::FieldKernels<Fr>& field) {
     const Fr root = root_of_order(log);
-    const Fr over_size = Fr::from_u64(power_of_two(log)).inverse();
+    const Fr size = Fr::from_u64(power_of_two(log));
+    const Fr over_size = size.inverse();
     const std::vector<Fr> ratios = bit_reversed_powers(plan_.rows, root, Fr::one());
     const std::vector<Fr> inverse_ratios =
         bit_reversed_powers(plan_.rows, root.inverse(), Fr::one());
     const std::vector<Fr> shifts = bit_reversed_powers(plan_.rows, shift, -over_size);
-    const std::vector<Fr> ones(kNttLanes, Fr::one());
+    std::vector<Fr> degrees = bit_reversed_multiples(plan_.rows, -Fr::one());
+    for (Fr& degree : degrees) degree += size;
+    const std::vector<Fr> ones(kNttLanes, Fr::one()), over_sizes(kNttLanes, over_size);
     const std::size_t count = plan_.twiddles_per_block();
     rows_of_eight_.resize(plan_.rows / kNttLanes * count);
     parallel::for_each(plan_.rows / kNttLanes, [&](std::size_t block) {
@@ -165,7 +185,11 @@ class LaneNtt final : public Ntt {
       next = std::copy_n(ones.data(), kNttLanes, next);
       if (row == 0) next[-static_cast<std::ptrdiff_t>(kNttLanes)] = -Fr::one();
       next = inverse_powers.add_fine(&shifts[row], plan_.fine, next);
-      inverse_powers.add_coarse(ones.data(), plan_.coarse, next);
+      next = inverse_powers.add_coarse(ones.data(), plan_.coarse, next);
+      next = std::copy_n(&degrees[row], kNttLanes, next);
+      next = std::copy_n(&degrees[row], kNttLanes, next);
+      if (row == 0) next[-static_cast<std::ptrdiff_t>(kNttLanes)] = Fr::zero();
+      inverse_powers.add_fine(over_sizes.data(), plan_.fine, next);
       kernel_.make_lane_twiddles(words_of(std::span<const Fr>(numbers)), count,
                                  &rows_of_eight_[block * count]);
     });
@@ -173,7 +197,7 @@ class LaneNtt final : public Ntt {
 
   const NttKernel& kernel_;
   NttPlan plan_{};
-  std::vector<Twiddle> dif_, dit_, coset_;
+  std::vector<Twiddle> dif_, dit_, coset_, degree_;
   std::vector<LaneTwiddle> rows_of_eight_;
 };
 

@@ -23,6 +23,8 @@ class Ntt {
   virtual void dif(std::span<Fr> values, const std::stop_token& stop) const = 0;
   // As Domain::to_odd_coset. REQUIRES: log_size < Domain::kMostLog.
   virtual void to_odd_coset(std::span<Fr> values, const std::stop_token& stop) const = 0;
+  // As Domain::to_derivative.
+  virtual void to_derivative(std::span<Fr> values, const std::stop_token& stop) const = 0;
   // As Domain::multiply_subtract.
   virtual void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
                                  std::span<field::Limbs> out) const = 0;

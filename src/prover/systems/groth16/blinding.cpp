@@ -1,16 +1,40 @@
 #include "prover/systems/groth16/blinding.h"
 
 #include "base/secret.h"
-#include "prover/parallel/loops.h"
+#include "prover/curve/endomorphism.h"
+#include "prover/curve/msm.h"
 
 namespace zkp::prover::groth16 {
+namespace {
+
+// The sum of factors[i] * points[i]. With the endomorphism, all of it takes 127 doublings.
+template <class Params, std::size_t Count>
+curve::JacobianPoint<Params> combination(const curve::AffinePoint<Params> (&points)[Count],
+                                         const Fr (&factors)[Count]) {
+  base::SecretVector<curve::AffinePoint<Params>> bases(2 * Count);
+  base::SecretVector<field::Limbs> scalars(2 * Count);
+  for (std::size_t i = 0; i < 2 * Count; ++i) {
+    const base::Secret<curve::HalfScalars> halves(curve::split(factors[i / 2]));
+    const curve::HalfScalar& half = i % 2 == 0 ? halves.reveal().first : halves.reveal().second;
+    const auto point = i % 2 == 0 ? points[i / 2] : curve::times_lambda(points[i / 2]);
+    bases.reveal_mutable()[i] = half.negative ? -point : point;
+    scalars.reveal_mutable()[i] = {static_cast<std::uint64_t>(half.magnitude),
+                                   static_cast<std::uint64_t>(half.magnitude >> 64)};
+  }
+  return curve::msm(bases.reveal(), scalars.reveal(), backend::portable_kernels()).value();
+}
+
+}  // namespace
 
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random) {
-  base::Secret<Fr> u, s(Fr::random(random));
-  while (u.reveal().is_zero()) u.reveal_mutable() = Fr::random(random);
-  const curve::G2 shifted_b = proof.b + curve::G2::from_affine(delta) * s.reveal();
-  return {(proof.a * u.reveal().inverse()).to_affine(), (shifted_b * u.reveal()).to_affine(),
-          (proof.c + proof.a * s.reveal()).to_affine()};
+  base::Secret<Fr> secret_u, secret_s(Fr::random(random));
+  while (secret_u.reveal().is_zero()) secret_u.reveal_mutable() = Fr::random(random);
+  const Fr& u = secret_u.reveal();
+  const Fr& s = secret_s.reveal();
+  const G1Affine a = proof.a.to_affine();
+  return {combination({a}, {u.inverse()}).to_affine(),
+          combination({proof.b.to_affine(), delta}, {u, u * s}).to_affine(),
+          (proof.c + combination({a}, {s})).to_affine()};
 }
 
 // A + r delta, B + s delta, and C + s (A + r delta) + r B.

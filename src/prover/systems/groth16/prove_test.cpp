@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <tbb/task_arena.h>
 
+#include "prover/curve/testing_points.h"
 #include "prover/systems/groth16/key_scalars.h"
 #include "prover/systems/groth16/synthetic.h"
 #include "prover/systems/groth16/test_circuits.h"
@@ -144,6 +145,53 @@ TEST(Prove, EqualsTheDefinitionForKnownSecrets) {
     EXPECT_EQ(proof->b, (curve::G2::from_affine(curve::g2_generator()) * b).to_affine());
     EXPECT_EQ(proof->c, (curve::G1::from_affine(curve::g1_generator()) * c).to_affine());
   }
+}
+
+TEST(Prove, NeedsNoPointOfB1) {
+  const Instance made = random_instance(5, 15, 2);
+  ProvingKey key = key_of(made.system);
+  std::ranges::fill(key.b1, curve::g1_generator());
+  EXPECT_TRUE(proves(key, made.witness));
+}
+
+TEST(Prove, BlindsWithTwoFactorsFromItsRandomness) {
+  const Instance made = random_instance(6, 15, 2);
+  const ProvingKey key = key_of(made.system);
+  base::SeededRandom random(1), same(1);
+  const Proof plain =
+      prove_share(key, made.witness, {.kernels = kernels(), .random = random}).value().reveal();
+  const Fr s = Fr::random(same), u = Fr::random(same);
+  const auto a = curve::G1::from_affine(plain.a);
+  const auto b = curve::G2::from_affine(key.verifying.delta2) * s + plain.b;
+  EXPECT_EQ(
+      proof_of(key, made.witness, 1),
+      (Proof{(a * u.inverse()).to_affine(), (b * u).to_affine(), (a * s + plain.c).to_affine()}));
+}
+
+// Who makes a key can choose alpha so that A is infinity for a witness that he guesses.
+TEST(Prove, HidesAnAThatIsInfinity) {
+  const Instance made = random_instance(7, 15, 2);
+  auto trapdoor = random_trapdoor(7);
+  const KeyScalars scalars =
+      key_scalars(made.system, *domain_log_of(made.system), trapdoor.reveal(), kernels());
+  trapdoor.reveal_mutable().alpha = -sum_over(scalars.a, made.witness, 0, made.witness.size());
+  base::SeededRandom random(1);
+  const ProvingKey key = setup_with_trapdoor(made.system, trapdoor, {kernels(), random}).value();
+  ASSERT_TRUE(prove_share(key, made.witness, {kernels(), random})->reveal().a.is_infinity());
+  EXPECT_TRUE(proves(key, made.witness));
+  EXPECT_NE(proof_of(key, made.witness, 1).a, proof_of(key, made.witness, 2).a);
+}
+
+// A multiplication by u could remove the part of B that is outside of G2.
+TEST(Prove, DoesNotMultiplyABOutsideOfG2) {
+  const Instance made = multiplication(6, 7);
+  ProvingKey key = key_of(made.system);
+  base::SeededRandom random(1);
+  key.b2[3] = curve::curve_point(random);
+  ProveTimings timings;
+  const Proof proof = prove(key, made.witness, {kernels(), random}, &timings).value();
+  EXPECT_GT(timings.msm_b1, 0);
+  EXPECT_FALSE(curve::is_in_subgroup(proof.b));
 }
 
 TEST(Prove, IsTheSameOnAnyNumberOfThreads) {

@@ -51,13 +51,14 @@ class RowEvaluator {
     while (true) {
       std::size_t count = 0;
       const std::span<Fr> products = products_.reveal_mutable();
-      for (; count < kTerms && next < terms_.size(); ++count, ++next) {
+      for (; count < kTerms && next < terms_.size(); ++next) {
         const KeyTerm term = terms_[next];
         if (term.row >= begin + row_count) break;
         if (term.row < begin || term.matrix > 1 || term.wire >= witness_.size()) return false;
         sums[count] = &values[term.matrix][term.row - begin];
         coefficients_[count].limb = std::bit_cast<Limbs>(term.coefficient_r2);
         products[count].limb = witness_[term.wire];
+        count += products[count].is_zero() ? 0U : 1U;  // half of all bits are
       }
       if (count == 0) return true;
       kernels_.fr.multiply(products.data(), coefficients_.data(), products.data(), count);

@@ -40,11 +40,8 @@ double sum_cost(const Points& points, std::size_t bits) {
 
 double cost_of_c(const Plan& plan, const Census& census) {
   const double ntt = kNttValue * double(census.domain_size * layers_of(census));
-  if (plan.quotient != Quotient::coset) {
-    return 4 * ntt + sum_cost(points_of_c(plan.quotient, census), plan.c_bits);
-  }
-  if (plan.c_bits != 0) return 6 * ntt + sum_cost(points_of_c(plan.quotient, census), plan.c_bits);
-  return 6 * ntt + sum_cost(census.wires_of_c, 0) + curve::msm_cost(census.domain_size);
+  const double ntt_count = plan.quotient == Quotient::coset ? 6 : 4;
+  return ntt_count * ntt + sum_cost(points_of_c(plan.quotient, census), plan.c_bits);
 }
 
 // Of a proof, with its share of the preparation.
@@ -60,8 +57,9 @@ struct Sizes {
   void add(const Points& points, std::size_t bits, std::size_t point_bytes) {
     const std::uint64_t count = points.long_count + points.short_count;
     const std::uint64_t further_rows = bits == 0 ? 0 : curve::table_rows(bits) - 1;
-    tables += further_rows * points.long_count * point_bytes;
-    all += (further_rows * points.long_count + count) * point_bytes + count * sizeof(std::uint32_t);
+    const std::uint64_t table_bytes = further_rows * points.table_count() * point_bytes;
+    tables += table_bytes;
+    all += table_bytes + count * (point_bytes + sizeof(std::uint32_t));
   }
 };
 
@@ -116,9 +114,9 @@ Plan choose_plan(const Census& census, std::uint64_t memory_bytes) {
 
 std::size_t multiplications_of(const Plan& plan, const Census& census) {
   std::size_t count = 0;
-  if (plan.a_bits != 0) count += census.a.long_count;
-  if (plan.b_bits != 0) count += census.b.long_count;
-  if (plan.c_bits != 0) count += points_of_c(plan.quotient, census).long_count;
+  if (plan.a_bits != 0) count += census.a.table_count();
+  if (plan.b_bits != 0) count += census.b.table_count();
+  if (plan.c_bits != 0) count += points_of_c(plan.quotient, census).table_count();
   if (plan.quotient != Quotient::coset) {
     count += 3 * census.domain_size / 2 * layers_of(census) + 2 * census.domain_size;
   }

@@ -9,6 +9,11 @@ namespace zkp::prover::groth16 {
 // The points of a sum that are not infinity, by the values that they are expected to get.
 struct Points {
   std::size_t long_count = 0, short_count = 0;
+
+  // The others get a table too if they are few. That saves an MSM, which a wrong guess would slow down.
+  [[nodiscard]] std::size_t table_count() const {
+    return long_count + (short_count <= long_count / 4 ? short_count : 0);
+  }
 };
 
 struct Census {
@@ -24,7 +29,7 @@ struct Census {
   std::optional<MatrixC> c;
 };
 
-// The points with long values get a table if its windows are not 0 bits wide.
+// A sum gets a table if its windows are not 0 bits wide.
 struct Plan {
   Quotient quotient = Quotient::coset;
   std::size_t a_bits = 0, b_bits = 0, c_bits = 0;

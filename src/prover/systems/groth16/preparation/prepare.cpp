@@ -58,9 +58,13 @@ class SumBuilder {
   }
 
   base::Result<NewSum<Params>> finish(const ScaleOptions& options) && {
-    if (sum_.window_bits != 0) {
-      ZKP_CHECK(curve::extend_to_table(sum_.table, sum_.window_bits, options));
+    if (sum_.window_bits == 0) return std::move(sum_);
+    if (Points{sum_.table.size(), sum_.plain.size()}.table_count() > sum_.table.size()) {
+      std::ranges::copy(std::exchange(sum_.plain, {}), std::back_inserter(sum_.table));
+      std::ranges::copy(std::exchange(sum_.plain_numbers, {}),
+                        std::back_inserter(sum_.table_numbers));
     }
+    ZKP_CHECK(curve::extend_to_table(sum_.table, sum_.window_bits, options));
     return std::move(sum_);
   }
 

@@ -1,0 +1,103 @@
+#include "prover/curve/table_msm.h"
+
+#include <gtest/gtest.h>
+#include <tbb/task_arena.h>
+
+#include "prover/backend/testing_kernels.h"
+#include "prover/curve/msm_scalars.h"
+#include "prover/curve/testing_points.h"
+
+namespace zkp::prover::curve {
+namespace {
+
+// The points are known multiples of the generator, so the sum is one multiplication.
+template <class Params>
+struct KnownTable {
+  KnownTable(const AffinePoint<Params>& its_generator, std::size_t count, std::size_t bits,
+             const backend::Kernels& kernels)
+      : generator(its_generator), window_bits(bits) {
+    base::SeededRandom random(count);
+    for (std::size_t i = 0; i < count; ++i) {  // some are infinity, equal or opposite
+      logs.push_back(i % 3 == 0 ? Fr::from_u64(i % 7) - Fr::from_u64(3) : Fr::random(random));
+    }
+    points = multiply_fixed_base(generator, logs, kernels).value();
+    EXPECT_TRUE(extend_to_table(points, bits, {kernels}).ok());
+  }
+
+  void expect_sum(const std::function<Fr(std::size_t)>& scalar_of,
+                  const backend::Kernels& kernels) const {
+    std::vector<field::Limbs> scalars;
+    Fr log;
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+      const Fr scalar = scalar_of(i);
+      scalars.push_back(scalar.to_standard());
+      log += scalar * logs[i];
+    }
+    EXPECT_EQ(table_msm<Params>({points, window_bits}, scalars, kernels).value(),
+              JacobianPoint<Params>::from_affine(generator) * log)
+        << kernels.name << ", " << logs.size() << " points, " << window_bits << " bits";
+  }
+
+  AffinePoint<Params> generator;
+  std::size_t window_bits;
+  std::vector<Fr> logs;
+  std::vector<AffinePoint<Params>> points;
+};
+
+const backend::Kernels& fastest() { return *backend::tested_kernels().back(); }
+
+TEST(TableMsm, IsTheSumOfMultiplesInBothGroups) {
+  base::SeededRandom random(1);
+  const Fr half = Fr::from_u64(2).inverse();  // the largest magnitude
+  const std::array edges = {Fr::zero(), Fr::one(), -Fr::one(), half, -half};
+  const auto mixed = [&](std::size_t i) { return i % 8 < 5 ? edges[i % 8] : Fr::random(random); };
+  for (const backend::Kernels* kernels : backend::tested_kernels()) {
+    for (const std::size_t count : {0U, 1U, 40U}) {
+      KnownTable(g1_generator(), count, 7, *kernels).expect_sum(mixed, *kernels);
+      KnownTable(g2_generator(), count, 7, *kernels).expect_sum(mixed, *kernels);
+    }
+  }
+}
+
+TEST(TableMsm, TakesEachWidth) {
+  base::SeededRandom random(2);
+  for (std::size_t bits = kLeastTableBits; bits <= 14; ++bits) {
+    KnownTable(g1_generator(), 100, bits, fastest())
+        .expect_sum([&](std::size_t) { return Fr::random(random); }, fastest());
+  }
+}
+
+TEST(TableMsm, TakesAnyScalarsOnAnyNumberOfThreads) {
+  const KnownTable table(g1_generator(), 1500, 13, fastest());
+  base::SeededRandom random(3);
+  Fr ones;  // each digit is 1, so one bucket gets all entries
+  for (std::size_t i = 0; i < 19; ++i) ones = ones * Fr::from_u64(1 << 13) + Fr::one();
+  for (const int threads : {1, 3}) {
+    tbb::task_arena(threads).execute([&] {
+      table.expect_sum([&](std::size_t) { return Fr::random(random); }, fastest());
+      table.expect_sum([&](std::size_t) { return ones; }, fastest());
+      table.expect_sum([](std::size_t i) { return Fr::from_u64(i % 2); }, fastest());
+    });
+  }
+}
+
+TEST(TableMsm, IsCancelled) {
+  KnownTable table(g1_generator(), 100, 8, fastest());
+  std::stop_source source;
+  source.request_stop();
+  const std::vector scalars(100, Fr::from_u64(3).inverse().to_standard());
+  const auto sum =
+      table_msm<G1Params>({table.points, 8}, scalars, fastest(), {.stop = source.get_token()});
+  EXPECT_EQ(sum.error().code, base::ErrorCode::cancelled);
+  EXPECT_EQ(extend_to_table(table.points, 8, {fastest(), source.get_token()}).error().code,
+            base::ErrorCode::cancelled);
+}
+
+TEST(PlanTable, WidensTheWindowsAndSavesAdditions) {
+  EXPECT_EQ(plan_table(4096).window_bits, 13U);
+  EXPECT_EQ(plan_table(16384).window_bits, 15U);
+  EXPECT_LT(plan_table(4096).cost, 0.75 * msm_cost(4096));
+}
+
+}  // namespace
+}  // namespace zkp::prover::curve

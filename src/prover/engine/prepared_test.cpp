@@ -1,0 +1,165 @@
+#include "prover/engine/prepared.h"
+
+#include <gtest/gtest.h>
+
+#include "prover/formats/r1cs.h"
+#include "prover/formats/test_files.h"
+#include "prover/witness/circom/test_module.h"
+
+namespace zkp::prover::engine {
+namespace {
+
+using base::Bytes;
+using base::ErrorCode;
+using formats::test_file;
+using Trust = witness::Program::Trust;
+
+// Where docs/PREPARED_KEYS.md says that they are.
+constexpr std::size_t kVersionAt = 8, kChecksumAt = 16, kCheckedAt = 32;
+
+base::Result<Cache> read(const Bytes& file) {
+  const auto kept = std::make_shared<Bytes>(file);
+  return Cache::read({*kept, kept});
+}
+
+// As somebody would who forges a cache.
+Bytes with_right_checksum(Bytes file) {
+  base::store_le(&file[kChecksumAt], digest_of(base::ByteView(file).subspan(kCheckedAt)));
+  return file;
+}
+
+class PreparedKeys : public testing::Test {
+ protected:
+  Bytes cache_of(const Preparation& preparation) {
+    const auto made = prepare(*load_key(zkey_).value(), preparation, options_).value();
+    return {made.bytes.begin(), made.bytes.end()};
+  }
+  static Program program() { return Program::read(test_file("product.wasm"), {}).value(); }
+  base::Result<statement::Proof> prove_with(const Program& its_program) {
+    return full_prove(*key_, its_program, *witness::read_inputs_json(R"({"x": 6, "y": 7})"),
+                      options_);
+  }
+  void expect_right_proof(const Program& its_program) {
+    const auto proof = prove_with(its_program);
+    ASSERT_TRUE(proof.ok()) << proof.error().message;
+    EXPECT_EQ(proof->public_signals_json, right_signals_);
+  }
+
+  base::SeededRandom random_{1};
+  Options options_{.kernels = **backend::choose_kernels(), .random = random_};
+  const Bytes zkey_ = test_file("product.zkey"), r1cs_ = test_file("product.r1cs");
+  std::unique_ptr<const LoadedKey> key_ = load_key(zkey_).value();
+  const std::string right_signals_ = prove_with(program()).value().public_signals_json;
+};
+
+TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
+  const Program unrolled = program(), fresh = program();
+  const Bytes file = cache_of({.constraints = r1cs_, .program = &unrolled});
+  const std::uint64_t memory = key_->memory_bytes();
+  const Cache cache = read(file).value();
+  EXPECT_EQ(key_->cache_state(), CacheState::none);
+  ASSERT_TRUE(cache.use_for(*key_).ok());
+  ASSERT_TRUE(cache.use_for(fresh));
+  expect_right_proof(fresh);
+  EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+  EXPECT_EQ(key_->memory_bytes(), memory + file.size());
+  EXPECT_EQ(fresh.code().unrolled().trust, Trust::confirmed);
+  EXPECT_FALSE(fresh.code().unrolled().steps->omits_logs);
+}
+
+TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
+  const Program unrolled = program();
+  const Cache cache = read(cache_of({.program = &unrolled})).value();
+  const Bytes earlier = test_file("product_0000.zkey");
+  const auto other = load_key(earlier).value();
+  EXPECT_EQ(cache.use_for(*other).error().message, "it is of another key");
+  EXPECT_EQ(other->cache_state(), CacheState::none);
+
+  Bytes wasm = test_file("product.wasm");
+  wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // a custom section
+  EXPECT_FALSE(cache.use_for(Program::read(wasm, {}).value()));
+  EXPECT_FALSE(read(cache_of({}))->use_for(program()));
+}
+
+TEST_F(PreparedKeys, AnyDamageIsNoticed) {
+  const Bytes file = cache_of({.constraints = r1cs_});
+  for (std::size_t i = 0; i < file.size(); i += i < 200 ? 1 : 997) {
+    Bytes changed = file;
+    changed[i] ^= 0x10;
+    EXPECT_EQ(read(changed).error().code, ErrorCode::data_loss) << i;
+    changed = file;
+    changed.resize(i);
+    EXPECT_EQ(read(changed).error().code, ErrorCode::data_loss) << i;
+  }
+  Bytes later = file;
+  later[kVersionAt] = 2;
+  EXPECT_EQ(read(later).error().message, "it has the version 2, want 1");
+  EXPECT_EQ(read(zkey_).error().message, "it is not the cache of a prepared key");
+}
+
+TEST_F(PreparedKeys, ForgedPointsAreRefutedAndTheProofIsRight) {
+  Bytes file = cache_of({.constraints = r1cs_});
+  std::rotate(file.end() - 4096, file.end() - 4096 + 64, file.end() - 512);
+  ASSERT_TRUE(read(with_right_checksum(file))->use_for(*key_).ok());
+  expect_right_proof(program());
+  EXPECT_EQ(key_->cache_state(), CacheState::refuted);
+  EXPECT_LT(key_->memory_bytes(), zkey_.size() + file.size());
+}
+
+TEST_F(PreparedKeys, AWrongWitnessRefutesNothing) {
+  ASSERT_TRUE(read(cache_of({.constraints = r1cs_}))->use_for(*key_).ok());
+  auto witness = program().calculate(*witness::read_inputs_json(R"({"x": 6, "y": 7})"), {}).value();
+  witness.reveal_mutable()[1][0] ^= 1;
+  EXPECT_EQ(prove(*key_, witness, options_).error().code, ErrorCode::failed_precondition);
+  EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+}
+
+TEST_F(PreparedKeys, WrongStepsAreRefutedAndTheProofIsRight) {
+  const Program wrong = program(), fresh = program();
+  cache_of({.program = &wrong});
+  auto steps = std::make_shared<witness::Steps>(*wrong.code().unrolled().steps);
+  std::erase_if(steps->steps, [](const witness::Step& step) {
+    return step.kind == static_cast<unsigned>(witness::StepKind::wide_multiply);
+  });
+  wrong.code().use(steps);
+  ASSERT_TRUE(read(cache_of({.program = &wrong}))->use_for(fresh));
+  expect_right_proof(fresh);
+  EXPECT_EQ(fresh.code().unrolled().trust, Trust::refuted);
+}
+
+TEST_F(PreparedKeys, FilesOfAnotherCircuitAreRefused) {
+  auto system = formats::read_r1cs(r1cs_).value();
+  system.a.terms[0].coefficient += field::Fr::one();
+  const Bytes other = formats::write_r1cs(system);
+  const base::Error error = prepare(*key_, {.constraints = other}, options_).error();
+  EXPECT_EQ(error.code, ErrorCode::conflict);
+  EXPECT_TRUE(error.message.starts_with("the constraint system is of another circuit"));
+  EXPECT_EQ(prepare(*key_, {.constraints = zkey_}, options_).error().code,
+            ErrorCode::invalid_argument);
+  const Program weigh = Program::read(witness::test_file("weigh.wasm"), {}).value();
+  EXPECT_EQ(prepare(*key_, {.program = &weigh}, options_).error().code, ErrorCode::conflict);
+}
+
+TEST_F(PreparedKeys, WithoutMemoryTheCacheChangesNothing) {
+  const Program unrolled = program();
+  const Bytes file = cache_of({.constraints = r1cs_, .program = &unrolled, .memory_bytes = 0});
+  EXPECT_LT(file.size(), 1024U);
+  ASSERT_TRUE(read(file)->use_for(*key_).ok());
+  expect_right_proof(program());
+}
+
+TEST_F(PreparedKeys, APreparationReportsProgressAndStops) {
+  std::vector<double> fractions;
+  options_.progress = [&](Stage, double fraction) { fractions.push_back(fraction); };
+  cache_of({});
+  EXPECT_TRUE(std::ranges::is_sorted(fractions));
+  EXPECT_EQ(fractions.front(), 0);
+  EXPECT_EQ(fractions.back(), 1);
+  std::stop_source source;
+  options_.stop = source.get_token();
+  options_.progress = [&](Stage, double) { source.request_stop(); };
+  EXPECT_EQ(prepare(*key_, {}, options_).error().code, ErrorCode::cancelled);
+}
+
+}  // namespace
+}  // namespace zkp::prover::engine

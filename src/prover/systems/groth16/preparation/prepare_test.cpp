@@ -1,0 +1,202 @@
+#include <gtest/gtest.h>
+#include <tbb/task_arena.h>
+
+#include "prover/backend/testing_kernels.h"
+#include "prover/systems/groth16/preparation/test_preparations.h"
+#include "prover/systems/groth16/synthetic.h"
+#include "prover/systems/groth16/verify.h"
+
+namespace zkp::prover::groth16 {
+namespace {
+
+constexpr std::uint64_t kAnyMemory = std::uint64_t{1} << 40;
+
+Proof unblinded(const ProvingKey& key, const circuit::Witness& witness, const PreparedKey* prepared,
+                const backend::Kernels& backend = kernels(), ProveTimings* timings = nullptr) {
+  base::SeededRandom random(1);
+  const Blinding none{};
+  return prove(
+             key, witness,
+             {.kernels = backend, .random = random, .prepared = prepared, .fixed_blinding = &none},
+             timings)
+      .value();
+}
+
+Proof answer(const ProvingKey& key, const circuit::Witness& share, const PreparedKey* prepared) {
+  base::SeededRandom random(1);
+  return prove_share(key, share, {.kernels = kernels(), .random = random, .prepared = prepared})
+      .value()
+      .reveal();
+}
+
+// With a random guess of the long wires, and random widths of the tables.
+void expect_same_points(const Instance& made, std::uint64_t seed, const backend::Kernels& backend) {
+  base::SeededRandom random(seed);
+  const ProvingKey key = test_key(made.system);
+  const Proof plain = unblinded(key, made.witness, nullptr);
+  circuit::Witness share(made.witness.size());
+  for (field::Limbs& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
+  const Proof plain_answer = answer(key, share, nullptr);
+
+  const auto bits = [&] { return random.next_u64() % 3 == 0 ? 0 : 4 + random.next_u64() % 4; };
+  for (const Quotient quotient : {Quotient::coset, Quotient::domain, Quotient::folded}) {
+    SCOPED_TRACE(testing::Message() << backend.name << ", seed " << seed << ", quotient "
+                                    << static_cast<int>(quotient));
+    Structure structure = structure_of(key, &made.system.c).value();
+    for (auto&& is_long : structure.is_long) is_long = random.next_u64() % 5 != 0;
+    for (Structure::Row& row : structure.rows) row.has_long = random.next_u64() % 2 != 0;
+    const Plan plan{quotient, bits(), bits(), bits()};
+    const Stored stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(),
+                        key);
+    ProveTimings timings;
+    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend, &timings), plain);
+    EXPECT_EQ(timings.msm_h == 0, stored.prepared.c.has_value()) << "the key's points were used";
+    EXPECT_EQ(answer(key, share, &stored.prepared), plain_answer);
+    const auto proof = prove(key, made.witness, {backend, random, {}, {}, &stored.prepared});
+    EXPECT_TRUE(verify(key.verifying, *public_signals_of(key, made.witness), *proof).valid);
+  }
+}
+
+// A third of their rows is empty in A or B. A quarter of them has no public signals.
+TEST(Prepare, GivesThePointsOfThePlainKeyForRandomSystems) {
+  for (std::uint32_t seed = 1; seed <= 12; ++seed) {
+    expect_same_points(random_instance(seed, 1 + seed * 5 % 28, seed % 4), seed, kernels());
+  }
+}
+
+TEST(Prepare, GivesThemOnEachBackend) {
+  for (const backend::Kernels* backend : backend::tested_kernels()) {
+    expect_same_points(random_instance(20, 40, 1), 20, *backend);  // lanes need 64 rows
+  }
+}
+
+TEST(Prepare, GivesThemForExtremeSystems) {
+  expect_same_points({without_private_wires(), witness_of(std::array{Fr::one(), Fr::one()})}, 1,
+                     kernels());
+  expect_same_points(random_instance(2, 0, 0), 2, kernels());     // no constraints
+  expect_same_points(random_instance(3, 9, 0, 0), 3, kernels());  // all wires are 0
+  expect_same_points(random_instance(4, 13, 2), 4, kernels());    // the domain is full
+  Instance padded = power_chain(3);
+  for (auto* matrix : {&padded.system.a, &padded.system.b, &padded.system.c}) {
+    matrix->append_row({});
+  }
+  expect_same_points(padded, 5, kernels());
+}
+
+struct PreparedChain : testing::Test {
+  static NewPreparedKey made_with(const circuit::SparseMatrix* c, const Job& job,
+                                  std::uint64_t memory_bytes = kAnyMemory) {
+    return prepare(key(), c, memory_bytes, job).value();
+  }
+  static const Instance& chain() {
+    static const Instance made = power_chain(kRounds);
+    return made;
+  }
+  static const ProvingKey& key() {
+    static const ProvingKey made = test_key(chain().system);
+    return made;
+  }
+
+  static constexpr std::uint32_t kRounds = 16;
+  base::SeededRandom random{1};
+  Job job{kernels(), random};
+};
+
+TEST_F(PreparedChain, NeedsNoPointsForPaddingAndLinearConstraints) {
+  const Stored stored(made_with(&chain().system.c, job), key());
+  ASSERT_EQ(stored.prepared.quotient, Quotient::folded);
+  const auto& c = *stored.prepared.c;
+  // The first three wires and the products; the rows of the products and of two public wires.
+  EXPECT_EQ(c.table_numbers.size() + c.plain_numbers.size(), 3 + 3 * kRounds + 3 * kRounds + 2);
+  EXPECT_EQ(unblinded(key(), chain().witness, &stored.prepared),
+            unblinded(key(), chain().witness, nullptr));
+}
+
+// The last wire is only in a linear constraint, and so in none of the sums.
+TEST_F(PreparedChain, ProvesNothingForAnyWrongWire) {
+  const Stored stored(made_with(&chain().system.c, job), key());
+  for (const std::size_t wire : {1U, 2U, 3U, 4U, 5U, 6U, 4 * kRounds + 2}) {
+    auto wrong = circuit::Witness::copy_of(chain().witness.reveal());
+    wrong.reveal_mutable()[wire][0] ^= 1;
+    const Proof proof = unblinded(key(), wrong, &stored.prepared);
+    EXPECT_FALSE(verify(key().verifying, *public_signals_of(key(), wrong), proof).valid) << wire;
+  }
+}
+
+TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
+  const Structure structure = structure_of(key(), nullptr).value();
+  for (const std::uint32_t most : {3 * kRounds - 1, 3 * kRounds}) {
+    const Plan plan{.quotient = Quotient::domain, .most_long_products = most};
+    const Stored stored(prepare(key(), nullptr, structure, plan, job).value(), key());
+    ProveTimings timings;
+    unblinded(key(), chain().witness, &stored.prepared, kernels(), &timings);
+    EXPECT_EQ(timings.msm_h > 0, most < 3 * kRounds);
+  }
+}
+
+TEST_F(PreparedChain, IsTheSameOnAnyBackendAndNumberOfThreads) {
+  const Stored first(made_with(&chain().system.c, job), key());
+  tbb::task_arena(1).execute([&] {
+    const Stored second(made_with(&chain().system.c, {backend::portable_kernels(), random}), key());
+    EXPECT_TRUE(std::ranges::equal(first.bytes(), second.bytes()));
+  });
+}
+
+TEST_F(PreparedChain, StaysWithinItsMemory) {
+  const std::size_t whole = Stored(made_with(nullptr, job), key()).bytes().size();
+  const std::size_t limited = Stored(made_with(nullptr, job, whole), key()).bytes().size();
+  EXPECT_LE(limited, whole / 2);
+  EXPECT_GT(limited, whole / 20);
+  const NewPreparedKey nothing = made_with(&chain().system.c, job, 0);
+  EXPECT_FALSE(nothing.a || nothing.b || nothing.c);
+}
+
+TEST_F(PreparedChain, ReportsProgressAndStopsAtAnyTime) {
+  std::vector<double> fractions;
+  job.progress = [&](double fraction, const char*) { fractions.push_back(fraction); };
+  made_with(&chain().system.c, job);
+  EXPECT_TRUE(std::ranges::is_sorted(fractions));
+  ASSERT_GT(fractions.size(), 20U);
+  EXPECT_GT(fractions[fractions.size() - 2], 0.9);
+  EXPECT_EQ(fractions.back(), 1);
+  for (const double at : {0.0, 0.5, 0.9}) {
+    std::stop_source source;
+    job.stop = source.get_token();
+    job.progress = [&](double fraction, const char*) {
+      if (fraction >= at) source.request_stop();
+    };
+    EXPECT_EQ(code_of(prepare(key(), &chain().system.c, kAnyMemory, job)),
+              base::ErrorCode::cancelled);
+  }
+}
+
+TEST_F(PreparedChain, RefusesAKeyThatWasChanged) {
+  ProvingKey changed = key();
+  changed.terms[5].wire = changed.wire_count;
+  EXPECT_EQ(code_of(prepare(changed, nullptr, kAnyMemory, job)), base::ErrorCode::data_loss);
+}
+
+TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
+  circuit::ConstraintSystem system = power_chain(2).system;  // wires 1 to 10
+  const auto add_row = [&](std::vector<circuit::Term> a, std::vector<circuit::Term> b,
+                           std::vector<circuit::Term> c) {
+    system.a.append_row(a);
+    system.b.append_row(b);
+    system.c.append_row(c);
+  };
+  const Fr one = Fr::one();
+  for (const std::uint32_t bit : {11U, 12U}) add_row({{bit, one}}, {{0, -one}, {bit, one}}, {});
+  add_row({{11, one}}, {{12, one}}, {{13, one}});  // and
+  add_row({{11, one}}, {{10, one}}, {{14, one}});  // a selection
+  system.wire_count = 15;
+  const Structure structure = structure_of(test_key(system), &system.c).value();
+  for (std::size_t wire = 0; wire < system.wire_count; ++wire) {
+    EXPECT_EQ(structure.is_long[wire], (wire >= 1 && wire <= 10) || wire == 14) << wire;
+  }
+  EXPECT_FALSE(structure.rows[3].has_a || structure.rows[3].has_b);
+  EXPECT_FALSE(structure.rows[10].has_long);
+  EXPECT_TRUE(structure.rows[11].has_long);
+}
+
+}  // namespace
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,44 @@
+#include <cstring>
+
+#include "prover/systems/groth16/preparation/test_preparations.h"
+#include "prover/systems/groth16/verify.h"
+
+using namespace zkp;                   // NOLINT: the entry point stands outside of it
+using namespace zkp::prover::groth16;  // NOLINT
+
+// Changes a preparation. The first byte selects it, and each further three are a position and a
+// byte. Whatever is accepted gives a proof, which is either the right one or invalid.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  static const Instance kMade = power_chain(1);
+  static const ProvingKey kKey = test_key(kMade.system);
+  base::SeededRandom random(1);
+  const auto stored = [&](Quotient quotient) {
+    const Structure structure = structure_of(kKey, &kMade.system.c).value();
+    return Stored(
+        prepare(kKey, &kMade.system.c, structure, {quotient, 0, 9, 9}, {kernels(), random}).value(),
+        kKey);
+  };
+  static const std::array kStored = {stored(Quotient::coset), stored(Quotient::domain),
+                                     stored(Quotient::folded)};
+  if (size == 0) return 0;
+  const base::ByteView original = kStored[data[0] % kStored.size()].bytes();
+  const auto changed = base::Pages::reserve(original.size(), "a copy").value();
+  std::ranges::copy(original, changed.data());
+  for (std::size_t i = 1; i + 3 <= size; i += 3) {
+    changed.data()[base::load_le<std::uint16_t>(data + i) % original.size()] = data[i + 2];
+  }
+  base::ArrayReader in({changed.data(), original.size()});
+  const auto prepared = read_prepared_key(in, kKey);
+  if (!prepared.ok()) return 0;
+
+  const auto proof_with = [&](const PreparedKey* preparation) {
+    base::SeededRandom same(2);
+    const ProveOptions options{.kernels = kernels(), .random = same, .prepared = preparation};
+    return prove(kKey, kMade.witness, options).value();
+  };
+  static const Proof kRight = proof_with(nullptr);
+  const Proof proof = proof_with(&*prepared);
+  ZKP_ASSERT(proof == kRight ||
+             !verify(kKey.verifying, *public_signals_of(kKey, kMade.witness), proof).valid);
+  return 0;
+}
