@@ -39,8 +39,8 @@ ZKP_API const char* zkp_version(void);
 typedef enum zkp_code {
   ZKP_OK = 0,
   ZKP_INVALID_ARGUMENT = 1, /* a file or an input is malformed, or is of another circuit */
-  ZKP_NOT_FOUND = 2,        /* there is no such file */
-  ZKP_IO_ERROR = 3,         /* a file cannot be read */
+  ZKP_NOT_FOUND = 2,        /* there is no such file, or the key has no cache */
+  ZKP_IO_ERROR = 3,         /* a file cannot be read or written */
   ZKP_UNSATISFIED = 4,      /* the inputs or the witness do not satisfy the circuit */
   ZKP_INVALID_PROOF = 5,    /* the proof is well-formed, and does not verify */
   ZKP_CANCELLED = 6,        /* by zkp_job_cancel() */
@@ -73,7 +73,11 @@ ZKP_API void zkp_buffer_free(zkp_buffer* buffer);
  * for the defaults. Do not change the settings while a call uses the job. */
 typedef struct zkp_job zkp_job;
 
-typedef enum zkp_stage { ZKP_STAGE_WITNESS = 0, ZKP_STAGE_PROOF = 1 } zkp_stage;
+typedef enum zkp_stage {
+  ZKP_STAGE_WITNESS = 0,
+  ZKP_STAGE_PROOF = 1,
+  ZKP_STAGE_PREPARATION = 2 /* only in zkp_key_prepare() */
+} zkp_stage;
 
 /* A call runs its callbacks on any of its threads, one at a time, and not after it has returned. They
  * must return normally, and may call zkp_job_cancel(). Within a stage, `fraction` grows from 0 to 1. */
@@ -91,6 +95,8 @@ ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* cont
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* The memory of the witness programs that are loaded with this job. Default, and 0: 4 GiB. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
+/* What zkp_key_prepare() may allocate. The cache has at most half of it. Default, and 0: 4 GiB. */
+ZKP_API void zkp_job_set_preparation_memory(zkp_job* job, uint64_t size_bytes);
 /* The calls that use this job, now or later, end soon with ZKP_CANCELLED. Does not wait for them.
  * A file that is being read or checked is finished first. */
 ZKP_API void zkp_job_cancel(zkp_job* job);
@@ -101,7 +107,8 @@ ZKP_API void zkp_job_free(zkp_job* job);
 /* A proving key (.zkey). Loading checks it, so load it once for many proofs. */
 typedef struct zkp_key zkp_key;
 
-/* Reads the file into memory. It may change or disappear afterwards. */
+/* Reads the file into memory, and the key's cache if PATH.prepared is one: see "prepared keys".
+ * Both may change or disappear afterwards. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key);
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_from_memory(const void* zkey, size_t size,
                                                    const zkp_job* job, zkp_key** key);
@@ -112,7 +119,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_borrow(const void* zkey, size_t size, con
 /* The JSON of `snarkjs zkey export verificationkey`. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_verification_key(const zkp_key* key,
                                                                zkp_buffer** json);
-/* The memory that the key uses, including borrowed bytes. For caches. */
+/* The memory that the key uses, including borrowed bytes and its cache. */
 ZKP_API uint64_t zkp_key_memory_bytes(const zkp_key* key);
 ZKP_API void zkp_key_free(zkp_key* key);
 
@@ -128,6 +135,37 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_program_from_memory(const void* wasm, size_t 
 ZKP_API uint64_t zkp_program_memory_bytes(const zkp_program* program);
 /* Ends a translation that is under way, and waits for that. */
 ZKP_API void zkp_program_free(zkp_program* program);
+
+/* --- prepared keys --------------------------------------------------------------------------- */
+
+/* A prepared key has a cache, with which its proofs take less time (docs/PREPARED_KEYS.md). A cache
+ * has no secrets, and is the same for all CPUs. It can also hold the translation of a witness
+ * program, which that program gets in zkp_full_prove().
+ *
+ * A key may get a cache while it proves. A later one replaces it; after an error, the key is as it
+ * was. A cache that is damaged, or of another key or version, gives ZKP_INVALID_ARGUMENT. */
+
+/* Makes a cache and uses it, in the time of 10 to 200 proofs. `r1cs` and `program` may be null. With
+ * the .r1cs, most keys gain more. To pause the call, block in its progress callback. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
+                                               const zkp_program* program, const zkp_job* job);
+/* For hosts that prepare the keys that are used often. The library prepares none unasked. */
+ZKP_API unsigned zkp_proofs_before_preparing(void);
+
+/* Both copy the cache into memory. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_use_cache(zkp_key* key, const void* cache, size_t size,
+                                                 const zkp_job* job);
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_use_cache_file(zkp_key* key, const char* path,
+                                                      const zkp_job* job);
+
+/* Null if the key has a cache, and ZKP_NOT_FOUND if it never had one. Any other error says why
+ * zkp_key_open() has ignored the file beside the key, or that the key has dropped a cache that gave
+ * an invalid proof. Proofs are valid in each case. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_check_cache(const zkp_key* key);
+/* Without a cache, both give the error of zkp_key_check_cache(). */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_cache(const zkp_key* key, zkp_buffer** cache);
+/* The file gets its name when it is complete. It replaces no .zkey, .r1cs, .wasm or .ptau. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_save_cache(const zkp_key* key, const char* path);
 
 /* --- proofs ---------------------------------------------------------------------------------- */
 

@@ -2,7 +2,10 @@
  *
  * Each function that returns an int returns one of the codes below. After an error it writes a message
  * to `error`, cut to `error_size` bytes including the terminating zero. `error` may be null.
- * Any thread may call any function, and several may use one prover at once. */
+ * Any thread may call any function, and several may use one prover at once.
+ *
+ * A key that is loaded from `zkey_path` uses the cache in PATH.prepared, if that is there and valid
+ * (docs/PREPARED_KEYS.md). Any other file of this name is ignored. */
 #ifndef ZKP_RAPIDSNARK_PROVER_H
 #define ZKP_RAPIDSNARK_PROVER_H
 

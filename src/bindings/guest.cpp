@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
+#include "files/about_file.h"
 
 namespace zkp::bindings {
 
@@ -25,7 +26,15 @@ base::Result<prover::engine::Options> default_options() {
 
 base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
   ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
-  return HeldKey{std::move(file), std::move(key)};
+  auto cache = std::make_unique<KeyCache>(*key);
+  return HeldKey{std::move(file), std::move(key), std::move(cache)};
+}
+
+base::Result<HeldKey> HeldKey::open(const char* path, const prover::engine::Options& options) {
+  ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::zkey));
+  ZKP_TRY_FILE(HeldKey held, path, load(std::move(file), options.threads));
+  held.cache->use_beside(path, options);
+  return held;
 }
 
 std::string text_of(const base::Error& error) {

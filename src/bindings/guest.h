@@ -4,6 +4,7 @@
 #include <new>
 #include <string>
 
+#include "bindings/key_cache.h"
 #include "files/held_file.h"
 #include "prover/engine/prove.h"
 
@@ -33,12 +34,15 @@ base::Status require(const void* pointer, const char* name);
 // ZKP_KERNELS; unavailable without random numbers.
 base::Result<prover::engine::Options> default_options();
 
-// A key and its bytes.
+// A key, its bytes and its cache.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
+  // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
+  static base::Result<HeldKey> open(const char* path, const prover::engine::Options& options);
 
   files::HeldFile file;
   std::unique_ptr<const prover::LoadedKey> key;
+  std::unique_ptr<KeyCache> cache;
 };
 
 // The message and the details, in one text.

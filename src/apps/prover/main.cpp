@@ -18,15 +18,30 @@ struct Arguments {
   std::string zkey, witness, proof, public_signals;
 };
 
+base::Result<base::SharedBytes> map_cache(const std::string& path) {
+  ZKP_TRY(auto file, base::MappedFile::open(path));
+  return base::SharedBytes::of(std::move(file));
+}
+
+void warn_if_unused(const bindings::KeyCache& cache) {
+  const auto in_use = cache.in_use();
+  if (in_use.ok() || in_use.error().code == base::ErrorCode::not_found) return;
+  fmt::print(stderr, "Warning: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
+             in_use.error().message);
+}
+
 base::Status prove(const Arguments& arguments) {
-  ZKP_CHECK(bindings::default_options());  // here, its errors name no file
+  ZKP_TRY(const auto options, bindings::default_options());  // here, its errors name no file
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
                             {arguments.zkey, arguments.witness}, {}));
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto key, arguments.zkey, prover::engine::load_key(zkey.bytes()));
+  bindings::KeyCache cache(*key);
+  cache.use_beside(arguments.zkey, options, map_cache);
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
+  warn_if_unused(cache);
   return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});
 }
 

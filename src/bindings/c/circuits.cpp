@@ -83,7 +83,14 @@ zkp_error* from_memory(const InMemory& source, Load<Handle> load, const zkp_job*
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
 zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
-  return from_path(path, Kind::zkey, load_key, job, key);
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(path, "path"));
+    ZKP_TRY(const auto options, options_of(job));
+    ZKP_TRY(HeldKey held, HeldKey::open(path, options));
+    *key = new zkp_key{std::move(held)};
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, key);
 }
 
 zkp_error* zkp_key_from_memory(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {

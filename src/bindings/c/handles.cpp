@@ -78,6 +78,11 @@ base::Result<prover::engine::Options> options_of(const zkp_job* job) {
   return options;
 }
 
+zkp_stage stage_of(prover::Stage stage) {
+  if (stage == prover::Stage::key) return ZKP_STAGE_PREPARATION;
+  return stage == prover::Stage::witness ? ZKP_STAGE_WITNESS : ZKP_STAGE_PROOF;
+}
+
 }  // namespace zkp::bindings
 
 const char* zkp_version() { return ZKP_VERSION; }

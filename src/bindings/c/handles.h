@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <zkp.h>
 
@@ -19,6 +20,7 @@ struct zkp_buffer {
 struct zkp_job {
   unsigned threads = 0;
   zkp::prover::witness::Limits limits = {};
+  std::uint64_t preparation_memory_bytes = 0;  // 0: the default
   zkp_progress_callback progress = nullptr;
   void* progress_context = nullptr;
   zkp_log_callback log = nullptr;
@@ -68,5 +70,27 @@ std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 
 // `job` may be null. cancelled if it was.
 base::Result<prover::engine::Options> options_of(const zkp_job* job);
+
+zkp_stage stage_of(prover::Stage stage);
+
+// Runs a step of the engine, and reports its progress. Each stage ends with the fraction 1.
+template <class Step>
+auto run_job(const zkp_job* job, const Step& step) -> decltype(step(*default_options())) {
+  ZKP_TRY(prover::engine::Options options, options_of(job));
+  if (job == nullptr || job->progress == nullptr) return step(options);
+  std::optional<zkp_stage> current;
+  const auto end_stage = [&] {
+    if (current) job->progress(job->progress_context, *current, 1);
+  };
+  options.progress = [&](prover::Stage stage, double fraction) {
+    const zkp_stage next = stage_of(stage);
+    if (next != current) end_stage();
+    current = next;
+    if (fraction < 1) job->progress(job->progress_context, next, fraction);
+  };
+  auto result = step(options);
+  if (result.ok()) end_stage();
+  return result;
+}
 
 }  // namespace zkp::bindings

@@ -40,6 +40,10 @@ void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes) {
   job->limits.memory_bytes = size_bytes == 0 ? most_bytes : std::min(size_bytes, most_bytes);
 }
 
+void zkp_job_set_preparation_memory(zkp_job* job, uint64_t size_bytes) {
+  if (job != nullptr) job->preparation_memory_bytes = size_bytes;
+}
+
 void zkp_job_cancel(zkp_job* job) {
   if (job != nullptr) job->stop.request_stop();
 }

@@ -1,6 +1,4 @@
 // zkp.h: witnesses, proofs and their verification
-#include <optional>
-
 #include "bindings/c/handles.h"
 #include "prover/formats/wtns.h"
 
@@ -9,29 +7,16 @@ namespace {
 
 namespace engine = prover::engine;
 
-// Runs a step of the engine, and reports its progress. Each stage ends with the fraction 1.
-template <class Step>
-auto run_job(const zkp_job* job, const Step& step) -> decltype(step(*default_options())) {
-  ZKP_TRY(engine::Options options, options_of(job));
-  if (job == nullptr || job->progress == nullptr) return step(options);
-  std::optional<zkp_stage> current;
-  const auto end_stage = [&] {
-    if (current) job->progress(job->progress_context, *current, 1);
-  };
-  options.progress = [&](prover::Stage stage, double fraction) {
-    const zkp_stage next = stage == prover::Stage::witness ? ZKP_STAGE_WITNESS : ZKP_STAGE_PROOF;
-    if (next != current) end_stage();
-    current = next;
-    if (fraction < 1) job->progress(job->progress_context, next, fraction);
-  };
-  auto result = step(options);
-  if (result.ok()) end_stage();
-  return result;
-}
-
 base::Result<prover::witness::Inputs> read_inputs(const char* json, std::size_t size_bytes) {
   ZKP_TRY(const auto file, borrow(json, size_bytes, files::Kind::json, "inputs_json"));
   return prover::witness::read_inputs_json(file.text());
+}
+
+// Gives the program its translation, if it needs one and the key's cache has it.
+void offer_cache(const zkp_key& key, const engine::Program& program) {
+  const auto [steps, trust] = program.code().unrolled();
+  if (steps || trust == prover::witness::Program::Trust::refuted) return;
+  if (const auto in_use = key.held.cache->in_use()) (*in_use)->cache.use_for(program);
 }
 
 base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
@@ -85,6 +70,7 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
     ZKP_CHECK(require(program, "program"));
     ZKP_TRY(const auto inputs, read_inputs(inputs_json, inputs_size));
     const auto step = [&](const engine::Options& options) {
+      offer_cache(*key, program->program);
       return engine::full_prove(*key->held.key, program->program, inputs, options);
     };
     ZKP_TRY(const auto proof, run_job(job, step));

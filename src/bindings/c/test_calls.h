@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <memory>
 #include <ostream>
 #include <string>
@@ -48,6 +49,17 @@ class TemporaryFile {
 
  private:
   std::string path_ = std::filesystem::temp_directory_path() / "zkp-test-XXXXXX";
+};
+
+// A temporary key, and a file beside it.
+struct KeyWithCache {
+  KeyWithCache(std::string_view zkey, std::string_view cache) : key(zkey) {
+    std::ofstream(cache_path, std::ios::binary) << cache;
+  }
+  ~KeyWithCache() { ::unlink(cache_path.c_str()); }
+
+  const TemporaryFile key;
+  const std::string cache_path = std::string(key.path()) + ".prepared";
 };
 
 // What a shell command, such as "gzip", makes of this content.
@@ -152,6 +164,30 @@ inline Loaded<zkp_verifier> verifier_from(std::string_view json) {
 inline Bytes export_verification_key(const zkp_key* key) {
   Output<zkp_buffer> json;
   return {finish(zkp_key_export_verification_key(key, &json.pointer), json), bytes_of(json)};
+}
+
+inline Bytes export_cache(const zkp_key* key) {
+  Output<zkp_buffer> cache;
+  return {finish(zkp_key_export_cache(key, &cache.pointer), cache), bytes_of(cache)};
+}
+
+inline std::string cache_of(std::string_view zkey) {
+  const auto key = key_from(zkey);
+  EXPECT_EQ(finish(zkp_key_prepare(key, nullptr, 0, nullptr, nullptr)), ZKP_OK);
+  return export_cache(key).bytes;
+}
+
+// What is no cache of kProduct's key, by name.
+inline std::map<std::string, std::string> wrong_caches() {
+  const std::string cache = cache_of(read(kProduct + "product.zkey"));
+  std::string damaged = cache;
+  damaged[damaged.size() / 2] ^= 1;
+  return {{"damaged", damaged},
+          {"truncated", cache.substr(0, cache.size() - 1)},
+          {"empty", ""},
+          {"a web page", "<!DOCTYPE html><html>Not found</html>"},
+          {"of another circuit", cache_of(read(kCount + ".zkey"))},
+          {"of an earlier contribution", cache_of(read(kProduct + "product_0000.zkey"))}};
 }
 
 inline Bytes calculate(const zkp_program* program, std::string_view inputs,

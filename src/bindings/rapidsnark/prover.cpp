@@ -47,9 +47,8 @@ Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
 
 Result<HeldKey> key_of_file(const char* path) {
   ZKP_CHECK(require(path, "the key's path"));
-  ZKP_TRY(HeldFile file, HeldFile::read(path, Kind::zkey));
-  ZKP_TRY_FILE(HeldKey key, path, HeldKey::load(std::move(file)));
-  return key;
+  ZKP_TRY(const auto options, default_options());
+  return HeldKey::open(path, options);
 }
 
 Status find_public_size(base::ByteView zkey, Size* public_size) {

@@ -8,6 +8,7 @@
 #include <rapidsnark/prover.h>
 
 #include "bindings/c/test_calls.h"
+#include "bindings/guest.h"
 
 namespace zkp::bindings::calls {
 namespace {
@@ -277,6 +278,26 @@ TEST_F(Rapidsnark, NullArgumentsAreErrors) {
   EXPECT_THAT(codes, testing::Each(PROVER_ERROR));
   groth16_proof_size(nullptr);
   groth16_prover_destroy(nullptr);
+}
+
+TEST_F(Rapidsnark, AKeyFromAPathUsesOnlyAValidCacheBesideIt) {
+  auto caches = wrong_caches();
+  caches["valid"] = cache_of(zkey);
+  for (const auto& [name, cache] : caches) {
+    SCOPED_TRACE(name);
+    const KeyWithCache files(zkey, cache);
+    Buffers once, loaded;
+    ASSERT_EQ(call(groth16_prover_zkey_file, once, files.key.path(), wtns.data(), wtns.size()),
+              PROVER_OK);
+    EXPECT_TRUE(proves_product(once.made()));
+
+    void* object = nullptr;
+    ASSERT_EQ(groth16_prover_create_zkey_file(&object, files.key.path(), nullptr, 0), PROVER_OK);
+    // The interface has no function that tells.
+    EXPECT_EQ(static_cast<HeldKey*>(object)->cache->in_use().ok(), name == "valid");
+    EXPECT_EQ(prove_and_destroy(object, wtns, loaded), PROVER_OK);
+    EXPECT_TRUE(proves_product(loaded.made()));
+  }
 }
 
 TEST_F(Rapidsnark, ManyThreadsShareAProverAlsoAfterErrors) {

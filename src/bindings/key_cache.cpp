@@ -1,0 +1,56 @@
+#include "bindings/key_cache.h"
+
+#include <filesystem>
+#include <utility>
+
+#include "bindings/guest.h"
+#include "files/about_file.h"
+
+namespace zkp::bindings {
+
+namespace engine = prover::engine;
+
+base::Result<base::SharedBytes> KeyCache::read(const std::string& path) {
+  ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::cache));
+  return base::SharedBytes::of(std::move(file));
+}
+
+base::Status KeyCache::use(base::SharedBytes file, const std::string& name,
+                           const engine::Options& options) {
+  ZKP_TRY_FILE(auto cache, name, engine::Cache::read(file, options.threads));
+  auto next = std::make_shared<const InUse>(InUse{std::move(file), std::move(cache), name});
+
+  const std::scoped_lock replacing(replacing_);
+  if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  const base::Status used = next->cache.use_for(key_, options.threads);
+  if (!used.ok()) return files::about_file(name, used.error());
+  decltype(in_use_) replaced = std::move(next);  // is freed after the lock
+  const std::scoped_lock lock(mutex_);
+  std::swap(in_use_, replaced);
+  return {};
+}
+
+void KeyCache::use_beside(const std::string& key_path, const engine::Options& options,
+                          Read read_file) {
+  const std::string path = key_path + std::string(engine::kCacheSuffix);
+  std::error_code unknown;
+  if (!std::filesystem::exists(path, unknown)) return;
+  const base::Status used = without_exceptions([&]() -> base::Status {
+    ZKP_TRY(auto file, read_file(path));
+    return use(std::move(file), path, options);
+  });
+  if (used.ok()) return;
+  const std::scoped_lock lock(mutex_);
+  in_use_ = files::about_file(path, used.error());
+}
+
+base::Result<std::shared_ptr<const KeyCache::InUse>> KeyCache::in_use() const {
+  const std::scoped_lock lock(mutex_);
+  if (in_use_.ok() && key_.cache_state() == prover::CacheState::refuted) {
+    in_use_ =
+        base::Error{base::ErrorCode::data_loss, (*in_use_)->name + ": it gave an invalid proof"};
+  }
+  return in_use_;
+}
+
+}  // namespace zkp::bindings
