@@ -10,7 +10,7 @@ const client = fileURLToPath(new URL(".", import.meta.url));
 const top = join(client, "../..");
 const BYTES_PER_COMPILER = 2 ** 31;
 const REMEDY = `On Debian and Ubuntu, run this and install the package again:
-  apt install cmake make g++ libtbb-dev libfmt-dev nlohmann-json3-dev libboost-dev zlib1g-dev libzstd-dev liblzma-dev libbz2-dev`;
+  apt install cmake make g++ libtbb-dev libfmt-dev nlohmann-json3-dev libboost-dev zlib1g-dev libzstd-dev liblzma-dev libbz2-dev libxxhash-dev`;
 
 /** @param {string} program @param {string[]} args */
 const run = (program, ...args) => execFileSync(program, args, { cwd: client, stdio: ["ignore", 2, 2] });

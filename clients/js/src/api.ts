@@ -11,6 +11,8 @@ export type { InputError } from "./errors.js";
 export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
 export { configure, where } from "./place.js";
 export type { Place } from "./place.js";
+export { prepareKey } from "./prepare.js";
+export type { PrepareOptions } from "./prepare.js";
 export { provePrivately } from "./private/prove.js";
 export type { PrivateOptions } from "./private/prove.js";
 export type { Operator, Operators, PrivateCircuit } from "./private/operators.js";

@@ -1,3 +1,4 @@
+import { orAborted } from "./abort.js";
 import { ZkpError } from "./errors.js";
 import { toDecimals } from "./inputs.js";
 import type { Connection, NetworkProof } from "./network.js";
@@ -36,17 +37,6 @@ export interface Task {
 }
 
 const RETRIES_AFTER_MS = [100, 300, 1000, 2000, 4000, 8000];
-
-/** Rejects with the signal's reason when it is aborted. `promise` goes on. */
-function orAborted<Result>(promise: Promise<Result>, signal?: AbortSignal | null): Promise<Result> {
-  if (!signal) return promise;
-  return new Promise((resolve, reject) => {
-    signal.throwIfAborted();
-    const stop = () => reject(signal.reason);
-    signal.addEventListener("abort", stop, { once: true });
-    promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
-  });
-}
 
 // Tokens of browsers may not send options, not even an empty object.
 function taskOptions({ priority, deadlineSeconds }: ProveOptions) {

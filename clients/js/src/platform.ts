@@ -9,6 +9,16 @@ export interface NativeProof {
   publicSignals: string;
 }
 
+/** See PrepareOptions. */
+export interface NativePreparation {
+  r1cs?: NativeFile;
+  wasm?: NativeFile;
+  saveTo?: string;
+  memoryBytes?: number;
+  signal?: AbortSignal;
+  onProgress?: (progress: number) => void;
+}
+
 /** Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). */
 export interface NativeProver {
   /** The path of the program zkp, or of the addon if there is no program. */
@@ -20,6 +30,8 @@ export interface NativeProver {
   calculateWitness?(inputs: string, wasm: NativeFile, log: (line: string) => void): Promise<Uint8Array>;
   /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
   verify?(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  /** Only in process. */
+  prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
   /** Frees what is cached. Calls under way finish, and later ones work. */
   release(): Promise<void>;
 }

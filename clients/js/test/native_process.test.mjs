@@ -68,6 +68,53 @@ for (const [when, x] of [
   });
 }
 
+// Text for scripts. `calls` gets the key and promise of each preparation in idle time, and `often` starts one.
+const watchIdleTime = `
+  const addon = require(${text(addonPath)});
+  const { prepareInIdleTime } = addon;
+  const calls = [];
+  addon.prepareInIdleTime = (key, ...rest) => {
+    calls.push({ key, ended: prepareInIdleTime(key, ...rest) });
+    return calls.at(-1).ended;
+  };
+  const prove = () => zkp.groth16.prove(${text(zkey)}, ${text(testdata("product.wtns"))});
+  const often = async () => { for (let i = 0; i < addon.proofsBeforePreparing; ++i) await prove(); };`;
+// While `busy` lives, the process has no idle time.
+const startBusy = () => `
+  const busy = ${inWorker(`${endless(1)}; await ${logged(1)}; parentPort.postMessage(0);`)};
+  await ${once}(busy, "message");`;
+
+test("a preparation has the lowest priority, and waits for idle time", withAddon, () => {
+  const script = `${watchIdleTime} ${startBusy()}
+    await often();
+    await often();
+    console.log(addon.checkCache(calls[0].key));
+    const alive = setInterval(() => {}, 1000);
+    await busy.terminate();
+    await calls[0].ended;
+    clearInterval(alive);
+    const threads = require("fs").readdirSync("/proc/self/task").map(Number);
+    const isLowest = (thread) => { try { return require("os").getPriority(thread) === 19; } catch {} };
+    console.log(addon.checkCache(calls[0].key), threads.some(isLowest));`;
+  assert.deepEqual(runScript(script), ended(0, "false\ntrue true\n"));
+});
+
+test("a process or worker ends during a preparation", withAddon, () => {
+  const begin = `${watchIdleTime} ${startBusy()} busy.unref(); await often();`;
+  assert.deepEqual(runScript(`${begin} console.log(calls.length);`), ended(0, "1\n"));
+  assert.deepEqual(runScript(`${begin} process.exit(2 + calls.length);`), ended(3));
+  const worker = inWorker(`${watchIdleTime} await often(); process.exitCode = 4 + calls.length;`);
+  assert.deepEqual(runScript(`${startBusy()} process.exit((await ${once}(${worker}, "exit"))[0]);`), ended(5));
+  assert.deepEqual(runScript(`zkp.prepareKey(${text(zkey)}, { onProgress: () => process.exit(6) });`), ended(6));
+});
+
+test("ZKP_AUTO_PREPARE=false leaves keys as they are", withAddon, () => {
+  const script = `${watchIdleTime} await often().then(() => console.log(calls.length), (e) => console.log(e.message));`;
+  const outputWith = (value) => runScript(script, { env: { ZKP_AUTO_PREPARE: value } }).stdout;
+  assert.equal(outputWith("false"), "0\n");
+  assert.equal(outputWith("off"), "ZKP_AUTO_PREPARE is 'off', want true or false\n");
+});
+
 test("workers prove side by side, and end by themselves", withAddon, () => {
   const worker = inWorker(`await ${quick}; parentPort.postMessage((await ${quick}).publicSignals[0]);`);
   const script = `
@@ -145,6 +192,15 @@ test("the program's lines of log() are passed on, and are in no error", withProg
   }
   const reduced = text({ x: `1${"0".repeat(80)}`, y: 1 }); // gets a warning
   assert.deepEqual(await outcomeOf(zkpProgram, reduced, product.wasm), { error: undefined, lines: [] });
+});
+
+test("the program's warning about a cache is given once", withProgram, () => {
+  const key = write("damaged.zkey", readFileSync(zkey));
+  write("damaged.zkey.prepared", "damaged");
+  const prove = `await zkp.groth16.fullProve({ x: 2, y: 5 }, ${text(product.wasm)}, ${text(key)});`;
+  const { status, stdout, stderr } = runScript(prove + prove, { env: { ZKP_PROGRAM: zkpProgram } });
+  assert.deepEqual([status, stdout], [0, ""]);
+  assert.match(stderr, /^zkp-network: .*damaged\.zkey\.prepared is not used: .*\n$/);
 });
 
 test("a program that is killed or missing is reported", async () => {

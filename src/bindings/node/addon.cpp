@@ -13,7 +13,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Grows when the functions change, because the addon and its client are in two packages.
-constexpr std::uint32_t kInterfaceVersion = 1;
+constexpr std::uint32_t kInterfaceVersion = 2;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -25,6 +25,11 @@ Failure failure_of(zkp_error* error) {
 
 std::string_view view_of(const Buffer& buffer) {
   return {zkp_buffer_data(buffer.get()), zkp_buffer_size(buffer.get())};
+}
+
+Outcome outcome_of(zkp_error* error) {
+  if (error != nullptr) return failure_of(error);
+  return true;
 }
 
 // `load(&handle)` is a function of the library.
@@ -44,8 +49,8 @@ Outcome proved(const auto& make) {
   return Proof{std::string(view_of(owned[0])), std::string(view_of(owned[1]))};
 }
 
-napi_value start(const Arguments& arguments, Work work, napi_value log = nullptr) {
-  return arguments.ok() ? Runner::of(arguments.env()).run(std::move(work), log) : nullptr;
+napi_value start(const Arguments& arguments, Work work, const CallOptions& options = {}) {
+  return arguments.ok() ? Runner::of(arguments.env()).run(std::move(work), options) : nullptr;
 }
 
 // --- memory ---
@@ -153,6 +158,56 @@ napi_value load_verifier(Arguments& arguments) {
   });
 }
 
+// --- prepared keys ---
+
+napi_value new_stop(Arguments& arguments) {
+  return to_javascript(arguments.env(), Resource(std::make_shared<std::stop_source>()));
+}
+
+napi_value request_stop(Arguments& arguments) {
+  if (const auto stop = arguments.resource<std::stop_source>(0)) stop->request_stop();
+  return nullptr;
+}
+
+// For the arguments (key, stop, memoryBytes, r1cs, program).
+napi_value start_preparation(Arguments& arguments, CallOptions options) {
+  if (const auto stop = arguments.resource<std::stop_source>(1)) options.stop = *stop;
+  auto work = [key = arguments.resource<zkp_key>(0), memory_bytes = arguments.size(2),
+               r1cs = arguments.optional_resource<Bytes>(3),
+               program = arguments.optional_resource<zkp_program>(4)](zkp_job* job) {
+    zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));  // 0: the default
+    return outcome_of(zkp_key_prepare(key.get(), r1cs ? r1cs->data() : nullptr,
+                                      r1cs ? r1cs->size() : 0, program.get(), job));
+  };
+  return start(arguments, std::move(work), options);
+}
+
+napi_value prepare(Arguments& arguments) {
+  return start_preparation(arguments,
+                           {.listener = arguments.function(5), .listens_to_progress = true});
+}
+
+napi_value prepare_in_idle_time(Arguments& arguments) {
+  return start_preparation(arguments, {.in_idle_time = true});
+}
+
+napi_value check_cache(Arguments& arguments) {
+  const auto key = arguments.resource<zkp_key>(0);
+  if (!arguments.ok()) return nullptr;
+  const Error error(zkp_key_check_cache(key.get()), zkp_error_free);
+  const zkp_code code = zkp_error_code(error.get());
+  if (code == ZKP_OK || code == ZKP_NOT_FOUND)
+    return to_javascript(arguments.env(), code == ZKP_OK);
+  return to_javascript(arguments.env(), Failure{zkp_error_message(error.get())});
+}
+
+napi_value save_cache(Arguments& arguments) {
+  return start(arguments,
+               [key = arguments.resource<zkp_key>(0), path = arguments.path(1)](const zkp_job*) {
+                 return outcome_of(zkp_key_save_cache(key.get(), path.c_str()));
+               });
+}
+
 // --- proofs ---
 
 napi_value calculate_witness(Arguments& arguments) {
@@ -165,7 +220,7 @@ napi_value calculate_witness(Arguments& arguments) {
     }
     return Resource(std::make_shared<Bytes>(view_of(Buffer(wtns, zkp_buffer_free))));
   };
-  return start(arguments, std::move(work), arguments.function(2));
+  return start(arguments, std::move(work), {.listener = arguments.function(2)});
 }
 
 napi_value prove(Arguments& arguments) {
@@ -185,7 +240,7 @@ napi_value full_prove(Arguments& arguments) {
                             signals);
     });
   };
-  return start(arguments, std::move(work), arguments.function(3));
+  return start(arguments, std::move(work), {.listener = arguments.function(3)});
 }
 
 napi_value verify(Arguments& arguments) {
@@ -221,11 +276,16 @@ napi_property_descriptor method(const char* name) {
   return {.utf8name = name, .method = call, .attributes = napi_default_jsproperty};
 }
 
+napi_property_descriptor constant(napi_env env, const char* name, std::uint32_t number) {
+  napi_value value = nullptr;
+  napi_create_uint32(env, number, &value);
+  return {.utf8name = name, .value = value, .attributes = napi_enumerable};
+}
+
 napi_value initialize(napi_env env, napi_value exports) {
-  napi_value version = nullptr;
-  napi_create_uint32(env, kInterfaceVersion, &version);
   const napi_property_descriptor properties[] = {
-      {.utf8name = "interfaceVersion", .value = version, .attributes = napi_enumerable},
+      constant(env, "interfaceVersion", kInterfaceVersion),
+      constant(env, "proofsBeforePreparing", zkp_proofs_before_preparing()),
       method<allocate>("allocate"),
       method<copy_in>("copyIn"),
       method<copy_out>("copyOut"),
@@ -235,6 +295,12 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<load_key>("loadKey"),
       method<load_program>("loadProgram"),
       method<load_verifier>("loadVerifier"),
+      method<new_stop>("newStop"),
+      method<request_stop>("requestStop"),
+      method<prepare>("prepare"),
+      method<prepare_in_idle_time>("prepareInIdleTime"),
+      method<check_cache>("checkCache"),
+      method<save_cache>("saveCache"),
       method<calculate_witness>("calculateWitness"),
       method<prove>("prove"),
       method<full_prove>("fullProve"),

@@ -4,8 +4,11 @@
 #include <deque>
 #include <mutex>
 #include <new>
+#include <string>
 #include <thread>
 #include <utility>
+
+#include "bindings/node/idle_time.h"
 
 namespace zkp::bindings::node {
 
@@ -14,29 +17,27 @@ class Runner::Thread {
  public:
   // Only the thread of JavaScript uses these.
   napi_deferred promise = nullptr;
-  napi_ref log = nullptr;
+  napi_ref listener = nullptr;
 
-  explicit Thread(napi_threadsafe_function signal) : signal_(signal), job_(new_job()) {
-    zkp_job_set_log(
-        job_.get(),
-        [](void* self, const char* line, std::size_t size) {
-          static_cast<Thread*>(self)->send_line({line, size});
-        },
-        this);
-    thread_ = std::thread([this] { serve(); });
-  }
+  const bool is_for_idle_time;
+
+  Thread(napi_threadsafe_function signal, bool for_idle_time)
+      : is_for_idle_time(for_idle_time), signal_(signal), thread_([this] { serve(); }) {}
 
   ~Thread() {
     cancel();
     thread_.join();
   }
 
-  void start(Work work) {
+  void start(Work work, const CallOptions& options) {
+    stop_ = options.stop;
+    sends_progress_ = options.listens_to_progress;
+    sent_percent_ = -1;
     change([&] { work_ = std::move(work); });
   }
 
   void cancel() {
-    zkp_job_cancel(job_.get());
+    stop_.request_stop();
     change([&] { cancelled_ = true; });
   }
 
@@ -81,10 +82,38 @@ class Runner::Thread {
     return std::exchange(work_, nullptr);
   }
 
+  void report(double fraction) {
+    if (is_for_idle_time) await_idle_time(stop_.get_token());
+    const int percent = static_cast<int>(100 * fraction);
+    if (sends_progress_ && std::exchange(sent_percent_, percent) != percent) {
+      send_line(std::to_string(percent));
+    }
+  }
+
+  Outcome call(const Work& work) {
+    const Job job = new_job();
+    const std::stop_callback on_stop(stop_.get_token(), [&] { zkp_job_cancel(job.get()); });
+    const auto on_line = [](void* self, const char* line, std::size_t size) {
+      static_cast<Thread*>(self)->send_line({line, size});
+    };
+    const auto on_progress = [](void* self, zkp_stage, double fraction) {
+      static_cast<Thread*>(self)->report(fraction);
+    };
+    if (!sends_progress_) zkp_job_set_log(job.get(), on_line, this);
+    if (sends_progress_ || is_for_idle_time) zkp_job_set_progress(job.get(), on_progress, this);
+    if (is_for_idle_time) {
+      zkp_job_set_threads(job.get(), 1);
+      return work(job.get());
+    }
+    const Busy busy;
+    return work(job.get());
+  }
+
   void serve() {
+    if (is_for_idle_time) take_lowest_priority();
     while (Work work = next_work()) {
       try {
-        outcome_ = work(job_.get());
+        outcome_ = call(work);
       } catch (const std::bad_alloc&) {
         outcome_ = Failure{"out of memory"};
       }
@@ -107,7 +136,11 @@ class Runner::Thread {
   }
 
   napi_threadsafe_function signal_;
-  Job job_;
+
+  // Of the current call.
+  std::stop_source stop_;
+  bool sends_progress_ = false;
+  int sent_percent_ = -1;
   Outcome outcome_;
 
   std::mutex mutex_;  // for the next three
@@ -116,7 +149,7 @@ class Runner::Thread {
   bool cancelled_ = false;
   std::condition_variable changed_;
 
-  std::thread thread_;
+  std::thread thread_;  // last, because it uses the others
 };
 
 Runner::Runner(napi_env env) : env_(env) {}
@@ -148,30 +181,34 @@ Runner& Runner::of(napi_env env) {
   return *static_cast<Runner*>(runner);
 }
 
-napi_value Runner::run(Work work, napi_value log) {
+napi_value Runner::run(Work work, const CallOptions& options) {
   if (stopped_) return nullptr;
-  if (idle_.empty()) {
-    idle_.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
-    idle_.push_back(threads_.emplace_back(std::make_unique<Thread>(signal_)).get());
+  std::vector<Thread*>& free = unused(options.in_idle_time);
+  if (free.empty()) {
+    free.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
+    free.push_back(
+        threads_.emplace_back(std::make_unique<Thread>(signal_, options.in_idle_time)).get());
   }
-  Thread& thread = *idle_.back();
+  Thread& thread = *free.back();
   napi_value promise = nullptr;
   if (napi_create_promise(env_, &thread.promise, &promise) != napi_ok) return nullptr;
-  if (log != nullptr) napi_create_reference(env_, log, 1, &thread.log);
-  napi_ref_threadsafe_function(env_, signal_);
-  idle_.pop_back();
-  thread.start(std::move(work));
+  if (options.listener != nullptr) {
+    napi_create_reference(env_, options.listener, 1, &thread.listener);
+  }
+  if (!options.in_idle_time && ++awaited_ == 1) napi_ref_threadsafe_function(env_, signal_);
+  free.pop_back();
+  thread.start(std::move(work), options);
   return promise;
 }
 
 // In a worker that is being terminated, functions of Node-API fail. Nobody waits for them then.
 void Runner::receive(Thread& thread) {
   if (const auto line = thread.take_line()) {
-    napi_value log = nullptr;
+    napi_value listener = nullptr;
     napi_value text = nullptr;
-    if (napi_get_reference_value(env_, thread.log, &log) == napi_ok &&
+    if (napi_get_reference_value(env_, thread.listener, &listener) == napi_ok &&
         napi_create_string_utf8(env_, line->data(), line->size(), &text) == napi_ok) {
-      napi_call_function(env_, log, log, 1, &text, nullptr);
+      napi_call_function(env_, listener, listener, 1, &text, nullptr);
     }
     return;
   }
@@ -179,15 +216,17 @@ void Runner::receive(Thread& thread) {
   const auto settle =
       std::holds_alternative<Failure>(outcome) ? napi_reject_deferred : napi_resolve_deferred;
   settle(env_, thread.promise, to_javascript(env_, std::move(outcome)));
-  if (thread.log != nullptr) napi_delete_reference(env_, std::exchange(thread.log, nullptr));
-  idle_.push_back(&thread);
-  if (idle_.size() == threads_.size()) napi_unref_threadsafe_function(env_, signal_);
+  if (thread.listener != nullptr) {
+    napi_delete_reference(env_, std::exchange(thread.listener, nullptr));
+  }
+  unused(thread.is_for_idle_time).push_back(&thread);
+  if (!thread.is_for_idle_time && --awaited_ == 0) napi_unref_threadsafe_function(env_, signal_);
 }
 
 void Runner::stop() {
   stopped_ = true;
   for (const auto& thread : threads_) thread->cancel();
-  idle_.clear();
+  for (auto& stack : unused_) stack.clear();
   threads_.clear();
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <node_api.h>
+#include <stop_token>
 #include <vector>
 #include <zkp.h>
 
@@ -14,7 +15,17 @@
 namespace zkp::bindings::node {
 
 // Runs on another thread, and is destroyed there.
-using Work = std::function<Outcome(const zkp_job* job)>;
+using Work = std::function<Outcome(zkp_job* job)>;
+
+struct CallOptions {
+  // A function that gets each line that the job logs, or else its progress, as a text of whole
+  // percents. It must not throw.
+  napi_value listener = nullptr;
+  bool listens_to_progress = false;
+  std::stop_source stop = {};
+  // On one thread of the lowest priority, which pauses outside of idle time (idle_time.h).
+  bool in_idle_time = false;
+};
 
 // Each environment (the main thread, or a worker) has one, which only its thread uses. When the
 // environment or the process ends, the calls under way are cancelled and waited for.
@@ -26,20 +37,22 @@ class Runner {
   explicit Runner(napi_env env);
   ~Runner();
 
-  // Returns a promise, and keeps the event loop alive until that settles. Before, the function
-  // `log`, if there is one, gets each line that the job logs. It must not throw.
-  napi_value run(Work work, napi_value log);
+  // Returns a promise, and keeps the event loop alive until that settles, unless the call is for
+  // idle time. The listener is called only before.
+  napi_value run(Work work, const CallOptions& options);
 
  private:
   class Thread;
 
+  std::vector<Thread*>& unused(bool for_idle_time) { return unused_[for_idle_time ? 1 : 0]; }
   void receive(Thread& thread);
   void stop();
 
   napi_env env_;
   napi_threadsafe_function signal_ = nullptr;  // a thread has a line, or its outcome
   std::vector<std::unique_ptr<Thread>> threads_;
-  std::vector<Thread*> idle_;  // a stack: few threads do the work, so few have heaps that grow
+  std::vector<Thread*> unused_[2];  // stacks: few threads do the work, so few have heaps that grow
+  std::size_t awaited_ = 0;         // calls that keep the event loop alive
   bool stopped_ = false;
   BeforeExit before_exit_{[this] { stop(); }};
 };

@@ -5,6 +5,7 @@
 #include <memory>
 #include <node_api.h>
 #include <span>
+#include <stop_token>
 #include <string>
 #include <variant>
 #include <zkp.h>
@@ -15,7 +16,8 @@ namespace zkp::bindings::node {
 
 // What a handle stands for; nothing once it is freed. The calls that use it share it.
 using Resource = std::variant<std::monostate, std::shared_ptr<Bytes>, std::shared_ptr<zkp_key>,
-                              std::shared_ptr<zkp_program>, std::shared_ptr<zkp_verifier>>;
+                              std::shared_ptr<zkp_program>, std::shared_ptr<zkp_verifier>,
+                              std::shared_ptr<std::stop_source>>;
 
 struct Proof {
   std::string proof;
@@ -57,11 +59,17 @@ class Arguments {
     return nullptr;
   }
 
+  // Null for `undefined`.
+  template <typename T>
+  std::shared_ptr<T> optional_resource(std::size_t index) {
+    return has_type(index, napi_undefined) ? nullptr : resource<T>(index);
+  }
+
  private:
   bool has_type(std::size_t index, napi_valuetype wanted) const;
 
   napi_env env_;
-  std::array<napi_value, 4> values_ = {};
+  std::array<napi_value, 6> values_ = {};
   bool ok_ = true;
 };
 

@@ -5,7 +5,7 @@ import type { NativeProof } from "../platform.js";
 import type { Log } from "./log.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 1;
+const INTERFACE_VERSION = 2;
 
 /** Stands for something in the memory of the addon. */
 export interface Handle<Kind extends string = string> {
@@ -15,10 +15,11 @@ export type Bytes = Handle<"bytes">;
 
 /**
  * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
- * Errors have the message of libzkp. `log` must not throw.
+ * Errors have the message of libzkp. `log` and `onPercent` must not throw.
  */
 export interface Addon {
   readonly interfaceVersion: number;
+  readonly proofsBeforePreparing: number;
 
   allocate(size: number): Bytes;
   copyIn(bytes: Bytes, offset: number, from: Uint8Array): void;
@@ -33,6 +34,23 @@ export interface Addon {
   loadKey(file: string | Bytes): Promise<Handle<"key">>;
   loadProgram(file: string | Bytes): Promise<Handle<"program">>;
   loadVerifier(json: string): Promise<Handle<"verifier">>;
+
+  /** For one preparation. It need not be freed. */
+  newStop(): Handle<"stop">;
+  requestStop(stop: Handle<"stop">): void;
+  prepare(
+    key: Handle<"key">,
+    stop: Handle<"stop">,
+    memoryBytes: number,
+    r1cs: Bytes | undefined,
+    program: Handle<"program"> | undefined,
+    onPercent: Log,
+  ): Promise<unknown>;
+  /** With the lowest priority, and pauses while the process has other calls. Does not keep the event loop alive. */
+  prepareInIdleTime(key: Handle<"key">, stop: Handle<"stop">, memoryBytes: number): Promise<unknown>;
+  /** Whether the key has a cache, or why it has ignored or dropped one. */
+  checkCache(key: Handle<"key">): boolean | Error;
+  saveCache(key: Handle<"key">, path: string): Promise<unknown>;
 
   calculateWitness(program: Handle<"program">, inputs: string, log: Log): Promise<Bytes>;
   prove(key: Handle<"key">, witness: Bytes): Promise<NativeProof>;

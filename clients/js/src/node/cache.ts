@@ -62,6 +62,11 @@ export class Cache<Value extends Loaded> {
     return this.leaseOf(entry, entry.value);
   }
 
+  /** Negative if the limit is exceeded. */
+  freeBytes(): number {
+    return [...this.entries].reduce((free, { value }) => free - (value?.sizeBytes() ?? 0), this.most.bytes);
+  }
+
   /** Keeps the most recent values that fit. So one that is larger than the cache displaces no other. */
   async trim(): Promise<void> {
     const room = { ...this.most };

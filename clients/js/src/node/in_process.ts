@@ -1,19 +1,23 @@
+import { access, constants, readFile } from "node:fs/promises";
+import { dirname } from "node:path";
+
 import { ZkpError } from "../errors.js";
-import type { NativeFile, NativeProof, NativeProver } from "../platform.js";
-import type { Addon, Handle } from "./addon.js";
+import type { NativeFile, NativePreparation, NativeProof, NativeProver } from "../platform.js";
+import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
 import { Cache, type Lease } from "./cache.js";
 import { anchored } from "./files.js";
+import { IdlePreparation } from "./idle_preparation.js";
 import type { Limits } from "./limits.js";
 import { wantedFile, wantedVerifier, type FileKind, type LoadedFile, type LoadedVerifier } from "./loaded.js";
-import { logging, type Log } from "./log.js";
+import { logging, warnOnce, type Log } from "./log.js";
 import { Queue } from "./queue.js";
 
 const MOST_FILES = 128;
 const MOST_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
 
-type Files<Kind extends FileKind> = Record<Kind, NativeFile>;
-type Handles<Kinds extends FileKind> = { [Kind in Kinds]: Handle<Kind> };
+type Files = Partial<Record<FileKind, NativeFile>>;
+type Handles<Given extends Files> = { [Kind in keyof Given]: Handle<Kind & FileKind> };
 
 const nameOf = (kind: FileKind, file: NativeFile): string =>
   typeof file === "string" ? file : `the ${kind === "key" ? ".zkey" : ".wasm"} in memory`;
@@ -34,25 +38,28 @@ export class InProcess implements NativeProver {
   private readonly proofs: Queue;
   private readonly witnesses: Queue;
   private readonly verifications: Queue;
+  private readonly preparations = new Queue("preparations", 1);
   private readonly files: Cache<LoadedFile>;
   private readonly verifiers = new Cache<LoadedVerifier>(MOST_VERIFIERS);
+  private readonly idle: IdlePreparation;
 
   constructor(
     private readonly addon: Addon,
     readonly program: string,
-    limits: Limits,
+    private readonly limits: Limits,
   ) {
     this.proofs = new Queue("proofs", limits.proofsAtOnce);
     this.witnesses = new Queue("witnesses", limits.proofsAtOnce);
     this.verifications = new Queue("verifications", limits.verificationsAtOnce);
     this.files = new Cache({ entries: MOST_FILES, bytes: limits.cacheBytes });
+    this.idle = new IdlePreparation(addon, () => this.files.freeBytes());
   }
 
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log): Promise<NativeProof> {
     return this.run(this.proofs, { program: wasm, key: zkey }, ({ key, program }) =>
       logging(log, (safeLog) =>
         about(nameOf("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog)),
-      ),
+      ).then((proof) => this.proved(key, proof)),
     );
   }
 
@@ -61,7 +68,7 @@ export class InProcess implements NativeProver {
       about(`the witness for ${nameOf("key", zkey)}`, async () => {
         const copy = await copyIn(this.addon, witness);
         try {
-          return await this.addon.prove(key, copy);
+          return this.proved(key, await this.addon.prove(key, copy));
         } finally {
           await this.addon.free(copy);
         }
@@ -93,23 +100,69 @@ export class InProcess implements NativeProver {
     );
   }
 
+  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
+    const { wasm, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
+    const [r1cs, saveTo] = [anchored(preparation.r1cs), anchored(preparation.saveTo)];
+    const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
+    const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
+    return this.run(this.preparations, files, async ({ key, program }) => {
+      if (saveTo !== undefined) await about(saveTo, () => access(dirname(saveTo), constants.W_OK)); // before the work
+      const stop = this.addon.newStop();
+      const requestStop = () => this.addon.requestStop(stop);
+      const constraints = r1cs === undefined ? undefined : await this.copyOfConstraints(r1cs);
+      try {
+        signal?.throwIfAborted();
+        signal?.addEventListener("abort", requestStop);
+        this.idle.stop(key);
+        await logging(report, (safeReport) =>
+          about(nameOf("key", zkey), () =>
+            this.addon.prepare(key, stop, memoryBytes, constraints, program, safeReport),
+          ),
+        );
+      } finally {
+        signal?.removeEventListener("abort", requestStop);
+        if (constraints) await this.addon.free(constraints);
+      }
+      signal?.throwIfAborted();
+      if (saveTo !== undefined) await about(saveTo, () => this.addon.saveCache(key, saveTo));
+    });
+  }
+
   async release(): Promise<void> {
     await Promise.all([this.files.clear(), this.verifiers.clear()]);
   }
 
+  private copyOfConstraints(r1cs: NativeFile): Promise<Bytes> {
+    if (typeof r1cs !== "string") return about("the .r1cs in memory", () => copyIn(this.addon, r1cs));
+    return about(r1cs, async () => copyIn(this.addon, await readFile(r1cs)));
+  }
+
+  private proved(key: Handle<"key">, proof: NativeProof): NativeProof {
+    const cache = this.addon.checkCache(key);
+    if (typeof cache !== "boolean") {
+      warnOnce(`${cache.message}. It is ignored; prepareKey() or \`zkp zkey prepare\` makes a new one`);
+    }
+    // A preparation that was asked for may make a better cache, which must not be replaced.
+    if (cache !== true && this.limits.preparesUnasked && this.preparations.isIdle) this.idle.count(key);
+    return proof;
+  }
+
   // The cache is trimmed when a call has its files, and when no call is left. Between two calls, it would lose a key
   // that is too large for it, which the next one may need.
-  private async run<Kind extends FileKind, Result>(
+  private async run<Given extends Files, Result>(
     queue: Queue,
-    files: Files<Kind>,
-    call: (handles: Handles<Kind>) => Promise<Result>,
+    files: Given,
+    call: (handles: Handles<Given>) => Promise<Result>,
   ): Promise<Result> {
-    const wanted = Object.entries<NativeFile>(files).map(([kind, file]) => [kind as Kind, anchored(file)] as const);
+    const wanted = Object.entries(files)
+      .filter(([, file]) => file !== undefined)
+      .map(([kind, file]) => [kind as FileKind, anchored<NativeFile>(file)] as const);
     try {
       return await queue.run(async () => {
         const leases = await Promise.allSettled(wanted.map(([kind, file]) => this.lease(kind, file)));
         try {
           await this.files.trim();
+          this.idle.makeRoom();
           const handles = leases.map((lease, index) => {
             if (lease.status === "rejected") throw lease.reason;
             return [wanted[index][0], lease.value.value.handle];
@@ -125,6 +178,17 @@ export class InProcess implements NativeProver {
   }
 
   private lease(kind: FileKind, file: NativeFile): Promise<Lease<LoadedFile>> {
-    return about(nameOf(kind, file), async () => this.files.lease(await wantedFile(this.addon, kind, file)));
+    return about(nameOf(kind, file), async () => {
+      const wanted = await wantedFile(this.addon, kind, file);
+      const load = async (): Promise<LoadedFile> => {
+        const loaded = await wanted.load();
+        const free = () => {
+          this.idle.stop(loaded.handle);
+          return loaded.free();
+        };
+        return { ...loaded, free };
+      };
+      return this.files.lease({ ...wanted, load });
+    });
   }
 }

@@ -8,6 +8,7 @@ export interface Limits {
   proofsAtOnce: number;
   verificationsAtOnce: number;
   cacheBytes: number;
+  preparesUnasked: boolean;
 }
 
 function setting(name: string, least: number): number | undefined {
@@ -15,6 +16,12 @@ function setting(name: string, least: number): number | undefined {
   if (!text) return undefined;
   if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
   throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${least}`);
+}
+
+function isOn(name: string): boolean {
+  const text = process.env[name] || "true";
+  if (text === "true" || text === "false") return text === "true";
+  throw new ZkpError("invalid_argument", `${name} is '${text}', want true or false`);
 }
 
 export function readLimits(): Limits {
@@ -26,5 +33,6 @@ export function readLimits(): Limits {
     proofsAtOnce: setting("ZKP_PROOFS_AT_ONCE", 1) ?? 2,
     verificationsAtOnce: Math.max(2, cores),
     cacheBytes: cacheMb === undefined ? memory / 4 : cacheMb * 2 ** 20,
+    preparesUnasked: isOn("ZKP_AUTO_PREPARE"),
   };
 }

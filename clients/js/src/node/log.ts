@@ -1,3 +1,12 @@
+import { warnOnConsole } from "../inputs.js";
+
+const warnings = new Set<string>();
+
+export function warnOnce(message: string): void {
+  if (!warnings.has(message)) warnOnConsole(message);
+  warnings.add(message);
+}
+
 /** Gets one line of circom's log(). */
 export type Log = (line: string) => void;
 

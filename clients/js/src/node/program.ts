@@ -8,11 +8,12 @@ import { ZkpError } from "../errors.js";
 import type { NativeFile, NativeProof, NativeProver } from "../platform.js";
 import { anchored } from "./files.js";
 import type { Limits } from "./limits.js";
-import { logging, type Log } from "./log.js";
+import { logging, warnOnce, type Log } from "./log.js";
 import { optionalRequire } from "./packages.js";
 import { Queue } from "./queue.js";
 
 const MOST_ERROR_LINES = 100;
+const UNUSED_CACHE = /^zkp: (.*\.prepared is not used: .*)/;
 
 async function isProgram(path: string): Promise<boolean> {
   return access(path, constants.X_OK).then(
@@ -56,7 +57,9 @@ async function run(program: string, { args, secret, files, log }: Command): Prom
   if (child.pid === undefined) await ended; // throws the reason
   const last: string[] = [];
   createInterface({ input: child.stderr! }).on("line", (line) => {
-    if (!line.startsWith("warning: ")) last.push(line);
+    const unusedCache = UNUSED_CACHE.exec(line);
+    if (unusedCache) warnOnce(unusedCache[1]);
+    else if (!line.startsWith("warning: ")) last.push(line);
     if (last.length > MOST_ERROR_LINES) log(last.shift()!);
   });
   child.stdin!.on("error", () => {}); // it ended early, and says why
