@@ -2,12 +2,12 @@
 //
 //   ZKP=build/release/bin/zkp node test/perf/node.mjs [--rounds 7] [--proofs 5000] [--memory FOLDER] [FOLDER...]
 //
-// A folder has circuit.wasm, circuit.zkey and input.json. The default circuits are Semaphore of depth 20 and SHA-256,
-// with development keys. Prints medians of the rounds, in which everything runs in turn, and their ratios. Then shows
-// the memory during --proofs proofs of a tiny circuit, or of --memory. Needs clients/js/dist/zkp.node. Run nothing else
-// meanwhile.
+// A folder has circuit.wasm, circuit.zkey, input.json, and perhaps circuit.r1cs. The default circuits are Semaphore of
+// depth 20 and SHA-256, with development keys. Shows the memory during --proofs proofs of a tiny circuit, or of --memory.
+// Then prints medians of the rounds, in which everything runs in turn, and their ratios. Needs
+// clients/js/dist/zkp.node. Run nothing else meanwhile.
 import assert from "node:assert/strict";
-import { readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
@@ -15,9 +15,9 @@ import { parseArgs } from "node:util";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-import { groth16, where, zKey } from "../../clients/js/dist/node.js";
+import { groth16, prepareKey, where, zKey } from "../../clients/js/dist/node.js";
 import { product } from "../../clients/js/test/product.mjs";
-import { circuitPath, compileCircuit, file, here, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
+import { check, circuitPath, compileCircuit, file, here, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
 
 const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
 const { values: options, positionals: folders } = parseArgs({
@@ -28,6 +28,7 @@ const rounds = Number(options.rounds ?? 7);
 const proofs = Number(options.proofs ?? 5000);
 const RUNS = 3; // of each kind in a round
 const BURSTS = 3;
+process.env.ZKP_AUTO_PREPARE = "false"; // only one row is of a prepared key
 
 const DEFAULT_INPUTS = {
   semaphore: {
@@ -46,7 +47,8 @@ function compiled(name) {
   const folderOf = (library) => realpathSync(join(here, "node_modules", library));
   compileCircuit(circuitPath(name), "--O2", ...libraries.flatMap((library) => ["-l", folderOf(library)]));
   zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
-  return { name, inputs: DEFAULT_INPUTS[name], wasm: file(`${name}_js/${name}.wasm`), zkey: file(`${name}.zkey`) };
+  const [wasm, zkey, r1cs] = [`${name}_js/${name}.wasm`, `${name}.zkey`, `${name}.r1cs`].map(file);
+  return { name, inputs: DEFAULT_INPUTS[name], wasm, zkey, r1cs };
 }
 
 const inFolder = (folder) => ({
@@ -54,6 +56,7 @@ const inFolder = (folder) => ({
   inputs: JSON.parse(readFileSync(join(folder, "input.json"), "utf8")),
   wasm: join(folder, "circuit.wasm"),
   zkey: join(folder, "circuit.zkey"),
+  r1cs: existsSync(join(folder, "circuit.r1cs")) ? join(folder, "circuit.r1cs") : undefined,
 });
 
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -77,7 +80,10 @@ async function burstOf50(call) {
   return { first, each: (performance.now() - begin) / calls.length };
 }
 
-async function measure({ name, inputs, wasm, zkey }) {
+async function measure({ name, inputs, wasm, zkey: original, r1cs }) {
+  // Two keys, and no cache beside them.
+  const [zkey, prepared] = [file("plain.zkey"), file("prepared.zkey")];
+  for (const copy of [zkey, prepared]) copyFileSync(original, copy);
   const [input, wtns] = [file("input.json"), file("witness.wtns")];
   writeFileSync(input, JSON.stringify(inputs));
   zkpOk("wtns", "calculate", wasm, input, wtns);
@@ -91,10 +97,12 @@ async function measure({ name, inputs, wasm, zkey }) {
   const verifyWith = (library) => async () => assert.ok(await library.verify(key, made.publicSignals, made.proof));
   const times = { first: [await medianMs(1, prove)], next: [await medianMs(5, prove)] };
   const note = (what, ms) => (times[what] ??= []).push(ms);
+  note("prepare", await medianMs(1, () => prepareKey(prepared, { r1cs })));
   for (let round = 0; round < rounds; round += 1) {
     note("bench", witnessMs + 1000 * zkpJson("bench", "groth16", zkey, wtns, "--runs", String(RUNS)).seconds);
     note("paths", await medianMs(RUNS, prove));
     note("bytes", await medianMs(RUNS, () => groth16.fullProve(inputs, ...inMemory)));
+    note("prepared", await medianMs(RUNS, async () => (made = await groth16.fullProve(inputs, wasm, prepared))));
     note("snarkjs", await medianMs(RUNS, verifyWith(snarkjs.groth16)));
     note("verify", await medianMs(RUNS, verifyWith(groth16)));
     if (round < rounds - BURSTS) continue;
@@ -110,6 +118,8 @@ async function measure({ name, inputs, wasm, zkey }) {
     ["the next five", "next", "bench"],
     ["repeated, with paths", "paths", "bench", 1.1],
     ["repeated, with bytes", "bytes", "bench", 1.1],
+    ["repeated, with a prepared key", "prepared", "bench"],
+    [`\`prepareKey\`, ${r1cs ? "with" : "without"} the .r1cs`, "prepare", "bench"],
     ["first of 50 at once", "burst", "bench", 3],
     ["all 50, per proof", "each", "bench"],
     ["`verify` of snarkjs", "snarkjs", "snarkjs"],
@@ -144,7 +154,8 @@ await runChecks("node", async () => {
   // First, so that a leak cannot hide in memory that larger circuits have left free.
   const zkey = product.wasm.replace(/wasm$/, "zkey");
   const tiny = { name: "product", inputs: { x: 2, y: 5 }, wasm: product.wasm, zkey };
-  await watchMemory(options.memory ? inFolder(options.memory) : tiny);
+  const watched = options.memory ? inFolder(options.memory) : tiny;
+  await check(`sampled proofs of ${watched.name} are valid`, () => watchMemory(watched));
   const circuits = folders.length > 0 ? folders.map(inFolder) : Object.keys(DEFAULT_INPUTS).map(compiled);
-  for (const circuit of circuits) await measure(circuit);
+  for (const circuit of circuits) await check(`snarkjs accepts proofs of ${circuit.name}`, () => measure(circuit));
 });
