@@ -7,6 +7,7 @@ import { runChecks } from "./tools.mjs";
 import { checkCeremony, makeCeremony } from "./ceremony.mjs";
 import { checkCommands } from "./commands.mjs";
 import { checkFiles } from "./files.mjs";
+import { checkPreparedKeys } from "./prepared.mjs";
 import { checkWitnesses } from "./witness.mjs";
 import { checkVersions } from "./versions.mjs";
 import { checkSolidity } from "./solidity.mjs";
@@ -19,6 +20,7 @@ await runChecks("interop", async () => {
   await checkFiles(ceremony);
   await checkCommands();
   await checkWitnesses();
+  await checkPreparedKeys();
   await checkVersions();
   await checkSolidity(ceremony);
   await checkNetwork(ceremony);

@@ -70,7 +70,10 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   ZKP_CHECK(out.save({cache->bytes}));
   fmt::print(out.messages(), "{}: {:.1f} MiB\n", path, double(cache->bytes.size()) / (1 << 20));
   if (program && !program->code().unrolled().steps) {
-    fmt::print(stderr, "zkp: {} cannot be unrolled, and remains interpreted\n", arguments.wasm);
+    fmt::print(stderr, "zkp: {} is not in the cache, and remains interpreted: {}\n", arguments.wasm,
+               program->code().image().inputs_are_wires
+                   ? "it cannot be unrolled"
+                   : "not all of its inputs are in the witness, which a cache must not choose");
   }
   return {};
 }

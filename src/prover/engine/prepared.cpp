@@ -60,7 +60,9 @@ std::shared_ptr<const witness::Steps> steps_of(const witness::Program& code,
 }
 
 base::Bytes part_of_program(const Preparation& preparation, const std::stop_token& stop) {
-  if (preparation.program == nullptr) return {};
+  if (preparation.program == nullptr || !preparation.program->code().image().inputs_are_wires) {
+    return {};
+  }
   const auto steps = steps_of(preparation.program->code(), preparation.memory_bytes, stop);
   if (!steps || 4 * steps->memory_bytes() > preparation.memory_bytes) return {};
   base::ArrayWriter arrays;
@@ -142,16 +144,19 @@ base::Status Cache::use_for(const LoadedKey& key, unsigned threads) const {
   return key.use_cache(part, file_);
 }
 
-// The steps are trusted at once. full_prove() notices a wrong witness, and then interprets.
 bool Cache::use_for(const Program& program) const {
-  if (program.digest() != head_of(file_.bytes).program) return false;
+  const witness::Program& code = program.code();
+  if (program.digest() != head_of(file_.bytes).program || !code.image().inputs_are_wires) {
+    return false;
+  }
   base::ArrayReader parts(file_.bytes.subspan(sizeof(CacheHead)));
   base::ArrayReader arrays(parts.view<std::uint8_t>());
   auto steps = witness::read_steps(arrays);
-  if (!steps || !arrays.is_complete() || steps->witness_size != program.code().witness_size()) {
-    return false;
-  }
-  program.code().use(std::move(steps), witness::Program::Trust::confirmed);
+  if (!steps || !arrays.is_complete() || steps->witness_size != code.witness_size()) return false;
+  // Each place is that of an input, a constant or a result. More would only waste memory.
+  const std::uint64_t most_places = steps->memory_bytes() + code.input_count();
+  if (std::max(steps->small_places, steps->wide_places) > most_places) return false;
+  code.use(std::move(steps), witness::Program::Trust::foreign);
   return true;
 }
 

@@ -19,7 +19,7 @@ inline constexpr unsigned kProofsBeforePreparing = 20;
 
 struct Preparation {
   std::optional<base::ByteView> constraints = {};  // .r1cs; with it, most keys gain more
-  const Program* program = nullptr;                // is unrolled, unless it is already or cannot be
+  const Program* program = nullptr;                // is unrolled; see Cache::use_for()
   // What prepare() may allocate. The cache has at most half of it.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
 };
@@ -44,7 +44,9 @@ class Cache {
   // Proofs of `key` that begin from now on use this cache; see LoadedKey::cache_state().
   // data_loss: it is of another key, or damaged. Then the key is unchanged.
   base::Status use_for(const LoadedKey& key, unsigned threads = 0) const;
-  // The same for witnesses. False if the cache does not have this program.
+  // The same for the witnesses of full_prove(). False if the cache does not have this program. It has
+  // none that cannot be unrolled, and none whose steps could change an input unnoticed: see
+  // witness::Program::Trust::foreign.
   bool use_for(const Program& program) const;
 
   // The argument of LoadedKey::use_cache(), with the errors of use_for(). It refers to this cache.

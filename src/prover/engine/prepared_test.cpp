@@ -63,7 +63,7 @@ TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
   expect_right_proof(fresh);
   EXPECT_EQ(key_->cache_state(), CacheState::in_use);
   EXPECT_EQ(key_->memory_bytes(), memory + file.size());
-  EXPECT_EQ(fresh.code().unrolled().trust, Trust::confirmed);
+  EXPECT_EQ(fresh.code().unrolled().trust, Trust::foreign);
   EXPECT_FALSE(fresh.code().unrolled().steps->omits_logs);
 }
 
@@ -123,6 +123,24 @@ TEST_F(PreparedKeys, WrongStepsAreRefutedAndTheProofIsRight) {
   });
   wrong.code().use(steps);
   ASSERT_TRUE(read(cache_of({.program = &wrong}))->use_for(fresh));
+  expect_right_proof(fresh);
+  EXPECT_EQ(fresh.code().unrolled().trust, Trust::refuted);
+}
+
+// Their witness is valid, but its public signal is x * x.
+TEST_F(PreparedKeys, StepsForOtherInputsAreRefutedAndNeverGiveAWitness) {
+  const Program forged = program(), fresh = program();
+  cache_of({.program = &forged});
+  auto steps = std::make_shared<witness::Steps>(*forged.code().unrolled().steps);
+  constexpr auto kCopy = static_cast<unsigned>(witness::StepKind::wide_or);
+  steps->steps.insert(steps->steps.begin(), {.kind = kCopy, .to = 1, .a = 0, .b = 0});
+  const auto inputs = witness::read_inputs_json(R"({"x": 6, "y": 7})").value();
+  forged.code().use(steps, Trust::confirmed);
+  ASSERT_NE(prove_with(forged).value().public_signals_json, right_signals_);
+
+  ASSERT_TRUE(read(cache_of({.program = &forged}))->use_for(fresh));
+  EXPECT_TRUE(std::ranges::equal(calculate_witness(fresh, inputs, options_)->reveal(),
+                                 calculate_witness(program(), inputs, options_)->reveal()));
   expect_right_proof(fresh);
   EXPECT_EQ(fresh.code().unrolled().trust, Trust::refuted);
 }

@@ -28,13 +28,17 @@ const Digest& Program::digest() const { return state_->digest; }
 base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
                                                   const witness::CalculateOptions& options) const {
   ZKP_TRY(circuit::Witness values, witness::calculate(code(), inputs, options));
-  if (++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
+  const bool is_served =
+      options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
+  if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
   return values;
 }
 
 void Program::unroll_later(const witness::Inputs& inputs) const {
   const auto [steps, trust] = code().unrolled();
-  if (state_->options.background == nullptr || steps || trust == witness::Program::Trust::refuted) {
+  const bool has_own_steps = steps && trust != witness::Program::Trust::foreign;
+  if (state_->options.background == nullptr || has_own_steps ||
+      trust == witness::Program::Trust::refuted) {
     return;
   }
   state_->options.background->add(

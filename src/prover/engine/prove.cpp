@@ -28,6 +28,15 @@ Job job_of(const Options& options) {
           .progress = report};
 }
 
+Result<circuit::Witness> calculate(const Program& program, const witness::Inputs& inputs,
+                                   const Options& options, bool is_verified) {
+  ZKP_CHECK(enter(Stage::witness, options));
+  return program.calculate(inputs, {.limits = {.time = options.witness_time},
+                                    .stop = options.stop,
+                                    .log = options.log,
+                                    .is_verified = is_verified});
+}
+
 }  // namespace
 
 base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
@@ -45,9 +54,7 @@ Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned 
 
 Result<circuit::Witness> calculate_witness(const Program& program, const witness::Inputs& inputs,
                                            const Options& options) {
-  ZKP_CHECK(enter(Stage::witness, options));
-  return program.calculate(
-      inputs, {.limits = {.time = options.witness_time}, .stop = options.stop, .log = options.log});
+  return calculate(program, inputs, options, false);
 }
 
 Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
@@ -69,7 +76,7 @@ Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program
 Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
                                     const witness::Inputs& inputs, const Options& options) {
   const bool was_unrolled = program.code().unrolled().steps != nullptr;
-  ZKP_TRY(const circuit::Witness witness, calculate_witness(program, inputs, options));
+  ZKP_TRY(const circuit::Witness witness, calculate(program, inputs, options, true));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
   auto proof = prove(*key, witness, options);

@@ -54,6 +54,8 @@ void isolate(const Work& work) {
 
 // How many threads can work on a loop.
 inline std::size_t thread_count() {
+  constexpr std::size_t kMany = 64;
+  if (ScalingMeter::of_this_thread() != nullptr) return kMany;  // it predicts larger machines
   return static_cast<std::size_t>(tbb::this_task_arena::max_concurrency());
 }
 

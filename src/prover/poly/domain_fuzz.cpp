@@ -42,12 +42,13 @@ std::vector<Fr> transformed(std::vector<Fr> values, const Transform& transform) 
 
 // What the transforms give.
 struct Results {
-  std::vector<Fr> transform, coset;
+  std::vector<Fr> transform, coset, derivative;
   std::vector<field::Limbs> quotient;
 
   Results(const Ntt& ntt, const std::vector<Fr>& values, const std::vector<Fr>& subtrahend)
       : transform(transformed(values, [&](std::vector<Fr>& x) { ntt.dif(x, {}); })),
         coset(transformed(values, [&](std::vector<Fr>& x) { ntt.to_odd_coset(x, {}); })),
+        derivative(transformed(values, [&](std::vector<Fr>& x) { ntt.to_derivative(x, {}); })),
         quotient(values.size()) {
     std::vector<Fr> overwritten = values;
     ntt.multiply_subtract(overwritten, values, subtrahend, quotient);

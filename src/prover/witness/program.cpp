@@ -94,6 +94,12 @@ base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image
   return witness;
 }
 
+bool is_well_formed(const circuit::Witness& witness) {
+  const auto is_reduced = [](const Limbs& value) { return field::less_than(value, Fr::kModulus); };
+  return !witness.empty() && witness.reveal()[0] == Limbs{1} &&
+         std::ranges::all_of(witness.reveal(), is_reduced);
+}
+
 // The steps take the values in the order of the inputs that the program was unrolled with.
 std::optional<circuit::Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
                                           std::span<const Limbs> arranged) {
@@ -184,11 +190,18 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
   if (!declared.are_known()) return interpret(program.image(), inputs, options);
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
-  if (!steps || (options.log && steps->omits_logs)) {
+  const bool is_foreign = trust == Program::Trust::foreign;
+  if (!steps || (options.log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
     return interpret(program.image(), inputs, options);
   }
   auto fast = run_steps(*steps, declared, arranged.reveal());
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
+  if (fast && is_foreign) {
+    if (is_well_formed(*fast) && declared.are_in(fast->reveal(), arranged.reveal())) {
+      return *std::move(fast);
+    }
+    program.judge(steps, Program::Trust::refuted);
+  }
   auto witness = interpret(program.image(), inputs, options);
   if (witness.ok() && fast && trust == Program::Trust::untested) {
     const bool same = std::ranges::equal(fast->reveal(), witness->reveal());

@@ -54,13 +54,16 @@ class Program {
     untested,
     confirmed,
     refuted,  // they gave another witness: the program is interpreted from now on
+    // Anybody may have made them. They are only used for a witness whose proof will be verified, and
+    // which has the right inputs. The constraints then leave them no choice.
+    foreign,
   };
   struct Unrolled {
     std::shared_ptr<const Steps> steps;  // null: the program is not unrolled
     Trust trust = Trust::untested;
   };
   [[nodiscard]] Unrolled unrolled() const;
-  // Uses steps from disk. REQUIRES: steps.is_valid().
+  // Uses steps from disk. REQUIRES: steps.is_valid(); image().inputs_are_wires if they are foreign.
   void use(std::shared_ptr<const Steps> steps, Trust trust = Trust::untested) const;
   // Call it if a witness turns out to be wrong: the program is interpreted from now on.
   void refute() const;
@@ -81,6 +84,8 @@ struct CalculateOptions {
   // Called with each line that the circuit logs with log(). Lines may contain private inputs. A
   // program that logs is interpreted then.
   std::function<void(std::string_view line)> log = {};
+  // The caller proves the witness, verifies the proof, and calls refute() if it is invalid.
+  bool is_verified = false;
 };
 
 // Calculates the witness for these inputs, with the same result as snarkjs. Does not check the

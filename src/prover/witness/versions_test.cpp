@@ -49,6 +49,15 @@ INSTANTIATE_TEST_SUITE_P(Circom, OldVersion,
                          testing::Values("choose-0.5.9.wasm", "choose-0.5.46.wasm",
                                          "weigh-2.0.3.wasm"));
 
+TEST_P(OldVersion, ItsInputsAreFoundInTheWitnessOfForeignSteps) {
+  ASSERT_TRUE(program_.image().inputs_are_wires);
+  const Inputs inputs = parse(kGood);
+  ASSERT_TRUE(program_.unroll(signals_of(inputs)).ok());
+  program_.use(program_.unrolled().steps, Program::Trust::foreign);
+  ASSERT_TRUE(calculate(program_, inputs, {.is_verified = true}).ok());
+  EXPECT_EQ(program_.unrolled().trust, Program::Trust::foreign);
+}
+
 TEST_P(OldVersion, WrongInputsAreNamed) {
   EXPECT_EQ(wire(program_, 1, R"({"a": [1, 2, 3, 4, 5], "b": [6, 7]})"),
             "input a has 5 values, want 6");

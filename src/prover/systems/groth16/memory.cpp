@@ -4,12 +4,12 @@
 #include <numeric>
 
 #include "prover/curve/msm.h"
-#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/unblinded.h"
 
 namespace zkp::prover::groth16 {
 
-// Each thread works on one of the five parts of a proof at a time; see Parts in prove.cpp. The peak
-// is when the largest ones coincide.
+// Each thread works on one of the three parts of a proof at a time; see Parts in unblinded.cpp. The
+// peak is when the largest ones coincide.
 // The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again:
 // the proof then takes longer, but does not fail.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
@@ -26,11 +26,10 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
   const std::uint64_t msm_h =
       domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(domain);
   const std::uint64_t msm_g1 = curve::msm_memory_bytes<curve::G1Params>(wires);
-  std::array<std::uint64_t, 5> parts = {std::max(transforms, msm_h),
-                                        curve::msm_memory_bytes<curve::G2Params>(wires), msm_g1,
-                                        msm_g1, msm_g1};
+  std::array<std::uint64_t, 3> parts = {std::max({transforms, msm_h, msm_g1}),
+                                        curve::msm_memory_bytes<curve::G2Params>(wires), msm_g1};
   std::ranges::sort(parts, std::greater{});
-  const std::size_t at_once = std::min(threads, parts.size());
+  const std::size_t at_once = parts_overlap(domain, threads) ? std::min(threads, parts.size()) : 1;
   const std::uint64_t busy_threads = std::min<std::uint64_t>(threads, wires / kWiresPerThread + 1);
   return kProgram + key + witness + busy_threads * (kThread + curve::msm_buffer_bytes(wires)) +
          std::accumulate(parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(at_once),

@@ -56,7 +56,7 @@ bool is_orthogonal(std::span<const Fr> check, std::span<const Limbs> values,
   return sum.reveal().is_zero();
 }
 
-// Computes the parts of one proof in parallel. The first error stops the others.
+// Computes the parts of one proof. The first error stops the others.
 class Parts {
  public:
   Parts(const ProvingKeyView& key, const circuit::Witness& values, Values kind,
@@ -82,8 +82,14 @@ class Parts {
       return of_wires(key_.b2, prepared_.b, b,
                       {"MSM of B2", work_of_wires() * kG2Work, timings_.msm_b2});
     };
-    parallel::invoke([&] { part([&] { return of_c(c); }); }, [&] { part(run_b); },
-                     [&] { part(run_a); });
+    const auto run_c = [&] { return of_c(c); };
+    if (parts_overlap(key_.domain_size(), parallel::thread_count())) {
+      parallel::invoke([&] { part(run_c); }, [&] { part(run_b); }, [&] { part(run_a); });
+    } else {
+      ZKP_CHECK(run_c());
+      ZKP_CHECK(run_b());
+      ZKP_CHECK(run_a());
+    }
     if (error_) return *std::move(error_);
     a = a + key_.verifying.alpha1;
     b = b + key_.verifying.beta2;

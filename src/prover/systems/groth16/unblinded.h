@@ -10,7 +10,13 @@ enum class Values : std::uint8_t {
   share,    // any vector: the result is that of the key's own points
 };
 
-// The MSMs of a proof, in parallel, with options.prepared where that is possible and faster. Runs on
+// Whether A, B and C are computed at the same time. Each is parallel in itself, and for a large key
+// that keeps a few threads busy. One after the other, they need less memory.
+constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {
+  return domain_size < (1U << 16) || threads > 4;
+}
+
+// The MSMs of a proof, with options.prepared where that is possible and faster. Runs on
 // the threads of the calling tbb arena. Errors: cancelled; data_loss, see quotient.h.
 // REQUIRES: a value below r for each wire.
 base::Result<base::Secret<Unblinded>> unblinded_proof(const ProvingKeyView& key,

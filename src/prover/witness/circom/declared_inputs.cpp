@@ -132,6 +132,23 @@ base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
   return missing_inputs(sum, value_count_);
 }
 
+bool DeclaredInputs::are_in(std::span<const field::Limbs> wires,
+                            std::span<const field::Limbs> arranged) const {
+  return end_of_numbers() <= wires.size() &&
+         std::ranges::all_of(inputs_, [&](const DeclaredInput& input) {
+           return std::ranges::equal(wires.subspan(input.number, input.size),
+                                     arranged.subspan(input.position, input.size));
+         });
+}
+
+std::uint64_t DeclaredInputs::end_of_numbers() const {
+  std::uint64_t end = 0;
+  for (const DeclaredInput& input : inputs_) {
+    end = std::max(end, std::uint64_t{input.number} + input.size);
+  }
+  return end;
+}
+
 statement::InputSignals DeclaredInputs::signals() const {
   std::vector<DeclaredInput> inputs = inputs_;
   sort_by_position(inputs);

@@ -40,6 +40,12 @@ class DeclaredInputs {
   // invalid_argument unless each value is given once. REQUIRES: are_known().
   [[nodiscard]] base::Result<base::SecretVector<field::Limbs>> arrange(const Inputs& inputs) const;
 
+  // Whether `wires` has the result of arrange() at the numbers of the inputs.
+  [[nodiscard]] bool are_in(std::span<const field::Limbs> wires,
+                            std::span<const field::Limbs> arranged) const;
+  // One more than the highest number of a value.
+  [[nodiscard]] std::uint64_t end_of_numbers() const;
+
   // The signals and buses, without fields. Empty if they are unknown or more than 1024, or if a bus
   // has a single field: nothing says which of the two hashes is that of the bus.
   [[nodiscard]] statement::InputSignals signals() const;

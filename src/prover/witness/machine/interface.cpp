@@ -60,8 +60,9 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
 }
 
 // --- circom 2 -----------------------------------------------------------------------------------
-// The memory has, one after the other: the prime, the buffer, the hash table of the inputs, and a
-// counter of missing values. Source: code_producers/src/wasm_elements in github.com/iden3/circom.
+// The memory has, one after the other: the prime, the buffer, the hash table of the inputs, a
+// counter of missing values, a word for each value, and the signal of each wire.
+// Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 
 constexpr std::uint32_t kOldTableBytes = 3072;  // before circom 2.0.4; a gap follows
 
@@ -78,6 +79,21 @@ std::optional<Counter> find_counter(const Code& code, const Function& init) {
   }
   return Counter{static_cast<std::uint32_t>(store->offsets[0]),
                  static_cast<std::uint32_t>(store->offsets[1])};
+}
+
+// Signals begin with 1, the outputs, and the inputs.
+bool begins_with_all_inputs(const Module& module, const Counter& counter, const Interface& found) {
+  const std::uint64_t count = found.inputs.end_of_numbers();
+  if (!found.inputs.are_known() || count > found.witness_size || 4 * count > kMostTableBytes) {
+    return false;
+  }
+  const base::Bytes signals =
+      initial_bytes(module.data, counter.address + 4 * (1 + found.input_count),
+                    static_cast<std::uint32_t>(4 * count));
+  for (std::size_t wire = 0; wire < count; ++wire) {
+    if (base::load_le<std::uint32_t>(&signals[4 * wire]) != wire) return false;
+  }
+  return true;
 }
 
 base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
@@ -112,6 +128,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
     const std::uint32_t size = found.input_size ? counter->address - table : kOldTableBytes;
     found.inputs =
         DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
+    found.inputs_are_wires = begins_with_all_inputs(module, *counter, found);
   }
   return found;
 }
@@ -203,6 +220,7 @@ base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
   if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
   std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
   order_by_wires(module, header, inputs);
+  found.inputs_are_wires = std::ranges::count(inputs, 0U, &DeclaredInput::number) == 0;
   found.inputs = DeclaredInputs(std::move(inputs), found.input_count);
   if (!found.inputs.are_known()) return invalid_module("its table of input signals is damaged");
   return found;

@@ -28,7 +28,8 @@ struct Interface {
   std::uint32_t witness_size = 0;    // number of wires, including the constant 1
   std::uint32_t input_count = 0;     // number of values of all input signals
   DeclaredInputs inputs;             // always known for circom 0.5
-  std::optional<Lookups> lookups;    // of circom 0.5, unless its functions were rearranged
+  bool inputs_are_wires = false;   // circom has removed none, and DeclaredInput::number is the wire
+  std::optional<Lookups> lookups;  // of circom 0.5, unless its functions were rearranged
 };
 
 // Does not run the program. invalid_argument if it is not from circom, or for another field.

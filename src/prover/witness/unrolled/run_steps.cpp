@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <limits>
 
 #include "prover/witness/machine/integers.h"
 #include "prover/witness/unrolled/steps.h"
@@ -13,9 +14,14 @@ constexpr unsigned kShiftMask = 63;
 std::int64_t as_signed(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 std::uint64_t as_unsigned(std::int64_t value) { return static_cast<std::uint64_t>(value); }
 
+// Only forged steps overflow.
+bool can_divide(std::int64_t a, std::int64_t b) {
+  return b != 0 && a != std::numeric_limits<std::int64_t>::min();
+}
+
 Limbs standard(std::int64_t value) {
   if (value >= 0) return {as_unsigned(value), 0, 0, 0};
-  return negative_of({as_unsigned(-value), 0, 0, 0});
+  return negative_of({0 - as_unsigned(value), 0, 0, 0});
 }
 
 std::uint64_t bits(const Limbs& value, unsigned count, unsigned shift) {
@@ -44,19 +50,19 @@ std::optional<circuit::Witness> run(const Steps& program, std::span<const Limbs>
     const std::uint32_t b = step.b;
     switch (static_cast<StepKind>(step.kind)) {
       case StepKind::add:
-        small[step.to] = small[a] + small[b];
+        small[step.to] = as_signed(as_unsigned(small[a]) + as_unsigned(small[b]));
         break;
       case StepKind::subtract:
-        small[step.to] = small[a] - small[b];
+        small[step.to] = as_signed(as_unsigned(small[a]) - as_unsigned(small[b]));
         break;
       case StepKind::multiply:
-        small[step.to] = small[a] * small[b];
+        small[step.to] = as_signed(as_unsigned(small[a]) * as_unsigned(small[b]));
         break;
       case StepKind::divide:
-        small[step.to] = small[b] == 0 ? 0 : small[a] / small[b];
+        small[step.to] = can_divide(small[a], small[b]) ? small[a] / small[b] : 0;
         break;
       case StepKind::remainder:
-        small[step.to] = small[b] == 0 ? 0 : small[a] % small[b];
+        small[step.to] = can_divide(small[a], small[b]) ? small[a] % small[b] : 0;
         break;
       case StepKind::bit_and:
         small[step.to] = small[a] & small[b];

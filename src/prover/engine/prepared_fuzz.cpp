@@ -1,0 +1,44 @@
+#include <filesystem>
+
+#include "base/os/file.h"
+#include "prover/engine/prepared.h"
+
+using namespace zkp;                  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover::engine;  // NOLINT
+
+namespace {
+
+base::MappedFile test_file(const char* name) {
+  return base::MappedFile::open(std::filesystem::path(ZKP_SOURCE_DIR) / "src/prover/testdata" /
+                                name)
+      .value();
+}
+
+}  // namespace
+
+// Forges a cache: each three bytes of the input are a position and a byte, and then the checksum is
+// corrected. Whatever is accepted gives the proof of the right statement.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  constexpr std::size_t kChecksumAt = 16, kCheckedAt = 32;
+  static const auto kZkey = test_file("product.zkey"), kWasm = test_file("product.wasm");
+  static const auto kInputs = prover::witness::read_inputs_json(R"({"x": 6, "y": 7})").value();
+  static const auto kKey = load_key(kZkey.bytes()).value();
+  base::SeededRandom random(1);
+  const Options options{**prover::backend::choose_kernels(), random, 1};
+  const Program program = Program::read(kWasm.bytes(), {}).value();
+  static const auto kRight = full_prove(*kKey, program, kInputs, options).value();
+  static const auto kCache =  // small, so that many positions are in its program
+      prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
+
+  const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());
+  for (std::size_t i = 0; i + 3 <= size; i += 3) {
+    (*file)[base::load_le<std::uint16_t>(data + i) % file->size()] = data[i + 2];
+  }
+  base::store_le(&(*file)[kChecksumAt], digest_of(base::ByteView(*file).subspan(kCheckedAt)));
+  const auto cache = Cache::read({*file, file}, 1);
+  if (!cache.ok() || !cache->use_for(*kKey, 1).ok()) return 0;
+  ZKP_ASSERT(cache->use_for(program) || size >= 3);
+  ZKP_ASSERT(full_prove(*kKey, program, kInputs, options).value().public_signals_json ==
+             kRight.public_signals_json);
+  return 0;
+}
