@@ -15,6 +15,7 @@ navigation:
     private-proving: docs/guides/private-proving.md
     from-snarkjs: docs/guides/from-snarkjs.md
     from-rapidsnark: docs/guides/from-rapidsnark.md
+    prepared-keys: docs/PREPARED_KEYS.md
     files: docs/guides/files.md
     commands: docs/guides/commands.md
     api: api/openapi.yaml

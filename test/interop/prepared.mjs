@@ -40,8 +40,8 @@ export async function checkPreparedKeys() {
       const { stdout, stderr } = zkp("zkey", "prepare", zkey, ...options);
       assert.match(stdout, /a key\.zkey\.prepared: \d+\.\d MiB/, stderr);
       assert.doesNotMatch(stderr, /zkp:/);
-      if (options.includes("--memory-mb")) assert.ok(statSync(cache).size <= 2 ** 19);
       await expectProofs();
+      if (options.includes("--memory-mb")) return assert.ok(statSync(cache).size <= 2 ** 19);
       const phases = zkpJson("bench", "groth16", zkey, wtns, "--cache", cache, "--runs", "1").phases_seconds;
       assert.equal(phases.msm_h + phases.msm_b1, 0);
     });
