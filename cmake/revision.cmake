@@ -1,5 +1,6 @@
 # Writes the commit to OUTPUT, as C++. An unchanged file stays as it is, so that nothing is compiled again.
 # In images, which have no repository, ZKP_REVISION is the commit.
+cmake_minimum_required(VERSION 3.25)
 set(revision "$ENV{ZKP_REVISION}")
 if(NOT revision)
   execute_process(COMMAND git rev-parse HEAD

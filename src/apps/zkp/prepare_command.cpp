@@ -4,6 +4,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_cache.h"
+#include "base/os/resources.h"
 
 namespace zkp::apps {
 namespace {
@@ -11,7 +12,13 @@ namespace {
 struct PrepareArguments {
   std::string zkey = "circuit_final.zkey", r1cs, wasm, out;
   unsigned threads = 0;
-  std::uint64_t memory_mb = prover::engine::Preparation{}.memory_bytes >> 20;
+  std::uint64_t memory_mb = 0;
+
+  [[nodiscard]] std::uint64_t memory_bytes() const {
+    if (memory_mb != 0) return memory_mb << 20;
+    return std::min(prover::engine::Preparation{}.memory_bytes,
+                    base::usable_resources().memory_bytes / 2);
+  }
 };
 
 base::Result<std::optional<prover::engine::Program>> read_program(const std::string& path,
@@ -46,7 +53,7 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
   engine::Preparation preparation{.program = program ? &*program : nullptr,
-                                  .memory_bytes = arguments.memory_mb << 20};
+                                  .memory_bytes = arguments.memory_bytes()};
   std::optional<UserFile> r1cs;
   if (!arguments.r1cs.empty()) {
     ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
@@ -69,6 +76,11 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   }
   ZKP_CHECK(out.save({cache->bytes}));
   fmt::print(out.messages(), "{}: {:.1f} MiB\n", path, double(cache->bytes.size()) / (1 << 20));
+  constexpr std::size_t kEmptyCacheBytes = 1024;
+  if (cache->bytes.size() < kEmptyCacheBytes) {
+    fmt::print(stderr, "zkp: nothing that fits into {} MiB makes this key's proofs faster\n",
+               arguments.memory_bytes() >> 20);
+  }
   if (program && !program->code().unrolled().steps) {
     fmt::print(stderr, "zkp: {} is not in the cache, and remains interpreted: {}\n", arguments.wasm,
                program->code().image().inputs_are_wires
@@ -89,8 +101,10 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen) {
         command.add_option("--r1cs", arguments.r1cs, "Its constraint system: most keys gain more");
         command.add_option("--wasm", arguments.wasm, "Its witness program, to be unrolled");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
-        command.add_option("--memory-mb", arguments.memory_mb, "Memory that it may take, in MiB")
-            ->capture_default_str()
+        command
+            .add_option(
+                "--memory-mb", arguments.memory_mb,
+                "Memory that it may take, in MiB (default: half of the machine's, at most 4096)")
             ->check(CLI::Range(std::uint64_t{1}, kMostMb));
         command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
             ->check(CLI::Range(1, 1024));

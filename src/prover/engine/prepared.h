@@ -30,7 +30,7 @@ struct Preparation {
 //   conflict            the constraint system or the program is of another circuit
 //   invalid_argument    the constraint system is malformed
 //   resource_exhausted  this machine has less memory than that
-//   cancelled           less than a second after the request
+//   cancelled           soon after the request
 base::Result<base::SharedBytes> prepare(const LoadedKey& key, const Preparation& preparation,
                                         const Options& options);
 
