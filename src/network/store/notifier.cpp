@@ -1,5 +1,6 @@
 #include "network/store/notifier.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace zkp::network::store {
@@ -62,6 +63,11 @@ std::unique_ptr<Store::Subscription> Notifier::subscribe(Store::Listener listene
   std::erase_if(entries_, [](const auto& old) { return old.expired(); });
   entries_.push_back(entry);
   return std::make_unique<Subscription>(std::move(entry));
+}
+
+bool Notifier::has_listeners() {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(entries_, [](const auto& entry) { return !entry.expired(); });
 }
 
 void Notifier::deliver(const std::deque<Notification>& notifications, const Entries& entries) {

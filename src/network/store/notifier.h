@@ -28,6 +28,7 @@ class Notifier {
   void post(const std::vector<Notification>& notifications);
   // The subscription may outlive the notifier.
   [[nodiscard]] std::unique_ptr<Store::Subscription> subscribe(Store::Listener listener);
+  [[nodiscard]] bool has_listeners();
 
  private:
   class Entry;

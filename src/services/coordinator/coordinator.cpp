@@ -52,9 +52,6 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   ~Node() override { stop(); }
 
   base::Status open() {
-    subscription_ = ports_.store.subscribe([this](const store::Notification& notification) {
-      loop_->post([this, notification] { on_notification(notification); });
-    });
     return ports_.consensus.start([this](const consensus::State& state) {
       loop_->post([this, state] { on_consensus(state); });
     });
@@ -63,8 +60,8 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   void stop() override {
     if (std::exchange(stopped_, true)) return;
     ports_.consensus.stop();
-    subscription_.reset();
     loop_->post([this] {
+      subscription_.reset();
       term_ = {};
       tick_at_.reset();
       const std::lock_guard lock(mutex_);
@@ -177,6 +174,10 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   void take_over(Term term) {
     term_ = term;
+    subscription_ = ports_.store.subscribe([this](const store::Notification& notification) {
+      if (!concerns_leader(notification)) return;
+      loop_->post([this, notification] { on_notification(notification); });
+    });
     run<scheduler::TookOver>(
         {.describe = [term] { return fmt::format("take over in term {}", term.value); },
          .log_fields = [] { return base::LogFields(); },
@@ -205,6 +206,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   }
 
   void step_down() {
+    subscription_.reset();
     term_ = {};
     tick_at_.reset();
     const std::lock_guard lock(mutex_);
@@ -221,6 +223,11 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   // --- events ---------------------------------------------------------------------------------
 
+  static bool concerns_leader(const store::Notification& notification) {
+    return notification.kind != store::Notification::Kind::task_changed ||
+           network::task::is_terminal(notification.status);
+  }
+
   void on_notification(const store::Notification& notification) {
     if (!scheduler_) return;
     switch (notification.kind) {
@@ -228,8 +235,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
         feed(scheduler::TaskSubmitted{});
         return;
       case store::Notification::Kind::task_changed:
-        if (network::task::is_terminal(notification.status))
-          feed(scheduler::TaskEnded{notification.id});
+        feed(scheduler::TaskEnded{notification.id});
         return;
       case store::Notification::Kind::circuit_changed:
         feed(scheduler::CircuitChanged{});
@@ -540,8 +546,8 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   network::certificates::RejectionLog rejections_;
   std::atomic<std::size_t> queued_events_ = 0;
-  std::atomic<std::uint64_t> retries_ = 0;  // of calls of the store
-  std::unique_ptr<store::Store::Subscription> subscription_;
+  std::atomic<std::uint64_t> retries_ = 0;                    // of calls of the store
+  std::unique_ptr<store::Store::Subscription> subscription_;  // during term_, on the loop
   bool stopped_ = false;
 };
 

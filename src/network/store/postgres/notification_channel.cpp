@@ -13,13 +13,15 @@ namespace {
 
 using task::Status;
 
-constexpr std::chrono::milliseconds kInterval{10};
+constexpr std::chrono::milliseconds kInterval{10}, kProgressWaits{100};
 constexpr std::chrono::milliseconds kFirstPause{50}, kLongestPause{1000};
 constexpr std::size_t kMostOutgoing = 16'384;
 constexpr std::size_t kIdLength = 36;
 
 // A NOTIFY does not wait for the disk, because a notification may be lost.
-constexpr const char* kListen = "SET synchronous_commit = off; LISTEN zkp_notifications";
+constexpr const char* kBeginSession = "SET synchronous_commit = off";
+constexpr const char* kListen = "LISTEN zkp_notifications";
+constexpr const char* kUnlisten = "UNLISTEN zkp_notifications";
 constexpr Statement kNotify{"notify", "SELECT pg_notify('zkp_notifications', $1)"};
 
 // A notification is a letter and, if it is about a task, the task's id.
@@ -38,6 +40,12 @@ char letter_of(const Notification& notification) {
   const auto* const known =
       std::ranges::find(kStatuses, notification.status, &std::pair<char, Status>::second);
   return known->first;
+}
+
+// Only event streams show it. Nobody has to act on it.
+bool is_progress(const Notification& notification) {
+  return notification.kind == Notification::Kind::task_changed &&
+         (notification.status == Status::assigned || notification.status == Status::running);
 }
 
 std::optional<Notification> task_notification(char letter, const TaskId& id) {
@@ -96,10 +104,14 @@ NotificationChannel::~NotificationChannel() {
 
 void NotificationChannel::send(const std::vector<Notification>& notifications) {
   if (notifications.empty()) return;
+  Clock::time_point due = Clock::now();
+  if (std::ranges::all_of(notifications, is_progress)) due += kProgressWaits;
   {
     const std::lock_guard lock(mutex_);
     outgoing_.insert(outgoing_.end(), notifications.begin(), notifications.end());
     while (outgoing_.size() > kMostOutgoing) outgoing_.pop_front();
+    if (due >= due_) return;
+    due_ = due;
   }
   wake();
 }
@@ -109,16 +121,16 @@ void NotificationChannel::wake() const {
   (void)!::write(wake_up_, &one, sizeof one);
 }
 
-bool NotificationChannel::has_some() {
+NotificationChannel::Clock::time_point NotificationChannel::due() {
   const std::lock_guard lock(mutex_);
-  return !outgoing_.empty();
+  return due_;
 }
 
 void NotificationChannel::run(const std::stop_token& stop) {
   std::chrono::milliseconds pause{0};
   while (!stop.stop_requested()) {
     auto connection = primary_->connect();
-    if (connection && (*connection)->script(kListen, options_.call_timeout).ok()) {
+    if (connection && (*connection)->script(kBeginSession, options_.call_timeout).ok()) {
       pause = {};
       serve(stop, **connection);
     }
@@ -130,18 +142,23 @@ void NotificationChannel::run(const std::stop_token& stop) {
 
 // Receives and sends notifications until the channel stops or the connection breaks.
 void NotificationChannel::serve(const std::stop_token& stop, Connection& connection) {
-  Clock::time_point send_at{};
+  Clock::time_point not_before{};
+  bool listens = false;
   while (!stop.stop_requested() && connection.alive()) {
+    if (listens != notifier_.has_listeners()) {
+      listens = !listens;
+      if (!connection.script(listens ? kListen : kUnlisten, options_.call_timeout).ok()) return;
+    }
     for (const std::string& payload : connection.notifications()) {
       notifier_.post(decode_notifications(payload));
     }
-    const Clock::time_point now = Clock::now();
-    if (has_some() && now >= send_at) {
+    const Clock::time_point send_at = std::max(due(), not_before), now = Clock::now();
+    if (now >= send_at) {
       if (!send_some(connection)) return;
-      send_at = now + kInterval;
+      not_before = now + kInterval;
       continue;  // the query may have read notifications into the connection's buffer
     }
-    wait(connection.socket(), has_some() ? send_at : now + kLongestPause);
+    wait(connection.socket(), std::min(send_at, now + kLongestPause));
   }
 }
 
@@ -153,6 +170,7 @@ bool NotificationChannel::send_some(Connection& connection) {
         outgoing_.begin() + static_cast<std::ptrdiff_t>(std::min(outgoing_.size(), kMostInPayload));
     some.assign(outgoing_.begin(), end);
     outgoing_.erase(outgoing_.begin(), end);
+    if (outgoing_.empty()) due_ = Clock::time_point::max();
   }
   return connection.query(kNotify, Params().text(encode_notifications(some))).ok();
 }

@@ -25,6 +25,9 @@ std::vector<Notification> decode_notifications(std::string_view payload);
 // own connection and thread, and sends at most one NOTIFY every 10 ms. The transactions themselves
 // do not send it, because PostgreSQL commits transactions with a NOTIFY one after the other. While
 // the server is unreachable, notifications are lost.
+// Each NOTIFY costs a transaction for each connection that listens. So the channel listens only
+// while the notifier has listeners, and news that a task is assigned or runs waits up to 100 ms for
+// other news.
 class NotificationChannel {
  public:
   // Posts what other processes send to `notifier`, which must outlive the channel.
@@ -36,6 +39,8 @@ class NotificationChannel {
   // Queues notifications for the other processes and returns at once. If the queue is full, the
   // oldest ones are dropped. Thread-safe.
   void send(const std::vector<Notification>& notifications);
+  // Call this when the notifier has got a listener. Thread-safe.
+  void wake() const;
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -44,8 +49,7 @@ class NotificationChannel {
   void serve(const std::stop_token& stop, Connection& connection);
   bool send_some(Connection& connection);
   void wait(int socket, Clock::time_point until);
-  void wake() const;
-  bool has_some();
+  Clock::time_point due();
 
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
@@ -53,7 +57,8 @@ class NotificationChannel {
   int wake_up_;  // an eventfd
   std::mutex mutex_;
   std::deque<Notification> outgoing_;
-  std::jthread thread_;  // last: uses everything above
+  Clock::time_point due_ = Clock::time_point::max();  // when to send outgoing_
+  std::jthread thread_;                               // last: uses everything above
 };
 
 }  // namespace zkp::network::store::postgres

@@ -141,6 +141,37 @@ TEST_F(NotificationChannelTest, CombinesNotificationsIntoOnePayload) {
   EXPECT_TRUE(others.wait_for(notifications.back().id, Status::pending));
 }
 
+TEST_F(NotificationChannelTest, ProgressArrivesWithoutOtherNews) {
+  const auto store = open(), other = open();
+  NotificationLog others(*other);
+  ASSERT_TRUE(reaches(*store, others));
+  Notifier notifier;
+  NotificationChannel channel(options_, notifier);
+  for (const Status status : {Status::assigned, Status::running}) {
+    const TaskId id = submission().id;
+    channel.send({{Notification::Kind::task_changed, id, status}});
+    EXPECT_TRUE(others.wait_for(id, status));
+  }
+}
+
+TEST_F(NotificationChannelTest, ListensOnlyForSubscribers) {
+  const auto store = open(), other = open();
+  const auto connections_after = [&](const char* command) {
+    constexpr Statement kCount{
+        "",
+        "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query = $1"};
+    return outsider_->query(kCount, Params().text(command)).value().number(0, 0);
+  };
+  for (int round = 0; round < 2; ++round) {
+    {
+      NotificationLog others(*other);
+      ASSERT_TRUE(reaches(*store, others));
+      EXPECT_EQ(connections_after("LISTEN zkp_notifications"), 1);
+    }
+    EXPECT_TRUE(eventually([&] { return connections_after("UNLISTEN zkp_notifications") == 1; }));
+  }
+}
+
 TEST_F(NotificationChannelTest, Reconnects) {
   const auto store = open(), other = open();
   NotificationLog others(*other);

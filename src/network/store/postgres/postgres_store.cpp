@@ -139,7 +139,9 @@ class PostgresStore final : public Store {
   base::Result<Time> now() override { return readers_.use(postgres::server_time); }
 
   std::unique_ptr<Subscription> subscribe(Listener listener) override {
-    return notifier_.subscribe(std::move(listener));
+    auto subscription = notifier_.subscribe(std::move(listener));
+    channel_.wake();
+    return subscription;
   }
 
   base::Status take_leadership(Term term) override {

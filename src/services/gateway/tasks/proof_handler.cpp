@@ -202,7 +202,8 @@ http::Task<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& cal
   // Created before the first read, so that no notification is missed.
   std::unique_ptr<TaskWatch::Watcher> watcher;
   if (wait.count() > 0) {
-    watcher = ports_.watch.watch(id, co_await boost::asio::this_coro::executor);
+    watcher =
+        ports_.watch.watch(id, TaskWatch::For::end, co_await boost::asio::this_coro::executor);
   }
   while (true) {
     auto task = co_await find(caller, id);
@@ -252,7 +253,8 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
 
 // Writes an event for each new state or progress of the task, until the task or the time has ended.
 http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
-  const auto watcher = ports_.watch.watch(id, co_await boost::asio::this_coro::executor);
+  const auto watcher =
+      ports_.watch.watch(id, TaskWatch::For::any_change, co_await boost::asio::this_coro::executor);
   std::optional<network::task::Task> told;
   auto told_at = steady_clock::now();
   const auto end = told_at + options_.longest_stream;

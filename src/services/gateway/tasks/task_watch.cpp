@@ -7,9 +7,10 @@ namespace zkp::services::gateway {
 namespace asio = boost::asio;
 using network::task::TaskId;
 
-// Used only on the executor of its timer, which is a strand.
+// `timer` and `raised` are used only on the timer's executor, which is a strand.
 struct TaskWatch::Signal {
-  explicit Signal(const asio::any_io_executor& executor) : timer(executor) {}
+  Signal(For its_what, const asio::any_io_executor& executor) : what(its_what), timer(executor) {}
+  const For what;
   asio::steady_timer timer;
   bool raised = false;
 };
@@ -24,7 +25,9 @@ void TaskWatch::on_notification(const network::store::Notification& notification
   if (notification.kind != network::store::Notification::Kind::task_changed) return;
   const std::lock_guard lock(mutex_);
   const auto [begin, end] = signals_.equal_range(notification.id);
-  for (auto it = begin; it != end; ++it) raise(it->second);
+  for (auto it = begin; it != end; ++it) {
+    if (it->second->what == For::any_change || is_terminal(notification.status)) raise(it->second);
+  }
 }
 
 void TaskWatch::raise(const std::shared_ptr<Signal>& signal) {
@@ -40,9 +43,9 @@ void TaskWatch::close() {
   for (const auto& [id, signal] : signals_) raise(signal);
 }
 
-std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch(const TaskId& id,
+std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch(const TaskId& id, For what,
                                                      const asio::any_io_executor& executor) {
-  auto signal = std::make_shared<Signal>(executor);
+  auto signal = std::make_shared<Signal>(what, executor);
   {
     const std::lock_guard lock(mutex_);
     signals_.emplace(id, signal);

@@ -41,7 +41,8 @@ class TaskWatch {
     const network::task::TaskId id_;
     const std::shared_ptr<Signal> signal_;
   };
-  std::unique_ptr<Watcher> watch(const network::task::TaskId& id,
+  enum class For { any_change, end };
+  std::unique_ptr<Watcher> watch(const network::task::TaskId& id, For what,
                                  const boost::asio::any_io_executor& executor);
 
   // Ends all waits, including later ones. Called when the gateway stops.

@@ -27,9 +27,10 @@ class TaskWatchTest : public testing::Test {
   // Creates a watcher for `id`, calls `meanwhile`, and returns how long the wait then takes.
   template <class Function>
   std::chrono::milliseconds waited(const TaskId& id, std::chrono::milliseconds at_most,
-                                   Function meanwhile) {
+                                   Function meanwhile,
+                                   TaskWatch::For what = TaskWatch::For::any_change) {
     asio::io_context io;
-    const auto watcher = watch_.watch(id, io.get_executor());
+    const auto watcher = watch_.watch(id, what, io.get_executor());
     meanwhile();
     const auto began = std::chrono::steady_clock::now();
     asio::co_spawn(io, watcher->wait(at_most), asio::detached);
@@ -51,6 +52,18 @@ TEST_F(TaskWatchTest, WakesForItsTask) {
 TEST_F(TaskWatchTest, SleepsWhenAnotherTaskChanges) {
   const TaskId id = submit(), other = submit();
   EXPECT_GE(waited(id, 30ms, [&] { cancel(other); }), 30ms);
+}
+
+TEST_F(TaskWatchTest, WhoWaitsForTheEndSleepsUntilThen) {
+  constexpr network::task::Term kTerm{1};
+  ASSERT_TRUE(store_->take_leadership(kTerm).ok());
+  const auto claim = [&](const TaskId& id) {
+    EXPECT_TRUE(store_->claim(kTerm, id, {1}, {"worker-1"}, base::from_unix_ms(2)).value());
+  };
+  const TaskId followed = submit(), awaited = submit();
+  EXPECT_LT(waited(followed, 60s, [&] { claim(followed); }), 30s);
+  EXPECT_GE(waited(awaited, 30ms, [&] { claim(awaited); }, TaskWatch::For::end), 30ms);
+  EXPECT_LT(waited(awaited, 60s, [&] { cancel(awaited); }, TaskWatch::For::end), 30s);
 }
 
 TEST_F(TaskWatchTest, CloseEndsAllWaits) {
