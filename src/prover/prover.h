@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <stop_token>
 #include <string_view>
 
@@ -10,6 +11,7 @@
 #include "base/os/file.h"
 #include "base/result.h"
 #include "base/secret.h"
+#include "base/shared_bytes.h"
 #include "statement/statement.h"
 
 // What workers need of the prover. They use no other part of it. Implementation:
@@ -22,12 +24,15 @@ enum class FileKind : std::uint8_t {
   program,  // .wasm: the witness program of a registered circuit
 };
 
-// Such a file in the form that proofs use. Immutable; any thread.
+// Such a file in the form that proofs use. Any thread.
 class LoadedFile {
  public:
   virtual ~LoadedFile() = default;
-  // Including the pages of a mapped file, which the kernel frees when memory is short.
+  // Including a key's cache, and the pages of mapped files, which the kernel frees when memory is
+  // short.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
+  // Whether this key has dropped its cache, because that gave an invalid proof. No task got it.
+  [[nodiscard]] virtual bool has_refuted_cache() const { return false; }
 };
 using LoadedFileRef = std::shared_ptr<const LoadedFile>;
 
@@ -57,6 +62,15 @@ struct ProofTask {
 // The files of a new key. Whoever ran the set-up could forge proofs.
 struct NewKey {
   base::Bytes constraints, key;  // .r1cs, .zkey
+};
+
+// What the cache of a key is made from (docs/PREPARED_KEYS.md). With the circuit's constraints, most
+// keys gain more.
+struct CacheTask {
+  const LoadedFile& key;
+  std::optional<statement::Shape> built_in = {};   // has the constraints of the catalogue
+  std::optional<base::ByteView> constraints = {};  // .r1cs of another circuit
+  std::uint64_t memory_bytes = 0;  // that may be allocated; the cache has at most half of it
 };
 
 // Any thread.
@@ -95,6 +109,23 @@ class Prover {
   // circuit.
   virtual base::Result<NewKey> make_key(const statement::Shape& circuit,
                                         const ProveOptions& options) const = 0;
+
+  // Makes a cache with which the key's proofs are faster. options.progress is called often. It may
+  // block, which takes no threads away from proofs.
+  //   conflict, invalid_argument  the constraints are not those of the key
+  //   failed_precondition         the proof system has no caches
+  //   cancelled                   by options.stop
+  virtual base::Result<base::SharedBytes> make_cache(const CacheTask& /*task*/,
+                                                     const ProveOptions& /*options*/) const {
+    return base::Error{base::ErrorCode::failed_precondition, "this proof system has no caches"};
+  }
+
+  // Proofs of `key` that begin from now on use the cache. data_loss: it is damaged, of another key
+  // or of another version; then the key is unchanged.
+  virtual base::Status use_cache(const LoadedFile& /*key*/,
+                                 const base::SharedBytes& /*cache*/) const {
+    return base::Error{base::ErrorCode::data_loss, "this proof system has no caches"};
+  }
 };
 
 }  // namespace zkp::prover

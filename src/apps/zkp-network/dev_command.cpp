@@ -19,6 +19,7 @@
 #include "network/store/sqlite/sqlite_store.h"
 #include "network/store/sqlite/unconverted.h"
 #include "prover/checking/circom_checker.h"
+#include "prover/engine/prepared.h"
 #include "prover/parallel/threads.h"
 #include "prover/proving/circom_prover.h"
 #include "services/coordinator/coordinator.h"
@@ -46,6 +47,7 @@ struct DevOptions {
   std::size_t most_pending = 10'000;
   unsigned retention_days = 30;
   Compatibility compatibility = Compatibility::release_2;
+  unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
   ApiExposure exposure;
   std::vector<std::string> public_urls, cors_origins;
@@ -60,10 +62,12 @@ services::worker::WorkerOptions worker_options(const DevOptions& options,
           .version = version(),
           .slots = options.slots,
           .threads = core_count(),
+          .cores = core_count(),
           .data_dir = std::filesystem::path(options.data_dir) / kWorkerId,
           .memory_bytes = memory,
           .key_memory_bytes = memory / 4,
           .key_disk_bytes = std::uint64_t{20} << 30,
+          .prepare_after_proofs = options.prepare_after,
           .coordinators = {.coordinators = {kInProcess}, .make_channel = [&](const std::string&) {
                              return server.in_process_channel();
                            }}};
@@ -222,6 +226,7 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
         add_retention_setting(command, options.retention_days);
         add_api_compatibility_setting(command,
                                       [&] { options.compatibility = Compatibility::release_1; });
+        add_prepare_setting(command, options.prepare_after);
         add_witness_settings(command, options.witness);
         add_api_exposure_switches(command, options.exposure);
         add_public_url_setting(command, options.public_urls);

@@ -15,6 +15,7 @@
 #include "cli/sandbox/sandbox.h"
 #include "network/rpc/channel.h"
 #include "prover/backend/kernels.h"
+#include "prover/engine/prepared.h"
 #include "prover/parallel/threads.h"
 #include "prover/proving/circom_prover.h"
 #include "services/worker/status_pages.h"
@@ -42,6 +43,7 @@ struct Settings {
   std::uint64_t memory_mib = usable_memory_bytes() >> 20;
   std::uint64_t key_memory_mib = usable_memory_bytes() >> 22;
   std::uint64_t key_disk_mib = 20 << 10;
+  unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
   unsigned drain_grace_s = 60;
   CertificateSettings certificates;
@@ -72,7 +74,8 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(app, "key-memory-mib", settings.key_memory_mib,
               "Part of --memory-mib for cached keys; at most half of --key-disk-mib is used");
   add_setting(app, "key-disk-mib", settings.key_disk_mib,
-              "Disk space for cached keys and witness programs in MiB");
+              "Disk space for cached keys, their preparations and witness programs in MiB");
+  add_prepare_setting(app, settings.prepare_after);
   add_witness_settings(app, settings.witness);
   add_setting(app, "drain-grace-s", settings.drain_grace_s,
               "After a stop signal: seconds to finish the current tasks");
@@ -160,10 +163,12 @@ base::Status run(const Settings& settings, ReadyNotification& ready, SignalStop&
                .version = version(),
                .slots = settings.slots,
                .threads = settings.threads,
+               .cores = core_count(),
                .data_dir = settings.data_dir,
                .memory_bytes = settings.memory_mib << 20,
                .key_memory_bytes = settings.key_memory_mib << 20,
                .key_disk_bytes = settings.key_disk_mib << 20,
+               .prepare_after_proofs = settings.prepare_after,
                .coordinators = {.coordinators = settings.coordinators,
                                 .make_channel = open_channels(settings, certificates),
                                 .make_file_channel = network::rpc::open_file_channels(certificates),

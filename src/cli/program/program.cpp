@@ -171,6 +171,13 @@ void add_retention_setting(CLI::App& app, unsigned& days) {
       ->check(CLI::Range(1, 36'500));
 }
 
+void add_prepare_setting(CLI::App& app, unsigned& proofs) {
+  add_setting(app, "prepare-after", proofs,
+              "Number of proofs with a key after which it is prepared in idle time, for faster "
+              "proofs; 0: use no prepared keys")
+      ->check(CLI::Range(0, 1'000'000'000));
+}
+
 void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls) {
   add_setting(
       app, "public-url", urls,

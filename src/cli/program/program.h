@@ -88,6 +88,7 @@ base::Status check_api_exposure(const std::string& listen, const ApiExposure& al
 void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed);
 void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1);
 void add_retention_setting(CLI::App& app, unsigned& days);
+void add_prepare_setting(CLI::App& app, unsigned& proofs);
 void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls);
 void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins);
 

@@ -33,11 +33,16 @@ Cores& cores() {
   return only;
 }
 
+thread_local unsigned asides = 0;
+
 }  // namespace
+
+Aside::Aside() { ++asides; }
+Aside::~Aside() { --asides; }
 
 Threads::Threads(unsigned most) {
   const std::scoped_lock lock(cores().mutex);
-  shares_cores_ = cores().total != 0;
+  shares_cores_ = cores().total != 0 && asides == 0;
   if (shares_cores_) cores().allow(cores().total);
   // tbb prints a warning if an arena has more threads than its limit, which a host may have set.
   std::size_t count =

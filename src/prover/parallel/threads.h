@@ -39,4 +39,14 @@ auto run_on(unsigned most_threads, const Work& work) -> decltype(work()) {
 // This limits every user of tbb in the process, so only a main() may call it.
 void share_cores(std::size_t cores_of_process);
 
+// While this exists, share_cores() does not count the computations of the thread that made it. For work
+// on one thread that pauses for all others.
+class Aside {
+ public:
+  Aside();
+  ~Aside();
+  Aside(const Aside&) = delete;
+  Aside& operator=(const Aside&) = delete;
+};
+
 }  // namespace zkp::prover::parallel

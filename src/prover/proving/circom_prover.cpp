@@ -1,5 +1,6 @@
 #include "prover/proving/circom_prover.h"
 
+#include <algorithm>
 #include <atomic>
 
 #include <fmt/format.h>
@@ -8,6 +9,7 @@
 #include "base/os/folder.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/engine/prepared.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
@@ -73,6 +75,9 @@ struct CircomProver::Key final : LoadedFile {
       : file(std::move(zkey)), key(std::move(its_key)) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
+  [[nodiscard]] bool has_refuted_cache() const override {
+    return key->cache_state() == CacheState::refuted;
+  }
 
   base::MappedFile file;
   std::unique_ptr<const LoadedKey> key;
@@ -217,6 +222,28 @@ Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& op
     key.contributions = groth16::initial_contributions(key);
     return NewKey{.constraints = formats::write_r1cs(system), .key = groth16::write_zkey(key)};
   });
+}
+
+// The cache has no unrolled program: circuits with the same key can have different programs.
+Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
+                                                   const ProveOptions& options) const {
+  engine::Preparation preparation{.constraints = task.constraints,
+                                  .memory_bytes = task.memory_bytes};
+  base::Bytes of_catalogue;
+  if (task.built_in) {
+    ZKP_TRY(const auto system, circuit::build(*task.built_in));
+    of_catalogue = formats::write_r1cs(system);
+    preparation.constraints = of_catalogue;
+    preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, of_catalogue.size());
+  }
+  const parallel::Aside aside;
+  return engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation, for_engine(options));
+}
+
+base::Status CircomProver::use_cache(const LoadedFile& key, const base::SharedBytes& cache) const {
+  constexpr unsigned kThreads = 1;
+  ZKP_TRY(const engine::Cache checked, engine::Cache::read(cache, kThreads));
+  return checked.use_for(*dynamic_cast<const Key&>(key).key, kThreads);
 }
 
 }  // namespace zkp::prover

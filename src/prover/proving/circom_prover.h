@@ -34,6 +34,9 @@ class CircomProver final : public Prover {
       const ProveOptions& options) const override;
   base::Result<NewKey> make_key(const statement::Shape& circuit,
                                 const ProveOptions& options) const override;
+  base::Result<base::SharedBytes> make_cache(const CacheTask& task,
+                                             const ProveOptions& options) const override;
+  base::Status use_cache(const LoadedFile& key, const base::SharedBytes& cache) const override;
 
  private:
   struct Key;

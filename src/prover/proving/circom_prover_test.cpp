@@ -1,9 +1,12 @@
 #include "prover/proving/circom_prover.h"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
+#include <thread>
 
 #include <gtest/gtest.h>
+#include <tbb/global_control.h>
 
 #include "base/os/system_random.h"
 #include "base/os/test_files.h"
@@ -11,6 +14,7 @@
 #include "prover/formats/points.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
+#include "prover/parallel/threads.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -161,6 +165,69 @@ TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
   const auto refused = prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key)));
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().message, "zkey: delta1 is the point at infinity");
+}
+
+class CircomProverCacheTest : public CircomProverTest {
+ protected:
+  CircomProverCacheTest() {
+    files_[FileKind::key] =
+        prover_.load(FileKind::key, base::mapped_file(prover_.make_key(shape_, {}).value().key))
+            .value();
+  }
+  const LoadedFile& key() { return *files_.at(FileKind::key); }
+  bool proves() {
+    return prove({shape_, InputKind::signals}, R"({"inputs": {"preimage": ["1", "2", "3"]}})").ok();
+  }
+
+  static constexpr std::uint64_t kMemory = 1 << 28;
+  // Half of its domain is empty, so the constraints pay.
+  const statement::Shape shape_{"poseidon_preimage", {3}};
+};
+
+TEST_F(CircomProverCacheTest, ABuiltInCircuitGetsTheCacheOfItsConstraints) {
+  const base::Bytes r1cs = formats::write_r1cs(circuit::build(shape_).value());
+  const auto cache = prover_.make_cache({key(), shape_, {}, kMemory}, {}).value();
+  EXPECT_TRUE(std::ranges::equal(cache.bytes,
+                                 prover_.make_cache({key(), {}, r1cs, kMemory}, {}).value().bytes));
+  EXPECT_FALSE(std::ranges::equal(cache.bytes,
+                                  prover_.make_cache({key(), {}, {}, kMemory}, {}).value().bytes));
+
+  const std::uint64_t plain_bytes = key().memory_bytes();
+  ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
+  EXPECT_EQ(key().memory_bytes(), plain_bytes + cache.bytes.size());
+  EXPECT_TRUE(proves());
+  EXPECT_FALSE(key().has_refuted_cache());
+
+  const auto other = prover_.load(FileKind::key, base::mapped_file(zkey_)).value();
+  EXPECT_EQ(prover_.use_cache(*other, cache).error().code, ErrorCode::data_loss);
+}
+
+TEST_F(CircomProverCacheTest, AProofRefutesACacheOfForgedConstraints) {
+  auto system = circuit::build(shape_).value();
+  std::size_t row = system.constraint_count() / 2;
+  while (system.a.row(row).empty() || system.c.row(row).empty()) ++row;
+  auto& forged = system.c.terms[system.c.row_start[row]].coefficient;
+  forged = forged + forged;
+  const base::Bytes r1cs = formats::write_r1cs(system);
+  const auto cache = prover_.make_cache({key(), {}, r1cs, kMemory}, {}).value();
+  ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
+  EXPECT_TRUE(proves());
+  EXPECT_TRUE(key().has_refuted_cache());
+}
+
+TEST_F(CircomProverCacheTest, APausedPreparationLeavesAllThreadsToAProof) {
+  parallel::share_cores(4);
+  std::vector<std::size_t> allowed;
+  const auto pause = [&](Stage, double) {
+    const std::jthread proof([&] {
+      allowed.push_back(parallel::run_on(4, [] {
+        return tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
+      }));
+    });
+  };
+  ASSERT_TRUE(prover_.make_cache({key(), shape_, {}, kMemory}, {.progress = pause}).ok());
+  ASSERT_GT(allowed.size(), 2U);
+  EXPECT_EQ(std::ranges::min(allowed), 4U);
 }
 
 }  // namespace

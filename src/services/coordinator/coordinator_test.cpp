@@ -144,6 +144,24 @@ TEST_F(CoordinatorTest, AProofOfOtherPublicInputsFailsTheTaskOfARegisteredCircui
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 0U);
 }
 
+TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
+  publish_key();
+  network::store::Circuit files = store_->find_circuit({"test/1"}).value();
+  files.memory_bytes = 12'345;
+  network::store::Submission submission;
+  submission.now = clock_.now();
+  submission.id = network::task::TaskId::make(submission.now, random_);
+  submission.project = statement::kDefaultProject;
+  submission.statement.circuit =
+      store_->register_circuit({statement::kDefaultProject, "mine"}, files, {}).value().id;
+  ASSERT_TRUE(store_->submit(submission, 100).ok());
+  const auto coordinator = lead();
+  const v1::Assign assign =
+      join(*coordinator, hello("worker-1"))->next(v1::Instruction::kAssign).assign();
+  EXPECT_EQ(assign.r1cs_digest(), files.circuit_digest);
+  EXPECT_EQ(assign.memory_bytes(), files.memory_bytes);
+}
+
 TEST_F(CoordinatorTest, WhatIsNoProofAtAllIsNotBelieved) {
   publish_key();
   network::task::Proof forged = prove(inputs_of("7"));

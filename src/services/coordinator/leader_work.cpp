@@ -47,6 +47,10 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
   *assign.mutable_statement() = network::rpc::write_statement(effect.statement);
   assign.set_zkey_digest(circuit.circuit.key_digest);
   assign.set_program_digest(circuit.circuit.program_digest);
+  if (effect.statement.circuit.registered() != nullptr) {
+    assign.set_r1cs_digest(circuit.circuit.circuit_digest);
+  }
+  assign.set_memory_bytes(circuit.circuit.memory_bytes);
   assign.set_inputs(sealed_inputs.data(), sealed_inputs.size());
   return instruction;
 }

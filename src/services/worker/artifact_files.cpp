@@ -24,7 +24,7 @@ constexpr std::string_view kPrefix = "sha256:";
 constexpr const char* kOfDisk = "the worker's disk: ";
 constexpr const char* kPart = ".part";
 constexpr std::chrono::milliseconds kFetchAgain{200};
-constexpr std::size_t kHashedAtOnce = 4 << 20;
+constexpr std::size_t kPieceBytes = 4 << 20;
 
 // The digits of the digest name the file, so they are checked.
 base::Result<std::string> file_name_of(const std::string& digest) {
@@ -48,23 +48,30 @@ base::Result<T> on_disk(base::Result<T> result) {
 
 Error cancelled() { return {ErrorCode::cancelled, "the file is no longer needed"}; }
 
-// True if the file can be read and has this digest. It is not mapped for this, because a bad sector
-// of a mapped file ends the process. Hashing takes seconds for a large file.
+// Files are read once before they are mapped, because a bad sector of a mapped file ends the process.
+base::Status read_pieces(const base::File& file, const base::Append& use) {
+  base::Bytes piece(std::min<std::uint64_t>(file.size_bytes(), kPieceBytes));
+  for (std::uint64_t offset = 0; offset < file.size_bytes(); offset += piece.size()) {
+    ZKP_TRY(const std::size_t size, file.read(offset, piece));
+    ZKP_CHECK(use(base::ByteView(piece).first(size)));
+  }
+  return {};
+}
+
+// True if the file can be read and has this digest. Hashing takes seconds for a large file.
 base::Result<bool> is_whole(const path& place, const std::string& digest,
                             const std::stop_token& stop) {
   ZKP_TRY(const base::File file, on_disk(base::File::open(place)));
   base::Sha256Stream stream;
-  base::Bytes piece(std::min<std::uint64_t>(file.size_bytes(), kHashedAtOnce));
-  for (std::uint64_t offset = 0; offset < file.size_bytes(); offset += piece.size()) {
+  const base::Status read = read_pieces(file, [&](base::ByteView piece) -> base::Status {
     if (stop.stop_requested()) return cancelled();
-    const auto size = file.read(offset, piece);
-    if (!size.ok()) {
-      base::log_warning("{}", size.error().message);
-      return false;
-    }
-    stream.update(base::ByteView(piece).first(*size));
-  }
-  return base::digest_name(stream.finish()) == digest;
+    stream.update(piece);
+    return {};
+  });
+  if (read.ok()) return base::digest_name(stream.finish()) == digest;
+  if (read.error().code == ErrorCode::cancelled) return read.error();
+  base::log_warning("{}", read.error().message);
+  return false;
 }
 
 }  // namespace
@@ -80,18 +87,47 @@ base::Result<MappedFile> ArtifactFiles::get(const std::string& digest, std::stop
   ZKP_TRY(const std::string name, file_name_of(digest));
   const path file = options_.folder / name;
   {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
+    if (!changed_.wait(lock, stop, [&] { return !in_get_.contains(file); })) return cancelled();
     in_get_.insert(file);
   }
   auto mapped = find_or_fetch(file, digest, stop);
   const std::lock_guard lock(mutex_);
   if (mapped.ok()) trim();
   in_get_.erase(file);
+  changed_.notify_all();
   return mapped;
 }
 
-void ArtifactFiles::mark_used(const std::string& digest) const {
-  base::touch(options_.folder / digest.substr(kPrefix.size()));
+base::Result<MappedFile> ArtifactFiles::keep_own(const std::string& name, base::ByteView content,
+                                                 const std::stop_token& stop) {
+  ZKP_TRY(base::NewFile out, base::NewFile::create(place_of(name)));
+  for (std::size_t done = 0; done < content.size(); done += kPieceBytes) {
+    if (stop.stop_requested()) return cancelled();
+    ZKP_CHECK(out.append(content.subspan(done, std::min(kPieceBytes, content.size() - done))));
+  }
+  ZKP_CHECK(out.save());
+  auto mapped = MappedFile::open(place_of(name));
+  const std::lock_guard lock(mutex_);
+  trim();
+  return mapped;
+}
+
+base::Result<MappedFile> ArtifactFiles::find_own(const std::string& name) const {
+  ZKP_TRY(const base::File file, base::File::open(place_of(name)));
+  ZKP_CHECK(read_pieces(file, [](base::ByteView) { return base::Status(); }));
+  return MappedFile::open(place_of(name));
+}
+
+void ArtifactFiles::remove_own(const std::string& name) const {
+  std::error_code ignored;
+  std::filesystem::remove(place_of(name), ignored);
+}
+
+void ArtifactFiles::mark_used(const std::string& name) const { base::touch(place_of(name)); }
+
+path ArtifactFiles::place_of(const std::string& name) const {
+  return options_.folder / name.substr(kPrefix.size());
 }
 
 base::Result<MappedFile> ArtifactFiles::find_or_fetch(const path& file, const std::string& digest,
@@ -138,7 +174,7 @@ base::Status ArtifactFiles::fetch_rest(const path& file, const std::string& dige
 
 void ArtifactFiles::wait_before_next_try(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  stopped_.wait_for(lock, stop, kFetchAgain, [] { return false; });
+  changed_.wait_for(lock, stop, kFetchAgain, [] { return false; });
 }
 
 // Removes the least recently used files, also unfinished ones of earlier processes. REQUIRES: the

@@ -18,7 +18,7 @@ namespace zkp::services::worker {
 // A cache of circuit files on this worker's disk, named by their digests. When the folder exceeds
 // its limit, the least recently used files are removed. A mapping stays valid if its file is
 // removed, and keeps the disk space until it ends. The limit does not include that space.
-// Any thread. REQUIRES: there are no concurrent calls for the same file.
+// Any thread.
 class ArtifactFiles {
  public:
   // Fetches a file from `offset` on, and passes each piece to `sink`.
@@ -37,13 +37,21 @@ class ArtifactFiles {
   // cannot read it).
   base::Result<base::MappedFile> get(const std::string& digest, std::stop_token stop);
 
-  // Says that somebody uses a mapping of this file. REQUIRES: get() has returned it.
-  void mark_used(const std::string& digest) const;
+  // For files that the worker has made of another. The name is a digest that get() has accepted,
+  // and a suffix. The content is not checked. Errors: not_found, cancelled, and those of the disk.
+  base::Result<base::MappedFile> keep_own(const std::string& name, base::ByteView content,
+                                          const std::stop_token& stop);
+  [[nodiscard]] base::Result<base::MappedFile> find_own(const std::string& name) const;
+  void remove_own(const std::string& name) const;
+
+  // Says that somebody uses a mapping of this file. REQUIRES: it is a name of the above.
+  void mark_used(const std::string& name) const;
 
  private:
   ArtifactFiles(Options options, Fetch fetch)
       : options_(std::move(options)), fetch_(std::move(fetch)) {}
 
+  [[nodiscard]] std::filesystem::path place_of(const std::string& name) const;
   base::Result<base::MappedFile> find_or_fetch(const std::filesystem::path& file,
                                                const std::string& digest,
                                                const std::stop_token& stop);
@@ -57,7 +65,7 @@ class ArtifactFiles {
   const Options options_;
   const Fetch fetch_;
   std::mutex mutex_;
-  std::condition_variable_any stopped_;
+  std::condition_variable_any changed_;     // in_get_
   std::set<std::filesystem::path> in_get_;  // trim() keeps them and their parts
 };
 

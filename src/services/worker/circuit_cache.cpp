@@ -1,6 +1,9 @@
 #include "services/worker/circuit_cache.h"
 
 #include <algorithm>
+#include <functional>
+
+#include "base/crypto/sha256.h"
 
 namespace zkp::services::worker {
 namespace {
@@ -10,15 +13,6 @@ constexpr std::uint64_t kMostProgramBytes = 256 << 20;
 // A key in memory is a mapped file. It keeps its disk space, even if ArtifactFiles removes the file.
 std::uint64_t key_bytes(const CircuitCache::Options& options) {
   return std::min(options.most_key_memory_bytes, options.most_disk_bytes / 2);
-}
-
-FileCache::Load load_with(const prover::Prover& prover, prover::FileKind kind,
-                          ArtifactFiles& files) {
-  return [&prover, kind, &files](const std::string& digest,
-                                 std::stop_token stop) -> base::Result<prover::LoadedFileRef> {
-    ZKP_TRY(auto file, files.get(digest, std::move(stop)));
-    return prover.load(kind, std::move(file));
-  };
 }
 
 }  // namespace
@@ -35,17 +29,43 @@ base::Result<std::unique_ptr<CircuitCache>> CircuitCache::open(Options options,
 
 CircuitCache::CircuitCache(const Options& options, const prover::Prover& prover,
                            std::unique_ptr<ArtifactFiles> files)
-    : files_(std::move(files)),
-      keys_(key_bytes(options), load_with(prover, prover::FileKind::key, *files_)),
-      programs_(kMostProgramBytes, load_with(prover, prover::FileKind::program, *files_)) {}
+    : prover_(prover),
+      files_(std::move(files)),
+      keys_(key_bytes(options), std::bind_front(&CircuitCache::load, this, prover::FileKind::key),
+            [this](const std::string& id) { preparer_.drop(id); }),
+      programs_(kMostProgramBytes,
+                std::bind_front(&CircuitCache::load, this, prover::FileKind::program)),
+      preparer_(options.preparing, key_bytes(options),
+                {.prover = prover, .files = *files_, .on_key_grown = [this] { keys_.trim(); }}) {}
+
+base::Result<prover::LoadedFileRef> CircuitCache::load(prover::FileKind kind, const std::string& id,
+                                                       std::stop_token stop) {
+  ZKP_TRY(auto file, files_->get(KeyPreparer::digest_of(id), std::move(stop)));
+  ZKP_TRY(prover::LoadedFileRef loaded, prover_.load(kind, std::move(file)));
+  if (kind == prover::FileKind::key) preparer_.add(id, loaded);
+  return loaded;
+}
 
 base::Result<prover::LoadedFileRef> CircuitCache::get(prover::FileKind kind,
                                                       const std::string& digest,
-                                                      std::stop_token stop) {
-  FileCache& cache = kind == prover::FileKind::key ? keys_ : programs_;
-  ZKP_TRY(auto file, cache.get(digest, std::move(stop)));
+                                                      std::stop_token stop,
+                                                      const KeyPreparer::Constraints& constraints) {
+  ZKP_CHECK(base::parse_digest_name(digest));
+  const bool is_key = kind == prover::FileKind::key;
+  FileCache& cache = is_key ? keys_ : programs_;
+  const std::string id = is_key ? preparer_.id_of(digest, constraints) : digest;
+  ZKP_TRY(auto file, cache.get(id, std::move(stop)));
   files_->mark_used(digest);
   return file;
+}
+
+std::vector<std::string> CircuitCache::loaded_keys() const {
+  std::vector<std::string> digests;
+  for (const std::string& id : keys_.ids()) {
+    std::string digest = KeyPreparer::digest_of(id);
+    if (std::ranges::find(digests, digest) == digests.end()) digests.push_back(std::move(digest));
+  }
+  return digests;
 }
 
 }  // namespace zkp::services::worker

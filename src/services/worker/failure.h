@@ -1,5 +1,7 @@
 #pragma once
 
+#include <new>
+
 #include "network/task/task.h"
 #include "prover/prover.h"
 
@@ -8,5 +10,16 @@ namespace zkp::services::worker {
 // Why the task's attempt failed, from the prover's error and the stage in which it occurred.
 // REQUIRES: the error is not `cancelled`.
 network::task::Failure failure_of(const base::Error& error, prover::Stage stage);
+
+// Calls `work`, which returns a Result. A lack of memory becomes an error.
+template <class Work>
+auto catch_bad_alloc(const Work& work) -> decltype(work()) {
+  try {
+    return work();
+  } catch (const std::bad_alloc&) {
+    return base::Error{base::ErrorCode::resource_exhausted,
+                       "the worker has not enough memory for this circuit"};
+  }
+}
 
 }  // namespace zkp::services::worker

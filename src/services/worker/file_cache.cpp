@@ -6,21 +6,27 @@ namespace zkp::services::worker {
 
 using prover::LoadedFileRef;
 
-base::Result<LoadedFileRef> FileCache::get(const std::string& digest, std::stop_token stop) {
+base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_token stop) {
   std::unique_lock lock(mutex_);
-  const bool free = changed_.wait(lock, stop, [&] { return !loading_.contains(digest); });
+  const bool free = changed_.wait(lock, stop, [&] { return !loading_.contains(id); });
   if (!free) return base::Error{base::ErrorCode::cancelled, "the attempt was cancelled"};
-  if (LoadedFileRef file = find(digest)) return file;
-  loading_.insert(digest);
+  if (LoadedFileRef file = find(id)) return file;
+  loading_.insert(id);
   lock.unlock();
-  base::Result<LoadedFileRef> loaded = load_(digest, std::move(stop));
+  base::Result<LoadedFileRef> loaded = load_(id, std::move(stop));
   lock.lock();
-  loading_.erase(digest);
+  loading_.erase(id);
   changed_.notify_all();
   if (!loaded.ok()) return loaded;
   ++loads_;
-  keep({digest, *loaded});
+  entries_.push_front({id, *loaded});
+  drop_excess();
   return loaded;
+}
+
+void FileCache::trim() {
+  const std::lock_guard lock(mutex_);
+  drop_excess();
 }
 
 std::size_t FileCache::loads() const {
@@ -28,27 +34,27 @@ std::size_t FileCache::loads() const {
   return loads_;
 }
 
-std::vector<std::string> FileCache::digests() const {
+std::vector<std::string> FileCache::ids() const {
   const std::lock_guard lock(mutex_);
-  std::vector<std::string> digests;
-  for (const Entry& entry : entries_) digests.push_back(entry.digest);
-  return digests;
+  std::vector<std::string> ids;
+  for (const Entry& entry : entries_) ids.push_back(entry.id);
+  return ids;
 }
 
-LoadedFileRef FileCache::find(const std::string& digest) {
-  const auto found = std::ranges::find(entries_, digest, &Entry::digest);
+LoadedFileRef FileCache::find(const std::string& id) {
+  const auto found = std::ranges::find(entries_, id, &Entry::id);
   if (found == entries_.end()) return nullptr;
   entries_.splice(entries_.begin(), entries_, found);
   return found->file;
 }
 
-void FileCache::keep(Entry entry) {
-  entries_.push_front(std::move(entry));
+void FileCache::drop_excess() {
   // Sizes can change while this runs, so each is read once.
   std::uint64_t sum = 0;
   for (auto kept = entries_.begin(); kept != entries_.end(); ++kept) {
     sum += kept->file->memory_bytes();
     if (kept != entries_.begin() && sum > most_bytes_) {
+      if (on_drop_) std::for_each(kept, entries_.end(), [&](auto& old) { on_drop_(old.id); });
       entries_.erase(kept, entries_.end());
       break;
     }

@@ -14,35 +14,42 @@
 
 namespace zkp::services::worker {
 
-// A cache in memory of files that the prover has loaded, by their digests. A file is loaded once,
+// A cache in memory of files that the prover has loaded, each with an id. A file is loaded once,
 // however many slots ask for it. The cache is bounded: it drops the least recently used files, but
 // never the last one that was asked for. A file lives on while somebody holds it. Any thread.
 class FileCache {
  public:
-  using Load = std::function<base::Result<prover::LoadedFileRef>(const std::string& digest,
+  using Load = std::function<base::Result<prover::LoadedFileRef>(const std::string& id,
                                                                  std::stop_token stop)>;
 
-  FileCache(std::uint64_t most_bytes, Load load)
-      : most_bytes_(most_bytes), load_(std::move(load)) {}
+  // Is told of each file that the cache drops. Must not call the cache.
+  using OnDrop = std::function<void(const std::string& id)>;
+
+  FileCache(std::uint64_t most_bytes, Load load, OnDrop on_drop = {})
+      : most_bytes_(most_bytes), load_(std::move(load)), on_drop_(std::move(on_drop)) {}
 
   // Blocks while the file is being loaded. Errors: cancelled, and those of Load.
-  base::Result<prover::LoadedFileRef> get(const std::string& digest, std::stop_token stop);
+  base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop);
+
+  // Call this when a file has grown.
+  void trim();
 
   // How many files have been loaded so far.
   [[nodiscard]] std::size_t loads() const;
   // Of the files in the cache.
-  [[nodiscard]] std::vector<std::string> digests() const;
+  [[nodiscard]] std::vector<std::string> ids() const;
 
  private:
   struct Entry {
-    std::string digest;
+    std::string id;
     prover::LoadedFileRef file;
   };
-  prover::LoadedFileRef find(const std::string& digest);
-  void keep(Entry entry);
+  prover::LoadedFileRef find(const std::string& id);
+  void drop_excess();
 
   const std::uint64_t most_bytes_;
   const Load load_;
+  const OnDrop on_drop_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
   std::list<Entry> entries_;  // the most recently used one first

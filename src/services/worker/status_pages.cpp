@@ -25,7 +25,8 @@ std::string health_json(const WorkerState& state) {
                       {"draining", state.draining},
                       {"capacity", {{"total", state.slots}, {"used", state.slots_used}}},
                       {"unacknowledged_results", state.unacknowledged},
-                      {"keys_in_memory", state.keys_in_memory}}
+                      {"keys_in_memory", state.keys_in_memory},
+                      {"prepared_keys", state.prepared_keys}}
       .dump();
 }
 
@@ -44,6 +45,14 @@ status::Metrics metrics_of(const WorkerState& state) {
   metrics.value(state.unacknowledged);
   metrics.add("zkp_worker_keys_in_memory", "Proving keys in memory", Type::Gauge);
   metrics.value(state.keys_in_memory);
+  metrics.add("zkp_worker_prepared_keys", "Keys in memory that have a cache, or are getting one",
+              Type::Gauge);
+  metrics.value(state.prepared_keys, {{"state", "ready"}});
+  metrics.value(state.keys_being_prepared, {{"state", "preparing"}});
+  metrics.add("zkp_worker_discarded_caches_total",
+              "Caches of prepared keys that were damaged, foreign, too large or wrong",
+              Type::Counter);
+  metrics.value(state.discarded_caches);
   metrics.add("zkp_worker_loads_total", "Circuit files that were loaded into memory",
               Type::Counter);
   metrics.value(state.key_loads, {{"file", "key"}});

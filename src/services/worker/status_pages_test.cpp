@@ -26,6 +26,9 @@ class StatedWorker final : public Worker {
                      .slots_used = 3,
                      .unacknowledged = 2,
                      .keys_in_memory = 1,
+                     .prepared_keys = 7,
+                     .keys_being_prepared = 8,
+                     .discarded_caches = 9,
                      .key_loads = 5,
                      .program_loads = 6,
                      .succeeded = 10,
@@ -48,7 +51,8 @@ TEST_F(WorkerStatusTest, HealthHasTheWorkersState) {
   EXPECT_EQ(client_.get("/health").body,
             R"({"status":"healthy","worker_id":"worker-1","version":"1.2.3","kernels":"portable",)"
             R"("leader":{"welcomed":true,"term":7},"draining":false,)"
-            R"("capacity":{"total":4,"used":3},"unacknowledged_results":2,"keys_in_memory":1})");
+            R"("capacity":{"total":4,"used":3},"unacknowledged_results":2,"keys_in_memory":1,)"
+            R"("prepared_keys":7})");
 }
 
 TEST_F(WorkerStatusTest, IsReadyWhileItIsConnectedToALeader) {
@@ -67,8 +71,9 @@ TEST_F(WorkerStatusTest, MetricsHaveTheWorkersState) {
   for (const char* line :
        {"zkp_worker_welcomed 1", "zkp_worker_draining 1", "zkp_worker_slots{state=\"total\"} 4",
         "zkp_worker_slots{state=\"used\"} 3", "zkp_worker_unacknowledged_results 2",
-        "zkp_worker_keys_in_memory 1", "zkp_worker_loads_total{file=\"key\"} 5",
-        "zkp_worker_loads_total{file=\"program\"} 6",
+        "zkp_worker_keys_in_memory 1", "zkp_worker_prepared_keys{state=\"ready\"} 7",
+        "zkp_worker_prepared_keys{state=\"preparing\"} 8", "zkp_worker_discarded_caches_total 9",
+        "zkp_worker_loads_total{file=\"key\"} 5", "zkp_worker_loads_total{file=\"program\"} 6",
         "zkp_worker_attempts_total{outcome=\"succeeded\"} 10",
         "zkp_worker_attempts_total{outcome=\"failed\"} 5",
         "zkp_worker_attempts_total{outcome=\"cancelled\"} 6"}) {

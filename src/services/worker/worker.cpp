@@ -1,10 +1,10 @@
 #include "services/worker/worker.h"
 
+#include <algorithm>
 #include <atomic>
 #include <condition_variable>
 #include <map>
 #include <mutex>
-#include <new>
 #include <thread>
 
 #include <fmt/format.h>
@@ -45,17 +45,6 @@ struct Setup {
   std::stop_source stop;
 };
 
-// Calls `work`, which returns a Result. A lack of memory becomes an error.
-template <class Work>
-auto catch_bad_alloc(const Work& work) -> decltype(work()) {
-  try {
-    return work();
-  } catch (const std::bad_alloc&) {
-    return base::Error{base::ErrorCode::resource_exhausted,
-                       "the worker has not enough memory for this circuit"};
-  }
-}
-
 // The threads and the I/O around the state machine, which makes all decisions.
 class GrpcWorker final : public Worker, network::rpc::LinkHandler {
  public:
@@ -76,10 +65,16 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                  outbox_.read()) {}
 
   base::Status open() {
+    const unsigned filling_the_cores = (options_.cores + options_.threads - 1) / options_.threads;
+    const KeyPreparer::Options preparing{
+        .after_proofs = options_.prepare_after_proofs,
+        .pausing_computations = std::min(options_.slots, filling_the_cores),
+        .memory_bytes = options_.memory_bytes};
     ZKP_TRY(circuits_,
             CircuitCache::open({.folder = options_.data_dir / "artifacts",
                                 .most_disk_bytes = options_.key_disk_bytes,
-                                .most_key_memory_bytes = options_.key_memory_bytes},
+                                .most_key_memory_bytes = options_.key_memory_bytes,
+                                .preparing = preparing},
                                prover_,
                                [this](const std::string& digest, std::uint64_t offset,
                                       const ArtifactFiles::Sink& sink, std::stop_token stop) {
@@ -107,6 +102,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       setup_.stop.request_stop();
     }
     threads_.clear();
+    circuits_.reset();  // a preparation may use link_
     disk_thread_ = {};  // ends when all results are written
   }
 
@@ -118,6 +114,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   [[nodiscard]] WorkerState state() const override {
     const std::size_t keys_in_memory = circuits_->loaded_keys().size();
+    const KeyPreparer::Counts prepared = circuits_->preparer().counts();
     const std::lock_guard lock(mutex_);
     const machine::Summary summary = machine_.summary();
     return {.id = options_.id,
@@ -130,6 +127,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
             .slots_used = summary.slots_used,
             .unacknowledged = summary.unacknowledged,
             .keys_in_memory = keys_in_memory,
+            .prepared_keys = prepared.prepared,
+            .keys_being_prepared = prepared.preparing,
+            .discarded_caches = prepared.discarded,
             .key_loads = circuits_->key_loads(),
             .program_loads = circuits_->program_loads(),
             .succeeded = summary.succeeded,
@@ -142,12 +142,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   // --- the state machine. REQUIRES, for all of these: mutex_ is held. None of them blocks ------
 
   void feed(machine::Event event) {
+    const bool is_awaited = !std::holds_alternative<machine::Progress>(event);
     const machine::Effects effects =
         machine_.on(std::move(event), std::chrono::steady_clock::now());
     for (const machine::Effect& effect : effects) {
       std::visit([this](const auto& e) { carry_out(e); }, effect);
     }
-    changed_.notify_all();
+    if (is_awaited) changed_.notify_all();
   }
   void carry_out(const machine::Send& effect) { link_->send(write_message(effect.message)); }
   void carry_out(const machine::StartAttempt& effect) { slots_.push(jobs_.at(effect.ref)); }
@@ -236,11 +237,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   AttemptResult run_attempt(const Job& job) {
     const v1::Assign& assign = job.assignment.assign();
+    const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
+    KeyPreparer::Constraints constraints{.r1cs_digest = assign.r1cs_digest()};
     std::atomic<bool> declines = false;  // the error is due to this worker
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
       auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
-                                 std::move(stop));
+                                 std::move(stop), constraints);
       if (!file.ok() && is_of_disk(file.error())) declines = true;
       return file;
     };
@@ -260,6 +263,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const auto proof = catch_bad_alloc([&]() -> base::Result<statement::Proof> {
       ZKP_TRY(const auto statement, network::rpc::read_statement(assign.statement()));
       receipt.circuit = statement.circuit.id_in_project();
+      if (const statement::Shape* shape = statement.circuit.shape()) constraints.built_in = *shape;
       const auto open_inputs = [&]() -> base::Result<base::SecretBytes> {
         declines = true;
         if (const statement::Shape* shape = statement.circuit.shape()) {
@@ -288,6 +292,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
     clock.end();
+    circuits_->preparer().count_proof(assign.zkey_digest(), constraints);
     return *proof;
   }
 
@@ -364,6 +369,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return base::Error{base::ErrorCode::invalid_argument,
                          "only a built-in circuit gets its key from a worker"};
     }
+    const KeyPreparer::Computation computation(circuits_->preparer(), 0);
     return catch_bad_alloc([&]() -> base::Result<machine::KeyDigests> {
       ZKP_TRY(const prover::NewKey key,
               prover_.make_key(*circuit.shape(), {.threads = options_.threads, .stop = stop}));
@@ -427,7 +433,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
 base::Result<std::unique_ptr<Worker>> Worker::start(WorkerOptions options,
                                                     const WorkerPorts& ports) {
-  ZKP_ASSERT(options.slots > 0 && options.threads > 0);
+  ZKP_ASSERT(options.slots > 0 && options.threads > 0 && options.cores > 0);
   constexpr std::uint64_t kFolderFormat = 2;
   ZKP_CHECK(base::claim_folder_format(options.data_dir, "worker", kFolderFormat));
   ZKP_TRY(Outbox outbox, Outbox::open(options.data_dir / "results"));

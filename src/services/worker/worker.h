@@ -25,10 +25,12 @@ struct WorkerOptions {
   std::string version;
   unsigned slots = 1;              // attempts at a time
   unsigned threads = 1;            // for each proof. The slots share the machine's cores
+  unsigned cores = 1;              // of the machine
   std::filesystem::path data_dir;  // for circuit files, and results until they are acknowledged
   std::uint64_t memory_bytes = 0;  // the leader gives larger proofs to other workers
   // Limits of the caches: keys in memory, and circuit files on disk.
   std::uint64_t key_memory_bytes = 0, key_disk_bytes = 0;
+  unsigned prepare_after_proofs = 0;  // with one key; 0: no key is prepared
   network::rpc::CoordinatorLink::Options coordinators;
   // Called when the leader asks this worker to finish its attempts and to leave, from any thread
   // and possibly more than once. Must not block. May be empty.
@@ -53,9 +55,11 @@ struct WorkerState {
   std::size_t slots = 0, slots_used = 0;
   std::size_t unacknowledged = 0;  // results
   std::size_t keys_in_memory = 0;
-  std::size_t key_loads = 0, program_loads = 0;          // since it started
-  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // attempts, since it started
-  status::Metrics::Families measured;                    // how long the stages of proofs took
+  std::size_t prepared_keys = 0, keys_being_prepared = 0;  // of those
+  std::size_t discarded_caches = 0;                        // since it started
+  std::size_t key_loads = 0, program_loads = 0;            // since it started
+  std::size_t succeeded = 0, failed = 0, cancelled = 0;    // attempts, since it started
+  status::Metrics::Families measured;                      // how long the stages of proofs took
 };
 
 class Worker {

@@ -156,6 +156,7 @@ class WorkerTest : public testing::Test {
                                       .memory_bytes = 1 << 30,
                                       .key_memory_bytes = 1 << 28,
                                       .key_disk_bytes = 1 << 28,
+                                      .prepare_after_proofs = prepare_after_proofs,
                                       .coordinators = {.coordinators = {"in-process"},
                                                        .make_channel =
                                                            [this](const std::string&) {
@@ -232,6 +233,7 @@ class WorkerTest : public testing::Test {
   std::unique_ptr<network::store::ArtifactStore> artifacts =
       network::store::make_memory_artifacts();
   std::unique_ptr<network::rpc::CoordinatorServer> server_;
+  unsigned prepare_after_proofs = 0;
   std::unique_ptr<Worker> worker;
 };
 
@@ -250,6 +252,28 @@ TEST_F(WorkerTest, MakesAKeyAndAProofThatVerifies) {
   const auto signals = prover::groth16::read_public_json(result.public_signals_json());
   ASSERT_TRUE(proof.ok() && signals.ok());
   EXPECT_TRUE(prover::groth16::verify(*verifying, *signals, *proof).valid);
+}
+
+TEST_F(WorkerTest, PreparesAKeyAndUsesItsCacheAfterARestart) {
+  const std::string zkey = make_key("test/2").zkey_digest();
+  const auto restart_and_prove = [&](std::uint64_t attempt) {
+    worker.reset();
+    const std::size_t from = leader.event_count();
+    start_worker();
+    leader.wait_for(is_hello, from);
+    assign(attempt, "test/2", zkey, R"({"public_inputs":["3","4"],"private_inputs":[]})");
+    leader.wait_for(
+        [&](const auto& event) { return event.succeeded().ref().attempt() == attempt; });
+  };
+  prepare_after_proofs = 1;
+  restart_and_prove(1);
+  ASSERT_TRUE(comes_true([&] { return worker->state().prepared_keys == 1; }));
+  EXPECT_TRUE(std::filesystem::exists(folder.path() / "artifacts" /
+                                      (zkey.substr(7) + ".built-in.prepared")));
+
+  prepare_after_proofs = 100;
+  restart_and_prove(2);
+  EXPECT_EQ(worker->state().prepared_keys, 1U);
 }
 
 // The client's side is in prover/systems/groth16/private_proving.

@@ -1,0 +1,222 @@
+#include "services/worker/key_preparer.h"
+
+#include <algorithm>
+
+#include "base/crypto/sha256.h"
+#include "base/hex.h"
+#include "base/log/log.h"
+#include "services/worker/failure.h"
+
+namespace zkp::services::worker {
+
+// The members that can change are guarded by mutex_.
+struct KeyPreparer::Key {
+  const std::string id, digest;
+  const prover::LoadedFileRef file;
+  Basis best;            // that has not failed
+  unsigned proofs_left;  // until it is prepared
+  Basis in_use = Basis::none;
+  bool is_preparing = false, was_refuted = false;
+};
+
+std::string KeyPreparer::id_of(const std::string& digest, const Constraints& constraints) const {
+  if (options_.after_proofs == 0) return digest;
+  if (constraints.built_in) return digest + ".built-in";
+  const auto r1cs = base::parse_digest_name(constraints.r1cs_digest);
+  return r1cs.ok() ? digest + "." + base::to_hex(*r1cs) : digest;
+}
+
+std::string KeyPreparer::name_of(const Key& key, Basis basis) {
+  return (basis == Basis::constraints ? key.id : key.digest) + ".prepared";
+}
+
+void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
+  if (options_.after_proofs == 0) return;
+  const std::string digest = digest_of(id);
+  const auto key = std::make_shared<Key>(Key{.id = id,
+                                             .digest = digest,
+                                             .file = std::move(file),
+                                             .best = id == digest ? Basis::key : Basis::constraints,
+                                             .proofs_left = options_.after_proofs});
+  std::size_t discarded = 0;
+  for (const Basis basis : {Basis::constraints, Basis::key}) {
+    if (basis > key->best) continue;
+    const base::Status used = use_stored(*key, basis);
+    if (used.ok()) {
+      base::log_info("The key {} uses its cache from the disk", digest);
+      key->in_use = basis;
+      break;
+    }
+    if (used.error().code == base::ErrorCode::not_found) continue;
+    base::log_warning("The cache of the key {} is removed, and will be made again: {}", digest,
+                      used.error().message);
+    ports_.files.remove_own(name_of(*key, basis));
+    key->proofs_left = 0;
+    ++discarded;
+  }
+  const std::lock_guard lock(mutex_);
+  keys_[id] = key;
+  discarded_ += discarded;
+}
+
+base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
+  ZKP_TRY(base::MappedFile cache, ports_.files.find_own(name_of(key, basis)));
+  if (key.file->memory_bytes() + cache.bytes().size() > most_key_bytes_) {
+    return base::Error{base::ErrorCode::resource_exhausted,
+                       "it does not fit into the memory for keys"};
+  }
+  return ports_.prover.use_cache(*key.file, base::SharedBytes::of(std::move(cache)));
+}
+
+void KeyPreparer::drop(const std::string& id) {
+  const std::lock_guard lock(mutex_);
+  const auto dropped = keys_.extract(id);
+  if (dropped && running_ && running_->key == dropped.mapped().get()) running_->stop.request_stop();
+}
+
+void KeyPreparer::count_proof(const std::string& digest, const Constraints& constraints) {
+  std::unique_lock lock(mutex_);
+  const auto found = keys_.find(id_of(digest, constraints));
+  if (found == keys_.end()) return;
+  const std::shared_ptr<Key> key = found->second;
+  if (key->in_use != Basis::none && key->file->has_refuted_cache()) discard_refuted(*key);
+  if (key->proofs_left > 0) --key->proofs_left;
+  const Basis basis = key->best, in_use = key->in_use;
+  const bool begins = key->proofs_left == 0 && basis > in_use && !key->is_preparing;
+  if (begins) key->is_preparing = true;
+  lock.unlock();
+  if (in_use != Basis::none) ports_.files.mark_used(name_of(*key, in_use));
+  if (!begins) return;
+  background_.add([this, waiting = std::weak_ptr(key), basis,
+                   used = basis == Basis::constraints ? constraints : Constraints{}](
+                      const std::stop_token& shutdown) {
+    if (const auto kept = waiting.lock()) run(*kept, basis, used, shutdown);
+  });
+}
+
+// The constraints are the likely cause. REQUIRES: the caller holds mutex_.
+void KeyPreparer::discard_refuted(Key& key) {
+  base::log_warning(
+      "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
+      key.digest,
+      key.was_refuted ? "the key stays unprepared" : "will be made again without the .r1cs");
+  ports_.files.remove_own(name_of(key, key.in_use));
+  key.in_use = Basis::none;
+  key.best = key.was_refuted ? Basis::none : Basis::key;
+  key.was_refuted = true;
+  key.proofs_left = 0;
+  ++discarded_;
+}
+
+void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
+                      const std::stop_token& shutdown) {
+  const std::uint64_t room = most_key_bytes_ - std::min(most_key_bytes_, key.file->memory_bytes());
+  const Running running{&key, std::min(room, options_.memory_bytes / 2), {}};
+  const std::stop_callback on_shutdown(shutdown,
+                                       [stop = running.stop]() mutable { stop.request_stop(); });
+  {
+    const std::lock_guard lock(mutex_);
+    const auto found = keys_.find(key.id);
+    if (found == keys_.end() || found->second.get() != &key) return;
+    running_ = running;
+    stop_if_memory_is_short();
+  }
+  const base::Status status = catch_bad_alloc([&] { return prepare(key, constraints, running); });
+  const bool was_stopped = running.stop.stop_requested();
+  if (status.ok()) {
+    ports_.on_key_grown();
+  } else if (!was_stopped) {
+    base::log_warning("The key {} is not prepared{}: {}", key.digest,
+                      basis == Basis::constraints ? " with its .r1cs" : "", status.error().message);
+  }
+  const std::lock_guard lock(mutex_);
+  running_.reset();
+  key.is_preparing = false;
+  if (status.ok()) {
+    key.in_use = basis;
+  } else if (was_stopped) {
+    key.proofs_left = options_.after_proofs;
+  } else {
+    key.best = std::min(key.best, basis == Basis::constraints ? Basis::key : Basis::none);
+  }
+}
+
+base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints,
+                                  const Running& running) {
+  if (running.memory_bytes == 0) {
+    return base::Error{base::ErrorCode::resource_exhausted, "it fills the memory for keys"};
+  }
+  const std::stop_token stop = running.stop.get_token();
+  if (!wait_for_idle_time(stop)) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  base::log_info("Preparing the key {}", key.digest);
+  prover::CacheTask task{
+      .key = *key.file, .built_in = constraints.built_in, .memory_bytes = running.memory_bytes};
+  std::optional<base::MappedFile> r1cs;
+  if (!task.built_in && !constraints.r1cs_digest.empty()) {
+    ZKP_TRY(r1cs, ports_.files.get(constraints.r1cs_digest, stop));
+    task.constraints = r1cs->bytes();
+  }
+  const auto pause = [&](prover::Stage, double) { wait_for_idle_time(stop); };
+  ZKP_TRY(base::SharedBytes cache,
+          ports_.prover.make_cache(task, {.threads = 1, .stop = stop, .progress = pause}));
+  const Basis basis = task.built_in || task.constraints ? Basis::constraints : Basis::key;
+  return store_and_use(key, basis, std::move(cache), stop);
+}
+
+// Uses the file, because the kernel can free its pages.
+base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
+                                        const std::stop_token& stop) {
+  auto stored = ports_.files.keep_own(name_of(key, basis), cache.bytes, stop);
+  if (stored.ok()) {
+    cache = base::SharedBytes::of(*std::move(stored));
+  } else if (stop.stop_requested()) {
+    return stored.error();
+  } else {
+    base::log_warning("The cache of the key {} is kept in memory only: {}", key.digest,
+                      stored.error().message);
+  }
+  ZKP_CHECK(ports_.prover.use_cache(*key.file, cache));
+  base::log_info("The key {} is prepared, {} .r1cs. Its cache has {} KiB", key.digest,
+                 basis == Basis::constraints ? "with its" : "without a", cache.bytes.size() >> 10);
+  return {};
+}
+
+bool KeyPreparer::wait_for_idle_time(const std::stop_token& stop) {
+  std::unique_lock lock(mutex_);
+  idle_.wait(lock, stop, [this] { return computations_ < options_.pausing_computations; });
+  return !stop.stop_requested();
+}
+
+// REQUIRES: the caller holds mutex_.
+void KeyPreparer::stop_if_memory_is_short() {
+  if (running_ && computing_bytes_ > options_.memory_bytes - running_->memory_bytes) {
+    running_->stop.request_stop();
+  }
+}
+
+KeyPreparer::Computation::Computation(KeyPreparer& preparer, std::uint64_t memory_bytes)
+    : preparer_(preparer), memory_bytes_(memory_bytes) {
+  const std::lock_guard lock(preparer_.mutex_);
+  ++preparer_.computations_;
+  preparer_.computing_bytes_ += memory_bytes_;
+  preparer_.stop_if_memory_is_short();
+}
+
+KeyPreparer::Computation::~Computation() {
+  const std::lock_guard lock(preparer_.mutex_);
+  --preparer_.computations_;
+  preparer_.computing_bytes_ -= memory_bytes_;
+  preparer_.idle_.notify_one();
+}
+
+KeyPreparer::Counts KeyPreparer::counts() const {
+  const std::lock_guard lock(mutex_);
+  Counts counts{.discarded = discarded_};
+  for (const auto& [id, key] : keys_) {
+    if (key->in_use != Basis::none) ++counts.prepared;
+    if (key->is_preparing) ++counts.preparing;
+  }
+  return counts;
+}
+
+}  // namespace zkp::services::worker

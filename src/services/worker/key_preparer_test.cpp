@@ -1,0 +1,368 @@
+#include "services/worker/key_preparer.h"
+
+#include <atomic>
+#include <filesystem>
+#include <thread>
+
+#include <gmock/gmock.h>
+#include <sys/resource.h>
+
+#include "base/crypto/sha256.h"
+#include "base/os/test_files.h"
+#include "base/test_timeout.h"
+#include "services/worker/circuit_cache.h"
+
+namespace zkp::services::worker {
+namespace {
+
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+constexpr std::uint64_t kKeyBytes = 1000;
+
+template <class Condition>
+bool happens(const Condition& condition) {
+  const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
+  while (!condition() && std::chrono::steady_clock::now() < end) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  return condition();
+}
+
+// A key is a text. Its cache is that text, and the constraints that it was made from.
+class TextProver final : public prover::Prover {
+ public:
+  struct Key final : prover::LoadedFile {
+    explicit Key(std::string_view its_text) : text(its_text) {}
+    [[nodiscard]] std::uint64_t memory_bytes() const override { return kKeyBytes + cache_bytes; }
+    [[nodiscard]] bool has_refuted_cache() const override { return is_refuted; }
+    const std::string text;
+    mutable std::atomic<std::size_t> cache_bytes = 0;
+    mutable std::atomic<bool> is_refuted = false;
+  };
+
+  [[nodiscard]] std::string_view kernels() const override { return "text"; }
+  base::Result<prover::LoadedFileRef> load(prover::FileKind, base::MappedFile file) const override {
+    return prover::LoadedFileRef(std::make_shared<Key>(base::as_text(file.bytes())));
+  }
+  base::Result<statement::Proof> prove(const prover::ProofTask&, const prover::GetFile&,
+                                       const prover::ProveOptions&) const override {
+    return base::Error{base::ErrorCode::internal, "makes no proofs"};
+  }
+  base::Result<prover::NewKey> make_key(const statement::Shape&,
+                                        const prover::ProveOptions&) const override {
+    return base::Error{base::ErrorCode::internal, "makes no keys"};
+  }
+
+  base::Result<base::SharedBytes> make_cache(const prover::CacheTask& task,
+                                             const prover::ProveOptions& options) const override {
+    memory_bytes = task.memory_bytes;
+    threads = options.threads;
+    niceness = ::getpriority(PRIO_PROCESS, 0);
+    ++begun;
+    do {
+      options.progress(prover::Stage::key, 0);
+      if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "stop"};
+      ++steps;
+      std::this_thread::yield();
+    } while (goes_on);
+    std::string cache = dynamic_cast<const Key&>(task.key).text + ":";
+    if (task.built_in) cache += task.built_in->id();
+    if (task.constraints) cache += base::as_text(*task.constraints);
+    if (cache.ends_with("foreign")) return base::Error{base::ErrorCode::conflict, "foreign"};
+    return base::SharedBytes::of(base::mapped_file(base::as_bytes(cache)));
+  }
+  base::Status use_cache(const prover::LoadedFile& file,
+                         const base::SharedBytes& cache) const override {
+    const auto& key = dynamic_cast<const Key&>(file);
+    if (!base::as_text(cache.bytes).starts_with(key.text + ":")) {
+      return base::Error{base::ErrorCode::data_loss, "it is of another key"};
+    }
+    key.cache_bytes = cache.bytes.size();
+    key.is_refuted = false;
+    return {};
+  }
+
+  std::atomic<bool> goes_on = false;  // make_cache() does not end
+  mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
+  mutable std::atomic<int> niceness = 0;
+};
+
+class KeyPreparerTest : public testing::Test {
+ protected:
+  static constexpr unsigned kProofs = 3;
+
+  void restart() {
+    cache.reset();
+    const auto fetch = [](const std::string& digest, std::uint64_t, const ArtifactFiles::Sink& sink,
+                          const std::stop_token&) {
+      for (const char* file : {"a", "b", "r1cs", "foreign"}) {
+        if (digest_of(file) == digest) return sink(base::as_bytes(file));
+      }
+      return base::Status(base::Error{base::ErrorCode::not_found, "no such file"});
+    };
+    cache = CircuitCache::open(options, prover, fetch).value();
+  }
+  void SetUp() override { restart(); }
+
+  static std::string digest_of(const char* file) {
+    return base::digest_name(base::sha256(base::as_bytes(file)));
+  }
+  const TextProver::Key& load(const char* key, const KeyPreparer::Constraints& constraints = {}) {
+    return dynamic_cast<const TextProver::Key&>(
+        *cache->get(prover::FileKind::key, digest_of(key), {}, constraints).value());
+  }
+  void prove(const char* key, unsigned times, const KeyPreparer::Constraints& constraints = {}) {
+    for (unsigned i = 0; i < times; ++i) {
+      load(key, constraints);
+      cache->preparer().count_proof(digest_of(key), constraints);
+    }
+  }
+  KeyPreparer::Counts counts() { return cache->preparer().counts(); }
+  void finish() {
+    ASSERT_TRUE(happens([&] { return counts().preparing == 0; }));
+  }
+  void begin_endless_preparation() {
+    prover.goes_on = true;
+    prove("a", kProofs);
+    ASSERT_TRUE(happens([&] { return prover.steps > 0; }));
+  }
+  std::vector<std::string> caches_on_disk() {
+    std::vector<std::string> caches;
+    for (const auto& [name, content] : base::files_in(folder.path())) {
+      if (name.ends_with(".prepared")) caches.push_back(content);
+    }
+    return caches;
+  }
+  std::filesystem::path cache_file(const char* key) {
+    return folder.path() /
+           (digest_of(key).substr(7) + "." + r1cs.r1cs_digest.substr(7) + ".prepared");
+  }
+
+  const KeyPreparer::Constraints r1cs{.r1cs_digest = digest_of("r1cs")};
+  base::TemporaryFolder folder;
+  CircuitCache::Options options{
+      .folder = folder.path(),
+      .most_disk_bytes = 1 << 20,
+      .most_key_memory_bytes = 2 * kKeyBytes,
+      .preparing = {.after_proofs = kProofs, .pausing_computations = 2, .memory_bytes = 10'000}};
+  TextProver prover;
+  std::unique_ptr<CircuitCache> cache;
+};
+
+TEST_F(KeyPreparerTest, PreparesAKeyOnceAfterSomeProofs) {
+  prove("a", kProofs - 1, r1cs);
+  finish();
+  EXPECT_EQ(prover.begun, 0U);
+  prove("a", 1, r1cs);
+  finish();
+  EXPECT_EQ(counts().prepared, 1U);
+  EXPECT_EQ(base::read_file(cache_file("a")).value(), "a:r1cs");
+  EXPECT_EQ(load("a", r1cs).cache_bytes, 6U);
+  EXPECT_EQ(prover.threads, 1U);
+  EXPECT_EQ(prover.niceness, 19);
+  prove("a", 2 * kProofs, r1cs);
+  finish();
+  EXPECT_EQ(prover.begun, 1U);
+}
+
+TEST_F(KeyPreparerTest, TakesNoConstraintsOfABuiltInCircuitFromOthers) {
+  prove("a", kProofs, {statement::Shape{"test", {1}}, digest_of("r1cs")});
+  finish();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:test/1"));
+}
+
+TEST_F(KeyPreparerTest, UsesTheCacheAtOnceAfterARestart) {
+  prove("a", kProofs);
+  finish();
+  restart();
+  EXPECT_GT(load("a").cache_bytes, 0U);
+  prove("a", kProofs);
+  finish();
+  EXPECT_EQ(prover.begun, 1U);
+}
+
+TEST_F(KeyPreparerTest, CanBeTurnedOff) {
+  prove("a", kProofs);
+  finish();
+  options.preparing.after_proofs = 0;
+  restart();
+  prove("a", kProofs);
+  finish();
+  EXPECT_EQ(load("a").cache_bytes, 0U);
+  EXPECT_EQ(prover.begun, 1U);
+}
+
+// As in an upgrade: older coordinators do not name the .r1cs.
+TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
+  prove("a", kProofs);
+  finish();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+  EXPECT_EQ(load("a", r1cs).cache_bytes, 2U);
+  prove("a", kProofs, r1cs);
+  finish();
+  EXPECT_EQ(load("a", r1cs).cache_bytes, 6U);
+}
+
+TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
+  options.most_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove("a", kProofs, r1cs);
+  finish();
+  for (int run = 0; run < 2; ++run) {
+    EXPECT_EQ(load("a", r1cs).cache_bytes, 6U);
+    EXPECT_EQ(load("a").cache_bytes, 0U);
+    EXPECT_EQ(load("a", {.r1cs_digest = digest_of("foreign")}).cache_bytes, 0U);
+    EXPECT_EQ(load("a", {statement::Shape{"test", {1}}}).cache_bytes, 0U);
+    EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
+    restart();
+  }
+}
+
+TEST_F(KeyPreparerTest, OnlyDigestsBecomeNamesOfFiles) {
+  prove("a", kProofs, {.r1cs_digest = "sha256:../other"});
+  finish();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+  EXPECT_FALSE(cache->get(prover::FileKind::key, digest_of("a") + ".built-in", {}).ok());
+}
+
+TEST_F(KeyPreparerTest, DoesWithoutConstraintsThatAreForeignOrMissing) {
+  options.most_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  for (const auto& [key, file] : {std::pair("a", "foreign"), std::pair("b", "missing")}) {
+    for (unsigned i = 0; i < 3 * kProofs; ++i) {
+      prove(key, 1, {.r1cs_digest = digest_of(file)});
+      finish();
+    }
+  }
+  EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:", "b:"));
+  EXPECT_EQ(prover.begun, 3U);
+}
+
+TEST_F(KeyPreparerTest, ReplacesACacheThatTheProverRefusesOrThatIsTooLarge) {
+  for (const std::string& wrong : {std::string("b:r1cs"), "a:" + std::string(kKeyBytes, 'x')}) {
+    ASSERT_TRUE(base::write_file(cache_file("a"), base::as_bytes(wrong)).ok());
+    restart();
+    EXPECT_EQ(load("a", r1cs).cache_bytes, 0U);
+    EXPECT_EQ(counts().discarded, 1U);
+    EXPECT_THAT(caches_on_disk(), IsEmpty());
+    prove("a", 1, r1cs);
+    finish();
+    EXPECT_THAT(caches_on_disk(), ElementsAre("a:r1cs"));
+  }
+}
+
+TEST_F(KeyPreparerTest, ReplacesARefutedCacheOnceAndWithoutTheConstraints) {
+  prove("a", kProofs, r1cs);
+  finish();
+  load("a", r1cs).is_refuted = true;
+  prove("a", 1, r1cs);
+  finish();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+  EXPECT_EQ(counts().prepared, 1U);
+
+  load("a", r1cs).is_refuted = true;
+  prove("a", 2 * kProofs, r1cs);
+  finish();
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
+  EXPECT_EQ(counts().prepared, 0U);
+  EXPECT_EQ(counts().discarded, 2U);
+}
+
+TEST_F(KeyPreparerTest, PausesWhileNoCoreIsFree) {
+  const KeyPreparer::Computation first(cache->preparer(), 0);
+  begin_endless_preparation();
+  {
+    const KeyPreparer::Computation second(cache->preparer(), 0);
+    const std::uint64_t steps = prover.steps;
+    for (int i = 0; i < 50; ++i) {
+      prove("a", 1);
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+    EXPECT_LE(prover.steps, steps + 1);
+    prover.goes_on = false;
+  }
+  finish();
+  EXPECT_EQ(counts().prepared, 1U);
+}
+
+TEST_F(KeyPreparerTest, ShutdownStopsAPreparation) {
+  begin_endless_preparation();
+  cache.reset();
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
+}
+
+TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
+  options.most_key_memory_bytes = 2 * kKeyBytes - 1;
+  restart();
+  begin_endless_preparation();
+  const std::weak_ptr key = cache->get(prover::FileKind::key, digest_of("a"), {}).value();
+  const KeyPreparer::Computation first(cache->preparer(), 0), second(cache->preparer(), 0);
+  load("b");
+  EXPECT_TRUE(happens([&] { return key.expired(); }));
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
+}
+
+TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
+  begin_endless_preparation();
+  EXPECT_EQ(prover.memory_bytes, options.most_key_memory_bytes - kKeyBytes);
+  const std::uint64_t left = options.preparing.memory_bytes - prover.memory_bytes;
+  {
+    const KeyPreparer::Computation fitting(cache->preparer(), left);
+    const std::uint64_t steps = prover.steps;
+    EXPECT_TRUE(happens([&] { return prover.steps > steps + 1; }));
+  }
+  {
+    const KeyPreparer::Computation large(cache->preparer(), left + 1);
+    finish();
+  }
+  EXPECT_EQ(counts().prepared, 0U);
+  prover.goes_on = false;
+  prove("a", kProofs);
+  finish();
+  EXPECT_EQ(counts().prepared, 1U);
+}
+
+TEST_F(KeyPreparerTest, LeavesAKeyThatFillsTheMemory) {
+  options.most_key_memory_bytes = kKeyBytes;
+  restart();
+  prove("a", kProofs);
+  finish();
+  EXPECT_EQ(prover.begun, 0U);
+}
+
+TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheMemoryForKeys) {
+  load("b");
+  prove("a", kProofs - 1);
+  EXPECT_EQ(cache->loaded_keys().size(), 2U);
+  prove("a", 1);
+  finish();
+  EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
+}
+
+TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheDiskLimit) {
+  options.most_disk_bytes = 4 * kKeyBytes;
+  restart();
+  const std::filesystem::path old = cache_file("b");
+  ASSERT_TRUE(base::write_file(old, base::Bytes(2 * kKeyBytes - 1)).ok());
+  std::filesystem::last_write_time(old,
+                                   std::filesystem::last_write_time(old) - std::chrono::hours(1));
+  prove("a", kProofs - 1);
+  EXPECT_TRUE(std::filesystem::exists(old));
+  prove("a", 1);
+  finish();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+}
+
+TEST_F(KeyPreparerTest, KeepsTheCacheInMemoryIfTheDiskFails) {
+  const base::FileFault broken{"fsync fails", "", {.fsync = [](int) { return -1; }}};
+  load("a");
+  const base::InjectedFault injected(broken);
+  prove("a", kProofs);
+  finish();
+  EXPECT_EQ(counts().prepared, 1U);
+  EXPECT_EQ(base::files_in(folder.path()).size(), 1U);
+}
+
+}  // namespace
+}  // namespace zkp::services::worker
