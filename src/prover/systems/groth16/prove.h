@@ -56,8 +56,8 @@ struct KeySizes {
 // invalid_argument if the system is too large for the field.
 base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system);
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads);
-// For a prediction for workers with an unknown number of threads. Further ones take 5 MiB each with 2^16
-// wires, 25 MiB with 2^22, and at most 85 MiB.
+// For a prediction for workers with an unknown number of threads. Further ones take 6 MiB each with 2^16
+// wires, 40 MiB with 2^22, and at most 150 MiB.
 inline constexpr std::size_t kUsualMostThreads = 16;
 
 }  // namespace zkp::prover::groth16
