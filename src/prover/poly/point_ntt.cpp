@@ -71,13 +71,8 @@ class PointButterflies {
   curve::AffineAdder<Params> adder_;
 };
 
-}  // namespace
-
 template <class Params>
-base::Status forward_points(std::span<AffinePoint<Params>> points,
-                            const curve::ScaleOptions& options) {
-  ZKP_ASSERT(std::has_single_bit(points.size()));
-  bit_reverse_points(points);
+void run_layers(std::span<AffinePoint<Params>> points, const curve::ScaleOptions& options) {
   parallel::PerThread<PointButterflies<Params>> butterflies(std::cref(options.kernels));
   for (std::size_t half = 1, log = 1; half < points.size(); half *= 2, ++log) {
     const Layer<Params> layer{points, half, root_of_order(log)};
@@ -88,6 +83,16 @@ base::Status forward_points(std::span<AffinePoint<Params>> points,
     };
     parallel::for_chunks(points.size() / 2, curve::Multiplier<Params>::kCapacity, run);
   }
+}
+
+}  // namespace
+
+template <class Params>
+base::Status forward_points(std::span<AffinePoint<Params>> points,
+                            const curve::ScaleOptions& options) {
+  ZKP_ASSERT(std::has_single_bit(points.size()));
+  bit_reverse_points(points);
+  run_layers(points, options);
   if (!options.stop.stop_requested()) return {};
   return base::Error{base::ErrorCode::cancelled, "transform of points: cancelled"};
 }

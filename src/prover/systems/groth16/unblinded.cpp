@@ -1,5 +1,6 @@
 #include "prover/systems/groth16/unblinded.h"
 
+#include <cmath>
 #include <mutex>
 
 #include "base/os/large_vector.h"

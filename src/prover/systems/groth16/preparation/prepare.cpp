@@ -1,6 +1,7 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "prover/job/progress_meter.h"
 #include "prover/poly/point_ntt.h"

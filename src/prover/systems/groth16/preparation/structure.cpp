@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <numeric>
+#include <optional>
 
 namespace zkp::prover::groth16 {
 namespace {
@@ -35,7 +36,8 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
       factor.has_terms = true;
       if (term.wire == 0) factor.constant += Fr{std::bit_cast<field::Limbs>(term.coefficient_r2)};
       if (term.wire != 0) factor.wires.push_back(term.wire);
-    } while (++next < key.terms.size() && key.terms[next].row == row);
+      ++next;
+    } while (next < key.terms.size() && key.terms[next].row == row);
     for (Factor& factor : factors) std::ranges::sort(factor.wires);
     use(row, factors[0], factors[1]);
   }
