@@ -54,9 +54,13 @@ zkp_module(prover/witness/machine DEPS prover/witness/wasm)
 zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
 zkp_module(prover/witness DEPS prover/witness/unrolled
   TEST_DEPS prover/formats prover/circuit/catalogue prover/witness/saved)
+zkp_module(prover/solidity DEPS base/json)
+file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
+zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/systems DEPS prover prover/circuit prover/job)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
-zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 TEST_DEPS prover/systems/groth16/ceremony)
+zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 prover/solidity
+  TEST_DEPS prover/systems/groth16/ceremony)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
 zkp_module(prover/systems/groth16/preparation DEPS prover/systems/groth16)
@@ -85,6 +89,7 @@ zkp_module(base/reloaded DEPS base/log base/os)
 
 # The rest of the prover's wing: ceremonies, the circuits that come with the network, and what the services use.
 zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
+zkp_module(prover/ceremony/powers DEPS prover/ceremony)
 zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
 zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
@@ -216,7 +221,7 @@ zkp_module(cli/command DEPS cli/output_files cli/program)
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
   DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue
-       prover/systems/groth16/ceremony prover/engine)
+       prover/ceremony/powers prover/systems/groth16/ceremony prover/engine)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

@@ -34,7 +34,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
   add_certs_commands(app, chosen);
   add_section("Run a network");
 
-  add_groth16_commands(app, chosen);
+  add_proof_system_commands(app, chosen);
   add_zkey_commands(app, chosen);
   add_wtns_commands(app, chosen);
   add_powersoftau_commands(app, chosen);

@@ -1,0 +1,1 @@
+#include "prover/solidity/contract.h"
