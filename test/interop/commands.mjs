@@ -90,11 +90,12 @@ async function checkWords() {
       }
     });
   }
-  await check("each other command of snarkjs says that it is missing", () => {
-    const missing = commands.filter(([name]) => !(name in shared));
-    assert.ok(missing.length > 0);
-    for (const names of missing) {
-      for (const name of names) refuses(`zkp ${name} a b -v`, new RegExp(`\`${names[0]}\` .* does not have`));
+  await check("zkp knows each command of snarkjs by all its names", () => {
+    assert.equal(commands.length, 42);
+    for (const names of commands) {
+      const usage = new RegExp(`^Usage: zkp ${names[0].replace("verify r1cs", "verify")} `, "m");
+      const { stdout } = succeeds(names.map((name) => `zkp ${name} -h`).join(";"));
+      assert.equal(stdout.split(usage).length - 1, names.length, names[0]);
     }
   });
   await check("the first key of a ceremony is valid only with a warning", () => {

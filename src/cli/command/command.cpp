@@ -52,14 +52,9 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     return 0;
   }
   auto translation = translate_snarkjs({argv + 1, argv + argc});
-  if (!translation.ok()) {
-    report_error("zkp", translation.error());
-    return kWrongCommandLine;
-  }
-  for (const std::string& option : translation->ignored)
-    warn({option, "this option has no effect"});
+  for (const std::string& option : translation.ignored) warn({option, "this option has no effect"});
   std::vector<char*> words = {argv[0]};
-  for (std::string& word : translation->words) words.push_back(word.data());
+  for (std::string& word : translation.words) words.push_back(word.data());
   const int count = static_cast<int>(words.size());
   try {
     app.parse(count, words.data());

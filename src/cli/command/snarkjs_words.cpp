@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <span>
+#include <set>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -19,62 +19,60 @@ using Words = std::vector<std::string>;
 struct SnarkjsCommand {
   std::string_view names;
   std::string_view options = {};  // those with a value
+  std::string_view flags = {};    // those without
   std::string_view files = {};    // the options of early versions for the arguments, in their order
 };
 
-constexpr SnarkjsCommand kSharedCommands[] = {
-    {.names = "groth16 setup|g16s|zkn|zkey new"},
+constexpr SnarkjsCommand kCommands[] = {
+    {.names = "fflonk fullprove|fff", .options = "threads"},
+    {.names = "fflonk prove|ffp", .options = "threads"},
+    {.names = "fflonk setup|ffs"},
+    {.names = "fflonk verify|ffv"},
+    {.names = "file info|fi"},
+    {.names = "groth16 fullprove|g16f|g16i", .options = "threads"},
     {.names = "groth16 prove|g16p|zpw|zksnark proof|proof",
      .options = "threads",
      .files = "provingkey|pk witness|wt proof|p public|pub"},
-    {.names = "groth16 fullprove|g16f|g16i", .options = "threads"},
+    {.names = "groth16 setup|g16s|zkn|zkey new", .options = "memory-mb"},
     {.names = "groth16 verify|g16v|verify", .files = "verificationkey|vk public|pub proof|p"},
-    {.names = "powersoftau verify|ptv"},
+    {.names = "plonk fullprove|pkf", .options = "threads"},
+    {.names = "plonk prove|pkp", .options = "threads"},
+    {.names = "plonk setup|pks"},
+    {.names = "plonk verify|pkv"},
+    {.names = "powersoftau beacon|ptb", .options = "name|n memory-mb"},
+    {.names = "powersoftau challenge contribute|ptcc", .options = "entropy|e memory-mb"},
+    {.names = "powersoftau contribute|ptc", .options = "name|n entropy|e memory-mb"},
+    {.names = "powersoftau convert|ptcv", .options = "memory-mb"},
+    {.names = "powersoftau export challenge|ptec", .options = "memory-mb"},
+    {.names = "powersoftau export json|ptej", .options = "memory-mb"},
+    {.names = "powersoftau import response|ptir",
+     .options = "name|n memory-mb",
+     .flags = "nopoints nocheck"},
+    {.names = "powersoftau new|ptn", .options = "memory-mb"},
+    {.names = "powersoftau prepare phase2|pt2", .options = "memory-mb"},
+    {.names = "powersoftau truncate|ptt", .options = "memory-mb"},
+    {.names = "powersoftau verify|ptv", .options = "memory-mb"},
+    {.names = "r1cs export json|rej"},
     {.names = "r1cs info|ri|info", .files = "r1cs|r|circuit|c"},
+    {.names = "r1cs print|rp|print", .files = "r1cs|r sym|s"},
     {.names = "wtns calculate|wc|calculatewitness", .files = "wasm|ws input|i witness|wt"},
     {.names = "wtns check|wchk"},
+    {.names = "wtns debug|wd", .flags = "get|g set|s trigger|t"},
     {.names = "wtns export json|wej"},
     {.names = "zkey beacon|zkb", .options = "name|n"},
+    {.names = "zkey bellman contribute|zkbc", .options = "entropy|e"},
     {.names = "zkey contribute|zkc", .options = "name|n entropy|e"},
+    {.names = "zkey export bellman|zkeb"},
+    {.names = "zkey export json|zkej"},
     {.names = "zkey export soliditycalldata|zkesc|generatecall", .files = "public|pub proof|p"},
     {.names = "zkey export solidityverifier|zkesv|generateverifier",
      .files = "verificationkey|vk verifier"},
     {.names = "zkey export verificationkey|zkev"},
+    {.names = "zkey import bellman|zkib", .options = "name|n"},
     {.names = "zkey verify"},
     // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
     {.names = "zkey verify --allow-insecure-setup|zkey verify r1cs|zkv|zkvr"},
-};
-
-constexpr SnarkjsCommand kMissingCommands[] = {
-    {"fflonk fullprove|fff"},
-    {"fflonk prove|ffp"},
-    {"fflonk setup|ffs"},
-    {"fflonk verify|ffv"},
-    {"fflonk"},
-    {"file info|fi"},
-    {"plonk fullprove|pkf"},
-    {"plonk prove|pkp"},
-    {"plonk setup|pks"},
-    {"plonk verify|pkv"},
-    {"plonk"},
-    {"powersoftau beacon|ptb"},
-    {"powersoftau challenge contribute|ptcc"},
-    {"powersoftau contribute|ptc"},
-    {"powersoftau convert|ptcv"},
-    {"powersoftau export challenge|ptec"},
-    {"powersoftau export json|ptej"},
-    {"powersoftau import response|ptir"},
-    {"powersoftau new|ptn"},
-    {"powersoftau prepare phase2|pt2"},
-    {"powersoftau truncate|ptt"},
-    {"r1cs export json|rej"},
-    {"r1cs print|rp|print"},
-    {"wtns debug|wd"},
-    {"zkey bellman contribute|zkbc"},
-    {"zkey export bellman|zkeb"},
-    {"zkey export json|zkej"},
-    {"zkey import bellman|zkib"},
-    {"zkey verify init|zkvi"},
+    {.names = "zkey verify init|zkvi"},
 };
 
 // snarkjs ignores each option that a command does not have, and scripts rely on that. zkp ignores
@@ -110,9 +108,9 @@ struct Match {
 };
 
 // The command with the longest name that the words begin with, apart from options.
-Match find_match(std::span<const SnarkjsCommand> commands, const Words& words) {
+Match find_match(const Words& words) {
   Match best;
-  for (const SnarkjsCommand& command : commands) {
+  for (const SnarkjsCommand& command : kCommands) {
     for (const std::string& name : parts_of(command.names, '|')) {
       const Words wanted = parts_of(name, ' ');
       Match match{.command = &command};
@@ -168,6 +166,7 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
   Translation result{parts_of(first_of(command.names), ' ')};
   Words arguments;
   std::map<std::size_t, std::string> values, files;  // of a repeated option, the last counts
+  std::set<std::size_t> flags;
   const auto end = std::ranges::find(rest, "--");
   for (auto word = rest.begin(); word != end; ++word) {
     if (!is_option(*word)) {
@@ -184,6 +183,8 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       result.words.emplace_back("--help");
     } else if (const auto index = index_of(command.options, option.name)) {
       values[*index] = take_value();
+    } else if (const auto flag = index_of(command.flags, option.name)) {
+      if (option.value != "") flags.insert(*flag);  // as in snarkjs, any value means yes
     } else if (const auto place = index_of(command.files, option.name)) {
       files[*place] = take_value();
     } else if (option.name.size() == 1 || is_one_of(kIgnoredOptions, option.name)) {
@@ -197,6 +198,8 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
     if (!value.empty())
       result.words.push_back(fmt::format("--{}={}", first_of(options[index]), value));
   }
+  for (const std::size_t flag : flags)
+    result.words.push_back("--" + first_of(parts_of(command.flags, ' ')[flag]));
   std::ranges::copy(with_files(std::move(arguments), files), std::back_inserter(result.words));
   result.words.insert(result.words.end(), end, rest.end());
   return result;
@@ -204,18 +207,10 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
 
 }  // namespace
 
-base::Result<Translation> translate_snarkjs(const Words& words) {
-  if (is_own_proof_command(words)) return Translation{words};
-  const Match shared = find_match(kSharedCommands, words);
-  const Match missing = find_match(kMissingCommands, words);
-  if (missing.length > shared.length) {
-    return base::Error{
-        base::ErrorCode::not_found,
-        fmt::format(
-            "`{0}` is a command of snarkjs that zkp does not have yet. Use `npx snarkjs {0}`",
-            first_of(missing.command->names))};
-  }
-  return shared.command == nullptr ? Translation{words} : translate(*shared.command, shared.rest);
+Translation translate_snarkjs(const Words& words) {
+  if (is_own_proof_command(words)) return {words};
+  const Match match = find_match(words);
+  return match.command == nullptr ? Translation{words} : translate(*match.command, match.rest);
 }
 
 }  // namespace zkp::apps

@@ -3,8 +3,6 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
-
 // Translates the command lines of snarkjs 0.7 into those that CLI11 parses. In snarkjs, commands
 // have aliases and any case, and options stand anywhere, with any number of dashes.
 namespace zkp::apps {
@@ -15,7 +13,7 @@ struct Translation {
 };
 
 // `words` are those after the program's name. They stay as they are unless they are a command of
-// snarkjs. not_found for one that zkp does not have.
-base::Result<Translation> translate_snarkjs(const std::vector<std::string>& words);
+// snarkjs.
+Translation translate_snarkjs(const std::vector<std::string>& words);
 
 }  // namespace zkp::apps

@@ -1,5 +1,6 @@
 #include <sstream>
 
+#include "base/assert.h"
 #include "base/bytes.h"
 #include "cli/command/snarkjs_words.h"
 
@@ -7,10 +8,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::istringstream line(zkp::base::to_string({data, size}));
   std::vector<std::string> words;
   for (std::string word; std::getline(line, word, ' ');) words.push_back(word);
-  if (const auto translation = zkp::apps::translate_snarkjs(words)) {
-    // Warnings print these, and a value may be secret.
-    for (const std::string& option : translation->ignored)
-      ZKP_ASSERT(option.find('=') == std::string::npos);
-  }
+  // Warnings print these, and a value may be secret.
+  for (const std::string& option : zkp::apps::translate_snarkjs(words).ignored)
+    ZKP_ASSERT(option.find('=') == std::string::npos);
   return 0;
 }

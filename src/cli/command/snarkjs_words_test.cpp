@@ -8,9 +8,7 @@ namespace zkp::apps {
 namespace {
 
 std::string translated(const std::string& line) {
-  const auto translation = translate_snarkjs(CLI::detail::split(line, ' '));
-  return translation.ok() ? CLI::detail::join(translation->words, " ")
-                          : translation.error().message;
+  return CLI::detail::join(translate_snarkjs(CLI::detail::split(line, ' ')).words, " ");
 }
 
 TEST(SnarkjsWords, FindsCommandsByAliasesInAnyCase) {
@@ -32,19 +30,26 @@ TEST(SnarkjsWords, ReadsAllSpellingsOfAnOption) {
 
 TEST(SnarkjsWords, PutsNamedFilesAtTheirPlaces) {
   EXPECT_EQ(translated("verify -p c --vk=a b"), "groth16 verify a b c");
-  EXPECT_THAT(translate_snarkjs({"verify", "--proof=c"})->words,
+  EXPECT_THAT(translate_snarkjs({"verify", "--proof=c"}).words,
               testing::ElementsAre("groth16", "verify", "", "", "c"));
 }
 
 TEST(SnarkjsWords, IgnoresOptionsOfOtherCommandsButNoTypingErrors) {
   const auto translation = translate_snarkjs({"zkn", "-entropy=secret", "-x", "a", "--nmae=b"});
-  EXPECT_THAT(translation->words, testing::ElementsAre("groth16", "setup", "--nmae=b", "a"));
-  EXPECT_THAT(translation->ignored, testing::ElementsAre("-entropy", "-x"));
+  EXPECT_THAT(translation.words, testing::ElementsAre("groth16", "setup", "--nmae=b", "a"));
+  EXPECT_THAT(translation.ignored, testing::ElementsAre("-entropy", "-x"));
 }
 
-TEST(SnarkjsWords, NamesMissingCommands) {
-  EXPECT_THAT(translated("pt2 a b"), testing::StartsWith("`powersoftau prepare phase2` is a"));
-  EXPECT_THAT(translated("zkey verify init a"), testing::StartsWith("`zkey verify init` is a"));
+TEST(SnarkjsWords, TakesTheLongestName) {
+  EXPECT_EQ(translated("zkey verify a"), "zkey verify a");
+  EXPECT_EQ(translated("zkey verify INIT a"), "zkey verify init a");
+  EXPECT_EQ(translated("pt2 a --memory-mb 64 b"), "powersoftau prepare phase2 --memory-mb=64 a b");
+}
+
+TEST(SnarkjsWords, FlagsTakeNoArgument) {
+  EXPECT_EQ(translated("ptir -nopoints a -nocheck=1 b -n=x c"),
+            "powersoftau import response --name=x --nopoints --nocheck a b c");
+  EXPECT_EQ(translated("wd -t a -s --set -get="), "wtns debug --set --trigger a");
 }
 
 TEST(SnarkjsWords, LeavesOtherCommandsAlone) {
