@@ -20,43 +20,30 @@ VerifyingKey product_key() {
   return std::move(key).value();
 }
 
-std::size_t count_of(const std::string& text, std::string_view part) {
-  std::size_t count = 0;
-  for (std::size_t at = text.find(part); at != std::string::npos; at = text.find(part, at + 1)) {
-    ++count;
-  }
-  return count;
-}
-
-// Two coordinates as arguments of store_pair().
-std::string numbers(const field::Fq& first, const field::Fq& second) {
-  return fmt::format("{},\n                    {}\n", first.to_decimal(), second.to_decimal());
-}
-
-TEST(Solidity, HoldsTheKeyWithImaginaryPartsFirst) {
+// test/interop/solidity.mjs runs the contract.
+TEST(Solidity, HoldsTheKey) {
   const VerifyingKey key = product_key();
   const std::string text = write_solidity_verifier(key);
   for (const auto* point : {&key.beta2, &key.gamma2, &key.delta2}) {
-    EXPECT_THAT(text, HasSubstr(numbers(point->x.c1, point->x.c0)));
-    EXPECT_THAT(text, HasSubstr(numbers(point->y.c1, point->y.c0)));
+    for (const auto* number : {&point->x.c0, &point->x.c1, &point->y.c0, &point->y.c1}) {
+      EXPECT_THAT(text, HasSubstr(number->to_decimal()));
+    }
   }
-  EXPECT_THAT(text, HasSubstr(numbers(key.alpha1.x, key.alpha1.y)));
-  EXPECT_THAT(text, HasSubstr(numbers(key.ic[0].x, key.ic[0].y)));
-  EXPECT_THAT(text, HasSubstr(key.ic[1].x.to_decimal()));
+  for (const auto* point : {&key.alpha1, &key.ic.front(), &key.ic.back()}) {
+    EXPECT_THAT(text, HasSubstr(point->x.to_decimal()));
+    EXPECT_THAT(text, HasSubstr(point->y.to_decimal()));
+  }
 }
 
-TEST(Solidity, ChecksEverySignalAgainstTheGroupsOrder) {
+TEST(Solidity, HasATermForEverySignal) {
   VerifyingKey key = product_key();
   key.ic.resize(41, key.ic[1]);
   const std::string text = write_solidity_verifier(key);
   EXPECT_THAT(text, HasSubstr("uint256[40] calldata signals"));
-  std::string order = (-field::Fr::one()).to_decimal();
-  ++order.back();  // it ends in 6
-  EXPECT_THAT(text, HasSubstr("R =\n        " + order + ";"));
-  EXPECT_THAT(text, HasSubstr("lt(i, 1280)"));
-  EXPECT_THAT(text, HasSubstr("lt(calldataload(add(signals, i)), R)"));
-  EXPECT_EQ(count_of(text, "add_term("), 41U);  // one is the function itself
-  EXPECT_THAT(text, HasSubstr("calldataload(add(signals, 1248))"));
+  for (int i = 0; i < 40; ++i) {
+    EXPECT_THAT(text, HasSubstr(fmt::format("add(signals, {})", 32 * i)));
+  }
+  EXPECT_THAT(text, Not(HasSubstr("add(signals, 1280)")));
 }
 
 TEST(Solidity, ACircuitWithoutPublicSignalsHasNoSignalsParameter) {

@@ -1,0 +1,127 @@
+#include "prover/solidity/ejs.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <utility>
+
+#include "base/assert.h"
+
+namespace zkp::prover::solidity {
+namespace {
+
+// Reads a template from left to right. A loop goes back to the start of its body. A block that
+// gives no output is still read, to find its end.
+class Renderer {
+ public:
+  Renderer(std::string_view text, const nlohmann::json& data) : rest_(text), data_(data) {}
+
+  std::string render() && {
+    block(true);
+    ZKP_ASSERT(rest_.empty());
+    return std::move(output_);
+  }
+
+ private:
+  // Up to the tag that closes the block, or to the end of the text.
+  void block(bool shown) {
+    while (!rest_.empty() && !rest_.starts_with("<% }")) {
+      if (accept("<%= ")) {
+        if (shown) output_ += expression();
+        if (!shown) take_until(" %>");
+        expect(" %>");
+      } else if (accept("<% if (")) {
+        branches(shown);
+      } else if (accept("<% for (let i = 0; i < ")) {
+        loop(shown);
+      } else {
+        const std::string_view text = take_until("<%");
+        ZKP_ASSERT(!text.empty());  // an unknown tag
+        if (shown) output_ += text;
+      }
+    }
+  }
+
+  void branches(bool shown) {
+    const bool holds = expression() == "true";
+    expect(") { -%>\n");
+    block(shown && holds);
+    if (accept("<% } else { -%>\n")) block(shown && !holds);
+    expect("<% } -%>\n");
+  }
+
+  void loop(bool shown) {
+    const std::size_t count = std::stoul(expression());
+    expect("; i++) { -%>\n");
+    const std::string_view body = rest_;
+    for (i_ = 0; shown && i_ < count; ++i_) {
+      block(true);
+      rest_ = body;
+    }
+    block(false);
+    expect("<% } -%>\n");
+  }
+
+  // Values are kept as they are printed: most are too large for a number.
+  std::string expression() {
+    std::string left = operand();
+    if (accept(" + ")) return std::to_string(std::stoul(left) + std::stoul(operand()));
+    if (accept(" * ")) return std::to_string(std::stoul(left) * std::stoul(operand()));
+    if (!accept(" == ")) return left;
+    const bool equal = left == operand();
+    if (!accept(" ? ")) return equal ? "true" : "false";
+    const std::string if_equal = operand();
+    expect(" : ");
+    const std::string otherwise = operand();
+    return equal ? if_equal : otherwise;
+  }
+
+  std::string operand() {
+    const auto end = std::ranges::find_if(
+        rest_, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '_'; });
+    std::string word(rest_.begin(), end);
+    rest_.remove_prefix(word.size());
+    if (word == "i") return std::to_string(i_);
+    if (word.find_first_not_of("0123456789") == std::string::npos) return word;
+
+    ZKP_ASSERT(data_.contains(word));
+    const nlohmann::json* value = &data_[word];
+    while (accept("[")) {
+      const std::size_t index = std::stoul(expression());
+      expect("]");
+      ZKP_ASSERT(value->is_array() && index < value->size());
+      value = &(*value)[index];
+    }
+    return value->is_string() ? value->get<std::string>() : value->dump();
+  }
+
+  bool accept(std::string_view text) {
+    if (!rest_.starts_with(text)) return false;
+    rest_.remove_prefix(text.size());
+    return true;
+  }
+
+  void expect(std::string_view text) {
+    const bool found = accept(text);
+    ZKP_ASSERT(found);
+  }
+
+  std::string_view take_until(std::string_view mark) {
+    const std::string_view taken = rest_.substr(0, rest_.find(mark));
+    rest_.remove_prefix(taken.size());
+    return taken;
+  }
+
+  std::string_view rest_;
+  const nlohmann::json& data_;
+  std::size_t i_ = 0;
+  std::string output_;
+};
+
+}  // namespace
+
+std::string render_ejs(std::string_view text, const nlohmann::json& data) {
+  return Renderer(text, data).render();
+}
+
+}  // namespace zkp::prover::solidity

@@ -1,0 +1,57 @@
+// Compiles Solidity verifiers with solc, and runs them in an EVM.
+import { strict as assert } from "node:assert";
+import { Chain, Common, Hardfork } from "@ethereumjs/common";
+import { EVM } from "@ethereumjs/evm";
+import solc from "solc";
+
+const gasLimit = 30_000_000n;
+
+// Settings of solc.
+export const plain = {};
+export const optimized = { optimizer: { enabled: true, runs: 200 } };
+
+// The last contract of the source: its name, ABI and code. A warning is an error, unless `lenient` is set.
+export function compile(source, settings = plain, { compiler = solc, lenient = false } = {}) {
+  const outputSelection = { "*": { "*": ["abi", "evm.bytecode.object", "evm.methodIdentifiers"] } };
+  const input = {
+    language: "Solidity",
+    sources: { "verifier.sol": { content: source } },
+    settings: { evmVersion: "istanbul", ...settings, outputSelection },
+  };
+  if (compiler === solc) input.settings.evmVersion = "cancun";
+  const { errors = [], contracts } = JSON.parse(compiler.compile(JSON.stringify(input)));
+  const findings = errors.filter(({ severity }) => severity === "error" || !lenient);
+  assert.deepEqual(findings.map(({ formattedMessage }) => formattedMessage), []);
+  const [, name] = [...source.matchAll(/^contract (\w+)/gm)].at(-1);
+  const { abi, evm } = contracts["verifier.sol"][name];
+  return { name, abi, code: Buffer.from(evm.bytecode.object, "hex"), selectors: evm.methodIdentifiers };
+}
+
+// The numbers in the text of `zkey export soliditycalldata`. All parameters of verifyProof are arrays of a fixed size, so
+// these are the words of the call.
+export const wordsOf = (calldata) => calldata.match(/0x[0-9a-f]+/g).map(BigInt);
+
+// Deploys a result of compile() on a new chain, which refuses more than 24,576 bytes of code. `precompiles` replaces
+// precompiled contracts: { number: function }. Returns call(words, functionName), which gives the function's boolean
+// result and the gas of its execution. A call that reverts is an error.
+export async function deploy({ code, selectors }, precompiles = {}) {
+  const evm = await EVM.create({ common: new Common({ chain: Chain.Mainnet, hardfork: Hardfork.Cancun }) });
+  for (const [number, run] of Object.entries(precompiles)) evm.precompiles.set(number.padStart(40, "0"), run);
+  // As each transaction does. Otherwise the first call of each would cost 2,500 gas more.
+  for (const address of evm.precompiles.keys()) evm.journal.addAlwaysWarmAddress(address);
+  const run = async (message) => {
+    const result = await evm.runCall({ ...message, gasLimit });
+    assert.equal(result.execResult.exceptionError?.error, undefined);
+    return result;
+  };
+  const { createdAddress } = await run({ data: code });
+
+  return async (words, functionName = "verifyProof") => {
+    const [, selector] = Object.entries(selectors).find(([signature]) => signature.startsWith(`${functionName}(`));
+    const data = Buffer.from(selector + words.map((word) => word.toString(16).padStart(64, "0")).join(""), "hex");
+    const { execResult } = await run({ to: createdAddress, data });
+    const returned = Buffer.from(execResult.returnValue).toString("hex");
+    assert.match(returned, /^0{63}[01]$/);
+    return { valid: returned.endsWith("1"), gas: Number(execResult.executionGasUsed) };
+  };
+}
