@@ -7,11 +7,19 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const dist = fileURLToPath(new URL("dist", import.meta.url));
+const templates = fileURLToPath(new URL("../../api/solidity", import.meta.url));
 const folder = process.argv[2];
 
 rmSync(join(folder, "dist"), { recursive: true, force: true });
 cpSync(dist, join(folder, "dist"), { recursive: true, filter: (path) => !basename(path).startsWith("zkp.node") });
 mkdirSync(join(folder, "build"), { recursive: true });
-cpSync(join(dist, "snarkjs.min.js"), join(folder, "build/snarkjs.min.js"));
+for (const name of ["snarkjs.min.js", "ejs.js"]) cpSync(join(dist, name), join(folder, "build", name));
+// Tools look for them in the package's folder, or beside the folder of require.resolve("snarkjs").
+for (const place of ["templates", "dist/templates"]) {
+  cpSync(templates, join(folder, place), {
+    recursive: true,
+    filter: (path) => path === templates || path.endsWith(".ejs"),
+  });
+}
 writeFileSync(join(folder, "cli.js"), '#!/usr/bin/env node\nimport("./dist/cjs/cli.cjs");\n', { mode: 0o755 });
 writeFileSync(join(folder, "build/cli.cjs"), '#!/usr/bin/env node\nrequire("../dist/cjs/cli.cjs");\n', { mode: 0o755 });

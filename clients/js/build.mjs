@@ -1,8 +1,8 @@
 // Writes dist/: for Node, for bundlers, for <script> (as snarkjs.min.js does, it defines `snarkjs`), and the types; and
-// in dist/cjs/ what require() needs, and the commands. The files contain the few functions of @noble/curves that are
-// used, so the package has no dependencies.
+// in dist/cjs/ what require() needs, and the commands. The files contain what is used of @noble and ejs, so the
+// package has no dependencies.
 import { execFileSync } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { cpSync, rmSync, writeFileSync } from "node:fs";
 
 import { build } from "esbuild";
 
@@ -25,6 +25,15 @@ await build({ ...cjs, outfile: "dist/cjs/node.js" });
 // Libraries look for cli.cjs beside require.resolve("snarkjs").
 await build({ ...cjs, entryPoints: ["src/command/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
 await build({ ...cjs, entryPoints: ["src/command/main.ts"], outfile: "dist/cjs/command.cjs" });
-const browser = { ...common, entryPoints: ["src/browser/index.ts"], platform: "browser", minify: true };
+// Pages load ejs when they first render a contract.
+const forPages = { ...common, platform: "browser", minify: true };
+const banner = { js: "/*! EJS, by Matthew Eernisse, under the Apache License 2.0 */" };
+await build({ ...forPages, entryPoints: ["ejs"], format: "esm", banner, outfile: "dist/ejs.js" });
+cpSync("node_modules/ejs/LICENSE", "dist/ejs.LICENSE");
+const ejs = {
+  name: "ejs",
+  setup: ({ onResolve }) => onResolve({ filter: /^ejs$/ }, () => ({ path: "./ejs.js", external: true })),
+};
+const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [ejs] };
 await build({ ...browser, format: "esm", outfile: "dist/browser.js" });
 await build({ ...browser, format: "iife", globalName: "snarkjs", outfile: "dist/snarkjs.min.js" });

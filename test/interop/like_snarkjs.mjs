@@ -2,9 +2,11 @@
 import { once } from "node:events";
 import { checkCurve } from "./like_snarkjs/curve.mjs";
 import { checkFiles, checkLog } from "./like_snarkjs/files.mjs";
+import { checkFunctions } from "./like_snarkjs/functions.mjs";
 import { checkOtherCurve } from "./like_snarkjs/other_curve.mjs";
 import { makePlaces } from "./like_snarkjs/places.mjs";
 import { checkRegistration } from "./like_snarkjs/registration.mjs";
+import { checkSystems } from "./like_snarkjs/systems.mjs";
 import { checkVerdicts } from "./like_snarkjs/verdicts.mjs";
 import { startDev } from "./network.mjs";
 import { file } from "./tools.mjs";
@@ -22,6 +24,7 @@ export async function checkLikeSnarkjs() {
     await checkFiles(provers);
     await checkLog(provers);
     await checkVerdicts(alone);
+    await checkSystems(provers, alone, await checkFunctions(alone.program));
     await checkOtherCurve(alone, withSnarkjs);
     await checkCurve(alone, withSnarkjs);
   } finally {

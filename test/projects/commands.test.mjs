@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -32,7 +33,7 @@ const standIn = (name, script) => ({
   [`node_modules/${name}/run.js`]: script,
 });
 
-test("the command snarkjs runs zkp, and the real snarkjs for what zkp lacks", async (t) => {
+test("the command snarkjs runs zkp, and the real snarkjs for other curves", async (t) => {
   const project = projectWith(t, ["snarkjs"], { "input.json": { x: 3, y: 5 } });
   unpack(project, RegExp(`^zkp-network-linux-${process.arch}`), `@zkp-network/linux-${process.arch}`);
   project.copyCircuit();
@@ -47,13 +48,12 @@ test("the command snarkjs runs zkp, and the real snarkjs for what zkp lacks", as
 
   await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime bls12381`);
   const key = JSON.parse(project.read("verification_key.json"));
-  project.write({ "plonk.json": { protocol: "plonk", curve: "bn128" }, "bls.json": { ...key, curve: "bls12381" } });
+  project.write({ "bls.json": { ...key, curve: "bls12381" } });
   const lacking = {
-    "powersoftau new bn128 2 new.ptau": /powersoftau new/,
+    "powersoftau new bls12381 2 new.ptau": /BLS12-381/,
     "r1cs info product.r1cs": /BLS12-381/,
     "wtns calculate product_js/product.wasm input.json": /BLS12-381/,
     "groth16 verify bls.json": /BLS12-381/,
-    "zkey export soliditycalldata public.json plonk.json": /PLONK/,
   };
   for (const [words, reason] of Object.entries(lacking)) {
     const { stderr } = await project.run(`${snarkjs} ${words}`, 1);
@@ -92,17 +92,17 @@ test("the command snarkjs is the real one in a project that has not replaced it"
 test("the real snarkjs is found where only the application sees it", async (t) => {
   const project = projectWith(t, ["snarkjs"], {
     "part/node_modules/snarkjs-original/package.json": { name: "snarkjs" },
-    "part/node_modules/snarkjs-original/index.js": 'exports.plonk = { verify: () => "real" };',
-    "part/main.js": 'require("snarkjs").plonk.verify().then((result) => console.log(JSON.stringify(result)));',
+    "part/node_modules/snarkjs-original/index.js": 'exports.curves = { getCurveFromName: () => "real" };',
+    "part/main.js": 'require("snarkjs").curves.getCurveFromName("bls12381").then((result) => console.log(JSON.stringify(result)));',
   });
   assert.equal(await project.node("part/main.js"), "real");
 });
 
-test("check finds who is not replaced, copies and users of templates", async (t) => {
+test("check finds who is not replaced, and copies", async (t) => {
   const library = (name, more) => ({ [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...more } });
   const project = projectWith(t, ["snarkjs", "zkp-network"], {
     "package.json": {
-      dependencies: { "zkp-network": SPEC, snarkjs: SPEC, nests: "1", inlines: "1", reads: "1" },
+      dependencies: { "zkp-network": SPEC, snarkjs: SPEC, nests: "1", inlines: "1" },
       overrides: { snarkjs: "$snarkjs" },
     },
     "package-lock.json": { packages: {} },
@@ -110,8 +110,6 @@ test("check finds who is not replaced, copies and users of templates", async (t)
     ...standIn("nests/node_modules/snarkjs", ""),
     ...library("inlines"),
     "node_modules/inlines/dist/all.mjs": readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8"),
-    ...library("reads"),
-    "node_modules/reads/index.js": 'read("./node_modules/snarkjs/templates/verifier_groth16.sol.ejs")',
   });
   project.env.ZKP_URL = "http://localhost";
   const check = async (status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);
@@ -119,7 +117,6 @@ test("check finds who is not replaced, copies and users of templates", async (t)
   assert.deepEqual(report.importers[1], { package: "nests@1.0.0", gets: "snarkjs@0.7.0", replaced: false });
   assert.deepEqual(report.steps, ["npm install"]);
   assert.deepEqual(report.copies, [{ package: "inlines@1.0.0", files: ["dist/all.mjs"] }]);
-  assert.deepEqual(report.templateUsers, [{ package: "reads@1.0.0", files: ["index.js"] }]);
   assert.match((await project.run(`${zkpNetwork} check`, 1)).stdout, /nests@1.0.0 gets snarkjs@0.7.0, NOT REPLACED/);
 
   // What a package has in its own tarball, no installation replaces.
@@ -202,6 +199,16 @@ test("switch says why it cannot work, and changes nothing", async (t) => {
   await refuses(/npm 9.2 cannot/, "npm_config_user_agent=npm/9.2.0");
   project.write({ "yarn.lock": "" });
   await refuses(/lock files of npm and yarn/);
+});
+
+test("the templates are where tools look for those of snarkjs", (t) => {
+  const project = projectWith(t, ["snarkjs"]);
+  const main = createRequire(project.path("package.json")).resolve("snarkjs");
+  for (const name of readdirSync(join(realSnarkjs, "templates"))) {
+    for (const folder of [project.path("node_modules/snarkjs"), join(main, "../..")]) {
+      assert.deepEqual(readFileSync(join(folder, "templates", name)), readFileSync(join(top, "api/solidity", name)));
+    }
+  }
 });
 
 test("the package of a git URL is the client's", () => {

@@ -18,7 +18,7 @@ async function withLibraries() {
     registry.publish(
       { name: "snarkjs", version, bin: { snarkjs: "cli.js" }, dependencies: { plain: "^1.0.0" } },
       {
-        "index.js": `exports.plonk = { verify: async () => "snarkjs ${version}" };`,
+        "index.js": `exports.curves = { getCurveFromName: async () => "snarkjs ${version}" };`,
         "cli.js": `#!/usr/bin/env node\nconsole.log("snarkjs ${version}");`,
       },
     );
@@ -39,20 +39,21 @@ async function withLibraries() {
 const APPLICATION = `
   async function use(name) {
     const snarkjs = require(name);
-    if (!snarkjs.zkpNetwork) return { plonk: await snarkjs.plonk.verify() };
+    const other = await snarkjs.curves.getCurveFromName("bls12381").catch((error) => error.message);
+    if (!snarkjs.zkpNetwork) return { other };
     const result = await snarkjs.groth16.fullProve({ x: 3, y: 5 }, "product.wasm", "product.zkey");
-    return { ...result, where: await snarkjs.where(), plonk: await snarkjs.plonk.verify().catch((error) => error.message) };
+    return { ...result, where: await snarkjs.where(), other };
   }
   Promise.all(process.argv.slice(2).map(use)).then((uses) => console.log(JSON.stringify({ uses, plain: require("plain") })));
 `;
 
-async function assertReplaced(project, command, plonk) {
+async function assertReplaced(project, command, otherCurve) {
   const { uses, plain } = await project.node(command);
   assert.equal(plain, "1.0.0", "the lock file still holds");
   for (const use of uses) {
     assert.equal(use.where?.place, "native");
     assert.ok(use.where.program.startsWith(project.folder), use.where.program);
-    assert.match(use.plonk, plonk);
+    assert.match(use.other, otherCurve);
     await assertSnarkjsAccepts(use);
   }
 }
@@ -104,10 +105,10 @@ async function withWorkspaces(t, manager) {
   for (const command of commands) await assertReplaced(project, command, /needs snarkjs/);
   await project.run(`${exec} snarkjs groth16 prove product.zkey product.wtns`);
   await assertSnarkjsAccepts(project.readProof());
-  assert.match((await project.run(`${exec} snarkjs plonk setup`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
+  assert.match((await project.run(`${exec} snarkjs ptn bls12381 2`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
 
   await project.installOriginal();
-  assert.match((await project.run(`${exec} snarkjs plonk setup`)).stdout, /snarkjs 0\.7\.6/);
+  assert.match((await project.run(`${exec} snarkjs ptn bls12381 2`)).stdout, /snarkjs 0\.7\.6/);
   await project.reinstallElsewhere();
   for (const command of commands) await assertReplaced(project, command, /^snarkjs 0\.7\.6$/);
   const after = await project.check(0);

@@ -16,12 +16,13 @@ export const testdata = join(top, "src/prover/testdata");
 /** The folder that packaging/build has written. */
 export const packages = resolve(process.env.ZKP_PACKAGES ?? join(top, "build/packages"));
 
-const interop = createRequire(join(top, "test/interop/package.json"));
+export const interop = createRequire(join(top, "test/interop/package.json"));
 export const realSnarkjs = join(dirname(interop.resolve("snarkjs")), "..");
 after(() => globalThis.curve_bn128?.terminate());
 
 export async function assertSnarkjsAccepts({ proof, publicSignals }, keyFile = join(testdata, "verification_key.json")) {
-  assert.equal(await interop("snarkjs").groth16.verify(JSON.parse(readFileSync(keyFile)), publicSignals, proof), true);
+  const key = JSON.parse(readFileSync(keyFile));
+  assert.equal(await interop("snarkjs")[key.protocol].verify(key, publicSignals, proof), true);
 }
 
 const installed = (path) => join(top, "test/projects/node_modules", path);

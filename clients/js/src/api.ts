@@ -1,5 +1,12 @@
-import { loadSnarkjs } from "./snarkjs.js";
-import { calculate, exportJson } from "./wtns.js";
+import * as ceremony from "./key_ceremony.js";
+import * as powers from "./powers_of_tau.js";
+import { proversOf } from "./proving.js";
+import * as constraints from "./r1cs.js";
+import { orSnarkjs } from "./snarkjs.js";
+import { exportSolidityVerifier, fflonkCallData, plonkCallData, renderVerifier } from "./solidity.js";
+import { fflonkSetup, newZKey, plonkSetup } from "./setup.js";
+import { verifierOf } from "./verify.js";
+import { calculate, check, debug, exportJson } from "./wtns.js";
 import { exportVerificationKey } from "./zkey.js";
 
 export * as groth16 from "./groth16.js";
@@ -19,50 +26,20 @@ export type { Operator, Operators, PrivateCircuit } from "./private/operators.js
 export { verifyReceipt } from "./receipt.js";
 export type * from "./types.js";
 
-type Functions<Name extends string> = Record<Name, (...args: any[]) => Promise<any>>;
-
-// The rest of snarkjs' API comes from snarkjs, which is loaded when one of these functions is called.
-function fromSnarkjs<Name extends string>(namespace: string, ...names: Name[]): Functions<Name> {
-  const call =
-    (name: Name) =>
-    async (...args: unknown[]) =>
-      (await loadSnarkjs(`${namespace}.${name}`))[namespace][name](...args);
-  return Object.fromEntries(names.map((name) => [name, call(name)])) as Functions<Name>;
-}
-
-export const wtns = { ...fromSnarkjs("wtns", "check", "debug"), calculate, exportJson };
-export const zKey = {
-  ...fromSnarkjs(
-    "zKey",
-    "newZKey",
-    "contribute",
-    "beacon",
-    "verifyFromInit",
-    "verifyFromR1cs",
-    "exportSolidityVerifier",
-  ),
-  ...fromSnarkjs("zKey", "exportJson", "exportBellman", "bellmanContribute", "importBellman"),
-  exportVerificationKey,
+export const plonk = {
+  ...proversOf("plonk"),
+  ...orSnarkjs("plonk", { setup: plonkSetup, verify: verifierOf("plonk") }),
+  exportSolidityCallData: plonkCallData,
 };
-export const r1cs = fromSnarkjs("r1cs", "info", "print", "exportJson");
-export const powersOfTau = {
-  ...fromSnarkjs(
-    "powersOfTau",
-    "newAccumulator",
-    "contribute",
-    "beacon",
-    "preparePhase2",
-    "verify",
-    "truncate",
-    "convert",
-  ),
-  ...fromSnarkjs("powersOfTau", "exportJson", "exportChallenge", "challengeContribute", "importResponse"),
-};
-export const plonk = fromSnarkjs("plonk", "setup", "fullProve", "prove", "verify", "exportSolidityCallData");
 export const fflonk = {
-  ...fromSnarkjs("fflonk", "setup", "fullProve", "prove", "verify", "exportSolidityCallData"),
-  ...fromSnarkjs("fflonk", "exportSolidityVerifier"),
+  ...proversOf("fflonk"),
+  ...orSnarkjs("fflonk", { setup: fflonkSetup, verify: verifierOf("fflonk"), exportSolidityVerifier: renderVerifier }),
+  exportSolidityCallData: fflonkCallData,
 };
+export const powersOfTau = orSnarkjs("powersOfTau", { ...powers });
+export const r1cs = orSnarkjs("r1cs", { ...constraints });
+export const wtns = { calculate, debug, exportJson, ...orSnarkjs("wtns", { check }) };
+export const zKey = { exportVerificationKey, ...orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier }) };
 
 /** Tells this package from snarkjs, where an alias has given it that name. */
 export const zkpNetwork = true;

@@ -1,11 +1,11 @@
-// The curves of snarkjs. Without snarkjs there is only BN254, for applications that want nothing but its terminate().
+// The curves of snarkjs. Without snarkjs there is only BN254, without its groups.
 import { FIELD_ORDER, SCALAR_ORDER, namesBn254 } from "./field.js";
 import { offerCurve, realCurve, standIn } from "./global_curve.js";
 import { integerOf } from "./integer.js";
 import { findSnarkjs, loadSnarkjs } from "./snarkjs.js";
+import type { Untyped } from "./types.js";
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- ffjavascript has no types
-type GetCurve = (which: unknown, options?: unknown) => Promise<any>;
+type GetCurve = (which: unknown, options?: unknown) => Promise<Untyped>;
 
 function getCurve(functionName: string, isBn254: (which: unknown) => boolean): GetCurve {
   return async (which, options) => {

@@ -39,6 +39,9 @@ export class ZkpError extends Error {
 export const INSTALL_SNARKJS =
   "npm install snarkjs, or npm install snarkjs-original@npm:snarkjs@0.7 where this package has taken the name snarkjs";
 
+/** How zkp says that it lacks a curve or, if it is an old one, a command. It has written no file then. */
+export const ZKP_LACKS = /is a command of snarkjs|the prime of|an unknown prime|use snarkjs for it/;
+
 export function needsSnarkjs(what: string): ZkpError {
   return new ZkpError("no_prover", `${what} needs snarkjs: ${INSTALL_SNARKJS}`);
 }

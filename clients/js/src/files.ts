@@ -36,7 +36,7 @@ function joined(pages: unknown): Uint8Array | undefined {
   return bytes;
 }
 
-function pathIn(file: unknown): string | undefined {
+export function pathIn(file: unknown): string | undefined {
   if (typeof file === "string") return file;
   if (classOf(file) === "URL") return platform().pathOf(String(file));
   if (typeOf(file) !== "file") return undefined;

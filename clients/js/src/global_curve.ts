@@ -9,12 +9,15 @@
 // 4. else `false`. Only a primitive is falsy and can have a method, so Boolean.prototype gets a hidden terminate().
 import { needsSnarkjs } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
+import { F1, Fr, type Field } from "./montgomery.js";
 import { platform } from "./platform.js";
 
 export interface Curve {
   name: string;
   q: bigint;
   r: bigint;
+  Fr: Field;
+  F1: Field;
   terminate(): Promise<void>;
 }
 
@@ -52,9 +55,9 @@ async function terminate(): Promise<void> {
   await realCurve()?.terminate();
 }
 
-/** BN254 without arithmetic. Its terminate() frees the loaded circuits, unless a proof follows soon. */
-export const standIn: Curve = { name: "bn128", q: FIELD_ORDER, r: SCALAR_ORDER, terminate };
-for (const member of ["Fr", "F1", "F2", "F6", "F12", "G1", "G2", "Gt", "pairing", "pairingEq"]) {
+/** BN254 with its prime fields only. Its terminate() frees the loaded circuits, unless a proof follows soon. */
+export const standIn: Curve = { name: "bn128", q: FIELD_ORDER, r: SCALAR_ORDER, Fr, F1, terminate };
+for (const member of ["F2", "F6", "F12", "G1", "G2", "Gt", "pairing", "pairingEq"]) {
   Object.defineProperty(standIn, member, {
     get() {
       throw needsSnarkjs(`${member} of a curve`);

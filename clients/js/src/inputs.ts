@@ -13,7 +13,7 @@ const REDUCED = "a value outside the field, which was reduced modulo its prime";
 const UNSAFE = "a number that may have lost digits, because JavaScript rounds from 2^53 on: use a string or a BigInt";
 
 // An object that converts itself to a number or a text is a value.
-function isBus(value: unknown): value is Record<string, unknown> {
+export function isBus(value: unknown): value is Record<string, unknown> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   if (typeof value.toString !== "function" || typeof value.valueOf !== "function") return true;
   return value.valueOf() === value && String(value).startsWith("[object ");

@@ -1,4 +1,6 @@
+import type { Log } from "./log.js";
 import type { Receipt, Settings, SignedProof } from "./network.js";
+import type { System } from "./systems.js";
 
 /** A path, or the bytes of a file. Either may be compressed. */
 export type NativeFile = string | Uint8Array;
@@ -19,21 +21,41 @@ export interface NativePreparation {
   onProgress?: (progress: number) => void;
 }
 
-/** Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). */
+/**
+ * Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). The program refuses a
+ * key of another `system`, while the addon proves with it.
+ */
 export interface NativeProver {
   /** The path of the program zkp, or of the addon if there is no program. */
   readonly program: string;
   readonly inProcess: boolean;
-  fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: (line: string) => void): Promise<NativeProof>;
-  prove(witness: Uint8Array, zkey: NativeFile): Promise<NativeProof>;
+  fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, system: System): Promise<NativeProof>;
+  prove(witness: Uint8Array, zkey: NativeFile, system: System): Promise<NativeProof>;
   /** Only in process. Returns a .wtns file. */
-  calculateWitness?(inputs: string, wasm: NativeFile, log: (line: string) => void): Promise<Uint8Array>;
+  calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
   /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
   verify?(key: string, publicSignals: string, proof: string): Promise<boolean>;
   /** Only in process. */
   prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
   /** Frees what is cached. Calls under way finish, and later ones work. */
   release(): Promise<void>;
+}
+
+/** A word of a command line. Errors call an input in memory by its `name`. An output is a path, or gets the bytes. */
+export type Word =
+  string | { input: NativeFile; name?: string } | { output: string | ((bytes: Uint8Array) => unknown) };
+
+/** A call of the program zkp. */
+export interface Command {
+  words: Word[];
+  /** Goes to standard input, so that it is never on disk. */
+  secret?: string | Uint8Array;
+  /** For a contribution. Other users of the machine cannot see it. */
+  entropy?: string | Uint8Array;
+  /** These get the lines of standard error, except for the error itself. They must not throw. */
+  onProgress?: Log;
+  onWarning?: Log;
+  onOther?: Log;
 }
 
 /** A small store that outlives the process or page. Where there is none, nothing is remembered. */
@@ -67,6 +89,8 @@ export interface Platform {
   findNative(): Promise<NativeProver | undefined>;
   /** After findNative(): why proofs cannot be made in this process, if they cannot. */
   whyNotInProcess?(): string | undefined;
+  /** Resolves to the standard output, or to nothing if there is no program. Fails with the code `native`. */
+  runZkp(command: Command): Promise<string | undefined>;
   /** As in receipt.ts, but throws at once. */
   verifyReceipt(proof: SignedProof, ca: string): Receipt;
   /** The functions of snarkjs, if it is installed. */

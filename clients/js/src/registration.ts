@@ -4,11 +4,11 @@ import type { Client } from "./client.js";
 import { ZkpError } from "./errors.js";
 import { platform } from "./platform.js";
 import type { ZKArtifact } from "./types.js";
-import { isBls12381 } from "./zkey.js";
+import { kindOf } from "./zkey.js";
 
 export const describeKey = oncePerFile(async (zkey) => ({
   digest: `sha256:${await platform().sha256(zkey)}`,
-  isBls12381: await isBls12381(zkey),
+  ...(await kindOf(zkey)),
 }));
 
 export interface CircuitFiles {
@@ -49,7 +49,7 @@ function unknownKey(client: Client, { zkey, wasm }: CircuitFiles, refusal: ZkpEr
   const files = `--wasm ${shown(wasm, "FILE.wasm")} --zkey ${shown(zkey, "FILE.zkey")}`;
   const message =
     `the server does not know this key, and ${obstacle}. Register it once, with an API key that has the role ` +
-    `register: run \`zkp circuit add NAME ${files} --url ${client.url}\`, or call groth16.fullProve()`;
+    `register: run \`zkp circuit add NAME ${files} --url ${client.url}\`, or call fullProve()`;
   return new ZkpError("not_found", message, { ...refusal, cause: refusal });
 }
 
@@ -66,7 +66,7 @@ export async function withCircuit<Proof>(
     return await prove(digest);
   } catch (refusal) {
     if (!hasCode(refusal, "not_found")) throw refusal;
-    if (!files.wasm) throw unknownKey(client, files, refusal, "groth16.prove() lacks the .wasm to register it with");
+    if (!files.wasm) throw unknownKey(client, files, refusal, "prove() lacks the .wasm to register it with");
     const circuit = await register(client, digest, files.wasm, files.zkey).catch((error: unknown) => {
       if (!hasCode(error, "permission_denied")) throw error;
       throw unknownKey(client, files, refusal, "this API key or token may not register it");

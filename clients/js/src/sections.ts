@@ -1,3 +1,55 @@
+/** Reads little-endian numbers one after the other. `what` names the bytes in errors. */
+export class Reader {
+  private at = 0;
+  private readonly view: DataView;
+
+  constructor(
+    bytes: ArrayBuffer,
+    private readonly what: string,
+  ) {
+    this.view = new DataView(bytes);
+  }
+
+  uint32(): number {
+    return this.view.getUint32(this.skip(4), true);
+  }
+
+  uint64(): number {
+    return Number(this.integer(8));
+  }
+
+  /** `size` is a multiple of 8. */
+  integer(size = 32): bigint {
+    const start = this.skip(size);
+    let value = 0n;
+    for (let at = start + size - 8; at >= start; at -= 8) value = (value << 64n) | this.view.getBigUint64(at, true);
+    return value;
+  }
+
+  /** Ends with a zero byte. */
+  text(): string {
+    const start = this.at;
+    while (this.view.getUint8(this.skip(1)) !== 0);
+    return new TextDecoder().decode(new Uint8Array(this.view.buffer, start, this.at - 1 - start));
+  }
+
+  /** Allocates only for what is there. */
+  list<Element>(length: number, read: () => Element): Element[] {
+    const elements = [];
+    while (elements.length < length) elements.push(read());
+    return elements;
+  }
+
+  /** Returns where the bytes begin. */
+  skip(size: number): number {
+    const { byteLength } = this.view;
+    if (size > byteLength - this.at)
+      throw new Error(`${this.what} has ${byteLength} bytes, want at least ${this.at + size}`);
+    this.at += size;
+    return this.at - size;
+  }
+}
+
 /** A binary file of circom or snarkjs: numbered sections, each after its number (4 bytes) and its size (8 bytes). */
 export class Sections {
   private constructor(
@@ -22,6 +74,14 @@ export class Sections {
       start += 12 + size;
     }
     return new Sections(file, type, places);
+  }
+
+  has(number: number): boolean {
+    return this.places.has(number);
+  }
+
+  async reader(number: number): Promise<Reader> {
+    return new Reader(await this.section(number), `section ${number} of the .${this.type} file`);
   }
 
   async section(number: number): Promise<ArrayBuffer> {

@@ -1,6 +1,6 @@
 // The real snarkjs, for what this package lacks. It is loaded when it is first needed.
-import { needsSnarkjs } from "./errors.js";
-import { keepingRealCurve } from "./global_curve.js";
+import { ZkpError, needsSnarkjs } from "./errors.js";
+import { keepingRealCurve, offerCurve } from "./global_curve.js";
 import { platform } from "./platform.js";
 
 export type Snarkjs = Record<string, Record<string, <Result>(...args: unknown[]) => Promise<Result>>>;
@@ -18,4 +18,24 @@ export async function loadSnarkjs(what: string): Promise<Snarkjs> {
   const module = await findSnarkjs();
   if (module) return module;
   throw needsSnarkjs(what);
+}
+
+type Functions = Record<string, (...args: never[]) => Promise<unknown>>;
+
+/** The same functions. Where one fails with the code `no_prover`, its namesake in snarkjs gets the call. */
+export function orSnarkjs<Ours extends Functions>(namespace: string, functions: Ours): Ours {
+  const call = async (name: string, args: never[]) => {
+    try {
+      return await functions[name](...args);
+    } catch (error) {
+      const snarkjs = error instanceof ZkpError && error.code === "no_prover" && (await findSnarkjs());
+      if (!snarkjs) throw error;
+      return await snarkjs[namespace][name](...args);
+    } finally {
+      offerCurve();
+    }
+  };
+  return Object.fromEntries(
+    Object.keys(functions).map((name) => [name, (...args: never[]) => call(name, args)]),
+  ) as Ours;
 }

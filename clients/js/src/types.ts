@@ -1,5 +1,8 @@
 // The names and shapes of @types/snarkjs, so that code written for snarkjs compiles.
 
+/** Where @types/snarkjs has `any`. */
+export type Untyped = any;
+
 export type NumericString = `${number}` | string;
 
 /** A path or URL, or the content of the file. */
@@ -57,8 +60,8 @@ export interface Groth16Proof {
 
 export type PublicSignals = NumericString[];
 
-export interface ProofResult {
-  proof: Groth16Proof;
+export interface ProofResult<Proof = Groth16Proof> {
+  proof: Proof;
   publicSignals: PublicSignals;
 }
 
@@ -82,7 +85,6 @@ export interface Logger {
   error?(message: string): void;
 }
 
-/** What snarkjs' plonk.prove returns. */
 export interface PlonkProof
   extends
     Record<"A" | "B" | "C" | "Z" | "T1" | "T2" | "T3" | "Wxi" | "Wxiw", NumericString[]>,
@@ -91,7 +93,6 @@ export interface PlonkProof
   curve: string;
 }
 
-/** What snarkjs' fflonk.prove returns. */
 export interface FflonkProof {
   polynomials: Record<"C1" | "C2" | "W1" | "W2", NumericString[]>;
   evaluations: Record<
@@ -102,7 +103,7 @@ export interface FflonkProof {
   curve: string;
 }
 
-/** What snarkjs' r1cs.info returns. */
+/** What r1cs.info returns. */
 export interface R1CSInfoType
   extends
     Record<"n8" | "nVars" | "nConstraints" | "nPrvInputs" | "nPubInputs" | "nLabels" | "nOutputs", number>,

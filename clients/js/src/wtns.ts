@@ -4,8 +4,9 @@ import { artifactOf, writerOf } from "./files.js";
 import { copyOf, toDecimals, warnOnConsole } from "./inputs.js";
 import { platform } from "./platform.js";
 import { Sections } from "./sections.js";
-import type { CircuitInputs, InputFile, OutputFile, WitnessTrace, ZKArtifact } from "./types.js";
+import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "./types.js";
 import { calculateWitness, toWtns } from "./witness.js";
+import { input, orRefusal, zkp } from "./zkp.js";
 
 /** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
 export interface WitnessOptions extends WitnessTrace {
@@ -58,8 +59,55 @@ export async function calculate(
   await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options));
 }
 
+/** What debug() tells its logger. Only programs of circom 0.5 report this. */
+export interface DebugOptions extends WitnessOptions {
+  get?: boolean;
+  set?: boolean;
+  trigger?: boolean;
+}
+
+// A line of a .sym file has the numbers of a signal, of its wire and of its component, and the signal's name.
+async function namesIn(sym: InputFile): Promise<Record<"signals" | "components", Map<number, string>>> {
+  const [signals, components] = [new Map([[0, "one"]]), new Map<number, string>()];
+  const text = await (await blobOf(sym)).text();
+  for (const [, signal, component, name] of text.matchAll(/^(\d+),-?\d+,(\d+),(.*)$/gm)) {
+    signals.set(Number(signal), name);
+    if (!components.has(Number(component))) components.set(Number(component), name.replace(/\.?[^.]*$/, ""));
+  }
+  return { signals, components };
+}
+
+/** calculate() with all of the program's checks. */
+export async function debug(
+  input: CircuitInputs,
+  wasmFileName: InputFile,
+  wtnsFileName: OutputFile,
+  symName: InputFile,
+  options: DebugOptions = {},
+  logger?: Logger,
+): Promise<void> {
+  const inputs = copyOf(input);
+  const { signals, components } = await namesIn(symName);
+  const trace: WitnessTrace = {};
+  if (options.get) trace.logGetSignal = (signal, value) => logger?.info?.(`GET ${signals.get(signal)} --> ${value}`);
+  if (options.set) trace.logSetSignal = (signal, value) => logger?.info?.(`SET ${signals.get(signal)} <-- ${value}`);
+  if (options.trigger) {
+    trace.logStartComponent = (component) => logger?.info?.(`START: ${components.get(component)}`);
+    trace.logFinishComponent = (component) => logger?.info?.(`FINISH: ${components.get(component)}`);
+  }
+  await calculate(inputs, wasmFileName, wtnsFileName, { ...options, ...trace, sanityCheck: true });
+}
+
+/** Whether the witness satisfies the constraints. */
+export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, logger?: Logger): Promise<boolean> {
+  const witness = artifactOf(wtnsFilename);
+  const [word, secret] = typeof witness === "string" ? [input(witness)] : ["-", witness];
+  const checked = zkp(["wtns", "check", input(r1csFilename), word], logger, { secret }).then(() => true);
+  return orRefusal(checked, false, logger);
+}
+
 /** The values of a .wtns file as BigInts, for any prime. */
-export async function exportJson(wtnsFileName: InputFile): Promise<any> {
+export async function exportJson(wtnsFileName: InputFile): Promise<Untyped> {
   const file = await Sections.open(await blobOf(wtnsFileName), "wtns");
   const [header, values] = [new DataView(await file.section(1)), new DataView(await file.section(2))];
   const bytes = header.byteLength - 8; // the prime is between its size and the number of values

@@ -1,95 +1,94 @@
+// What the first sections of a .zkey say.
 import { blobOf, forSnarkjs } from "./artifact.js";
 import { pair } from "./bn254.js";
-import { FIELD_ORDER } from "./field.js";
+import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
 import { offerCurve } from "./global_curve.js";
-import { Sections } from "./sections.js";
+import { F1, Fr } from "./montgomery.js";
+import { Sections, type Reader } from "./sections.js";
 import { loadSnarkjs } from "./snarkjs.js";
-import type { InputFile, Logger, VerificationKey } from "./types.js";
+import type { System } from "./systems.js";
+import type { InputFile, Logger, Untyped } from "./types.js";
 
-const GROTH16 = 1;
+const SYSTEMS: Record<number, System | undefined> = { 1: "groth16", 2: "plonk", 10: "fflonk" };
 const BLS12_381_BYTES = 48; // of a coordinate
-// The inverse of 2^256: coordinates are in Montgomery form, multiplied by 2^256.
-const FROM_MONTGOMERY = 20988524275117001072002809824448087578619730785600314334253784976379291040311n;
+const [G1_BYTES, NON_SQUARE, MOST_POWER] = [64, 5, 28];
 
-class Reader {
-  private at = 0;
-  private readonly view: DataView;
-  constructor(bytes: ArrayBuffer) {
-    this.view = new DataView(bytes);
-  }
-  uint32(): number {
-    this.at += 4;
-    return this.view.getUint32(this.at - 4, true);
-  }
-  number(): bigint {
-    let value = 0n;
-    for (let i = 3; i >= 0; --i) value = (value << 64n) | this.view.getBigUint64(this.at + 8 * i, true);
-    this.at += 32;
-    return value;
-  }
-  private coordinate(): string {
-    return String((this.number() * FROM_MONTGOMERY) % FIELD_ORDER);
-  }
-  g1(): string[] {
-    const [x, y] = [this.coordinate(), this.coordinate()];
-    return x === "0" && y === "0" ? ["0", "1", "0"] : [x, y, "1"];
-  }
-  g2(): string[][] {
-    const [x, y] = [0, 1].map(() => [this.coordinate(), this.coordinate()]);
-    return [...x, ...y].every((c) => c === "0")
-      ? [
-          ["0", "0"],
-          ["1", "0"],
-          ["0", "0"],
-        ]
-      : [x, y, ["1", "0"]];
-  }
+const scalar = (reader: Reader): string => String(Fr.valueOfStored(reader.integer()));
+const coordinate = (reader: Reader): string => String(F1.valueOfStored(reader.integer()));
+
+function g1(reader: Reader): string[] {
+  const [x, y] = reader.list(2, () => coordinate(reader));
+  return x === "0" && y === "0" ? ["0", "1", "0"] : [x, y, "1"];
 }
 
-/** Whether this is a Groth16 key on BLS12-381, snarkjs' other curve. Provers say what is wrong with other files. */
-export async function isBls12381(zkey: Blob): Promise<boolean> {
+function g2(reader: Reader): string[][] {
+  const [x, y] = reader.list(2, () => reader.list(2, () => coordinate(reader)));
+  const isInfinity = [...x, ...y].every((part) => part === "0");
+  return isInfinity ? [x, ["1", "0"], y] : [x, y, ["1", "0"]];
+}
+
+const named = <Value>(names: string, reader: Reader, read: (reader: Reader) => Value): Record<string, Value> =>
+  Object.fromEntries(names.split(" ").map((name) => [name, read(reader)]));
+
+export interface KeyKind {
+  system?: System;
+  /** snarkjs' other curve. */
+  isBls12381?: boolean;
+}
+
+/** Says nothing of other files: provers say what is wrong with them. */
+export async function kindOf(zkey: Blob): Promise<KeyKind> {
   try {
     const file = await Sections.open(zkey, "zkey");
-    const firstOf = async (section: number) => new Reader(await file.section(section)).uint32();
-    return (await firstOf(1)) === GROTH16 && (await firstOf(2)) === BLS12_381_BYTES;
+    const firstOf = async (section: number) => (await file.reader(section)).uint32();
+    return { system: SYSTEMS[await firstOf(1)], isBls12381: (await firstOf(2)) === BLS12_381_BYTES };
   } catch {
-    return false;
+    return {};
   }
 }
 
-/** Returns snarkjs' verification_key.json. Reads only the header and the points of the public signals. */
-export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<VerificationKey> {
+function groth16Part(header: Reader, points: Reader, nPublic: number): object {
+  const vk_alpha_1 = g1(header);
+  header.skip(G1_BYTES); // beta
+  const [vk_beta_2, vk_gamma_2] = [g2(header), g2(header)];
+  header.skip(G1_BYTES); // delta
+  const vk_delta_2 = g2(header);
+  const IC = points.list(nPublic + 1, () => g1(points));
+  return { vk_alpha_1, vk_beta_2, vk_gamma_2, vk_delta_2, vk_alphabeta_12: pair(vk_alpha_1, vk_beta_2), IC };
+}
+
+function plonkishPart(header: Reader, system: System, domainSize: number): object {
+  const power = Math.log2(domainSize);
+  if (!Number.isInteger(power) || power > MOST_POWER) {
+    throw new Error(`the domain of the .zkey file has ${domainSize} points, want a power of 2 up to 2^${MOST_POWER}`);
+  }
+  const w = Fr.toString(Fr.exp(Fr.e(NON_SQUARE), (SCALAR_ORDER - 1n) >> BigInt(power))); // generates the domain
+  header.skip(8); // the numbers of additions and of gates
+  const shared = { power, ...named("k1 k2", header, scalar) };
+  return system === "plonk"
+    ? { ...shared, ...named("Qm Ql Qr Qo Qc S1 S2 S3", header, g1), X_2: g2(header), w }
+    : { ...shared, w, ...named("w3 w4 w8 wr", header, scalar), X_2: g2(header), C0: g1(header) };
+}
+
+/** Returns snarkjs' verification_key.json, of any proof system. Reads only what that needs. */
+export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<Untyped> {
   const file = await Sections.open(await blobOf(zkeyName), "zkey");
-  const section = async (number: number) => new Reader(await file.section(number));
-  const isGroth16 = (await section(1)).uint32() === GROTH16;
-  const header = await section(2);
-  const isBn254 = isGroth16 && header.uint32() === 32 && header.number() === FIELD_ORDER;
-  if (!isBn254) {
-    const snarkjs = await loadSnarkjs(`a key ${isGroth16 ? "on another curve than BN254" : "of PLONK or FFLONK"}`);
+  const number = (await file.reader(1)).uint32();
+  const protocol = SYSTEMS[number];
+  if (!protocol)
+    throw new Error(`the .zkey file is for proof system ${number}, want Groth16 (1), PLONK (2) or FFLONK (10)`);
+  const header = await file.reader(2);
+  if (header.uint32() !== F1.n8 || header.integer() !== FIELD_ORDER) {
+    const snarkjs = await loadSnarkjs("a key on another curve than BN254");
     return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger);
   }
   offerCurve();
 
-  header.uint32();
-  header.number(); // the order of the scalar field, after its size
-  header.uint32(); // the number of signals
-  const nPublic = header.uint32();
-  header.uint32(); // the size of the domain
-  const alpha = header.g1();
-  header.g1(); // beta in G1
-  const [beta, gamma] = [header.g2(), header.g2()];
-  header.g1(); // delta in G1
-  const delta = header.g2();
-  const points = await section(3);
-  return {
-    protocol: "groth16",
-    curve: "bn128",
-    nPublic,
-    vk_alpha_1: alpha,
-    vk_beta_2: beta,
-    vk_gamma_2: gamma,
-    vk_delta_2: delta,
-    vk_alphabeta_12: pair(alpha, beta),
-    IC: Array.from({ length: nPublic + 1 }, () => points.g1()),
-  };
+  header.skip(4 + Fr.n8 + 4); // the order of the scalar field after its size, and the number of signals
+  const [nPublic, domainSize] = [header.uint32(), header.uint32()];
+  const rest =
+    protocol === "groth16"
+      ? groth16Part(header, await file.reader(3), nPublic)
+      : plonkishPart(header, protocol, domainSize);
+  return { protocol, curve: "bn128", nPublic, ...rest };
 }

@@ -167,7 +167,7 @@ test("only two programs run at a time", async () => {
   const script = `#!/bin/sh\necho + >>${events}; cat >"$5"; echo [] >"$6"; echo - >>${events}`;
   const native = new Program(write("counting", script), { proofsAtOnce: 2 });
   const witnesses = Array.from({ length: 30 }, (_, index) => `witness ${index}`);
-  const made = await Promise.all(witnesses.map((witness) => native.prove(Buffer.from(witness), zkey)));
+  const made = await Promise.all(witnesses.map((witness) => native.prove(Buffer.from(witness), zkey, "groth16")));
   assert.deepEqual(
     made.map(({ proof }) => proof),
     witnesses,
@@ -178,7 +178,7 @@ test("only two programs run at a time", async () => {
 
 async function outcomeOf(program, inputs, wasm) {
   const lines = [];
-  const call = new Program(program, { proofsAtOnce: 1 }).fullProve(inputs, wasm, zkey, (line) => lines.push(line));
+  const call = new Program(program, { proofsAtOnce: 1 }).fullProve(inputs, wasm, zkey, (line) => lines.push(line), "groth16");
   return { error: await call.then(() => undefined).catch((error) => error), lines };
 }
 

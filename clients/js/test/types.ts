@@ -2,6 +2,7 @@
 // place.
 import * as snarkjs from "snarkjs";
 import { groth16, plonk, type CircuitSignals, type Groth16Proof, type PublicSignals, type ZKArtifact } from "snarkjs";
+import * as ours from "zkp-network";
 
 interface FullProof {
   proof: Groth16Proof;
@@ -33,4 +34,25 @@ export async function steps(wasm: Uint8Array, zkey: string) {
   return [info.nConstraints + 1, info.prime * 2n, other.proof.eval_a, last.proof.evaluations.t1w, proof.proof.curve];
 }
 
-export const prover: typeof snarkjs.groth16 = groth16;
+// Each of our functions takes the arguments of its namesake, and returns what that returns.
+export const all: typeof snarkjs = ours;
+
+export async function ceremony(templates: Record<string, string>) {
+  const [first, second] = [{ type: "mem" }, { type: "mem" }];
+  const hash: Uint8Array = await snarkjs.powersOfTau.newAccumulator({ name: "bn128" }, 8, first, console);
+  const response: Uint8Array = await snarkjs.powersOfTau.beacon(first, second, "name", "0a", "10");
+  const valid: boolean = await snarkjs.powersOfTau.verify(second, console, undefined);
+  const zero: 0 = await snarkjs.fflonk.setup("circuit.r1cs", "final.ptau", "fflonk.zkey");
+  const key = await snarkjs.zKey.exportVerificationKey("fflonk.zkey");
+  const contract: string = await snarkjs.fflonk.exportSolidityVerifier(key, templates);
+  const { proof, publicSignals } = await snarkjs.fflonk.fullProve({ a: 1 }, "circuit.wasm", "fflonk.zkey");
+  return [
+    hash,
+    response,
+    valid,
+    zero,
+    key.C0,
+    contract,
+    await snarkjs.fflonk.exportSolidityCallData(publicSignals, proof),
+  ];
+}

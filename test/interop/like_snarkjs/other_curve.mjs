@@ -1,33 +1,27 @@
-// BLS12-381, PLONK and FFLONK go to snarkjs, wherever the client makes its other proofs.
+// BLS12-381 goes to snarkjs, wherever the client makes its other proofs.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
 import { R } from "../spelled.mjs";
 import { check, compileCircuit, file } from "../tools.mjs";
-import { inEach, printed, product, productData, witnessOf } from "./places.mjs";
+import { inEach, printed, productData, witnessOf } from "./places.mjs";
 
-async function powersOfTau(curveName, power) {
-  const [first, second, last] = [1, 2, 3].map(() => ({ type: "mem" }));
-  await snarkjs.powersOfTau.newAccumulator(await snarkjs.curves.getCurveFromName(curveName), power, first);
-  await snarkjs.powersOfTau.contribute(first, second, "test", "entropy");
-  await snarkjs.powersOfTau.preparePhase2(second, last);
-  return last;
-}
-
-async function makeFiles() {
+// With snarkjs behind it, the client makes the key.
+async function makeFiles({ curves, powersOfTau, zKey }) {
   writeFileSync(file("bls.circom"), readFileSync(productData("product.circom")));
   compileCircuit(file("bls.circom"), "--prime", "bls12381");
-  const [zkey, plonk, fflonk] = ["bls", "plonk", "fflonk"].map((name) => file(`${name}.zkey`));
-  await snarkjs.zKey.newZKey(file("bls.r1cs"), await powersOfTau("bls12381", 3), zkey);
-  const powers = await powersOfTau("bn128", 7);
-  await snarkjs.plonk.setup(productData("product.r1cs"), powers, plonk);
-  await snarkjs.fflonk.setup(productData("product.r1cs"), powers, fflonk);
-  return { wasm: file("bls_js/bls.wasm"), zkey, plonk, fflonk };
+  const [first, second] = [{ type: "mem" }, { type: "mem" }];
+  const [r1cs, wasm, ptau, zkey] = ["bls.r1cs", "bls_js/bls.wasm", "bls.ptau", "bls.zkey"].map(file);
+  await powersOfTau.newAccumulator(await curves.getCurveFromName("bls12381"), 3, first);
+  await powersOfTau.contribute(first, second, "test", "entropy");
+  await powersOfTau.preparePhase2(second, ptau);
+  await zKey.newZKey(r1cs, ptau, zkey);
+  return { r1cs, wasm, ptau, zkey };
 }
 
 export async function checkOtherCurve(alone, withSnarkjs) {
-  const { wasm, zkey, plonk, fflonk } = await makeFiles();
+  const { r1cs, wasm, ptau, zkey } = await withSnarkjs.program.use(makeFiles);
   // The prime of BN254 would change both.
   const inputs = { x: R + 5n, y: -1 };
   const witness = await witnessOf(snarkjs, inputs, wasm);
@@ -52,7 +46,14 @@ export async function checkOtherCurve(alone, withSnarkjs) {
         () => zkp.groth16.prove(zkey, witness),
         () => zkp.groth16.verify(key, publicSignals, proof),
         () => zkp.curves.getCurveFromName("bls12381"),
-        ...[zkey, plonk, fflonk].map((path) => () => zkp.zKey.exportVerificationKey(path)),
+        () => zkp.zKey.exportVerificationKey(zkey),
+        () => zkp.zKey.contribute(zkey, { type: "mem" }),
+        () => zkp.zKey.exportJson(zkey),
+        () => zkp.zKey.verifyFromR1cs(r1cs, ptau, zkey),
+        () => zkp.powersOfTau.verify(ptau),
+        () => zkp.plonk.setup(r1cs, ptau, { type: "mem" }),
+        () => zkp.r1cs.info(r1cs),
+        () => zkp.wtns.check(r1cs, witness),
       ]) {
         await assertSilent(() => assert.rejects(call, { code: "no_prover", message: /snarkjs-original@npm:snarkjs/ }));
       }
@@ -71,10 +72,8 @@ export async function checkOtherCurve(alone, withSnarkjs) {
       }
       assert.equal(await zkp.groth16.verify(key, publicSignals, proof), true);
       assert.equal(await zkp.groth16.verify(key, ["1"], proof), false);
-      for (const path of [plonk, fflonk]) {
-        assert.deepEqual(await zkp.zKey.exportVerificationKey(path), await snarkjs.zKey.exportVerificationKey(path));
-        await assert.rejects(zkp.groth16.fullProve({ x: 1, y: 2 }, product.wasm, path), /PLONK|FFLONK|not groth16/);
-      }
+      assert.equal(await zkp.wtns.check(r1cs, witness), true);
+      assert.equal((await zkp.r1cs.info(r1cs)).curve.name, "bls12381");
     }),
   );
   await globalThis.curve_bls12381?.terminate();

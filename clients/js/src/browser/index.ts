@@ -24,6 +24,7 @@ const browser: Platform = {
   },
   memory,
   findNative: async () => undefined,
+  runZkp: async () => undefined,
   verifyReceipt() {
     throw new Error("browsers cannot read certificates: verify receipts in Node, or with `zkp receipt verify`");
   },

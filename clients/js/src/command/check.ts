@@ -14,7 +14,7 @@ export interface Report extends Survey {
   project: string;
   manager: string;
   proofs: Place & { why: string };
-  /** NAME@VERSION of the real snarkjs, which gets what this package cannot do. */
+  /** NAME@VERSION of the real snarkjs, which gets the files of other curves. */
   fallback: string | null;
   /** Whose command `snarkjs` the scripts of the project run. Unknown without node_modules/.bin. */
   command: "zkp-network" | "snarkjs" | null;
@@ -81,11 +81,10 @@ export function describe(report: Report): string {
   return [
     `Project: ${relative(".", report.project) || "."}, with ${report.manager}`,
     `Proofs are made ${report.proofs.why}`,
-    `Other curves, PLONK and ceremonies: ${report.fallback ?? `not available. For them, install ${ORIGINAL}@npm:snarkjs@0.7`}`,
+    `BLS12-381: ${report.fallback ?? `not available. For it, install ${ORIGINAL}@npm:snarkjs@0.7`}`,
     ...(report.command ? [`The command snarkjs is that of ${report.command}`] : []),
     ...section("Packages that depend on snarkjs:", importers),
     ...section("Copies of snarkjs. Programs that load these files do not use zkp-network:", files(report.copies)),
-    ...section(`Files that name the templates of snarkjs, which only ${ORIGINAL} has:`, files(report.templateUsers)),
     ...section("Steps that are missing:", report.steps),
   ].join("\n");
 }

@@ -1,14 +1,12 @@
 #!/usr/bin/env node
-// The command `snarkjs`: zkp for what that can do, and the real snarkjs for the rest.
+// The command `snarkjs`: zkp, and the real snarkjs for other curves.
 import { join } from "node:path";
 
-import { findNative } from "../node/native.js";
+import { ZKP_LACKS } from "../errors.js";
+import { findProgram } from "../node/command.js";
 import { findPackage, isOurs, type Package } from "../node/packages.js";
 import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
 import { endAs, run, type Ending } from "./child.js";
-
-// How zkp says that it lacks a command, a curve or a proof system. It has written no file then.
-const LACKS = /is a command of snarkjs|the prime of|an unknown prime|use snarkjs for it/;
 
 function runSnarkjs({ folder, manifest: { bin } }: Package, args: string[]): Promise<Ending> {
   const script = typeof bin === "string" ? bin : (bin?.snarkjs ?? "cli.js");
@@ -26,20 +24,17 @@ async function main(args: string[]): Promise<Ending> {
   const ofProject = findPackage("snarkjs", join(process.cwd(), "package.json"));
   if (ofProject && !isOurs(ofProject)) return runSnarkjs(ofProject, args);
 
-  const real = locateSnarkjs();
-  const wantsList = args.every((word) => word.startsWith("-"));
-  if (real && wantsList) return runSnarkjs(real, args);
-
   let lack = "the program zkp is not installed";
-  const zkp = (await findNative())?.program;
-  if (zkp && !zkp.endsWith(".node")) {
+  const zkp = await findProgram();
+  if (zkp) {
     lack = "";
     const ending = await run(zkp, forZkp(args), (line) => {
-      if (LACKS.test(line)) lack = line.replace(/\. Use `npx snarkjs.*/, "");
+      if (ZKP_LACKS.test(line)) lack = line;
       else console.error(line);
     });
     if (!lack || ending === 0 || typeof ending === "string") return ending;
   }
+  const real = locateSnarkjs();
   if (real) return runSnarkjs(real, args);
   console.error(`${lack}\nThis \`snarkjs\` is zkp-network's. For the real one, install ${ORIGINAL}@npm:snarkjs@0.7`);
   return 1;

@@ -23,13 +23,10 @@ export interface Survey {
   importers: Importer[];
   /** Files with the Groth16 prover of snarkjs in them. No package manager can replace it there. */
   copies: Finding[];
-  /** Files that name the Solidity templates of snarkjs, which this package does not have. */
-  templateUsers: Finding[];
 }
 
 // Messages of that prover, which minifiers keep.
 const PROVER_MESSAGES = ["QAP AB", "Reading Coeffs"];
-const TEMPLATES = "snarkjs/templates";
 
 export const labelOf = ({ manifest: { name, version } }: Package): string => `${name}@${version}`;
 
@@ -49,7 +46,7 @@ function* scriptsIn(folder: string, skipped: Set<string>): Generator<string> {
 
 export function survey({ root, workspaces }: Project): Survey {
   const own = new Set([root, ...workspaces].map(({ folder }) => folder));
-  const result: Survey = { importers: [], copies: [], templateUsers: [] };
+  const result: Survey = { importers: [], copies: [] };
   // The loop also visits what is added while it runs.
   const packages = new Map([root, ...workspaces].map((one) => [one.folder, one]));
   for (const one of packages.values()) {
@@ -69,14 +66,11 @@ export function survey({ root, workspaces }: Project): Survey {
       }
     }
 
-    const templateUsers: string[] = [];
     for (const path of scriptsIn(folder, own)) {
       const bytes = readFileSync(path);
       if (PROVER_MESSAGES.every((message) => bytes.includes(message))) copies.push(relative(folder, path));
-      if (bytes.includes(TEMPLATES)) templateUsers.push(relative(folder, path));
     }
     if (copies.length > 0) result.copies.push({ package: label, files: copies });
-    if (templateUsers.length > 0) result.templateUsers.push({ package: label, files: templateUsers });
   }
   return result;
 }

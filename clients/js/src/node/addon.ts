@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import type { NativeProof } from "../platform.js";
-import type { Log } from "./log.js";
+import type { Log } from "../log.js";
 import { optionalRequire } from "./packages.js";
 
 const INTERFACE_VERSION = 2;

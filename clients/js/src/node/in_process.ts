@@ -10,7 +10,7 @@ import { anchored } from "./files.js";
 import { IdlePreparation } from "./idle_preparation.js";
 import type { Limits } from "./limits.js";
 import { wantedFile, wantedVerifier, type FileKind, type LoadedFile, type LoadedVerifier } from "./loaded.js";
-import { logging, warnOnce, type Log } from "./log.js";
+import { logging, warnOnce, type Log } from "../log.js";
 import { Queue } from "./queue.js";
 
 const MOST_FILES = 128;

@@ -1,15 +1,16 @@
 import type { NativeProver } from "../platform.js";
 import { findAddon } from "./addon.js";
+import { findProgram } from "./command.js";
 import { InProcess } from "./in_process.js";
 import { readLimits } from "./limits.js";
-import { findProgram, Program } from "./program.js";
+import { Program } from "./program.js";
 
 let reason: string | undefined;
 
 // ZKP_PROGRAM, the addon, then the program zkp.
 async function find(chosen: string): Promise<NativeProver | undefined> {
   const limits = readLimits();
-  const program = chosen || (await findProgram());
+  const program = await findProgram();
   const found = chosen ? "ZKP_PROGRAM is set" : findAddon();
   if (typeof found !== "string") return new InProcess(found.addon, program ?? found.path, limits);
   reason = found;

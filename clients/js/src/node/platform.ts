@@ -4,6 +4,7 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
 import type { Platform } from "../platform.js";
+import { runZkp } from "./command.js";
 import { memory } from "./memory.js";
 import { findNative, whyNotInProcess } from "./native.js";
 import { verifyReceipt } from "./receipt.js";
@@ -33,6 +34,7 @@ export const node: Platform = {
   memory,
   findNative,
   whyNotInProcess,
+  runZkp,
   verifyReceipt,
   findSnarkjs,
 };

@@ -3,6 +3,7 @@ import { verifyProof } from "../bn254.js";
 import { Client } from "../client.js";
 import { ZkpError } from "../errors.js";
 import type { Connection } from "../network.js";
+import { titleOf } from "../systems.js";
 import type { CircuitInputs, ProofResult, VerificationKey } from "../types.js";
 import { calculateWitness } from "../witness.js";
 import { combine } from "./combine.js";
@@ -94,6 +95,13 @@ export async function provePrivately(
     blobOf(files.r1cs).then(readConstraints),
     jsonOf<VerificationKey>(files.verification_key),
   ]);
+  const system = titleOf(key.protocol) ?? "Groth16";
+  if (system !== "Groth16") {
+    throw new ZkpError(
+      "invalid_argument",
+      `private proving is only for Groth16, and '${circuit}' has a key for ${system}`,
+    );
+  }
   const witness = await calculateWitness(inputs, program);
   // Without this check, wrong inputs would look like wrong answers.
   const w = checkedValues(constraints, witness);

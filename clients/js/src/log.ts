@@ -1,4 +1,4 @@
-import { warnOnConsole } from "../inputs.js";
+import { warnOnConsole } from "./inputs.js";
 
 const warnings = new Set<string>();
 
@@ -7,11 +7,14 @@ export function warnOnce(message: string): void {
   warnings.add(message);
 }
 
-/** Gets one line of circom's log(). */
-export type Log = (line: string) => void;
+/** Gets one line, as of circom's log(). */
+export type Log<Line = string> = (line: Line) => void;
 
 /** If `log` throws, it gets no more lines, and the call fails with its error. */
-export async function logging<Result>(log: Log, call: (safeLog: Log) => Promise<Result>): Promise<Result> {
+export async function logging<Result, Line>(
+  log: Log<Line>,
+  call: (safeLog: Log<Line>) => Promise<Result>,
+): Promise<Result> {
   const thrown: unknown[] = [];
   const result = await call((line) => {
     try {

@@ -1,0 +1,93 @@
+// Phase 2 of a ceremony, for Groth16. Hashes have 64 bytes. `entropy` is mixed with the randomness of the system, and may be
+// missing.
+import type { Word } from "./platform.js";
+import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
+import { addBeacon, curveName, hashIn, input, jsonFrom, loudly, named, orRefusal, output, zkp } from "./zkp.js";
+
+const HASH = "Contribution Hash";
+
+/** Returns the hash of the contribution. */
+export async function contribute(
+  oldZkey: InputFile,
+  newZkey: OutputFile,
+  name?: string,
+  entropy?: Untyped,
+  logger?: Logger,
+): Promise<Uint8Array> {
+  const words = ["zkey", "contribute", input(oldZkey), output(newZkey), ...named(name)];
+  return hashIn(await zkp(words, logger, { entropy }), HASH);
+}
+
+/** Returns the hash of the contribution, or false if the beacon or the key is refused. */
+export async function beacon(
+  oldZkey: InputFile,
+  newZkey: OutputFile,
+  name: string | undefined,
+  beaconHash: string,
+  numIterationsExp: number | string,
+  logger?: Logger,
+): Promise<Untyped> {
+  const files = [...named(name), input(oldZkey), output(newZkey)];
+  const text = await addBeacon("zkey", files, beaconHash, numIterationsExp, logger);
+  return text && hashIn(text, HASH);
+}
+
+function succeeds(words: Word[], logger: Logger | undefined, ofRefusal = logger): Promise<boolean> {
+  const called = zkp(["zkey", ...words], logger).then(() => true);
+  return orRefusal(called, false, ofRefusal);
+}
+
+/** Like snarkjs, this accepts a key without contributions, with which anyone can forge proofs. The logger gets a warning. */
+export async function verifyFromR1cs(
+  r1cs: InputFile,
+  ptau: InputFile,
+  zkey: InputFile,
+  logger?: Logger,
+): Promise<boolean> {
+  return succeeds(["verify", "r1cs", input(r1cs), input(ptau), input(zkey)], logger);
+}
+
+/** The same with the first key of the ceremony in place of the circuit. */
+export async function verifyFromInit(
+  first: InputFile,
+  ptau: InputFile,
+  zkey: InputFile,
+  logger?: Logger,
+): Promise<boolean> {
+  return succeeds(["verify", "init", input(first), input(ptau), input(zkey)], logger);
+}
+
+export async function exportBellman(zkey: InputFile, parameters: OutputFile, logger?: Logger): Promise<void> {
+  await zkp(["zkey", "export", "bellman", input(zkey), output(parameters)], logger);
+}
+
+/** Returns the hash of the contribution. */
+export async function bellmanContribute(
+  curve: Untyped,
+  challenge: InputFile,
+  response: OutputFile,
+  entropy?: Untyped,
+  logger?: Logger,
+): Promise<Uint8Array> {
+  const words = ["zkey", "bellman", "contribute", curveName(curve), input(challenge), output(response)];
+  return hashIn(await zkp(words, logger, { entropy }), HASH);
+}
+
+/** Returns false if the response does not continue the key. */
+export async function importBellman(
+  oldZkey: InputFile,
+  response: InputFile,
+  newZkey: OutputFile,
+  name?: string,
+  logger?: Logger,
+): Promise<boolean> {
+  const files = [input(oldZkey), input(response), output(newZkey)];
+  return succeeds(["import", "bellman", ...files, ...named(name)], logger, loudly(logger));
+}
+
+export async function exportJson(zkey: InputFile): Promise<Untyped> {
+  const key = await jsonFrom(["zkey", "export", "json", input(zkey)]);
+  // The public signals have no points in C. JSON cannot leave them out.
+  for (let signal = 0; key.C?.[signal] === null; ++signal) delete key.C[signal];
+  return key;
+}

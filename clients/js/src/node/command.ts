@@ -1,0 +1,163 @@
+// Finds the program zkp, and runs its commands.
+import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
+import { access, constants, mkdtemp, open, readFile, rm, type FileHandle } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { createInterface } from "node:readline";
+
+import { ZkpError } from "../errors.js";
+import type { Command, Word } from "../platform.js";
+import { anchored } from "./files.js";
+import { readLimits } from "./limits.js";
+import { optionalRequire } from "./packages.js";
+import { Queue } from "./queue.js";
+
+const MOST_ERROR_LINES = 100;
+const PROGRESS = /^[\w ]+ {2}\[[#-]{20}\] /;
+const WARNING = /^(?:warning: |zkp: (?=.*\.prepared is not used: ))(.*)/;
+
+async function isProgram(path: string): Promise<boolean> {
+  return access(path, constants.X_OK).then(
+    () => true,
+    () => false,
+  );
+}
+
+/** ZKP_PROGRAM, the one in the package for this platform, or one on the PATH. */
+export async function findProgram(): Promise<string | undefined> {
+  if (process.env.ZKP_PROGRAM) return process.env.ZKP_PROGRAM;
+  const candidates = (process.env.PATH ?? "")
+    .split(delimiter)
+    .filter(Boolean)
+    .map((folder) => join(folder, "zkp"));
+  try {
+    candidates.unshift(optionalRequire().resolve(`@zkp-network/${process.platform}-${process.arch}/bin/zkp`));
+  } catch {
+    // the package is optional
+  }
+  for (const path of candidates) {
+    if (await isProgram(path)) return path;
+  }
+  return undefined;
+}
+
+// Everybody on the machine can read the arguments of a process, but not its environment. That holds only short texts.
+function environmentWith(entropy: Command["entropy"]): NodeJS.ProcessEnv {
+  if (!entropy) return process.env;
+  const hash = createHash("sha512").update(ArrayBuffer.isView(entropy) ? entropy : String(entropy));
+  return { ...process.env, ZKP_ENTROPY: hash.digest("hex") };
+}
+
+/** The program has `files` as /dev/fd/3, /dev/fd/4, ... Its error is at the end of standard error, and begins with "zkp: ". */
+async function run(program: string, args: string[], files: FileHandle[], command: Command): Promise<string> {
+  const { secret, entropy, onProgress, onWarning, onOther } = command;
+  const stdio = ["pipe" as const, "pipe" as const, "pipe" as const, ...files.map(({ fd }) => fd)];
+  const child = spawn(program, args, { stdio, env: environmentWith(entropy) });
+  const ended = new Promise<number | string>((resolve, reject) =>
+    child.on("error", reject).on("close", (status, signal) => resolve(status ?? signal!)),
+  );
+  if (child.pid === undefined) await ended; // throws the reason
+  let printed = "";
+  child.stdout!.setEncoding("utf8").on("data", (text) => (printed += text));
+  const last: string[] = [];
+  createInterface({ input: child.stderr! }).on("line", (line) => {
+    const warning = WARNING.exec(line);
+    if (warning) onWarning?.(warning[1]);
+    else if (PROGRESS.test(line)) onProgress?.(line);
+    else if (last.push(line) > MOST_ERROR_LINES) last.splice(0, 1).forEach((first) => onOther?.(first));
+  });
+  child.stdin!.on("error", () => {}); // it ended early, and says why
+  child.stdin!.end(secret);
+  const status = await ended;
+
+  // What fails without that beginning is another program, such as the shell of a wrapper. All its lines are the error.
+  const hasError = typeof status === "number" && status !== 0;
+  const begin = last.map((line) => line.startsWith("zkp: ")).lastIndexOf(true);
+  const error = hasError ? last.splice(Math.max(0, begin)).join("\n").trim() : "";
+  for (const line of last) onOther?.(line);
+  const end = typeof status === "number" ? `status ${status}` : `signal ${status}`;
+  if (status !== 0) throw new ZkpError("native", error || `${program} ended with ${end}`);
+  return printed;
+}
+
+// A file without a name. The system deletes it when the last process that uses it ends, even if that is killed.
+async function unnamedFile(folder: string, bytes: Uint8Array): Promise<FileHandle> {
+  const path = join(folder, "artifact");
+  const file = await open(path, "wx+", 0o600);
+  try {
+    await rm(path);
+    await file.writeFile(bytes);
+    return file;
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+}
+
+/** Gives the files in memory paths, which are in `folder`. */
+async function runIn(folder: string, program: string, command: Command): Promise<string> {
+  const inputs: { file: FileHandle; name: string }[] = [];
+  const outputs = new Map<string, (bytes: Uint8Array) => unknown>();
+  const argumentOf = async (word: Word): Promise<string> => {
+    if (typeof word === "string") return word;
+    if ("input" in word) {
+      if (typeof word.input === "string") return word.input;
+      inputs.push({ file: await unnamedFile(folder, word.input), name: word.name ?? "the file in memory" });
+      return `/dev/fd/${2 + inputs.length}`;
+    }
+    if (typeof word.output === "string") return word.output;
+    const path = join(folder, `output-${outputs.size}`);
+    outputs.set(path, word.output);
+    return path;
+  };
+  try {
+    const args = [];
+    for (const word of command.words) args.push(await argumentOf(word));
+    const printed = await run(
+      program,
+      args,
+      inputs.map(({ file }) => file),
+      command,
+    );
+    for (const [path, take] of outputs) {
+      const { buffer, byteOffset, length } = await readFile(path);
+      await take(new Uint8Array(buffer, byteOffset, length)); // not a Buffer, whose slice() does not copy
+    }
+    return printed;
+  } catch (error) {
+    if (!(error instanceof ZkpError)) throw error;
+    throw new ZkpError(
+      error.code,
+      error.message.replace(/\/dev\/fd\/(\d+)/g, (path, fd) => inputs[fd - 3]?.name ?? path),
+    );
+  } finally {
+    await Promise.all(inputs.map(({ file }) => file.close()));
+  }
+}
+
+function anchoredWord(word: Word): Word {
+  if (typeof word === "string") return word;
+  if ("input" in word) return { ...word, input: anchored(word.input) };
+  return typeof word.output === "string" ? { output: anchored(word.output) } : word;
+}
+
+/** The same command after a chdir(). None of its paths looks like an option. */
+export const anchoredCommand = (command: Command): Command => ({ ...command, words: command.words.map(anchoredWord) });
+
+/** Returns the standard output. */
+export async function execute(program: string, command: Command): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "zkp-"));
+  return runIn(folder, program, command).finally(() => rm(folder, { recursive: true, force: true }));
+}
+
+let commands: Queue | undefined;
+
+export function runZkp(given: Command): Promise<string | undefined> {
+  const [command, found] = [anchoredCommand(given), findProgram()];
+  commands ??= new Queue("commands", readLimits().verificationsAtOnce);
+  return commands.run(async () => {
+    const program = await found;
+    return program && execute(program, command);
+  });
+}

@@ -1,0 +1,99 @@
+// Phase 1 of a ceremony. Hashes have 64 bytes. `entropy` is mixed with the randomness of the system, and may be missing.
+import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
+import { addBeacon, curveName, hashIn, input, jsonFrom, named, orRefusal, output, zkp } from "./zkp.js";
+
+const GROUP = "powersoftau";
+
+/** Returns the hash of the first challenge. */
+export async function newAccumulator(
+  curve: Untyped,
+  power: number,
+  file: OutputFile,
+  logger?: Logger,
+): Promise<Uint8Array> {
+  return hashIn(await zkp([GROUP, "new", curveName(curve), `${Number(power)}`, output(file)], logger), "Hash");
+}
+
+/** Returns the hash of the response. */
+export async function contribute(
+  oldPtau: InputFile,
+  newPtau: OutputFile,
+  name?: string,
+  entropy?: Untyped,
+  logger?: Logger,
+): Promise<Uint8Array> {
+  const words = [GROUP, "contribute", input(oldPtau), output(newPtau), ...named(name)];
+  return hashIn(await zkp(words, logger, { entropy }), "Response Hash");
+}
+
+/** Returns the hash of the response, or false if the beacon or the file is refused. */
+export async function beacon(
+  oldPtau: InputFile,
+  newPtau: OutputFile,
+  name: string | undefined,
+  beaconHash: string,
+  numIterationsExp: number | string,
+  logger?: Logger,
+): Promise<Untyped> {
+  const files = [...named(name), input(oldPtau), output(newPtau)];
+  const text = await addBeacon(GROUP, files, beaconHash, numIterationsExp, logger);
+  return text && hashIn(text, "Response Hash");
+}
+
+/** Returns the hash of the challenge. */
+export async function exportChallenge(ptau: InputFile, challenge: OutputFile, logger?: Logger): Promise<Uint8Array> {
+  return hashIn(await zkp([GROUP, "export", "challenge", input(ptau), output(challenge)], logger), "Challenge");
+}
+
+export async function challengeContribute(
+  curve: Untyped,
+  challenge: InputFile,
+  response: OutputFile,
+  entropy?: Untyped,
+  logger?: Logger,
+): Promise<void> {
+  await zkp([GROUP, "challenge", "contribute", curveName(curve), input(challenge), output(response)], logger, {
+    entropy,
+  });
+}
+
+/** Returns the hash of the next challenge. Without `importPoints`, the new file has only the list of contributions. */
+export async function importResponse(
+  oldPtau: InputFile,
+  response: InputFile,
+  newPtau: OutputFile,
+  name?: string,
+  importPoints?: boolean,
+  logger?: Logger,
+): Promise<Uint8Array> {
+  const options = [...named(name), ...(importPoints ? [] : ["--nopoints"])];
+  const words = [GROUP, "import", "response", input(oldPtau), input(response), output(newPtau), ...options];
+  return hashIn(await zkp(words, logger), "Next Challenge");
+}
+
+export async function preparePhase2(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger): Promise<void> {
+  await zkp([GROUP, "prepare", "phase2", input(oldPtau), output(newPtau)], logger);
+}
+
+export async function convert(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger): Promise<void> {
+  await zkp([GROUP, "convert", input(oldPtau), output(newPtau)], logger);
+}
+
+/** Writes a file for each smaller power: `${template}01.ptau`, `${template}02.ptau` and so on. */
+export async function truncate(ptau: InputFile, template: string, logger?: Logger): Promise<true> {
+  await zkp([GROUP, "truncate", input(ptau), output(template)], logger);
+  return true;
+}
+
+/** The further arguments have no effect: @types/snarkjs asks for them. */
+export async function verify(
+  ...[ptau, logger]: [ptau: InputFile, logger?: Untyped, ...unused: unknown[]]
+): Promise<boolean> {
+  const verified = zkp([GROUP, "verify", input(ptau)], logger).then(() => true);
+  return orRefusal(verified, false, logger);
+}
+
+/** With `verbose`, the console shows the progress. */
+export async function exportJson(ptau: InputFile, verbose?: boolean): Promise<Untyped> {
+  return jsonFrom([GROUP, "export", "json", input(ptau)], verbose ? { debug: console.log } : undefined);
+}

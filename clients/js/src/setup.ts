@@ -1,0 +1,28 @@
+// The first key of each proof system, from a circuit and prepared powers of tau.
+import type { System } from "./systems.js";
+import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
+import { hashIn, input, loudly, orRefusal, output, zkp } from "./zkp.js";
+
+// @types/snarkjs allows a Uint8Array as the key, to which nothing can write.
+type Setup = [r1csName: InputFile, ptauName: InputFile, zkeyName: OutputFile | Uint8Array, logger?: Logger];
+
+const setup = (system: System, ...[r1cs, ptau, zkey, logger]: Setup): Promise<string> =>
+  zkp([system, "setup", input(r1cs), input(ptau), output(zkey as OutputFile)], logger);
+
+/** Returns the hash of the circuit, or -1 if the powers do not suit it. */
+export async function newZKey(...args: Setup): Promise<Untyped> {
+  const made = setup("groth16", ...args).then((text) => hashIn(text, "Circuit Hash"));
+  return orRefusal(made, -1, loudly(args[3]));
+}
+
+/** Returns nothing, or -1 if the powers do not suit the circuit. */
+export async function plonkSetup(...args: Setup): Promise<Untyped> {
+  const made = setup("plonk", ...args).then(() => undefined);
+  return orRefusal(made, -1, loudly(args[3]));
+}
+
+/** Fails if the powers do not suit the circuit. */
+export async function fflonkSetup(...args: Setup): Promise<0> {
+  await setup("fflonk", ...args);
+  return 0;
+}

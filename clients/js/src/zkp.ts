@@ -1,0 +1,105 @@
+// Ceremonies and setups are calls of the program zkp. This turns snarkjs' arguments into its words, and its answers into
+// snarkjs' results.
+import { hexToBytes } from "@noble/hashes/utils.js";
+
+import { INSTALL_SNARKJS, ZKP_LACKS, ZkpError, needsSnarkjs } from "./errors.js";
+import { namesBn254 } from "./field.js";
+import { artifactOf, pathIn, writerOf } from "./files.js";
+import { warnOnConsole } from "./inputs.js";
+import { logging } from "./log.js";
+import { platform, type Command, type Word } from "./platform.js";
+import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
+
+const MOST_NAME_LENGTH = 64;
+
+export const input = (file: InputFile): Word => ({ input: artifactOf(file) });
+export const output = (file: OutputFile): Word => ({ output: pathIn(file) ?? writerOf(file) });
+
+/** snarkjs cuts a long name, where zkp would refuse it. */
+export const named = (name?: string): Word[] => (name ? [`--name=${String(name).slice(0, MOST_NAME_LENGTH)}`] : []);
+
+/** `curve` is what `curves` returns, or its name. */
+export function curveName(curve: Untyped): Word {
+  const name = curve?.name ?? curve;
+  if (typeof name !== "string") throw new TypeError('want a curve, such as await curves.getCurveFromName("bn128")');
+  if (!namesBn254(name)) throw needsSnarkjs(`the curve ${name}`);
+  return "bn128";
+}
+
+/** Returns what the program prints, of which the logger gets each line. Fails with `no_prover` if only snarkjs can help. */
+export async function zkp(
+  words: Word[],
+  logger?: Logger,
+  secrets?: Pick<Command, "secret" | "entropy">,
+): Promise<string> {
+  const name = words
+    .filter((word) => typeof word === "string" && /^[a-z]/.test(word))
+    .slice(0, 2)
+    .join(" ");
+  const tell = ([level, line]: [keyof Logger, string]) => logger?.[level]?.(line);
+  const text = await logging(tell, (safeTell) => {
+    const warn = (line: string) => safeTell(["warn", line]);
+    const onProgress = (line: string) => safeTell(["debug", line]);
+    return platform().runZkp({ words, ...secrets, onProgress, onWarning: warn, onOther: warn });
+  }).catch((error: Error) => {
+    throw ZKP_LACKS.test(error.message) ? needsSnarkjs(`${error.message}\nThis call`) : error;
+  });
+  if (text === undefined) {
+    const message =
+      `\`${name}\` needs Node and the program zkp. On Linux, install the package @zkp-network/linux-CPU, or put zkp on ` +
+      `the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
+    throw new ZkpError("no_prover", message);
+  }
+  for (const line of text.split(/\n(?!\t)/)) if (line) logger?.info?.(line); // a hash stays with its title
+  return text;
+}
+
+/** The 64 bytes that zkp has printed below a line with these words. */
+export function hashIn(text: string, title: string): Uint8Array {
+  const digits = RegExp(`${title}.*((\\s+[0-9a-f]{8}){16})`, "i").exec(text)?.[1];
+  if (!digits)
+    throw new ZkpError("native", `zkp has not printed the ${title}: it belongs to another version of zkp-network`);
+  return hexToBytes(digits.replace(/\s/g, ""));
+}
+
+/** What a command writes to its last argument. */
+export async function jsonFrom(words: Word[], logger?: Logger): Promise<Untyped> {
+  let json: unknown;
+  await zkp([...words, { output: (bytes) => (json = JSON.parse(new TextDecoder().decode(bytes))) }], logger);
+  return json;
+}
+
+// zkp could read the files, and objects to what they hold.
+const REFUSAL = /: (ptau|zkey|witness): /;
+
+/** snarkjs has a result for files that it refuses, and logs the reason. Other failures stay errors. */
+export function orRefusal<Result, Refusal>(
+  call: Promise<Result>,
+  refusal: Refusal,
+  logger?: Logger,
+): Promise<Result | Refusal> {
+  return call.catch((error: unknown) => {
+    if (!(error instanceof ZkpError && error.code === "native" && REFUSAL.test(error.message))) throw error;
+    logger?.error?.(error.message);
+    return refusal;
+  });
+}
+
+/** For functions whose result few callers look at: without a logger, the console gets the reason of a refusal. */
+export const loudly = (logger?: Logger): Logger => logger ?? { error: warnOnConsole };
+
+/** Runs `zkp GROUP beacon`. Returns what it prints, or false. */
+export async function addBeacon(
+  group: string,
+  files: Word[],
+  value: string,
+  exponent: number | string,
+  logger?: Logger,
+) {
+  const iterations = parseInt(String(exponent));
+  if (!/^([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
+    loudly(logger).error?.("a beacon needs 1 to 255 bytes in hexadecimal digits, and an exponent from 10 to 63");
+    return false;
+  }
+  return orRefusal(zkp([group, "beacon", ...files, value, `${iterations}`], logger), false as const, loudly(logger));
+}

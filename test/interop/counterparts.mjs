@@ -1,0 +1,63 @@
+// Each command and each function of snarkjs has a counterpart, and a line in the tables of the guide.
+import { strict as assert } from "node:assert";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as snarkjs from "snarkjs";
+import { check, here, zkp } from "./tools.mjs";
+
+const guide = () => readFileSync(join(here, "../../docs/guides/from-snarkjs.md"), "utf8");
+
+/** The words in backticks of each row of the guide's tables, by column. @returns {string[][][]} */
+const rows = () =>
+  guide()
+    .split("\n")
+    .filter((line) => line.startsWith("| "))
+    .map((line) =>
+      line
+        .slice(1)
+        .split("|")
+        .map((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name)),
+    );
+
+/** The name of each command of snarkjs, followed by its aliases. @returns {string[][]} */
+function commandsOfSnarkjs() {
+  const source = readFileSync(join(here, "node_modules/snarkjs/cli.js"), "utf8");
+  const table = source.slice(source.indexOf("const commands = ["), source.indexOf("clProcessor(commands)"));
+  return Array.from(table.matchAll(/cmd: (".*"),[^}]*alias: (\[.*\])/g), ([, name, aliases]) =>
+    [JSON.parse(name), ...JSON.parse(aliases)].map((line) => line.replace(/ [-<[].*/, "")),
+  );
+}
+
+/** Such as "zKey.newZKey". @param {object} library @returns {string[]} */
+export const functionsOf = (library) =>
+  Object.entries(library).flatMap(([space, members]) =>
+    Object.keys(members)
+      .filter((name) => typeof members[name] === "function")
+      .map((name) => `${space}.${name}`),
+  );
+
+export async function checkCounterparts() {
+  const table = rows();
+  await check("each command of snarkjs is one of zkp, under all its names, and is in the guide", () => {
+    const commands = commandsOfSnarkjs();
+    assert.equal(commands.length, 42);
+    for (const [name, ...aliases] of commands) {
+      const row = table.find(([first]) => first[0] === name);
+      assert.deepEqual(row?.[1].sort(), aliases.sort(), `the line of ${name} in the guide`);
+      const [help, ...others] = [name, ...aliases].map((words) => zkp(...words.split(" "), "a.file", "--help"));
+      assert.equal(help.status, 0, `${name}: ${help.stderr}`);
+      assert.ok(help.stdout.includes(`zkp ${name.replace("verify r1cs", "verify")} `), `${name}: ${help.stdout}`);
+      for (const other of others) assert.equal(other.stdout, help.stdout, `an alias of ${name}`);
+    }
+  });
+  // like_snarkjs/functions.mjs calls them all.
+  await check("each function of snarkjs is in the guide", () => {
+    const listed = table.flatMap(([spaces, names]) =>
+      spaces.flatMap((space) => names.map((name) => `${space}.${name}`)),
+    );
+    assert.deepEqual(
+      functionsOf(snarkjs).filter((name) => !listed.includes(name)),
+      [],
+    );
+  });
+}

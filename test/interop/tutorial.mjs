@@ -1,0 +1,195 @@
+// The 38 command lines of snarkjs' tutorial: with zkp in its place, and with both programs taking turns.
+//
+//   ZKP=build/release/bin/zkp node test/interop/tutorial.mjs [--full]
+//
+// --full has the tutorial's sizes, 2^14 powers and 1,000 constraints. snarkjs then needs about half an hour of CPU time.
+import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { mock } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { format } from "node:util";
+import { check, circuitPath, compileCircuit, file, here, runChecks, zkpProgram } from "./tools.mjs";
+
+const SMALL = { power: 6, constraints: 2 };
+const FULL = { power: 14, constraints: 1000 };
+const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f 10";
+const PRINTED = "what it prints";
+const snarkjsScript = join(here, "node_modules/snarkjs/cli.js");
+
+/** @typedef {[line: string, sameInBoth?: string]} Step the second is the output that involves no randomness */
+
+/** @param {number} power @returns {Step[]} */
+const phase1 = (power) => [
+  [`powersoftau new bn128 ${power} pot_0000.ptau -v`, "pot_0000.ptau"],
+  ['powersoftau contribute pot_0000.ptau pot_0001.ptau --name="The first" -v'],
+  ['powersoftau contribute pot_0001.ptau pot_0002.ptau --name="The second" -v -e="a few words"'],
+  ["powersoftau export challenge pot_0002.ptau challenge_0003", "challenge_0003"],
+  ['powersoftau challenge contribute bn128 challenge_0003 response_0003 -e="a few words"'],
+  ['powersoftau import response pot_0002.ptau response_0003 pot_0003.ptau -n="The third"', "pot_0003.ptau"],
+  ["powersoftau verify pot_0003.ptau"],
+  [`powersoftau beacon pot_0003.ptau pot_beacon.ptau ${BEACON} -n="The beacon"`, "pot_beacon.ptau"],
+  ["powersoftau prepare phase2 pot_beacon.ptau pot_final.ptau -v", "pot_final.ptau"],
+  ["powersoftau verify pot_final.ptau"],
+];
+
+/** @type {Step[]} */
+const CIRCUIT = [
+  ["r1cs info circuit.r1cs"],
+  ["r1cs print circuit.r1cs circuit.sym", PRINTED],
+  ["r1cs export json circuit.r1cs circuit.r1cs.json", "circuit.r1cs.json"],
+  ["wtns calculate circuit_js/circuit.wasm input.json witness.wtns", "witness.wtns"],
+  ["wtns check circuit.r1cs witness.wtns"],
+];
+
+/** @type {Step[]} */
+const PHASE2 = [
+  ["groth16 setup circuit.r1cs pot_final.ptau circuit_0000.zkey", "circuit_0000.zkey"],
+  ['zkey contribute circuit_0000.zkey circuit_0001.zkey --name="The first" -v'],
+  ['zkey contribute circuit_0001.zkey circuit_0002.zkey --name="The second" -v -e="other words"'],
+  ["zkey export bellman circuit_0002.zkey challenge_phase2_0003", "challenge_phase2_0003"],
+  ['zkey bellman contribute bn128 challenge_phase2_0003 response_phase2_0003 -e="a few words"'],
+  ['zkey import bellman circuit_0002.zkey response_phase2_0003 circuit_0003.zkey -n="The third"', "circuit_0003.zkey"],
+  ["zkey verify circuit.r1cs pot_final.ptau circuit_0003.zkey"],
+  [`zkey beacon circuit_0003.zkey circuit_final.zkey ${BEACON} -n="The beacon"`, "circuit_final.zkey"],
+  ["zkey verify circuit.r1cs pot_final.ptau circuit_final.zkey"],
+];
+
+/** The tutorial has one line for each export. Here each system runs it. @param {string} system @returns {Step[]} */
+const proving = (system) => [
+  ["zkey export verificationkey circuit_final.zkey verification_key.json", "verification_key.json"],
+  [`${system} prove circuit_final.zkey witness.wtns proof.json public.json`, "public.json"],
+  [`${system} verify verification_key.json public.json proof.json`],
+  [`${system} fullprove input.json circuit_js/circuit.wasm circuit_final.zkey proof.json public.json`, "public.json"],
+  [`${system} verify verification_key.json public.json proof.json`],
+  ["zkey export solidityverifier circuit_final.zkey verifier.sol"], // each has its own contracts: see solidity.mjs
+  ["zkey export soliditycalldata public.json proof.json", PRINTED],
+];
+
+/** @param {number} power @returns {Step[]} */
+const tutorial = (power) => [
+  ...phase1(power),
+  ...CIRCUIT,
+  ...["plonk", "fflonk"].flatMap((system) => [
+    /** @type {Step} */ ([`${system} setup circuit.r1cs pot_final.ptau circuit_final.zkey`, "circuit_final.zkey"]),
+    ...proving(system),
+  ]),
+  ...PHASE2,
+  ...proving("groth16"),
+];
+
+/** @param {string} line */
+const wordsOf = (line) => (line.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
+
+/** @param {string[]} command @param {string} cwd @returns {string} the standard output */
+function inProcessOfItsOwn([program, ...words], cwd) {
+  const { status, stdout, stderr } = spawnSync(program, words, {
+    cwd,
+    input: "typed words\n",
+    encoding: "utf8",
+    maxBuffer: 2 ** 30,
+  });
+  assert.equal(status, 0, `${words.join(" ")}: ${stdout}${stderr}`);
+  return stdout;
+}
+
+let imports = 0;
+
+/** A start of snarkjs takes longer than most of its commands, so its script runs here. @param {string[]} words @param {string} cwd */
+async function snarkjsHere(words, cwd) {
+  const [argv, before] = [process.argv, process.cwd()];
+  let printed = "";
+  const print = (/** @type {unknown[]} */ ...parts) => void (printed += `${format(...parts)}\n`);
+  const ended = new Promise((exit) => mock.method(process, "exit", exit));
+  mock.method(console, "log", print);
+  mock.method(console, "error", print);
+  process.argv = [argv[0], snarkjsScript, ...words];
+  process.chdir(cwd);
+  try {
+    await import(`${pathToFileURL(snarkjsScript)}?${++imports}`);
+    assert.equal(Number((await ended) ?? 0), 0, `snarkjs ${words.join(" ")}: ${printed}`);
+    return printed;
+  } finally {
+    mock.restoreAll();
+    process.argv = argv;
+    process.chdir(before);
+  }
+}
+
+/** @type {Record<string, (line: string, folder: string) => Promise<string>>} */
+const programs = {
+  zkp: async (line, folder) => inProcessOfItsOwn([resolve(zkpProgram), ...wordsOf(line)], folder),
+  async snarkjs(line, folder) {
+    const asksForEntropy = line.includes(" contribute ") && !line.includes(" -e=");
+    if (asksForEntropy) return inProcessOfItsOwn([process.execPath, snarkjsScript, ...wordsOf(line)], folder);
+    const printed = await snarkjsHere(wordsOf(line), folder);
+    return printed.replace(/\x1b\[[\d;]*m/g, "").replace(/^\[INFO\] +snarkJS: /gm, "");
+  },
+};
+
+/** Runs a step of snarkjs, and zkp on a copy of the same files. @param {Step} step @param {string} folder */
+async function compare([line, output = ""], folder) {
+  const copy = `${folder}-copy`;
+  cpSync(folder, copy, { recursive: true });
+  const [theirs, ours] = [await programs.snarkjs(line, folder), await programs.zkp(line, copy)];
+  if (output === PRINTED) assert.equal(ours, theirs, line);
+  else
+    assert.ok(
+      readFileSync(join(copy, output)).equals(readFileSync(join(folder, output))),
+      `${line}: ${output} differs`,
+    );
+  rmSync(copy, { recursive: true });
+}
+
+/** @param {number} constraints @returns {(name: string) => string} makes a folder with the circuit and its input */
+function withCircuit(constraints) {
+  const source = readFileSync(circuitPath("squares"), "utf8").replace("Squares(1000)", `Squares(${constraints})`);
+  mkdirSync(file("tutorial"));
+  writeFileSync(file("tutorial/circuit.circom"), source);
+  writeFileSync(file("tutorial/input.json"), '{"a": "3", "b": "11"}');
+  compileCircuit(file("tutorial/circuit.circom"));
+  return (name) => {
+    const folder = file(`tutorial-${name}`);
+    cpSync(file("tutorial"), folder, { recursive: true });
+    for (const made of ["circuit.r1cs", "circuit.sym", "circuit_js"])
+      cpSync(file(made), join(folder, made), { recursive: true });
+    return folder;
+  };
+}
+
+export async function checkTutorial({ power, constraints } = SMALL) {
+  const steps = tutorial(power);
+  const newFolder = withCircuit(constraints);
+
+  await check("tutorial: these are the commands of snarkjs' README", () => {
+    const commandOf = (/** @type {string} */ line) => line.replace(/ (bn128|\S*[._]).*/, "");
+    const readme = readFileSync(join(here, "node_modules/snarkjs/README.md"), "utf8");
+    const theirs = Array.from(readme.matchAll(/^snarkjs (\w+ \w+ .*)/gm), ([, line]) => line).filter(
+      (line) => !line.includes("--help"),
+    );
+    assert.equal(theirs.length, 38);
+    assert.deepEqual([...new Set(steps.map(([line]) => line))].map(commandOf).sort(), theirs.map(commandOf).sort());
+  });
+  await check("tutorial: with zkp alone", async () => {
+    const folder = newFolder("alone");
+    for (const line of ["--help", "groth16 prove --help", "g16p --help"])
+      assert.match(await programs.zkp(line, folder), /groth16/i);
+    for (const [line] of steps) await programs.zkp(line, folder);
+  });
+  // Between them, snarkjs runs each step once.
+  for (const [parity, first] of ["snarkjs", "zkp"].entries()) {
+    await check(`tutorial: in turns, ${first} first, with the same bytes`, async () => {
+      const folder = newFolder(first);
+      for (const [index, step] of steps.entries()) {
+        if (index % 2 !== parity) await programs.zkp(step[0], folder);
+        else if (step[1]) await compare(step, folder);
+        else await programs.snarkjs(step[0], folder);
+      }
+    });
+  }
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  await runChecks("tutorial", () => checkTutorial(process.argv.includes("--full") ? FULL : SMALL));
+}
