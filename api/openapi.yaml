@@ -2,10 +2,10 @@ openapi: 3.1.0
 info:
   title: zkp-network
   version: 1.0.0
-  summary: Groth16 proofs over HTTP
+  summary: Groth16, PLONK and FFLONK proofs over HTTP
   description: >-
-    Send a circuit's inputs, and get back a Groth16 proof. Verify it with snarkjs, a Solidity contract or the prover's
-    library.
+    Send a circuit's inputs, and get back a proof in the proof system of its key. Verify it with snarkjs, a Solidity
+    contract or the prover's library.
 
     Every response has an X-Request-Id. It is the one of the request if that consists of 1 to 64 characters
     [A-Za-z0-9._-], otherwise a new one. Every error is an RFC 9457 problem document. Each GET also supports HEAD.
@@ -966,7 +966,7 @@ components:
             circuit_type: {type: string, description: "A registered circuit, or a built-in one's id (merkle_tree/3,2)"}
             options: {$ref: "#/components/schemas/Options"}
         witness: {type: string, format: binary, description: A witness (.wtns) that satisfies the circuit}
-        share: {type: string, format: binary, description: "Instead of the witness: a share, encrypted for the workers"}
+        share: {type: string, format: binary, description: "Instead of the witness: a share, encrypted for the workers. Only for groth16"}
     Options:
       type: object
       additionalProperties: false
@@ -975,7 +975,15 @@ components:
         deadline_s: {type: integer, minimum: 1, maximum: 2592000}
         max_attempts: {type: integer, minimum: 1, maximum: 10, default: 3}
     Proof:
-      description: The proof in the format of snarkjs
+      description: The proof in the format of snarkjs. `protocol` is the proof system of the circuit's key
+      oneOf:
+        - $ref: "#/components/schemas/Groth16Proof"
+        - $ref: "#/components/schemas/PlonkProof"
+        - $ref: "#/components/schemas/FflonkProof"
+    ProofSystem:
+      description: That of the key (.zkey). Built-in circuits have groth16
+      enum: [groth16, plonk, fflonk]
+    Groth16Proof:
       type: object
       required: [pi_a, pi_b, pi_c, protocol]
       properties:
@@ -983,6 +991,35 @@ components:
         pi_b: {type: array, items: {type: array, items: {type: string}}}
         pi_c: {type: array, items: {type: string}}
         protocol: {const: groth16}
+        curve: {type: string}
+    PlonkProof:
+      type: object
+      required: [A, B, C, Z, T1, T2, T3, Wxi, Wxiw, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw, protocol]
+      properties:
+        A: {type: array, items: {type: string}}
+        B: {type: array, items: {type: string}}
+        C: {type: array, items: {type: string}}
+        Z: {type: array, items: {type: string}}
+        T1: {type: array, items: {type: string}}
+        T2: {type: array, items: {type: string}}
+        T3: {type: array, items: {type: string}}
+        Wxi: {type: array, items: {type: string}}
+        Wxiw: {type: array, items: {type: string}}
+        eval_a: {type: string}
+        eval_b: {type: string}
+        eval_c: {type: string}
+        eval_s1: {type: string}
+        eval_s2: {type: string}
+        eval_zw: {type: string}
+        protocol: {const: plonk}
+        curve: {type: string}
+    FflonkProof:
+      type: object
+      required: [polynomials, evaluations, protocol]
+      properties:
+        polynomials: {type: object, description: "The points C1, C2, W1 and W2, each a list of three numbers"}
+        evaluations: {type: object, description: "The numbers ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w and inv"}
+        protocol: {const: fflonk}
         curve: {type: string}
     Task:
       description: Fields without a value yet are missing.
@@ -1028,7 +1065,7 @@ components:
           properties:
             code:
               description: The first three pass by themselves. The others can last until the deadline
-              enum: [queued, no_key, retry, no_leader, no_worker, needs_more_memory, declined]
+              enum: [queued, no_key, retry, no_leader, no_worker, needs_proof_system, needs_more_memory, declined]
             message: {type: string}
         warnings:
           description: >-
@@ -1083,15 +1120,18 @@ components:
             required (merkle_tree/3,2), because a proof for a different size proves a different statement.
           type: string
         proof:
-          description: In any form that snarkjs verifies (docs/guides/files.md)
-          type: object
-          required: [pi_a, pi_b, pi_c]
-          properties:
-            pi_a: {$ref: "#/components/schemas/Integers"}
-            pi_b: {type: array, items: {$ref: "#/components/schemas/Integers"}}
-            pi_c: {$ref: "#/components/schemas/Integers"}
-            protocol: {type: string, description: Ignored}
-            curve: {type: string, description: Ignored}
+          description: Of the circuit's proof system, in any form that snarkjs verifies (docs/guides/files.md)
+          oneOf:
+            - type: object
+              required: [pi_a, pi_b, pi_c]
+              properties:
+                pi_a: {$ref: "#/components/schemas/Integers"}
+                pi_b: {type: array, items: {$ref: "#/components/schemas/Integers"}}
+                pi_c: {$ref: "#/components/schemas/Integers"}
+                protocol: {type: string, description: Ignored}
+                curve: {type: string, description: Ignored}
+            - $ref: "#/components/schemas/PlonkProof"
+            - $ref: "#/components/schemas/FflonkProof"
         public_signals: {$ref: "#/components/schemas/Integers"}
     Integers:
       description: Decimal or 0x-hexadecimal numbers below the modulus of their field. They are not reduced
@@ -1104,6 +1144,7 @@ components:
       properties:
         verified: {type: boolean}
         circuit: {type: string, description: "The circuit whose key was used, such as vote@1"}
+        proof_system: {$ref: "#/components/schemas/ProofSystem"}
         reason: {type: string}
     Family:
       type: object
@@ -1169,6 +1210,7 @@ components:
         failed_task:
           description: Only for registered circuits on trial. The latest failed task
           $ref: "#/components/schemas/Task"
+        proof_system: {$ref: "#/components/schemas/ProofSystem"}
         constraint_count: {type: integer}
         circuit_digest:
           description: Of the constraint system. Missing if the circuit was registered without it
@@ -1185,6 +1227,7 @@ components:
             verified: nobody, if at least one contributor to the ceremony has deleted their secret; the ceremony was
             verified against powers of tau that the operator trusts.
             contributed: the same, but only the file itself shows that there were contributors.
+            For plonk and fflonk, the ceremony is that of the powers of tau.
             development: whoever made the key.
             insecure: everybody.
             ceremony: verified or contributed, only from a gateway with `--compatibility 1`
@@ -1291,6 +1334,7 @@ components:
                   - database_unable
                   - database_restored
                   - queue_full
+                  - task_needs_proof_system
                   - task_needs_more_memory
                   - circuit_failed
                   - versions_differ
@@ -1329,6 +1373,10 @@ components:
               version: {type: string}
               kernels: {type: string}
               memory_bytes: {type: integer, description: For proofs and keys}
+              proof_systems:
+                description: It gets tasks of these only. Empty until it has connected to the leader
+                type: array
+                items: {type: string}
               reason: {type: string, description: Why it is in quarantine}
         capacity:
           type: object

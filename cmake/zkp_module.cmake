@@ -50,7 +50,7 @@ function(zkp_precompile target)
     <fmt/format.h> ${PROJECT_SOURCE_DIR}/cmake/instances.h)
   set(libraries fmt::fmt nlohmann_json::nlohmann_json)
   # These headers have static objects, so they are only for targets that use their libraries.
-  if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_(second_system|simulation)|zkp-(network|coord|worker|api))")
+  if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_simulation|zkp-(network|coord|worker|api))")
     list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
   elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load)" AND NOT target MATCHES "cli_(sandbox|output_files)")

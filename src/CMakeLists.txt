@@ -165,12 +165,8 @@ zkp_module(services/gateway
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
 zkp_module(testing/memory_store DEPS testing/store)
-# The services with a proof system that is not Groth16.
-zkp_module(testing/second_system
-  DEPS services/coordinator services/gateway services/worker
-  TEST_DEPS testing/memory_store network/consensus/solo)
 # A cluster in one thread, with virtual time.
-zkp_module(testing/simulation DEPS testing/second_system network/worker testing/memory_store)
+zkp_module(testing/simulation DEPS services/coordinator services/worker testing/memory_store)
 
 add_custom_target(embedded_files)
 file(GLOB dashboard CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
@@ -211,8 +207,7 @@ zkp_module(cli/client
   DEPS cli/program base/json network/certificates nlohmann_json::nlohmann_json
   TEST_DEPS prover/circuit/catalogue network/http)
 zkp_module(cli/private_proving
-  DEPS cli/client prover/systems/groth16/private_proving prover/systems/groth16/formats services/input_seal
-       services/receipts
+  DEPS cli/client prover/engine services/input_seal services/receipts
   TEST_DEPS network/http prover/systems/groth16/ceremony)
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 zkp_module(cli/command DEPS cli/output_files cli/program)

@@ -1,7 +1,7 @@
 // One circuit: a form that submits a proof, its keys and versions.
 import { call, circuitPath, get } from "./api.js";
 import { h } from "./dom.js";
-import { count } from "./format.js";
+import { count, proofSystem } from "./format.js";
 import { inputForm } from "./input_form.js";
 import { badge, card, confirm, copyable, facts, head, say } from "./parts.js";
 import { link } from "./route.js";
@@ -11,7 +11,7 @@ const MOST_VERSIONS = 10; // the latest ones
 
 const setups = {
   verified: "Safe if one contributor to its ceremony deleted their secret. The ceremony was verified.",
-  contributed: "Safe if one contributor to its ceremony deleted their secret. Only the file says who contributed.",
+  contributed: "Safe if one contributor to its ceremony deleted their secret. This network did not verify the ceremony.",
   ceremony: "Safe if one contributor to its ceremony deleted their secret.",
   development: "Whoever made this key can forge proofs. Do not use it in production.",
   insecure: "Everybody can forge proofs with this key.",
@@ -25,6 +25,7 @@ const keyLinks = ({ verification_key: key, verifier }) =>
 
 const keyFacts = (circuit) =>
   facts([
+    ["Proof system", proofSystem(circuit.proof_system)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
     ["Key", circuit.setup && h("span", {}, badge(circuit.setup), " ", setups[circuit.setup])],
     [

@@ -1,7 +1,7 @@
 // The circuits that this network proves.
 import { get } from "./api.js";
 import { h } from "./dom.js";
-import { count } from "./format.js";
+import { count, proofSystem } from "./format.js";
 import { badge, copyable, empty, head, pages } from "./parts.js";
 import { link } from "./route.js";
 
@@ -15,13 +15,13 @@ const tile = (name, content) =>
     content,
   );
 
-const registeredTile = ({ circuit_type: name, circuit, status, setup, constraint_count: constraints }) =>
+const registeredTile = ({ circuit_type: name, circuit, status, setup, proof_system: system, constraint_count: constraints }) =>
   tile(name, [
     h("p", { class: "row" }, badge(status), setup && badge(setup, `${setup} key`)),
     h(
       "p",
       { class: "quiet" },
-      [circuit, constraints && `${count(constraints)} constraints`].filter(Boolean).join(" · "),
+      [circuit, proofSystem(system), constraints && `${count(constraints)} constraints`].filter(Boolean).join(" · "),
     ),
   ]);
 

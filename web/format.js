@@ -34,3 +34,6 @@ export function time(text) {
   const shown = isToday ? clock.format(date) : `${day.format(date)}, ${clock.format(date)}`;
   return h("time", { datetime: text, title: both.format(date) }, shown);
 }
+
+const proofSystems = { groth16: "Groth16", plonk: "PLONK", fflonk: "FFLONK" };
+export const proofSystem = (name) => proofSystems[name] ?? name;

@@ -1,6 +1,6 @@
 // The coordinators and workers of the cluster.
 import { h } from "./dom.js";
-import { size } from "./format.js";
+import { proofSystem, size } from "./format.js";
 import { badge, card, empty } from "./parts.js";
 
 const coordinatorView = ({ id, address, role, problem }) =>
@@ -24,6 +24,7 @@ const workerView = (worker) =>
       { class: "quiet" },
       [worker.kernels, worker.memory_bytes && size(worker.memory_bytes)].filter(Boolean).join(" · "),
     ),
+    h("p", { class: "quiet" }, (worker.proof_systems ?? []).map(proofSystem).join(", ")),
     h("p", { class: "quiet" }, `version ${worker.version}`),
     worker.reason && h("p", { class: "problem" }, worker.reason),
   ]);

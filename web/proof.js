@@ -1,6 +1,7 @@
 // The result of a task: the proof in the forms that others need, and its verification.
 import { call } from "./api.js";
 import { h } from "./dom.js";
+import { proofSystem } from "./format.js";
 import { card, copyable } from "./parts.js";
 
 const part = (name, open, ...content) => h("details", { open, "data-key": name }, h("summary", {}, name), ...content);
@@ -39,7 +40,7 @@ export function proofView({ task, calldata, state, redraw }) {
     ]);
   }
   const key = task.verification_key;
-  return card("Proof", { id: "proof" }, [
+  return card(["Proof ", h("small", {}, proofSystem(proof.protocol))], { id: "proof" }, [
     verification({ task, state, redraw }),
     part("proof.json", true, copyable("proof.json", JSON.stringify(proof, null, 1))),
     part("public.json", true, copyable("public.json", JSON.stringify(signals, null, 1))),

@@ -18,6 +18,7 @@
 #include "statement/catalogue_entry.h"
 #include "statement/expected_signals.h"
 #include "statement/input_signal.h"
+#include "statement/proof_systems.h"
 #include "statement/setup_kind.h"
 #include "statement/statement.h"
 
@@ -48,6 +49,7 @@ struct RegisteredKey {
 
 // What check_key() found out.
 struct CheckedKey {
+  std::string proof_system = statement::kGroth16;
   std::string verification_key_json;
   std::uint64_t constraint_count = 0;
   std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof

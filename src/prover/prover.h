@@ -12,6 +12,7 @@
 #include "base/result.h"
 #include "base/secret.h"
 #include "base/shared_bytes.h"
+#include "statement/proof_systems.h"
 #include "statement/statement.h"
 
 // What workers need of the prover. They use no other part of it. Implementation:
@@ -31,6 +32,8 @@ class LoadedFile {
   // Including a key's cache, and the pages of mapped files, which the kernel frees when memory is
   // short.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
+  // Whether the proof system of this key has caches.
+  [[nodiscard]] virtual bool can_have_cache() const { return true; }
   // Whether this key has dropped its cache, because that gave an invalid proof. No task got it.
   [[nodiscard]] virtual bool has_refuted_cache() const { return false; }
 };
@@ -80,6 +83,8 @@ class Prover {
 
   // The chosen CPU kernels: "avx512ifma".
   [[nodiscard]] virtual std::string_view kernels() const = 0;
+  // Those whose keys it can load.
+  [[nodiscard]] virtual statement::ProofSystems proof_systems() const = 0;
 
   // The loaded file may keep `file`, and use it in place. invalid_argument, failed_precondition: what
   // is wrong with the file; resource_exhausted: memory.

@@ -1,5 +1,6 @@
 // zkp receipt verify: checks what a worker has signed, without the network.
 #include <algorithm>
+#include <functional>
 
 #include <fmt/format.h>
 
@@ -7,6 +8,7 @@
 #include "apps/zkp/files.h"
 #include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
+#include "prover/engine/systems.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "services/receipts/receipt.h"
 
@@ -33,15 +35,30 @@ void print(const Receipt& receipt) {
       base::to_rfc3339(receipt.started_at), base::to_rfc3339(receipt.finished_at));
 }
 
+// Gives the same text for all spellings of a value.
+using Respell = std::function<base::Result<std::string>(std::string_view text)>;
+
+// A proof's calldata has all its numbers.
+Respell respell_proofs_of(const Receipt& receipt) {
+  const auto& system = prover::engine::system_of_json(receipt.result.value("proof", json()).dump());
+  return [&system](std::string_view text) {
+    return system.solidity_calldata({std::string(text), "[]"});
+  };
+}
+
+base::Result<std::string> respell_signals(std::string_view text) {
+  ZKP_TRY(const auto signals, groth16::read_public_json(text));
+  return groth16::write_public_json(signals);
+}
+
 // Whether the file has the same value as this member of the receipt, in any spelling.
-template <class Read, class Write>
 base::Status compare(const Receipt& receipt, const char* member, const std::string& path,
-                     Read parse, Write spell) {
+                     const Respell& respell) {
   if (path.empty()) return {};
   ZKP_TRY(const auto source, UserFile::open(path, Kind::json));
-  const auto value = parse(source.text());
-  const auto stated = parse(receipt.result.value(member, json()).dump());
-  if (value.ok() && stated.ok() && spell(*stated) == spell(*value)) {
+  const auto value = respell(source.text());
+  const auto stated = respell(receipt.result.value(member, json()).dump());
+  if (value.ok() && stated.ok() && *stated == *value) {
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
   }
@@ -78,10 +95,8 @@ base::Status check_receipt(const ReceiptArguments& arguments, const Environment&
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
                services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
-  ZKP_CHECK(compare(receipt, "proof", arguments.proof, groth16::read_proof_json,
-                    groth16::write_proof_json));
-  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, groth16::read_public_json,
-                    groth16::write_public_json));
+  ZKP_CHECK(compare(receipt, "proof", arguments.proof, respell_proofs_of(receipt)));
+  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, respell_signals));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

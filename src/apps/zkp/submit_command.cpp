@@ -10,6 +10,7 @@
 #include "cli/output/progress_line.h"
 #include "cli/private_proving/prove_privately.h"
 #include "cli/views/views.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -50,6 +51,9 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
 base::Status submit_privately(const SubmitOptions& options, const Environment& environment) {
   const std::string& folder = options.result.folder;
   ZKP_TRY(const Operators operators, read_operators(options.operators_file, options.circuit));
+  const std::string& key_path = operators.circuit.verification_key;
+  ZKP_TRY(const auto key, UserFile::open(key_path, Kind::json));
+  ZKP_CHECK(check_has_shares(prover::engine::system_of_json(key.text()).name(), key_path));
   ZKP_TRY(const auto w,
           calculate_witness({.wasm = operators.circuit.wasm, .input = options.inputs_file},
                             environment));
@@ -70,10 +74,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
       receipts.push_back({receipt_file_of(name), *receipt, base::kPrivateFileMode});
     }
   }
-  if (!folder.empty()) {
-    ZKP_TRY(const auto key, UserFile::open(operators.circuit.verification_key, Kind::json));
-    ZKP_CHECK(save_proof(result, key.text(), receipts, folder));
-  }
+  if (!folder.empty()) ZKP_CHECK(save_proof(result, key.text(), receipts, folder));
   if (options.result.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(result));
     fmt::print("{}\n", calldata);

@@ -6,8 +6,7 @@
 #include "base/os/folder.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -113,9 +112,8 @@ base::Result<std::string> calldata_of(const Json& answer) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
-  ZKP_TRY(const auto read_proof, prover::groth16::read_proof_json(proof.dump()));
-  ZKP_TRY(const auto read_signals, prover::groth16::read_public_json(signals.dump()));
-  return prover::groth16::write_solidity_calldata(read_proof, read_signals);
+  const statement::Proof texts{proof.dump(), signals.dump()};
+  return prover::engine::system_of_json(texts.proof_json).solidity_calldata(texts);
 }
 
 }  // namespace zkp::apps

@@ -36,7 +36,7 @@ struct ReceiptFile {
   std::string name, text;
   unsigned mode = base::kPublicFileMode;
 };
-// Writes what `zkp groth16 verify` and snarkjs verify a proof with, and the receipts.
+// Writes what `zkp` and snarkjs verify a proof with, and the receipts.
 base::Status save_proof(const Json& result, std::string_view verification_key,
                         const std::vector<ReceiptFile>& receipts, const std::string& folder);
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "prover/engine/systems.h"
 #include "prover/formats/points.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/prove.h"
@@ -16,6 +17,7 @@ using base::SecretBytes;
 
 base::Result<KnownKey> KnownKey::open(const std::string& path, const std::string& digest) {
   ZKP_TRY(auto file, files::UserFile::open(path, files::Kind::zkey));
+  ZKP_CHECK(check_has_shares(prover::engine::system_of_key(file.bytes()).name(), path));
   const std::string found = base::digest_name(base::sha256(file.bytes()));
   if (found != digest) {
     return base::Error{base::ErrorCode::invalid_argument,

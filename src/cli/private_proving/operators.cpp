@@ -8,6 +8,7 @@
 #include "base/crypto/base64.h"
 #include "base/json/json_text.h"
 #include "files/user_file.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -109,6 +110,13 @@ base::Result<Operators> read_operators(const std::string& path, const std::strin
   }
   ZKP_TRY(operators.circuit, reader.read_circuit(circuits[circuit], "/circuits/" + circuit));
   return operators;
+}
+
+base::Status check_has_shares(std::string_view proof_system, const std::string& key_path) {
+  if (proof_system == statement::kGroth16) return {};
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("{}: private proving needs a key for groth16, but this one is for {}",
+                           key_path, proof_system)};
 }
 
 }  // namespace zkp::apps

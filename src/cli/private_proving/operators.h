@@ -2,6 +2,7 @@
 
 #include <array>
 #include <string>
+#include <string_view>
 
 #include "base/crypto/sha256.h"
 #include "cli/client/api_client.h"
@@ -40,5 +41,8 @@ struct Operators {
 // Reads the file, and the circuit of this name. invalid_argument: what is missing or wrong, with a
 // pointer; not_found: the file has no such circuit.
 base::Result<Operators> read_operators(const std::string& path, const std::string& circuit);
+
+// Only Groth16 can prove with shares. invalid_argument for a key of another proof system.
+base::Status check_has_shares(std::string_view proof_system, const std::string& key_path);
 
 }  // namespace zkp::apps

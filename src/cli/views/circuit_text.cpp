@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
+#include "cli/views/joined.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -9,14 +10,6 @@ namespace {
 std::string count_at(const Json& object, const char* name) {
   const auto count = number_at(object, name);
   return count ? count_text(*count) : "";
-}
-
-std::string joined(const Json& list) {
-  std::string text;
-  for (const Json& one : list) {
-    if (one.is_string()) text += (text.empty() ? "" : ", ") + one.get<std::string>();
-  }
-  return text;
 }
 
 // Who could forge proofs with a key. The words are those of `setup` in api/openapi.yaml.
@@ -83,6 +76,7 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
                     fmt::format("`{}` refers to {}", type, current ? "it" : "another version"));
   }
   table.add_value("Versions", joined(list_at(circuit, "versions")));
+  table.add_value("Proof system", text_at(circuit, "proof_system"));
   table.add_value("Key", meaning_of(text_at(circuit, "setup")));
   table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
   table.add_value("Constraints", count_at(circuit, "constraint_count"));
@@ -96,14 +90,15 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
 }
 
 std::string describe_circuits(const Json& list, std::size_t width) {
-  Table table({"CIRCUIT", "STATE", "KEY", "CONSTRAINTS", "DESCRIPTION"});
+  Table table({"CIRCUIT", "STATE", "SYSTEM", "KEY", "CONSTRAINTS", "DESCRIPTION"});
   for (const Json& circuit : list_at(list, "circuits")) {
     if (circuit.contains("statement")) {
       const Json& example = member_at(circuit, "example");
-      table.add({text_at(circuit, "circuit_type"), "built-in", "development",
+      table.add({text_at(circuit, "circuit_type"), "built-in", "groth16", "development",
                  count_at(example, "constraint_count"), text_at(circuit, "statement")});
     } else {
-      table.add({text_at(circuit, "circuit"), text_at(circuit, "status"), text_at(circuit, "setup"),
+      table.add({text_at(circuit, "circuit"), text_at(circuit, "status"),
+                 text_at(circuit, "proof_system"), text_at(circuit, "setup"),
                  count_at(circuit, "constraint_count"), text_at(circuit, "failure")});
     }
   }

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
+#include "cli/views/joined.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -29,14 +30,16 @@ std::string describe_cluster(const Json& cluster, std::size_t width) {
 }
 
 std::string describe_workers(const Json& cluster, std::size_t width) {
-  Table table({"WORKER", "STATE", "SLOTS", "MEMORY", "KERNELS", "VERSION", "REASON"});
+  Table table(
+      {"WORKER", "STATE", "SLOTS", "MEMORY", "KERNELS", "VERSION", "PROOF SYSTEMS", "REASON"});
   for (const Json& worker : list_at(cluster, "workers")) {
     const auto memory = number_at(worker, "memory_bytes");
     table.add({text_at(worker, "id"), text_at(worker, "state"),
                fmt::format("{:.0f} of {:.0f}", number_at(worker, "used").value_or(0),
                            number_at(worker, "slots").value_or(0)),
                memory ? bytes_text(*memory) : "", text_at(worker, "kernels"),
-               text_at(worker, "version"), text_at(worker, "reason")});
+               text_at(worker, "version"), joined(list_at(worker, "proof_systems")),
+               text_at(worker, "reason")});
   }
   return table.empty() ? "There are no workers.\n" : table.text(width);
 }

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
+#include "cli/views/joined.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -22,14 +23,6 @@ std::string state_of(const Json& task) {
   return status == "running" ? fmt::format("running, {:.0f}%", progress * 100) : status;
 }
 
-std::string signals_of(const Json& task) {
-  std::string signals;
-  for (const Json& signal : list_at(member_at(task, "result"), "public_signals")) {
-    if (signal.is_string()) signals += (signals.empty() ? "" : ", ") + signal.get<std::string>();
-  }
-  return signals;
-}
-
 void add_attempts(const Json& task, Table& table) {
   const Json& history = list_at(task, "history");
   if (history.size() < 2) return;  // the rest of the text is about it
@@ -46,6 +39,7 @@ void add_attempts(const Json& task, Table& table) {
 
 std::string describe_task(const Json& task, std::size_t width) {
   const Json& error = member_at(task, "error");
+  const Json& result = member_at(task, "result");
   Table table;
   table.add_value("Task", text_at(task, "task_id"));
   table.add_value("State", state_of(task));
@@ -58,7 +52,8 @@ std::string describe_task(const Json& task, std::size_t width) {
   table.add_value("Proved in", duration_at(task, "prove_ms"));
   table.add_value("Worker", text_at(task, "worker_id"));
   add_attempts(task, table);
-  table.add_value("Public signals", signals_of(task));
+  table.add_value("Proof system", text_at(member_at(result, "proof"), "protocol"));
+  table.add_value("Public signals", joined(list_at(result, "public_signals")));
   return table.text(width);
 }
 

@@ -46,14 +46,16 @@ TEST(TaskText, ListsTasks) {
 TEST(CircuitText, ShowsInputsWithTheirDimensions) {
   const std::string text = describe_circuit(Json::parse(R"({
       "circuit": "vote@2", "circuit_type": "vote", "current": true, "status": "available",
-      "setup": "development", "constraint_count": 12345, "versions": ["vote@1", "vote@2"],
+      "proof_system": "plonk", "setup": "development", "constraint_count": 12345,
+      "versions": ["vote@1", "vote@2"],
       "input_schema": {"properties": {
         "root": {"type": ["string", "integer"]},
         "path": {"type": "array", "maxItems": 20, "items": {"type": "array", "maxItems": 2, "items": {}}}}}})"),
                                             kAnyWidth);
   EXPECT_THAT(text, AllOf(HasSubstr("`vote` refers to it"), HasSubstr("12,345"),
                           HasSubstr("vote@1, vote@2"), HasSubstr("can forge proofs"),
-                          HasSubstr("Inputs       root\n             path[20][2]\n")));
+                          HasSubstr("Proof system  plonk\n"),
+                          HasSubstr("Inputs        root\n              path[20][2]\n")));
 }
 
 TEST(CircuitText, ListsBuiltInAndRegisteredCircuits) {
@@ -70,14 +72,14 @@ TEST(ClusterText, ShowsProblemsWithAdvice) {
       "coordinators": [{"id": "c1", "role": "leader", "term": 3}],
       "members": [{"id": "c1", "raft_address": "h:7000", "voter": true}],
       "workers": [{"id": "w1", "state": "quarantined", "slots": 2, "used": 0, "memory_bytes": 1073741824,
-                   "reason": "invalid proof"}],
+                   "proof_systems": ["groth16", "plonk"], "reason": "invalid proof"}],
       "problems": [{"severity": "warning", "message": "w1 is in quarantine", "advice": "repair it"}]})");
   EXPECT_EQ(describe_cluster(cluster, kAnyWidth),
             "COORDINATOR  ROLE    TERM\nc1           leader  3\n\n"
             "MEMBER  RAFT    VOTES\nc1      h:7000  yes\n");
   EXPECT_EQ(describe_workers(cluster, kAnyWidth),
-            "WORKER  STATE        SLOTS   MEMORY   REASON\n"
-            "w1      quarantined  0 of 2  1.0 GiB  invalid proof\n");
+            "WORKER  STATE        SLOTS   MEMORY   PROOF SYSTEMS   REASON\n"
+            "w1      quarantined  0 of 2  1.0 GiB  groth16, plonk  invalid proof\n");
   EXPECT_EQ(describe_problems(cluster, kAnyWidth),
             "warning  w1 is in quarantine\n         repair it\n");
 }

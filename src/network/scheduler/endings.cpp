@@ -26,6 +26,7 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   flight.failures = task.failures;
   flight.max_attempts = task.max_attempts;
   flight.key_digest = entry.key_digest;
+  flight.proof_system = entry.proof_system;
   flight.key_memory_bytes = entry.key_memory_bytes;
   return flight;
 }
@@ -127,9 +128,9 @@ void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
 }
 
 void Scheduler::end_declined(Flight& flight, task::Failure failure) {
-  workers_.avoid(
-      {flight.key_memory_bytes, flight.memory_floor_bytes, flight.key_digest, flight.worker},
-      lease_now_);
+  workers_.avoid({flight.proof_system, flight.key_memory_bytes, flight.memory_floor_bytes,
+                  flight.key_digest, flight.worker},
+                 lease_now_);
   const std::uint64_t attempts = flight.ref.attempt.value;
   const base::Duration pause = attempts < kManyAttempts
                                    ? task::back_off(static_cast<int>(attempts), random_.next_u64())

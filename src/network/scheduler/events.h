@@ -35,12 +35,13 @@ struct WorkerRecord {
 };
 using WorkerRecords = std::map<WorkerId, WorkerRecord>;
 
-// A task that is assigned or running, and what its proof needs. Both are unknown if the circuit
+// A task that is assigned or running, and what its proof needs. That is unknown if the circuit
 // could not be read.
 struct TaskInFlight {
   task::Task task;
   std::string key_digest;
   std::uint64_t key_memory_bytes = 0;  // predicted peak of a proof; 0: not known
+  std::string proof_system = statement::kGroth16;
 };
 
 // The first event: the state of the store and of the agreement when this leader took over.
@@ -121,6 +122,7 @@ struct WorkerJoined {
   std::string version, kernels;
   std::size_t slots = 0;
   std::uint64_t memory_bytes = 0;
+  statement::ProofSystems proof_systems = {statement::kGroth16};
   std::vector<std::string> loaded_keys;
   std::vector<AttemptRef> running, finished;
   std::vector<CircuitId> setups_running;

@@ -68,7 +68,8 @@ const Queues::Queue* Scheduler::fill_one_slot() {
     for (Queues::Queue* queue : queues_.of(order[place])) {
       const task::QueuedTask& first = queue->head.front();
       if (!has_room_for_inputs(first.task)) continue;
-      const Need need{.memory_bytes = first.memory_bytes,
+      const Need need{.proof_system = first.proof_system,
+                      .memory_bytes = first.memory_bytes,
                       .memory_floor_bytes = first.task.memory_floor_bytes,
                       .key_digest = first.key_digest,
                       .not_again = first.task.worker};
@@ -93,7 +94,8 @@ bool Scheduler::has_room_for_inputs(const task::Task& task) const {
 
 void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   const auto [entry, is_new] = flights_.try_emplace(
-      queued.task.id, flight_of({queued.task, queued.key_digest, queued.memory_bytes}));
+      queued.task.id,
+      flight_of({queued.task, queued.key_digest, queued.memory_bytes, queued.proof_system}));
   if (!is_new) return;  // a comparison with the store has found an attempt since the reading
   Flight& flight = entry->second;
   flight.ref.attempt = flight.ref.attempt.next();
@@ -105,7 +107,9 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
 
 void Scheduler::handle(Claimed& event) {
   Flight& flight = flights_.at(event.ref.task);
-  const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker);
+  // Meanwhile, the worker may have come back as an older version.
+  const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker) &&
+                         workers_.find(flight.worker)->proof_systems.contains(flight.proof_system);
   if (event.result == Claimed::Result::claimed && is_wanted) {
     enter(flight, Phase::assigned);
     flight.lease_until = lease_now_ + options_.delivery(input_bytes_);

@@ -61,6 +61,7 @@ std::vector<WorkerView> Scheduler::workers() const {
                      .slots = worker.slots,
                      .used = worker.used,
                      .memory_bytes = worker.memory_bytes,
+                     .proof_systems = worker.proof_systems,
                      .loaded_keys = worker.loaded_keys.size(),
                      .last_heard = worker.last_heard});
   }

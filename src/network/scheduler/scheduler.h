@@ -59,6 +59,7 @@ struct WorkerView {
   std::string version, kernels;
   std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0;
+  statement::ProofSystems proof_systems;
   std::size_t loaded_keys = 0;
   base::Time last_heard{};
 };
@@ -110,7 +111,7 @@ class Scheduler {
     std::uint64_t input_bytes = 0;
     Phase phase = Phase::ending;
     statement::ProjectId project;
-    std::string key_digest;
+    std::string key_digest, proof_system;
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
     int failures = 0, max_attempts = 0;
     WorkerId worker;

@@ -175,6 +175,47 @@ TEST_F(SchedulerTest, OutOfMemoryGoesToALargerWorkerOnly) {
   EXPECT_EQ(world.sent(), "assign t1#3 w3");
 }
 
+WorkerJoined with_plonk(WorkerJoined worker) {
+  worker.proof_systems.insert("plonk");
+  return worker;
+}
+
+TestWorld::Row plonk_task() {
+  TestWorld::Row row{.key = "plonk", .proof_system = "plonk"};
+  row.task.statement.circuit = "default:plonk@1";
+  return row;
+}
+
+TEST_F(SchedulerTest, TasksWaitUntouchedForAWorkerThatKnowsTheirProofSystem) {
+  start({hello("old")});
+  world.beating[{"old"}];
+  for (int i = 0; i < 100; ++i) world.submit(plonk_task());
+  world.pass(1min);
+  world.submit();
+  EXPECT_EQ(world.sent(), "assign t101#1 old");
+  world.tell(with_plonk(hello("new")));
+  EXPECT_EQ(world.sent(), "assign t1#1 new");
+}
+
+TEST_F(SchedulerTest, TheOnlyWorkerOfAProofSystemIsNotAvoidedAfterItDeclines) {
+  start({hello("old"), with_plonk(hello("new"))});
+  world.submit(plonk_task());
+  fails(1, 1, "new", FailureCode::declined);
+  world.pass(1s);
+  EXPECT_EQ(world.sent(), "assign t1#1 new; ack t1#1 new; assign t1#2 new");
+}
+
+TEST_F(SchedulerTest, AWorkerThatIsDowngradedDuringAClaimDoesNotGetTheTask) {
+  start({with_plonk(hello("w1"))});
+  world.rows[TestWorld::id(1)] = plonk_task();
+  submit_until_claim();
+  world.feed(WorkerLeft{{"w1"}});
+  world.tell(hello("w1"));
+  EXPECT_EQ(world.sent(), "");
+  EXPECT_EQ(task(1).status, Status::pending);
+  EXPECT_EQ(task(1).failures, 0);
+}
+
 TEST_F(SchedulerTest, TasksThatNoWorkerCanRunWaitUntouchedAndHinderNobody) {
   start({hello("small")});
   world.beating[{"small"}];

@@ -18,6 +18,7 @@ class TestWorld {
   struct Row : task::TaskRecord {
     std::uint64_t key_memory_bytes = 0;
     std::string key = "key";
+    std::string proof_system = statement::kGroth16;
   };
 
   explicit TestWorld(const Options& options = {}) : scheduler_(options) {}

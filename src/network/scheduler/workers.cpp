@@ -78,6 +78,7 @@ bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time no
                   .kernels = event.kernels,
                   .slots = event.slots,
                   .memory_bytes = event.memory_bytes,
+                  .proof_systems = event.proof_systems,
                   .heard = lease_now,
                   .last_heard = now,
                   .alive = true,
@@ -154,6 +155,7 @@ bool Workers::is_heard(const Worker& worker, LeaseTime lease_now) const {
 bool Workers::suits(const Worker& worker, const Need& need, LeaseTime lease_now) const {
   const auto avoided = worker.avoided_until.find(need.key_digest);
   return health(worker, lease_now) == Health::active &&
+         worker.proof_systems.contains(need.proof_system) &&
          worker.memory_bytes >=
              task::least_memory_bytes(need.memory_bytes, need.memory_floor_bytes) &&
          (avoided == worker.avoided_until.end() || avoided->second <= lease_now);

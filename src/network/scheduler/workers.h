@@ -28,7 +28,8 @@ struct Worker {
   std::string version, kernels;
   std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0, used_bytes = 0;  // used: predicted, for all proofs together
-  std::vector<std::string> loaded_keys;            // the latest used last
+  statement::ProofSystems proof_systems;
+  std::vector<std::string> loaded_keys;                         // the latest used last
   std::map<std::string, LeaseTime, std::less<>> avoided_until;  // for tasks with these keys
   LeaseTime heard{};
   base::Time last_heard{};
@@ -51,6 +52,7 @@ struct Worker {
 
 // What a worker must have for a task.
 struct Need {
+  std::string_view proof_system;
   std::uint64_t memory_bytes = 0;        // at least
   std::uint64_t memory_floor_bytes = 0;  // more than this, unless 0
   std::string_view key_digest;           // preferably with this key in memory

@@ -49,7 +49,7 @@ struct CarryOut {
     for (const auto& [task, row] : world.rows) {
       if (!task::is_claimable(row.task, world.now)) continue;
       heads.push_back({row.task, !world.wanted.contains(row.task.statement.circuit), row.key,
-                       row.key_memory_bytes, world.allowances[row.task.project]});
+                       row.key_memory_bytes, world.allowances[row.task.project], row.proof_system});
     }
     std::ranges::sort(heads, {}, [](const auto& head) { return place_of(head.task); });
     std::map<task::QueueId, std::size_t> listed;
@@ -169,7 +169,7 @@ void TestWorld::take_over() {
   TookOver event;
   for (const auto& [task, row] : rows) {
     if (!task::is_in_flight(row.task)) continue;
-    event.in_flight.push_back({row.task, row.key, row.key_memory_bytes});
+    event.in_flight.push_back({row.task, row.key, row.key_memory_bytes, row.proof_system});
   }
   for (const auto& [circuit, problem] : wanted) event.wanted.push_back(circuit);
   tell(std::move(event));

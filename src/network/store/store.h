@@ -17,6 +17,7 @@
 #include "network/task/transitions.h"
 #include "statement/expected_signals.h"
 #include "statement/input_signal.h"
+#include "statement/proof_systems.h"
 #include "statement/setup_kind.h"
 
 // Store is the interface to the database of tasks and circuits. The drivers are memory, sqlite and
@@ -106,6 +107,7 @@ struct Circuit {
   std::string circuit_digest;  // .r1cs; empty if the circuit was registered without it
   std::string key_digest;      // .zkey
   std::string program_digest;  // .wasm; only of a registered circuit
+  std::string proof_system = statement::kGroth16;  // another one only if it is registered
   std::string verification_key_json;
   statement::InputSignals inputs;  // only of a registered circuit
   SetupKind setup_kind = SetupKind::insecure;

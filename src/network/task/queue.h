@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "network/task/task.h"
+#include "statement/proof_systems.h"
 
 // A queue is the pending tasks of one project that need the same from a worker. If no worker can run its
 // first task, none can run the others. So the leader reads only the heads of the queues, however long
@@ -41,6 +42,7 @@ struct QueuedTask {
   std::string key_digest;
   std::uint64_t memory_bytes = 0;  // predicted peak of a proof
   Allowance allowance;
+  std::string proof_system = statement::kGroth16;
 };
 
 }  // namespace zkp::network::task

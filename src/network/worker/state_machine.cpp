@@ -36,6 +36,7 @@ scheduler::WorkerJoined StateMachine::hello(std::vector<std::string> loaded_keys
                                 .kernels = options_.kernels,
                                 .slots = options_.slots,
                                 .memory_bytes = options_.memory_bytes,
+                                .proof_systems = options_.proof_systems,
                                 .loaded_keys = std::move(loaded_keys),
                                 .draining = draining_};
   for (const auto& [ref, attempt] : attempts_) {

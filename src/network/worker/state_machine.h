@@ -133,6 +133,7 @@ struct Options {
   std::string version, kernels;
   std::size_t slots = 1;  // attempts at a time
   std::uint64_t memory_bytes = 0;
+  statement::ProofSystems proof_systems = {statement::kGroth16};
 };
 
 struct Summary {

@@ -64,6 +64,8 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
 Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
                                                  std::uint32_t contribution_count,
                                                  const CheckOptions& options) const {
+  // The keys of other systems have no ceremony of their own, only that of their powers of tau.
+  if (engine::system_of_key(files.key).name() != statement::kGroth16) return SetupKind::contributed;
   if (contribution_count == 0) return SetupKind::development;
   if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
   ZKP_TRY(const auto system, formats::read_r1cs(*files.constraints));
@@ -83,7 +85,8 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
     ZKP_TRY(program, check_program(*files.program, options));
     ZKP_TRY(program->inputs, name_inputs(files, std::move(program->inputs), options));
   }
-  auto facts = engine::system_of_key(files.key).check_key(
+  const ProofSystem& system = engine::system_of_key(files.key);
+  auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .forget = options.forget},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
   // Errors of the files' readers begin with the kind of the file.
@@ -98,7 +101,8 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                                 program->witness_size, facts->wire_count)});
   }
 
-  CheckedKey checked{.verification_key_json = std::move(facts->verification_key_json),
+  CheckedKey checked{.proof_system = std::string(system.name()),
+                     .verification_key_json = std::move(facts->verification_key_json),
                      .constraint_count = facts->constraint_count,
                      .proof_memory_bytes = facts->proof_memory_bytes,
                      .public_signal_count = facts->public_count,

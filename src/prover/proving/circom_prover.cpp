@@ -10,6 +10,7 @@
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/engine/prepared.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
@@ -75,6 +76,9 @@ struct CircomProver::Key final : LoadedFile {
       : file(std::move(zkey)), key(std::move(its_key)) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
+  [[nodiscard]] bool can_have_cache() const override {
+    return engine::system_of_key(file.bytes()).name() == statement::kGroth16;
+  }
   [[nodiscard]] bool has_refuted_cache() const override {
     return key->cache_state() == CacheState::refuted;
   }
@@ -102,6 +106,8 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
     base::log_warning("Unrolled programs cannot be kept: {}", made.error().message);
   }
 }
+
+statement::ProofSystems CircomProver::proof_systems() const { return {statement::kGroth16}; }
 
 // Others have checked the key, but a worker does not trust them with private inputs: load_key()
 // refuses a key whose proofs would not hide them.

@@ -26,6 +26,7 @@ class CircomProver final : public Prover {
   explicit CircomProver(const Options& options);
 
   [[nodiscard]] std::string_view kernels() const override { return options_.kernels.name; }
+  [[nodiscard]] statement::ProofSystems proof_systems() const override;
   base::Result<LoadedFileRef> load(FileKind kind, base::MappedFile file) const override;
   base::Result<statement::Proof> prove(const ProofTask& task, const GetFile& get_file,
                                        const ProveOptions& options) const override;

@@ -92,6 +92,7 @@ v1::ClusterDescription write_description(const ClusterState& state) {
     worker.set_slots(view.slots);
     worker.set_used(view.used);
     worker.set_memory_bytes(view.memory_bytes);
+    for (const std::string& system : view.proof_systems) worker.add_proof_systems(system);
   }
   for (auto& [id, worker] : workers) {
     worker.set_id(id);

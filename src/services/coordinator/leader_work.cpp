@@ -64,7 +64,8 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   for (network::task::Task& task : in_flight) {
     const auto found = book_.find(task.statement.circuit);
     const store::Circuit circuit = found.ok() ? found->circuit : store::Circuit{};
-    event.in_flight.push_back({std::move(task), circuit.key_digest, circuit.memory_bytes});
+    event.in_flight.push_back(
+        {std::move(task), circuit.key_digest, circuit.memory_bytes, circuit.proof_system});
   }
   ZKP_TRY(const auto wanted, store_.wanted_circuits());
   event.wanted = ids_of(wanted);

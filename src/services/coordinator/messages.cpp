@@ -17,7 +17,7 @@ namespace scheduler = network::scheduler;
 
 constexpr std::size_t kMostNameBytes = 128;
 constexpr std::uint32_t kMostSlots = 1024;
-constexpr int kMostListed = 4096;
+constexpr int kMostListed = 4096, kMostProofSystems = 64;
 constexpr std::size_t kMostMessageBytes = 500;
 
 Error wrong(std::string_view what) {
@@ -92,12 +92,18 @@ Result<scheduler::WorkerJoined> read_hello(const v1::Hello& hello) {
   if (hello.slots() == 0 || hello.slots() > kMostSlots)
     return wrong("it must have 1 to 1024 slots");
   if (hello.loaded_keys_size() > kMostListed) return wrong("it lists too many keys");
-  scheduler::WorkerJoined event{.worker = {hello.worker_id()},
-                                .version = cut(hello.version(), kMostNameBytes),
-                                .kernels = cut(hello.kernels(), kMostNameBytes),
-                                .slots = hello.slots(),
-                                .memory_bytes = hello.memory_bytes(),
-                                .draining = hello.draining()};
+  if (hello.proof_systems_size() > kMostProofSystems ||
+      !std::ranges::all_of(hello.proof_systems(), is_name)) {
+    return wrong("want the names of at most 64 proof systems");
+  }
+  scheduler::WorkerJoined event{
+      .worker = {hello.worker_id()},
+      .version = cut(hello.version(), kMostNameBytes),
+      .kernels = cut(hello.kernels(), kMostNameBytes),
+      .slots = hello.slots(),
+      .memory_bytes = hello.memory_bytes(),
+      .proof_systems = statement::announced_systems(hello.proof_systems()),
+      .draining = hello.draining()};
   for (const std::string& digest : hello.loaded_keys()) {
     if (!is_name(digest)) return wrong("that is no key's digest");
     event.loaded_keys.push_back(digest);

@@ -31,7 +31,7 @@ std::string KeyPreparer::name_of(const Key& key, Basis basis) {
 }
 
 void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
-  if (options_.after_proofs == 0) return;
+  if (options_.after_proofs == 0 || !file->can_have_cache()) return;
   const std::string digest = digest_of(id);
   const auto key = std::make_shared<Key>(Key{.id = id,
                                              .digest = digest,

@@ -35,6 +35,7 @@ class TextProver final : public prover::Prover {
   struct Key final : prover::LoadedFile {
     explicit Key(std::string_view its_text) : text(its_text) {}
     [[nodiscard]] std::uint64_t memory_bytes() const override { return kKeyBytes + cache_bytes; }
+    [[nodiscard]] bool can_have_cache() const override { return text != "plonk"; }
     [[nodiscard]] bool has_refuted_cache() const override { return is_refuted; }
     const std::string text;
     mutable std::atomic<std::size_t> cache_bytes = 0;
@@ -42,6 +43,7 @@ class TextProver final : public prover::Prover {
   };
 
   [[nodiscard]] std::string_view kernels() const override { return "text"; }
+  [[nodiscard]] statement::ProofSystems proof_systems() const override { return {"text"}; }
   base::Result<prover::LoadedFileRef> load(prover::FileKind, base::MappedFile file) const override {
     return prover::LoadedFileRef(std::make_shared<Key>(base::as_text(file.bytes())));
   }
@@ -96,7 +98,7 @@ class KeyPreparerTest : public testing::Test {
     cache.reset();
     const auto fetch = [](const std::string& digest, std::uint64_t, const ArtifactFiles::Sink& sink,
                           const std::stop_token&) {
-      for (const char* file : {"a", "b", "r1cs", "foreign"}) {
+      for (const char* file : {"a", "b", "plonk", "r1cs", "foreign"}) {
         if (digest_of(file) == digest) return sink(base::as_bytes(file));
       }
       return base::Status(base::Error{base::ErrorCode::not_found, "no such file"});
@@ -180,6 +182,12 @@ TEST_F(KeyPreparerTest, UsesTheCacheAtOnceAfterARestart) {
   prove("a", kProofs);
   finish();
   EXPECT_EQ(prover.begun, 1U);
+}
+
+TEST_F(KeyPreparerTest, LeavesTheKeyOfAProofSystemWithoutCachesAlone) {
+  prove("plonk", 2 * kProofs, r1cs);
+  finish();
+  EXPECT_EQ(prover.begun, 0U);
 }
 
 TEST_F(KeyPreparerTest, CanBeTurnedOff) {

@@ -86,6 +86,7 @@ v1::Hello write_hello(const scheduler::WorkerJoined& hello) {
   message.set_slots(static_cast<std::uint32_t>(hello.slots));
   message.set_memory_bytes(hello.memory_bytes);
   message.set_draining(hello.draining);
+  for (const std::string& system : hello.proof_systems) message.add_proof_systems(system);
   for (const std::string& digest : hello.loaded_keys) message.add_loaded_keys(digest);
   for (const AttemptRef& ref : hello.running) *message.add_running() = write_ref(ref);
   for (const AttemptRef& ref : hello.finished) *message.add_finished() = write_ref(ref);

@@ -61,7 +61,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                   .version = options_.version,
                   .kernels = std::string(prover_.kernels()),
                   .slots = options_.slots,
-                  .memory_bytes = options_.memory_bytes},
+                  .memory_bytes = options_.memory_bytes,
+                  .proof_systems = prover_.proof_systems()},
                  outbox_.read()) {}
 
   base::Status open() {

@@ -122,7 +122,7 @@ class MemoryStore final : public Store {
       const Circuit& circuit = circuits_.at(task->statement.circuit);
       const auto set = allowances_.find(task->project);
       heads.push_back({*task, circuit.ready, circuit.key_digest, circuit.memory_bytes,
-                       set == allowances_.end() ? Allowance() : set->second});
+                       set == allowances_.end() ? Allowance() : set->second, circuit.proof_system});
     }
     return heads;
   }

@@ -55,6 +55,10 @@ void Simulation::check_attempts(const Leader& leader) {  // 2
   const auto in_flight = store_->in_flight().value();
   for (const task::Task& task : in_flight) {
     const AttemptRef ref{task.id, task.attempt};
+    const auto& chosen = *std::ranges::find(workers_, task.worker.value, &SimulatedWorker::name);
+    const std::string system = store_->find_circuit(task.statement.circuit)->proof_system;
+    if (!chosen.traits().proof_systems.contains(system))
+      violate(chosen.name() + " lacks " + system);  // 7
     const bool attended = std::ranges::any_of(workers_, [&](const SimulatedWorker& worker) {
       return worker.has(ref) || (worker.name() == task.worker.value && worker.is_receiving());
     });
@@ -104,6 +108,7 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   for (const task::QueuedTask& head : heads) {
     const std::uint64_t limit = head.allowance.most_slots, most = worker.traits().memory_bytes;
     if (!head.has_key || head.memory_bytes > most) continue;
+    if (!worker.traits().proof_systems.contains(head.proof_system)) continue;
     if (limit != 0 && slots_of[head.task.project] >= limit) continue;
     if (bytes + head.memory_bytes > most) return false;  // it may keep its memory for this one
     could = true;

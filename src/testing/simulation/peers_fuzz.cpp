@@ -7,10 +7,10 @@
 #include "services/coordinator/coordinator.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
-#include "testing/second_system/square_system.h"
 #include "testing/simulation/simulated_loop.h"
 #include "testing/simulation/simulated_raft.h"
 #include "testing/simulation/simulated_store.h"
+#include "testing/simulation/squares.h"
 
 // Workers and operators that send a coordinator any messages in any order, in virtual time. Each
 // request of an operator gets one answer, and tasks complete only with valid proofs.
@@ -57,8 +57,8 @@ class Network {
       submission.now = time_.now();
       ZKP_ASSERT(store_->submit(submission, 10).ok());
     }
-    upload(proofs_.files_of({"square", {}}).value().constraints);
-    upload(base::to_bytes(std::string(second_system::kSquareKey)));
+    upload(kSquareConstraints);
+    upload(kSquareKey);
     schedule_.run_for(2s);  // until the coordinator leads
   }
 
@@ -132,7 +132,7 @@ class Network {
   const Faults faults_{};
   StoreTime time_{schedule_};
   base::SeededRandom random_{1};
-  const second_system::SquareSystem proofs_;
+  const SquareChecker proofs_;
   const std::unique_ptr<store::Store> store_ = store::make_memory_store(
       {.clock = &time_, .notifications = store::Notifier::Delivery::at_once});
   const std::unique_ptr<store::ArtifactStore> artifacts_ = store::make_memory_artifacts();

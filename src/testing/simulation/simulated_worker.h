@@ -11,8 +11,8 @@
 #include "network/worker/state_machine.h"
 #include "services/input_seal/input_seal.h"
 #include "services/worker/messages.h"
-#include "testing/second_system/square_system.h"
 #include "testing/simulation/link.h"
+#include "testing/simulation/squares.h"
 
 namespace zkp::services::simulation {
 
@@ -45,6 +45,7 @@ class SimulatedWorker {
     std::uint64_t memory_bytes;
     std::size_t bytes_per_ms;  // of its link
     bool honest;
+    statement::ProofSystems proof_systems = {statement::kGroth16};
   };
   // REQUIRES: the surroundings outlive this.
   SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
@@ -56,9 +57,11 @@ class SimulatedWorker {
   void start() {
     if (machine_) return;
     schedule_.note("{} starts", name_);
-    machine_.emplace(
-        worker::Options{.id = {name_}, .slots = kSlots, .memory_bytes = traits_.memory_bytes},
-        disk_);
+    machine_.emplace(worker::Options{.id = {name_},
+                                     .slots = kSlots,
+                                     .memory_bytes = traits_.memory_bytes,
+                                     .proof_systems = traits_.proof_systems},
+                     disk_);
     process_ = std::make_shared<std::uint64_t>(++processes_);
     connect_later();
   }
@@ -172,20 +175,13 @@ class SimulatedWorker {
                                 task::Failure{task::FailureCode::declined, "the disk is full"}});
       return;
     }
-    const auto get_key = [](auto, auto) { return prover::LoadedFileRef(); };
     const v1::Assign& assign = found.mapped();
-    const auto statement = network::rpc::read_statement(assign.statement()).value();
-    const auto open_inputs = [&] {
-      return world_.inputs.open({ref.task,
-                                 {assign.project()},
-                                 statement.circuit,
-                                 assign.zkey_digest(),
-                                 assign.program_digest()},
-                                base::as_bytes(assign.inputs()));
-    };
-    auto made = prover_.prove({statement, open_inputs}, get_key, {});
-    if (!made.ok()) return world_.violate("a task came with the files of another circuit");
-    task::Proof proof = *std::move(made);
+    const auto circuit = network::rpc::read_statement(assign.statement()).value().circuit;
+    const auto inputs = world_.inputs.open(
+        {ref.task, {assign.project()}, circuit, assign.zkey_digest(), assign.program_digest()},
+        base::as_bytes(assign.inputs()));
+    if (!inputs.ok()) return world_.violate("a task came with the files of another circuit");
+    task::Proof proof = prove_square(base::as_text(inputs->reveal())).value();
     if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
     }
@@ -203,9 +199,8 @@ class SimulatedWorker {
   }
   void carry_out(worker::StartSetup& e) {
     later(schedule_.draw(100ms, 2s), [this, circuit = e.circuit] {
-      const auto key = prover_.make_key(*circuit.shape(), {}).value();
-      feed(worker::SetupEnded{circuit,
-                              worker::KeyDigests{publish(key.constraints), publish(key.key)}});
+      feed(worker::SetupEnded{
+          circuit, worker::KeyDigests{publish(kSquareConstraints), publish(kSquareKey)}});
     });
   }
   [[nodiscard]] std::string publish(const base::Bytes& file) const {
@@ -224,7 +219,6 @@ class SimulatedWorker {
   Schedule& schedule_;
   const std::string name_;
   const Traits traits_;
-  const second_system::SquareProver prover_;
   std::map<AttemptRef, worker::AttemptResult> disk_;
   Schedule::Moment disk_free_at_{};
   std::uint64_t processes_ = 0;

@@ -26,7 +26,8 @@ namespace zkp::services::simulation {
 //  4. No honest worker is quarantined.
 //  5. Without faults, each task is proved once, also if leadership is transferred meanwhile.
 //  6. Behind the backlog of another project, a task gets the next free slot.
-// 2 and 3 are checked while a leader is able to act and no faults happen.
+//  7. A task is assigned only to a worker that knows its proof system.
+// 2, 3 and 7 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
   explicit Simulation(std::uint64_t seed);
@@ -91,7 +92,7 @@ class Simulation {
   StoreTime store_time_{schedule_};
   base::SeededRandom random_;
   const InputKeys keys_ = test_input_keys();
-  const second_system::SquareSystem proofs_;
+  const SquareChecker proofs_;
   std::unique_ptr<store::Store> store_;
   std::unique_ptr<store::ArtifactStore> artifacts_;
   std::unique_ptr<store::Store::Subscription> subscription_;

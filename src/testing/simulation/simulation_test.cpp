@@ -22,7 +22,8 @@ constexpr std::uint64_t kSmallTask = 100, kSmallWorker = 1'000, kLargeTask = 3'0
                         kLargeWorker = 4'000;
 // Large inputs take longer than a lease on a slow link.
 constexpr std::size_t kLargeInputs = 160'000, kSlowBytesPerMs = 20, kFastBytesPerMs = 100'000;
-constexpr std::array kProjects{"batch", "game", "shop"}, kCircuits{"square", "small", "large"};
+constexpr std::array kProjects{"batch", "game", "shop"};
+constexpr std::array kCircuits{"square", "small", "large", "plonk"};
 const std::vector<std::string> kIds = {"coordinator-1", "coordinator-2", "coordinator-3"};
 
 }  // namespace
@@ -63,10 +64,11 @@ Simulation::Simulation(std::uint64_t seed)
     start(machine);
   }
   for (std::size_t i = 1; i <= 3; ++i) {
-    const SimulatedWorker::Traits traits{
+    SimulatedWorker::Traits traits{
         .memory_bytes = i == 1 ? kLargeWorker : kSmallWorker,
         .bytes_per_ms = schedule_.chance(0.3) ? kSlowBytesPerMs : kFastBytesPerMs,
         .honest = i != 3};
+    if (i != 1) traits.proof_systems.insert("plonk");
     workers_.emplace_back(surroundings_, fmt::format("worker-{}", i), traits).start();
   }
   for (const char* project : kProjects) {
@@ -136,9 +138,11 @@ coordinator::LeadershipWatch::Descriptions Simulation::ask(
 // --- clients ------------------------------------------------------------------------------------
 
 statement::CircuitId Simulation::register_circuit(const statement::CircuitName& name) {
-  const store::Circuit circuit{.key_digest = fmt::format("key-{}", random_.next_u64()),
-                               .setup_kind = statement::SetupKind::contributed,
-                               .memory_bytes = name.name == "large" ? kLargeTask : kSmallTask};
+  const store::Circuit circuit{
+      .key_digest = fmt::format("key-{}", random_.next_u64()),
+      .proof_system = name.name == "plonk" ? name.name : statement::kGroth16,
+      .setup_kind = statement::SetupKind::contributed,
+      .memory_bytes = name.name == "large" ? kLargeTask : kSmallTask};
   return store_->register_circuit(name, circuit, {})->id;
 }
 
@@ -152,8 +156,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
       .project = name.project, .statement = {circuit.id}, .now = store_time_.now()};
   submission.id = task::TaskId::make(submission.now, random_);
   std::string inputs = fmt::format(R"({{"root": {}}})", schedule_.draw(100));
-  submission.expected =
-      proofs_.expected_signals(submission.statement, base::as_bytes(inputs), {}).value();
+  submission.expected = {prove_square(inputs)->public_signals_json};
   if (schedule_.chance(large_inputs_)) inputs.resize(kLargeInputs, ' ');
   const InputOwner owner{submission.id, name.project, circuit.id, circuit.key_digest};
   submission.sealed_inputs = keys_.seal().close(owner, base::as_bytes(inputs), random_).value();

@@ -190,6 +190,18 @@ TEST_P(StoreConformance, RegisteredCircuitsAreReady) {
   EXPECT_THAT(ok(store_->wanted_circuits()), IsEmpty());
 }
 
+TEST_P(StoreConformance, EachVersionHasItsProofSystem) {
+  Circuit plonk = with_key("sha256:b");
+  plonk.proof_system = "plonk";
+  EXPECT_EQ(ok(add_version(kVote, with_key("sha256:a"))).proof_system, "groth16");
+  EXPECT_EQ(ok(add_version(kVote, plonk)).proof_system, "plonk");
+  EXPECT_EQ(ok(store_->circuits_of(kVote, 2)).at(1).proof_system, "plonk");
+  for (const char* id : {"default:vote@1", "default:vote@2", "test/2"}) submit(submission(id));
+  std::vector<std::string> systems;
+  for (const auto& head : ok(store_->queue_heads(1, now_))) systems.push_back(head.proof_system);
+  EXPECT_THAT(systems, ElementsAre("groth16", "plonk", "groth16"));
+}
+
 TEST_P(StoreConformance, InputsCanBeNamedLater) {
   const Circuit made = ok(add_version(kVote, with_key("sha256:a")));
   ok(add_version(kVote, with_key("sha256:b")));

@@ -316,6 +316,27 @@ TEST_F(PostgresTest, ATaskThatRelease2HasClaimedWithoutAWorkerCanBeReleased) {
   EXPECT_EQ(ok(store->attempts_of(id)).size(), 2U);
 }
 
+TEST_F(PostgresTest, ALeaderOfRelease2GetsTasksOfGroth16Only) {
+  const auto store = open();
+  ok(store->publish_circuit(kOld, circuit()));
+  Circuit plonk = circuit();
+  plonk.proof_system = "plonk";
+  Submission of_plonk = submission();
+  of_plonk.statement.circuit =
+      ok(store->register_circuit({of_plonk.project, "vote"}, plonk, {})).id;
+  ok(store->submit(of_plonk, kNoLimit));
+  const TaskId running = ok(store->submit(submission(), kNoLimit)).task.id;
+  ASSERT_EQ(ok(claim_first(*store, kOld, 10, now_)).size(), 2U);
+  const TaskId waiting = ok(store->submit(submission(), kNoLimit)).task.id;
+
+  run(*outsider_, "SELECT take_leadership(100)");
+  EXPECT_EQ(number("SELECT count(*) FROM claim_tasks(100, 10, 'infinity')"), 1);
+  EXPECT_EQ(ok(store->find(running)).status, task::Status::assigned);
+  EXPECT_EQ(ok(store->find(waiting)).status, task::Status::assigned);
+  EXPECT_EQ(ok(store->find(of_plonk.id)).status, task::Status::pending);
+  EXPECT_EQ(ok(store->find(of_plonk.id)).failures, 0);
+}
+
 TEST_F(LostAnswerTest, ARepeatedClaimReturnsTheInputs) {
   const auto store = open();
   ok(store->take_leadership(kOld));

@@ -11,12 +11,13 @@ using base::Time;
 using task::Status;
 using task::Task;
 
-#define CIRCUIT_COLUMNS_WITH(verification_key, inputs)               \
-  "c.id, c.ready, c.proven, EXISTS (SELECT FROM circuit_names n "    \
-  "WHERE n.project = c.project AND n.circuit_type = c.circuit_type " \
-  "AND n.version = c.version), c.circuit_digest, c.key_digest, "     \
-  "c.program_digest, " verification_key                              \
-  ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs
+#define CIRCUIT_COLUMNS_WITH(verification_key, inputs)                                   \
+  "c.id, c.ready, c.proven, EXISTS (SELECT FROM circuit_names n "                        \
+  "WHERE n.project = c.project AND n.circuit_type = c.circuit_type "                     \
+  "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
+  "c.program_digest, " verification_key                                                  \
+  ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
+  ", c.proof_system"
 #define CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 // Lists leave out the columns that can be large: see Store::circuits_of().
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
@@ -57,7 +58,8 @@ constexpr Statement kOldestPending{
 constexpr Statement kQueueHeads{
     "queue_heads",
     "SELECT " ZKP_TASK_COLUMNS
-    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM queue_heads($1, $2) h, "
+    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, "
+    "(SELECT c.proof_system FROM circuits c WHERE c.id = t.circuit_id) FROM queue_heads($1, $2) h, "
     "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
 constexpr Statement kFindInputs{"find_inputs", "SELECT sealed FROM task_inputs WHERE task_id = $1"};
 constexpr Statement kFindExpected{"find_expected",
@@ -169,6 +171,7 @@ base::Result<Circuit> circuit_of(const Rows& rows, int row) {
   circuit.failure = rows.text(row, 11);
   circuit.created_at = rows.time(row, 12);
   ZKP_TRY(circuit.inputs, statement::parse_input_signals(rows.text(row, 13)));
+  circuit.proof_system = rows.text(row, 14);
   return circuit;
 }
 
@@ -284,7 +287,8 @@ base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, 
                      rows.flag(row, kAt),
                      rows.text(row, kAt + 1),
                      rows.unsigned_number(row, kAt + 2),
-                     {rows.unsigned_number(row, kAt + 3), rows.unsigned_number(row, kAt + 4)}});
+                     {rows.unsigned_number(row, kAt + 3), rows.unsigned_number(row, kAt + 4)},
+                     rows.text(row, kAt + 5)});
   }
   return heads;
 }

@@ -23,7 +23,7 @@ constexpr Statement kSubmit{
 constexpr Statement kCancel{
     "cancel", "SELECT " ZKP_TASK_COLUMNS
               ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
-constexpr Statement kTakeLeadership{"take_leadership", "SELECT take_leadership($1)"};
+constexpr Statement kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
 constexpr Statement kClaim{"claim", "SELECT claim_task($1, $2, $3, $4, $5)"};
 constexpr Statement kStart{"start", "SELECT start_task($1, $2, $3, $4)"};
 constexpr Statement kComplete{"complete", "SELECT complete_task($1, $2, $3, $4, $5, $6, $7)"};
@@ -39,7 +39,7 @@ constexpr Statement kPublishCircuit{
 constexpr Statement kRegisterCircuit{
     "register_circuit",
     "WITH registered AS MATERIALIZED ("
-    "SELECT register_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) AS id), "
+    "SELECT register_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $13) AS id), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $10, $12::text, $1, 'registered ' || split_part(id, ':', 2) FROM registered r "
     "WHERE NOT EXISTS (SELECT FROM circuits c WHERE c.id = r.id)) "
@@ -241,7 +241,8 @@ Call register_circuit(const CircuitName& name, const Circuit& circuit, const Aut
       .count(circuit.memory_bytes)
       .time(circuit.created_at)
       .text(statement::write_input_signals(circuit.inputs))
-      .text(author.name);
+      .text(author.name)
+      .text(circuit.proof_system);
   return call;
 }
 

@@ -23,12 +23,13 @@ using task::Task;
   "t.input_bytes, t.input_kind, t.receipt, t.traceparent"
 constexpr int kTaskColumns = 27;  // their number, which is the index of the next column
 
-#define CIRCUIT_COLUMNS_WITH(verification_key, inputs)               \
-  "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "  \
-  "WHERE n.project = c.project AND n.circuit_type = c.circuit_type " \
-  "AND n.version = c.version), c.circuit_digest, c.key_digest, "     \
-  "c.program_digest, " verification_key                              \
-  ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs
+#define CIRCUIT_COLUMNS_WITH(verification_key, inputs)                                   \
+  "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "                      \
+  "WHERE n.project = c.project AND n.circuit_type = c.circuit_type "                     \
+  "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
+  "c.program_digest, " verification_key                                                  \
+  ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
+  ", c.proof_system"
 #define CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 // Lists leave out the columns that can be large: see Store::circuits_of().
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
@@ -93,6 +94,7 @@ base::Result<Circuit> circuit_of(const Query& row) {
   circuit.failure = row.text(11);
   circuit.created_at = row.time(12);
   ZKP_TRY(circuit.inputs, statement::parse_input_signals(row.text(13)));
+  circuit.proof_system = row.text(14);
   return circuit;
 }
 
@@ -122,7 +124,8 @@ base::Status read_queued(Query& query, std::vector<task::QueuedTask>& heads) {
                      query.number(kAt) != 0,
                      query.text(kAt + 1),
                      query.count(kAt + 2),
-                     {query.count(kAt + 3), query.count(kAt + 4)}});
+                     {query.count(kAt + 3), query.count(kAt + 4)},
+                     query.text(kAt + 5)});
   }
 }
 
@@ -222,7 +225,8 @@ base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, 
       std::tie(project, circuit, floor) = std::tuple(next.text(0), next.text(1), next.number(2));
     }
     Query first(connection, "SELECT " TASK_COLUMNS
-                ", c.ready, c.key_digest, c.memory_bytes, ifnull(a.weight, 1), ifnull(a.most_slots, 0) "
+                ", c.ready, c.key_digest, c.memory_bytes, ifnull(a.weight, 1), ifnull(a.most_slots, 0), "
+                "c.proof_system "
                 "FROM (SELECT * " QUEUED "(" QUEUE ") = (?1, ?2, ?3) AND " ZKP_IS_DUE("?4")
                 " ORDER BY t.queue_rank, t.id LIMIT ?5) t "
                 "JOIN circuits c ON c.id = ?2 LEFT JOIN allowances a ON a.project = ?1");

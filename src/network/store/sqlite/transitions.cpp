@@ -405,8 +405,8 @@ base::Result<Circuit> register_circuit(Connection& connection, const CircuitName
   ZKP_CHECK(Query(connection,
                   "INSERT INTO circuits (id, project, circuit_type, version, ready, "
                   "circuit_digest, key_digest, program_digest, verification_key_json, setup_kind, "
-                  "constraint_count, memory_bytes, created_at, inputs_json) "
-                  "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                  "constraint_count, memory_bytes, created_at, inputs_json, proof_system) "
+                  "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
                 .bind(id)
                 .bind(name.project.value)
                 .bind(name.name)
@@ -420,6 +420,7 @@ base::Result<Circuit> register_circuit(Connection& connection, const CircuitName
                 .bind(circuit.memory_bytes)
                 .bind(circuit.created_at)
                 .bind(inputs_json)
+                .bind(circuit.proof_system)
                 .run());
   ZKP_CHECK(log_change(connection,
                        {circuit.created_at, author, name.project, text_of_registration(made)}));

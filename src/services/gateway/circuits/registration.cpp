@@ -74,7 +74,8 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
                                             {.stop = stop, .forget = &MappedFile::forget}));
   ZKP_CHECK(check_fit(key, upload.allow_insecure_setup));
 
-  Circuit circuit{.verification_key_json = std::move(key.verification_key_json),
+  Circuit circuit{.proof_system = std::move(key.proof_system),
+                  .verification_key_json = std::move(key.verification_key_json),
                   .inputs = std::move(key.inputs),
                   .setup_kind = key.setup_kind,
                   .constraint_count = key.constraint_count,

@@ -72,7 +72,8 @@ ordered_json workers_json(const ClusterState& cluster) {
                     {"used", worker.used},
                     {"version", worker.version},
                     {"kernels", worker.kernels},
-                    {"memory_bytes", worker.memory_bytes}});
+                    {"memory_bytes", worker.memory_bytes},
+                    {"proof_systems", worker.proof_systems}});
     if (!worker.reason.empty()) json.back()["reason"] = worker.reason;
   }
   return json;
@@ -121,9 +122,9 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   ZKP_TRY(state.tasks, ports_.store.counts());
   ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));
   for (const auto& head : heads) {
-    state.wanted_memory_bytes = std::max(
-        state.wanted_memory_bytes,
-        network::task::least_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
+    std::uint64_t& wanted = state.wanted_memory_bytes[head.proof_system];
+    wanted = std::max(
+        wanted, network::task::least_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
   // This may write, so it can fail while the rest can be read.
   const auto restored_at = ports_.store.restored_at();

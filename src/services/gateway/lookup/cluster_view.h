@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/time.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::services::gateway {
 
@@ -28,6 +29,7 @@ struct ClusterState {
     std::uint64_t memory_bytes = 0;
     std::string reason;     // why it is in quarantine
     bool draining = false;  // if it is dead: it has finished its tasks before
+    statement::ProofSystems proof_systems = {statement::kGroth16};  // empty if unknown
   };
   struct Certificate {
     std::string holder;  // such as "coordinator-1"

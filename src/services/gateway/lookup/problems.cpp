@@ -151,20 +151,31 @@ void check_queue(const NetworkState& state, Problems& problems) {
        "Start more workers. To let more tasks wait, raise --most-pending of the gateways."});
 }
 
-void check_memory(const NetworkState& state, Problems& problems) {
-  const std::uint64_t most = most_memory_bytes(state.cluster);
-  if (state.wanted_memory_bytes <= most || most == 0) return;
-  const auto largest = std::ranges::find_if(
-      state.cluster.workers, [&](const Worker& worker) { return worker.memory_bytes == most; });
-  problems.push_back(
-      {"task_needs_more_memory", Severity::error,
-       fmt::format("A waiting task needs more memory than any connected worker has: the proof "
-                   "needs {}, and the largest worker, {}, has {}.",
-                   size_text(state.wanted_memory_bytes), largest->id, size_text(most)),
-       fmt::format(
-           "Start a worker on a machine with more than {} of memory. A worker uses as much as "
-           "its setting --memory-mib allows. The task waits for it until its deadline.",
-           size_text(state.wanted_memory_bytes))});
+void check_needs(const NetworkState& state, Problems& problems) {
+  if (!has_worker(state.cluster)) return;
+  for (const auto& [system, wanted_bytes] : state.wanted_memory_bytes) {
+    const Worker* largest = largest_worker(state.cluster, system);
+    if (largest == nullptr) {
+      problems.push_back(
+          {"task_needs_proof_system", Severity::error,
+           fmt::format("A waiting task needs the proof system {}, which no connected worker knows.",
+                       system),
+           "Upgrade a worker, and the coordinators: `zkp worker list` shows what the leader knows "
+           "of "
+           "each worker. The task waits until its deadline."});
+    } else if (wanted_bytes > largest->memory_bytes) {
+      problems.push_back(
+          {"task_needs_more_memory", Severity::error,
+           fmt::format(
+               "A waiting task needs more memory than any connected worker for {} has: the proof "
+               "needs {}, and the largest worker, {}, has {}.",
+               system, size_text(wanted_bytes), largest->id, size_text(largest->memory_bytes)),
+           fmt::format(
+               "Start a worker on a machine with more than {} of memory. A worker uses as much as "
+               "its setting --memory-mib allows. The task waits for it until its deadline.",
+               size_text(wanted_bytes))});
+    }
+  }
 }
 
 void check_circuits(const NetworkState& state, Problems& problems) {
@@ -293,12 +304,20 @@ void check_certificates(const NetworkState& state, Problems& problems) {
 
 const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
 
-std::uint64_t most_memory_bytes(const ClusterState& cluster) {
-  std::uint64_t most = 0;
+// A new leader knows nothing of a worker until it has connected.
+bool has_worker(const ClusterState& cluster) {
+  return std::ranges::any_of(cluster.workers, [](const Worker& worker) {
+    return may_take_tasks(worker) && worker.memory_bytes > 0;
+  });
+}
+
+const Worker* largest_worker(const ClusterState& cluster, std::string_view proof_system) {
+  const Worker* largest = nullptr;
   for (const Worker& worker : cluster.workers) {
-    if (may_take_tasks(worker)) most = std::max(most, worker.memory_bytes);
+    if (!may_take_tasks(worker) || !worker.proof_systems.contains(proof_system)) continue;
+    if (largest == nullptr || worker.memory_bytes > largest->memory_bytes) largest = &worker;
   }
-  return most;
+  return largest;
 }
 
 std::string size_text(std::uint64_t bytes) {
@@ -325,7 +344,7 @@ Problems find_problems(const NetworkState& state) {
   check_store(state, problems);
   if (auto restore = find_restore(state.restored_at, state.now)) problems.push_back(*restore);
   check_queue(state, problems);
-  check_memory(state, problems);
+  check_needs(state, problems);
   check_circuits(state, problems);
   check_coordinators(state.cluster, problems);
   check_versions(state, problems);

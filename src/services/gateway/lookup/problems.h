@@ -1,7 +1,9 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "network/store/store.h"
@@ -27,7 +29,8 @@ struct NetworkState {
   network::store::Counts tasks;
   std::size_t most_pending = 0;  // the limit of the queue
   std::string store_problem;     // why the last task could not be stored; empty if it could
-  std::uint64_t wanted_memory_bytes = 0;                 // by the largest pending task
+  // For each proof system with pending tasks: what the largest of them needs.
+  std::map<std::string, std::uint64_t> wanted_memory_bytes;
   std::optional<base::Time> restored_at;                 // see Store
   std::vector<network::store::Circuit> failed_circuits;  // registered ones of the project
   base::Time now;
@@ -41,8 +44,11 @@ struct NetworkState {
   std::optional<ClusterState::Certificate> https_certificate;  // of this gateway, for its clients
 };
 
-// The memory of the largest worker that can get tasks. 0 if there is none.
-std::uint64_t most_memory_bytes(const ClusterState& cluster);
+// Whether any worker can get tasks.
+bool has_worker(const ClusterState& cluster);
+// The one with the most memory of those that can get tasks of this proof system. Null if there is none.
+const ClusterState::Worker* largest_worker(const ClusterState& cluster,
+                                           std::string_view proof_system);
 
 // Such as "40 MiB" or "1.5 GiB".
 std::string size_text(std::uint64_t bytes);

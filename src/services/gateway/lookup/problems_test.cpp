@@ -160,23 +160,34 @@ TEST_F(ProblemsTest, TheQueueIsFull) {
 }
 
 TEST_F(ProblemsTest, TasksNeedMoreMemory) {
-  state_.wanted_memory_bytes = 20 * kGib;
+  state_.wanted_memory_bytes["groth16"] = 20 * kGib;
   EXPECT_THAT(problems(),
               ElementsAre(AllOf(HasSubstr("error task_needs_more_memory: A waiting task"),
                                 HasSubstr("20.0 GiB"), HasSubstr("worker-2, has 16.0 GiB"),
                                 HasSubstr("--memory-mib"))));
-  state_.wanted_memory_bytes = (100 << 20) + 1;
+  state_.wanted_memory_bytes["groth16"] = (100 << 20) + 1;
   worker(0).memory_bytes = worker(1).memory_bytes = 100 << 20;
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("needs 101 MiB"), HasSubstr("has 100 MiB"))));
 }
 
+TEST_F(ProblemsTest, TasksNeedAWorkerThatKnowsTheirProofSystem) {
+  state_.wanted_memory_bytes = {{"groth16", 10 * kGib}, {"plonk", 10 * kGib}};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error task_needs_proof_system"),
+                                            HasSubstr("system plonk,"))));
+  worker(0).proof_systems.insert("plonk");
+  EXPECT_THAT(problems(),
+              ElementsAre(AllOf(HasSubstr("for plonk"), HasSubstr("worker-1, has 8.0 GiB"))));
+  worker(1).proof_systems.insert("plonk");
+  EXPECT_THAT(problems(), IsEmpty());
+}
+
 TEST_F(ProblemsTest, MemoryIsThatOfWorkersThatCanGetTasks) {
-  EXPECT_EQ(most_memory_bytes(state_.cluster), 16 * kGib);
+  EXPECT_EQ(largest_worker(state_.cluster, "groth16"), &worker(1));
   for (const char* state : {"quarantined", "draining", "dead", "unknown"}) {
     worker(1).state = state;
-    EXPECT_EQ(most_memory_bytes(state_.cluster), 8 * kGib) << state;
+    EXPECT_EQ(largest_worker(state_.cluster, "groth16"), &worker(0)) << state;
   }
-  EXPECT_EQ(most_memory_bytes({}), 0U);
+  EXPECT_EQ(largest_worker({}, "groth16"), nullptr);
 }
 
 TEST_F(ProblemsTest, ACircuitHasFailed) {

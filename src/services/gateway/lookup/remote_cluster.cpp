@@ -48,15 +48,19 @@ ClusterState merge_descriptions(
     }
   }
   for (const auto& worker : best->workers()) {
-    state.workers.push_back({.id = worker.id(),
-                             .version = worker.version(),
-                             .kernels = worker.kernels(),
-                             .state = worker.state().empty() ? "unknown" : worker.state(),
-                             .slots = worker.slots(),
-                             .used = worker.used(),
-                             .memory_bytes = worker.memory_bytes(),
-                             .reason = worker.reason(),
-                             .draining = worker.draining()});
+    const bool is_known = !worker.version().empty();  // it has connected to this leader
+    state.workers.push_back(
+        {.id = worker.id(),
+         .version = worker.version(),
+         .kernels = worker.kernels(),
+         .state = worker.state().empty() ? "unknown" : worker.state(),
+         .slots = worker.slots(),
+         .used = worker.used(),
+         .memory_bytes = worker.memory_bytes(),
+         .reason = worker.reason(),
+         .draining = worker.draining(),
+         .proof_systems = is_known ? statement::announced_systems(worker.proof_systems())
+                                   : statement::ProofSystems()});
   }
   return state;
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "base/json/json_text.h"
 #include "base/json/wiped.h"
 #include "services/gateway/requests/body_reader.h"
@@ -98,6 +100,11 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
 
 base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
                                         base::SecretBytes inputs, const prover::Checker& proofs) {
+  if (kind == InputKind::share && circuit.proof_system != statement::kGroth16) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("private proving needs a key for groth16, but that of {} is for {}",
+                             circuit.id.id_in_project(), circuit.proof_system)};
+  }
   const statement::Statement statement{circuit.id, kind};
   ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(),
                                                  {circuit.verification_key_json, circuit.inputs}));

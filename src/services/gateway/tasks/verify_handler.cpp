@@ -53,6 +53,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
   return json_reply(
       200, {{"verified", verified.ok()},
             {"circuit", circuit->id.id_in_project()},
+            {"proof_system", circuit->proof_system},
             {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}});
 }
 

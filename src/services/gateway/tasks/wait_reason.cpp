@@ -34,9 +34,16 @@ std::optional<WaitReason> WaitReasons::find(
   if (known->cluster.leader_id.empty() || !known->cluster.leader_problem.empty()) {
     return WaitReason{"no_leader", "no coordinator assigns tasks at present"};
   }
-  const std::uint64_t most = most_memory_bytes(known->cluster);
-  if (most == 0) return WaitReason{"no_worker", "no worker takes tasks at present"};
+  if (!has_worker(known->cluster))
+    return WaitReason{"no_worker", "no worker takes tasks at present"};
   if (!circuit->ready) return WaitReason{"no_key", "a worker must make the circuit's key first"};
+  const auto* largest = largest_worker(known->cluster, circuit->proof_system);
+  if (largest == nullptr) {
+    return WaitReason{"needs_proof_system",
+                      fmt::format("the proof needs a worker that knows {}; none does at present",
+                                  circuit->proof_system)};
+  }
+  const std::uint64_t most = largest->memory_bytes;
   const std::uint64_t least =
       network::task::least_memory_bytes(circuit->memory_bytes, task.memory_floor_bytes);
   if (least > most) {

@@ -1,0 +1,78 @@
+#pragma once
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "prover/checker.h"
+
+// Proofs that take no time. The statement is "I know a root of this square", and the proof is the root.
+namespace zkp::services::simulation {
+
+// The files of the circuit.
+inline const base::Bytes kSquareConstraints = base::to_bytes("square = root * root"),
+                         kSquareKey = base::to_bytes("the key of squares");
+
+// `inputs`: {"root": NUMBER}, and perhaps padding.
+inline base::Result<statement::Proof> prove_square(std::string_view inputs) {
+  const auto json = nlohmann::json::parse(inputs.substr(0, inputs.find('}') + 1), nullptr, false);
+  if (!json.contains("root") || !json["root"].is_number_unsigned()) {
+    return base::Error{base::ErrorCode::invalid_argument, "want a number root"};
+  }
+  const auto root = json["root"].get<std::uint64_t>();
+  return statement::Proof{fmt::format(R"({{"root": {}}})", root), fmt::format("[{}]", root * root)};
+}
+
+class SquareVerifier final : public prover::Verifier {
+ public:
+  base::Result<statement::Proof> verify(const statement::Proof& proof) const override {
+    ZKP_TRY(const statement::Proof right, prove_square(proof.proof_json));
+    if (proof.public_signals_json == right.public_signals_json) return proof;
+    return base::Error{base::ErrorCode::failed_precondition, "that is not a root of it"};
+  }
+  [[nodiscard]] std::string solidity_contract() const override { return ""; }
+};
+
+class SquareChecker final : public prover::Checker {
+ public:
+  base::Result<prover::FamilyFiles> files_of(const statement::Shape& shape) const override {
+    ZKP_CHECK(check_shape(shape));
+    return prover::FamilyFiles{kSquareConstraints, kSquareKey.size()};
+  }
+  base::Status check_shape(const statement::Shape& shape) const override {
+    if (shape == statement::Shape{"square", {}}) return {};
+    return base::Error{base::ErrorCode::not_found, "there are only squares"};
+  }
+  base::Result<prover::CheckedKey> check_key(const prover::CircuitFiles& files,
+                                             const prover::CheckOptions&) const override {
+    if (base::as_text(files.key) == base::as_text(kSquareKey))
+      return prover::CheckedKey{.proof_memory_bytes = 1};
+    return base::Error{base::ErrorCode::invalid_argument, "that is no key of squares"};
+  }
+  base::Result<std::shared_ptr<const prover::Verifier>> verifier(std::string_view) const override {
+    return std::shared_ptr<const prover::Verifier>(std::make_shared<SquareVerifier>());
+  }
+  [[nodiscard]] Counts counts() const override { return {}; }
+
+  // Only gateways call these.
+  [[nodiscard]] std::span<const prover::Family> families() const override { ZKP_ASSERT(false); }
+  base::Result<prover::FamilyRequest> read_request(std::string_view,
+                                                   const nlohmann::json&) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<statement::InputSignals> inputs_of(base::ByteView) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<prover::CheckedInputs> check_inputs(base::ByteView,
+                                                   const statement::InputSignals&) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<statement::ExpectedSignals> expected_signals(
+      const statement::Statement&, base::ByteView, const prover::RegisteredKey&) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<std::string> solidity_calldata(const statement::Proof&) const override {
+    ZKP_ASSERT(false);
+  }
+};
+
+}  // namespace zkp::services::simulation
