@@ -57,7 +57,7 @@ zkp_module(prover/witness DEPS prover/witness/unrolled
 zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
-zkp_module(prover/systems DEPS prover prover/circuit prover/job)
+zkp_module(prover/systems DEPS prover prover/formats prover/job)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 prover/solidity
   TEST_DEPS prover/systems/groth16/ceremony)
@@ -68,7 +68,12 @@ zkp_module(prover/systems/groth16/system
   DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
-zkp_module(prover/engine DEPS prover/systems/groth16/system prover/witness)
+# What PLONK and FFLONK share. Its tests are for both.
+zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/solidity
+  TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
+zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
+zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
+zkp_module(prover/engine DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 target_include_directories(zkp_prover_engine SYSTEM PRIVATE ${ZKP_XXHASH})
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.

@@ -1,4 +1,4 @@
-// zkp groth16 setup | prove | fullprove | verify. Arguments are in the order of snarkjs.
+// zkp groth16 | plonk | fflonk, with prove | fullprove | verify. Arguments are in the order of snarkjs.
 #include <future>
 
 #include <fmt/format.h>
@@ -6,15 +6,16 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_cache.h"
+#include "apps/zkp/plonkish_setup_command.h"
 #include "apps/zkp/witness_files.h"
-#include "prover/formats/points.h"
-#include "prover/formats/ptau.h"
-#include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
-#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/parallel/threads.h"
+#include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/system/groth16_system.h"
 #include "prover/systems/groth16/verify.h"
+#include "prover/systems/plonk/plonk.h"
+#include "prover/systems/plonkish/json.h"
 
 namespace zkp::apps {
 namespace {
@@ -22,14 +23,21 @@ namespace {
 namespace engine = prover::engine;
 namespace groth16 = prover::groth16;
 namespace formats = prover::formats;
+namespace plonkish = prover::plonkish;
 
 // The files of a proof, except for the witness.
 struct ProofArguments {
-  std::string zkey = "circuit_final.zkey", proof = "proof.json", public_signals = "public.json";
+  const prover::ProofSystem* system = nullptr;
+  std::string zkey, proof = "proof.json", public_signals = "public.json";
   unsigned threads = 0;
 
   [[nodiscard]] std::vector<Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
+  }
+  // A key of another proof system is an error.
+  [[nodiscard]] base::Result<std::unique_ptr<const prover::LoadedKey>> load_key(
+      const UserFile& file) const {
+    return prover::parallel::run_on(threads, [&] { return system->load_key(file.bytes()); });
   }
 };
 
@@ -60,6 +68,8 @@ base::Status save_proof(
                        fmt::format("the witness of {} does not satisfy the circuit of {}", origin,
                                    arguments.zkey)};
   }
+  if (has_begun && error.code == base::ErrorCode::data_loss)
+    return about_file(arguments.zkey, error);
   const bool is_of_key = error.message.starts_with(arguments.zkey + ":");
   return is_of_key || error.code == base::ErrorCode::cancelled ? error : about_file(origin, error);
 }
@@ -75,7 +85,7 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
   wtns.close();
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
+  ZKP_TRY_FILE(const auto key, arguments.zkey, arguments.load_key(zkey));
   const KeyCache cache(arguments.zkey, arguments.threads);
   cache.use_for(*key);
   ZKP_CHECK(save_proof(
@@ -95,8 +105,7 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
                                       environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   // The key is checked while this thread calculates the witness.
-  const auto key =
-      std::async(std::launch::async, engine::load_key, zkey.bytes(), arguments.threads).share();
+  const auto key = std::async(std::launch::async, [&] { return arguments.load_key(zkey); }).share();
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
   const KeyCache cache(arguments.zkey, arguments.threads);
   cache.use_for(read.program);
@@ -125,32 +134,58 @@ struct VerifyArguments {
   std::string public_signals = "public.json", proof = "proof.json";
 };
 
-base::Status verify(const VerifyArguments& arguments, const Environment& /*environment*/) {
+// `check` gives the reason why a proof is invalid.
+template <class ReadKey, class ReadProof, class Check>
+base::Status verify_files(const VerifyArguments& arguments, const ReadKey& read_key,
+                          const ReadProof& read_proof, const Check& check) {
   ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
-  ZKP_TRY_FILE(const auto key, arguments.verification_key,
-               groth16::read_verification_key_json(key_file.text()));
+  ZKP_TRY_FILE(const auto key, arguments.verification_key, read_key(key_file.text()));
   ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
   ZKP_TRY_FILE(const auto signals, arguments.public_signals,
-               groth16::read_public_json(signals_file.text()));
+               formats::read_public_json(signals_file.text()));
   ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, groth16::read_proof_json(proof_file.text()));
-  const groth16::Verdict verdict = groth16::verify(key, signals, proof);
-  if (!verdict.valid) {
-    return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + verdict.reason};
+  ZKP_TRY_FILE(const auto proof, arguments.proof, read_proof(proof_file.text()));
+  if (const std::optional<std::string> reason = check(key, signals, proof)) {
+    return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + *reason};
   }
   fmt::print("OK: the proof is valid\n");
   return {};
 }
 
-}  // namespace
+base::Status verify_groth16(const VerifyArguments& arguments, const Environment& /*environment*/) {
+  return verify_files(arguments, groth16::read_verification_key_json, groth16::read_proof_json,
+                      [](const auto& key, const auto& signals, const auto& proof) {
+                        const groth16::Verdict verdict = groth16::verify(key, signals, proof);
+                        return verdict.valid ? std::nullopt : std::optional(verdict.reason);
+                      });
+}
 
-void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
-  CLI::App* group =
-      add_command_group(app, "groth16", "Make keys, make proofs and verify proofs, using files");
-  add_groth16_setup_command(*group, chosen);
+base::Status verify_plonkish(const plonkish::System& system, const VerifyArguments& arguments) {
+  const plonkish::Dialect& dialect = system.dialect();
+  return verify_files(
+      arguments,
+      [&](std::string_view text) { return plonkish::read_verification_key_json(text, dialect); },
+      [&](std::string_view text) { return plonkish::read_proof_json(text, dialect); },
+      [&](const auto& key, const auto& signals, const auto& proof) {
+        const base::Status valid = system.verify(key, signals, proof);
+        return valid.ok() ? std::nullopt : std::optional(valid.error().message);
+      });
+}
+
+// The files that snarkjs takes if none is named.
+struct UsualFiles {
+  const char* zkey;
+  const char* input = "input.json";
+};
+
+void add_proving_commands(
+    CLI::App& group, Chosen& chosen, const prover::ProofSystem& system, const UsualFiles& usual,
+    const std::function<base::Status(const VerifyArguments&, const Environment&)>& verify) {
   add_command<ProveArguments>(
-      *group, chosen, "prove", "Make a proof from a key and a witness, and verify it",
-      [](CLI::App& command, ProveArguments& arguments) {
+      group, chosen, "prove", "Make a proof from a key and a witness, and verify it",
+      [&](CLI::App& command, ProveArguments& arguments) {
+        arguments.system = &system;
+        arguments.zkey = usual.zkey;
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         add_file_argument(command, "witness", arguments.witness,
                           "Witness (.wtns), - for standard input");
@@ -158,9 +193,12 @@ void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
       },
       prove);
   add_command<FullProveArguments>(
-      *group, chosen, "fullprove",
+      group, chosen, "fullprove",
       "Calculate a witness with circom's program, make a proof and verify it",
-      [](CLI::App& command, FullProveArguments& arguments) {
+      [&](CLI::App& command, FullProveArguments& arguments) {
+        arguments.system = &system;
+        arguments.zkey = usual.zkey;
+        arguments.files.input = usual.input;
         add_file_argument(command, "input", arguments.files.input,
                           "Inputs (JSON), - for standard input");
         add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
@@ -169,7 +207,7 @@ void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
       },
       full_prove);
   add_command<VerifyArguments>(
-      *group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
+      group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
       [](CLI::App& command, VerifyArguments& arguments) {
         add_file_argument(command, "verification_key", arguments.verification_key,
                           "Verification key (JSON)");
@@ -177,6 +215,32 @@ void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
         add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
       },
       verify);
+}
+
+void add_plonkish_commands(CLI::App& app, Chosen& chosen, const plonkish::System& system,
+                           const UsualFiles& usual) {
+  CLI::App* group =
+      add_command_group(app, std::string(system.name()),
+                        fmt::format("The same with {}, which needs no ceremony for each circuit",
+                                    system.dialect().title));
+  add_plonkish_setup_command(*group, chosen, system);
+  add_proving_commands(*group, chosen, system, usual,
+                       [&system](const VerifyArguments& arguments, const Environment&) {
+                         return verify_plonkish(system, arguments);
+                       });
+}
+
+}  // namespace
+
+void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
+  CLI::App* group =
+      add_command_group(app, "groth16", "Make keys, make proofs and verify proofs, using files");
+  add_groth16_setup_command(*group, chosen);
+  add_proving_commands(*group, chosen, groth16::proof_system(), {"circuit_final.zkey"},
+                       verify_groth16);
+  add_plonkish_commands(app, chosen, prover::plonk::proof_system(), {"circuit.zkey"});
+  add_plonkish_commands(app, chosen, prover::fflonk::proof_system(),
+                        {"circuit.zkey", "witness.json"});
 }
 
 }  // namespace zkp::apps

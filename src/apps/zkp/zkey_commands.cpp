@@ -4,39 +4,40 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/task_result.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
-#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/engine/systems.h"
+#include "prover/formats/json_values.h"
+#include "prover/solidity/contract.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace groth16 = prover::groth16;
+namespace engine = prover::engine;
 
 struct ExportArguments {
   std::string zkey = "circuit_final.zkey", out;
 };
 
 base::Status export_key(const std::string& zkey, const Output& output,
-                        std::string (*text_of)(const prover::groth16::VerifyingKey&),
+                        std::string (*text_of)(std::string_view verification_key_json),
                         const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({output}, {zkey}, environment.stop));
   ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, zkey, groth16::read_zkey_verifying_key(file.bytes()));
+  ZKP_TRY_FILE(const std::string key, zkey,
+               engine::system_of_key(file.bytes()).verification_key_json(file.bytes()));
   return out.save({base::as_bytes(text_of(key))});
 }
 
 base::Status export_verification_key(const ExportArguments& arguments,
                                      const Environment& environment) {
-  return export_key(arguments.zkey,
-                    {.path = arguments.out, .kind = Kind::json, .is_verification_key = true},
-                    groth16::write_verification_key_json, environment);
+  return export_key(
+      arguments.zkey, {.path = arguments.out, .kind = Kind::json, .is_verification_key = true},
+      [](std::string_view key) { return std::string(key); }, environment);
 }
 
 base::Status export_solidity_verifier(const ExportArguments& arguments,
                                       const Environment& environment) {
-  return export_key(arguments.zkey, {arguments.out, Kind::solidity},
-                    groth16::write_solidity_verifier, environment);
+  return export_key(arguments.zkey, {arguments.out, Kind::solidity}, prover::solidity::contract_for,
+                    environment);
 }
 
 struct CalldataArguments {
@@ -50,10 +51,14 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
     return calldata_of(answer);
   }
-  ZKP_TRY_FILE(const auto signals, arguments.first, groth16::read_public_json(first.text()));
+  if (const auto signals = prover::formats::read_public_json(first.text()); !signals.ok()) {
+    return about_file(arguments.first, signals.error());
+  }
   ZKP_TRY(const auto second, UserFile::open(arguments.proof, Kind::json));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, groth16::read_proof_json(second.text()));
-  return groth16::write_solidity_calldata(proof, signals);
+  const statement::Proof proof{.proof_json = std::string(second.text()),
+                               .public_signals_json = std::string(first.text())};
+  auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
+  return calldata.ok() ? calldata : about_file(arguments.proof, calldata.error());
 }
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const Environment&) {

@@ -3,29 +3,34 @@
 #include <array>
 
 #include "base/json/json_text.h"
-#include "prover/formats/container.h"
+#include "prover/formats/zkey_protocol.h"
+#include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/system/groth16_system.h"
+#include "prover/systems/plonk/plonk.h"
 
 namespace zkp::prover::engine {
 namespace {
 
 template <class IsWanted>
 const ProofSystem& find_system(const IsWanted& is_wanted) {
-  const std::array systems = {&groth16::proof_system()};
-  for (const ProofSystem* system : systems) {
+  for (const ProofSystem* system : proof_systems()) {
     if (is_wanted(*system)) return *system;
   }
   return groth16::proof_system();
 }
 
 base::Result<std::uint32_t> protocol_of(base::ByteView zkey) {
-  constexpr std::uint32_t kProtocolSection = 1;
   ZKP_TRY(const auto file, formats::Container::parse(zkey, formats::kZkeyFile));
-  ZKP_TRY(const base::ByteView section, file.section(kProtocolSection, sizeof(std::uint32_t)));
-  return base::load_le<std::uint32_t>(section.data());
+  return formats::zkey_protocol(file);
 }
 
 }  // namespace
+
+std::span<const ProofSystem* const> proof_systems() {
+  static const std::array<const ProofSystem*, 3> kAll = {
+      &groth16::proof_system(), &plonk::proof_system(), &fflonk::proof_system()};
+  return kAll;
+}
 
 const ProofSystem& system_of_key(base::ByteView zkey) {
   const auto protocol = protocol_of(zkey);

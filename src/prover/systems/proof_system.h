@@ -56,7 +56,8 @@ class LoadedKey {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
   }
 
-  // The key's part of a cache. Arguments and errors: see engine/prepared.h.
+  // The key's part of a cache. Arguments and errors: see engine/prepared.h. failed_precondition: this
+  // proof system has no caches.
   virtual base::Status prepare(std::optional<base::ByteView> constraints,
                                std::uint64_t memory_bytes, const Job& job,
                                base::ArrayWriter& out) const = 0;
@@ -110,6 +111,8 @@ class ProofSystem {
   // Checks, in little memory, that a key is complete and belongs to the constraint system.
   // invalid_argument, whose message begins with "r1cs" or "zkey"; cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
+  // From the beginning of a key, without the checks of the rest. invalid_argument.
+  virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;
 
   // invalid_argument: this is not a verification key.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "prover/formats/json_values.h"
 #include "prover/systems/groth16/formats/solidity.h"
 
 namespace zkp::prover::groth16 {
@@ -9,8 +10,7 @@ namespace {
 // A field element as snarkjs prints it: a quoted 256-bit hexadecimal number.
 template <class Field>
 std::string word(const Field& value) {
-  const field::Limbs limbs = value.to_standard();
-  return fmt::format("\"0x{:016x}{:016x}{:016x}{:016x}\"", limbs[3], limbs[2], limbs[1], limbs[0]);
+  return fmt::format("\"{}\"", formats::hex_word(value.to_standard()));
 }
 
 std::string pair(const field::Fq& first, const field::Fq& second) {

@@ -4,16 +4,18 @@
 #include <string_view>
 
 #include "base/result.h"
+#include "prover/formats/json_values.h"
 #include "prover/systems/groth16/keys.h"
 
 namespace zkp::prover::groth16 {
 
+using formats::read_public_json;
+using formats::write_public_json;
+
 // JSON with the same bytes that snarkjs writes.
 std::string write_proof_json(const Proof& proof);
-std::string write_public_json(std::span<const field::Fr> public_signals);
 std::string write_verification_key_json(const VerifyingKey& key);
 base::Result<Proof> read_proof_json(std::string_view text);
-base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
 base::Result<VerifyingKey> read_verification_key_json(std::string_view text);
 
 }  // namespace zkp::prover::groth16

@@ -41,6 +41,11 @@ class Groth16System final : public ProofSystem {
                     .forgeable = secure.ok() ? "" : secure.error().message};
   }
 
+  base::Result<std::string> verification_key_json(base::ByteView zkey) const override {
+    ZKP_TRY(const VerifyingKey key, read_zkey_verifying_key(zkey));
+    return write_verification_key_json(key);
+  }
+
   base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const override {
     ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json));

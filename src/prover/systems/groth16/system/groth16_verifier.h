@@ -14,12 +14,6 @@ class Groth16Verifier final : public Verifier {
   [[nodiscard]] std::string solidity_contract() const override;
 
  private:
-  struct Claim {
-    Proof proof;
-    std::vector<field::Fr> public_signals;
-  };
-  [[nodiscard]] base::Result<Claim> read(const statement::Proof& proof) const;
-
   mutable BatchVerifier verifier_;
 };
 

@@ -1,0 +1,202 @@
+#include "prover/formats/json_values.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "base/json/json_text.h"
+#include "prover/field/integer.h"
+
+namespace zkp::prover::formats {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using curve::Fq2;
+using curve::G1Affine;
+using curve::G2Affine;
+using field::Fq;
+using field::Fr;
+using nlohmann::json;
+using nlohmann::ordered_json;
+
+base::Result<field::Integer> integer_of(const json& value) {
+  if (value.is_string()) return field::integer_of_text(value.get_ref<const std::string&>());
+  if (const auto digits = base::whole_number(value)) return field::integer_of_text(*digits);
+  if (value.is_number_float()) return field::integer_of_double(value.get<double>());
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("want an integer, got {}", value.type_name())};
+}
+
+// A text member in capitals and without punctuation, as snarkjs compares the names of curves.
+std::string label_of(const json& document, const char* key) {
+  const auto found = document.find(key);
+  std::string label =
+      found != document.end() && found->is_string() ? found->get<std::string>() : "";
+  std::erase_if(label, [](unsigned char letter) { return std::isalnum(letter) == 0; });
+  std::ranges::transform(label, label.begin(), [](unsigned char letter) {
+    return static_cast<char>(std::toupper(letter));
+  });
+  return label;
+}
+
+// What a document is that lacks what its reader looks for first.
+std::string describe_document(const json& document, const DocumentKind& wanted) {
+  const std::string protocol = label_of(document, "protocol");
+  for (const auto& [label, name] : {std::pair{"GROTH16", "groth16"}, std::pair{"PLONK", "plonk"},
+                                    std::pair{"FFLONK", "fflonk"}}) {
+    if (protocol == label && !wanted.protocol.empty() && wanted.protocol != name) {
+      return fmt::format("a file of another proof system, {}", label);
+    }
+  }
+  const auto has_any = [&](std::initializer_list<const char*> members) {
+    return std::ranges::any_of(members, [&](const char* key) { return document.contains(key); });
+  };
+  if (has_any({"pi_a", "Wxi", "polynomials"})) return "a proof: check the order of the files";
+  if (has_any({"IC", "X_2"})) return "a verification key: check the order of the files";
+  if (document.contains("proof")) return "an object around a proof: give its members separately";
+  if (document.is_array()) return "a list: check the order of the files";
+  return document.is_object() ? "another object" : "a single value";
+}
+
+}  // namespace
+
+base::Status check_curve(const json& document, const char* name) {
+  const std::string label = label_of(document, "curve");
+  base::InputErrors errors;
+  if (document.contains("curve") && label != "BN128" && label != "BN254" && label != "ALTBN128") {
+    errors.add("/curve", fmt::format("want bn128 (BN254), got {}",
+                                     label == "BLS12381" ? "BLS12-381: use snarkjs for it"
+                                                         : "another curve"));
+  }
+  return errors.status(name);
+}
+
+base::Result<json> parse_document(std::string_view text, const DocumentKind& kind) {
+  auto document = base::parse_json(text);
+  if (!document.ok()) {
+    Error error = std::move(document).error();
+    error.message = fmt::format("{}: {}", kind.name, error.message);
+    return error;
+  }
+  if (kind.member == nullptr ? document->is_array() : document->contains(kind.member))
+    return document;
+  const std::string wanted =
+      kind.member == nullptr ? "a list" : fmt::format("an object with {}", kind.member);
+  return Error{ErrorCode::invalid_argument, fmt::format("{}: want {}, got {}", kind.name, wanted,
+                                                        describe_document(*document, kind))};
+}
+
+template <class Field>
+Field JsonReader::element(const json& value, const std::string& pointer) {
+  const auto integer = integer_of(value);
+  if (!integer.ok()) {
+    wrong(pointer, integer.error().message);
+  } else if (!integer->is_below(Field::kModulus)) {
+    wrong(pointer, fmt::format("want a number that is not negative, and below the modulus of {}",
+                               std::is_same_v<Field, Fr> ? "Fr" : "Fq"));
+  } else {
+    return Field::from_standard(integer->magnitude);
+  }
+  return {};
+}
+
+template <class Point>
+Point JsonReader::point(const json& value, const std::string& pointer, Check check) {
+  if (!value.is_array() || value.size() < 2 || value.size() > 3) {
+    wrong(pointer, "want a list of 2 or 3 coordinates");
+    return {};
+  }
+  const auto one = Point::Coordinate::one();
+  const std::size_t known = errors_.count();
+  Point point;
+  auto z = one;
+  coordinate(value[0], pointer + "/0", point.x);
+  coordinate(value[1], pointer + "/1", point.y);
+  if (value.size() == 3) coordinate(value[2], pointer + "/2", z);
+  if (errors_.count() != known || z.is_zero()) return Point::infinity();
+  if (z != one) {
+    const auto inverse = z.inverse();
+    point = {point.x * inverse.squared(), point.y * inverse.squared() * inverse};
+  }
+  if (check == Check::group && !curve::is_in_subgroup(point)) {
+    wrong(pointer, "is not a point of its group");
+  }
+  return point;
+}
+
+template <class Value>
+Value JsonReader::at(const json& document, const std::string& pointer, Check check) {
+  const json::json_pointer path(pointer);
+  if (!document.contains(path)) {
+    wrong(pointer, "is missing");
+    return {};
+  }
+  if constexpr (std::is_same_v<Value, Fr>) {
+    return element<Fr>(document[path], pointer);
+  } else {
+    return point<Value>(document[path], pointer, check);
+  }
+}
+
+void JsonReader::coordinate(const json& value, const std::string& pointer, Fq& out) {
+  out = element<Fq>(value, pointer);
+}
+void JsonReader::coordinate(const json& value, const std::string& pointer, Fq2& out) {
+  if (!value.is_array() || value.size() != 2) return wrong(pointer, "want a list of 2");
+  out = {element<Fq>(value[0], pointer + "/0"), element<Fq>(value[1], pointer + "/1")};
+}
+
+template Fr JsonReader::at(const json&, const std::string&, Check);
+template G1Affine JsonReader::at(const json&, const std::string&, Check);
+template G2Affine JsonReader::at(const json&, const std::string&, Check);
+template G1Affine JsonReader::point(const json&, const std::string&, Check);
+
+base::Result<std::vector<Fr>> read_public_json(std::string_view text) {
+  constexpr const char* kName = "public signals";
+  ZKP_TRY(const json document, parse_document(text, {kName}));
+  JsonReader reader;
+  std::vector<Fr> signals;
+  signals.reserve(document.size());
+  for (std::size_t i = 0; i < document.size(); ++i) {
+    signals.push_back(reader.element<Fr>(document[i], fmt::format("/{}", i)));
+  }
+  ZKP_CHECK(reader.status(kName));
+  return signals;
+}
+
+std::string write_public_json(std::span<const field::Fr> public_signals) {
+  if (public_signals.empty()) return "[\n]";  // as snarkjs writes it
+  ordered_json json = ordered_json::array();
+  for (const field::Fr& signal : public_signals) json.push_back(signal.to_decimal());
+  return text_of(json);
+}
+
+ordered_json json_of(const Fr& value) { return value.to_decimal(); }
+
+// Explicit arrays: the library's initializer list would turn ["text", value] into an object.
+ordered_json json_of(const Fq2& value) {
+  return ordered_json::array({value.c0.to_decimal(), value.c1.to_decimal()});
+}
+
+ordered_json json_of(const G1Affine& point) {
+  if (point.is_infinity()) return ordered_json::array({"0", "1", "0"});
+  return ordered_json::array({point.x.to_decimal(), point.y.to_decimal(), "1"});
+}
+
+ordered_json json_of(const G2Affine& point) {
+  if (point.is_infinity()) {
+    return ordered_json::array({json_of(Fq2::zero()), json_of(Fq2::one()), json_of(Fq2::zero())});
+  }
+  return ordered_json::array({json_of(point.x), json_of(point.y), json_of(Fq2::one())});
+}
+
+std::string text_of(const ordered_json& document) { return document.dump(1); }
+
+std::string hex_word(const field::Limbs& number) {
+  return fmt::format("0x{:016x}{:016x}{:016x}{:016x}", number[3], number[2], number[1], number[0]);
+}
+
+}  // namespace zkp::prover::formats

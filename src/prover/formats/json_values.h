@@ -1,0 +1,73 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "base/input_errors.h"
+#include "base/result.h"
+#include "prover/curve/point.h"
+
+// Numbers and points in the JSON files of all proof systems. They are read in every form that snarkjs
+// verifies, and written with the same bytes as it writes.
+namespace zkp::prover::formats {
+
+base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
+std::string write_public_json(std::span<const field::Fr> public_signals);
+
+// What a reader expects. `name` begins its errors.
+struct DocumentKind {
+  const char* name;
+  const char* member = nullptr;  // that such an object has. Null: it is a list.
+  std::string_view protocol = {};
+};
+// If the text is another document, the error says what it is.
+base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
+// Refuses a member "curve" that does not name BN254.
+base::Status check_curve(const nlohmann::json& document, const char* name);
+
+// Reads the members of a JSON document, and collects all errors. A wrong value is read as zero.
+class JsonReader {
+ public:
+  enum class Check : std::uint8_t { none, group };
+
+  void wrong(std::string pointer, std::string detail) {
+    errors_.add(std::move(pointer), std::move(detail));
+  }
+
+  // Never reduces: a contract would refuse the number, and a nullifier could be spent twice.
+  template <class Field>
+  Field element(const nlohmann::json& value, const std::string& pointer);
+  // Reads (x, y), or (x, y, z) in Jacobian coordinates. Infinity is (0, 0), or has z = 0.
+  template <class Point>
+  Point point(const nlohmann::json& value, const std::string& pointer, Check check);
+  // The element of Fr or the point at this JSON pointer.
+  template <class Value>
+  Value at(const nlohmann::json& document, const std::string& pointer, Check check = Check::none);
+
+  [[nodiscard]] base::Status status(const char* name) const { return errors_.status(name); }
+
+ private:
+  void coordinate(const nlohmann::json& value, const std::string& pointer, field::Fq& out);
+  void coordinate(const nlohmann::json& value, const std::string& pointer, curve::Fq2& out);
+
+  base::InputErrors errors_;
+};
+
+inline constexpr const char* kCurveName = "bn128";
+
+nlohmann::ordered_json json_of(const field::Fr& value);
+nlohmann::ordered_json json_of(const curve::Fq2& value);
+// Projective coordinates: (x, y, 1), or (0, 1, 0) for infinity.
+nlohmann::ordered_json json_of(const curve::G1Affine& point);
+nlohmann::ordered_json json_of(const curve::G2Affine& point);
+std::string text_of(const nlohmann::ordered_json& document);
+
+// A word of Solidity's calldata: 0x and 64 hexadecimal digits.
+std::string hex_word(const field::Limbs& number);
+
+}  // namespace zkp::prover::formats

@@ -1,0 +1,96 @@
+#include "prover/systems/fflonk/fflonk.h"
+
+#include "prover/formats/zkey_protocol.h"
+#include "prover/poly/roots.h"
+#include "prover/systems/fflonk/protocol.h"
+
+namespace zkp::prover::fflonk {
+namespace {
+
+using plonkish::KeyMember;
+
+// Keys have roots of unity for verifiers that interpolate. Ours needs none but w.
+Fr root_of_order_3(const Table& /*table*/) {
+  return Fr::from_decimal(
+             "21888242871839275217838484774961031246154997185409878258781734729429964517155")
+      .value();
+}
+// The one whose order is a power of two: 3 times this exponent is 1 modulo 2^28.
+Fr cube_root_of_w(const Table& table) {
+  return table.root().power(((std::uint64_t{1} << 29) + 1) / 3);
+}
+
+constexpr KeyMember kKeyMembers[] = {
+    {"w", KeyMember::Kind::root_in_json_only, [](const Table& table) { return table.root(); }},
+    {"w3", KeyMember::Kind::root, root_of_order_3},
+    {"w4", KeyMember::Kind::root, [](const Table&) { return poly::root_of_order(2); }},
+    {"w8", KeyMember::Kind::root, [](const Table&) { return poly::root_of_order(3); }},
+    {"wr", KeyMember::Kind::root, cube_root_of_w},
+    {"X_2", KeyMember::Kind::tau},
+    {"C0"}};
+constexpr const char* kCommitments[] = {"/polynomials/C1", "/polynomials/C2", "/polynomials/W1",
+                                        "/polynomials/W2"};
+constexpr const char* kValues[] = {
+    "/evaluations/ql", "/evaluations/qr",  "/evaluations/qm",  "/evaluations/qo",
+    "/evaluations/qc", "/evaluations/s1",  "/evaluations/s2",  "/evaluations/s3",
+    "/evaluations/a",  "/evaluations/b",   "/evaluations/c",   "/evaluations/z",
+    "/evaluations/zw", "/evaluations/t1w", "/evaluations/t2w", "/evaluations/inv"};
+
+constexpr std::uint32_t kC0Section = 17;
+constexpr plonkish::Dialect kDialect = {
+    .name = "fflonk",
+    .title = "FFLONK",
+    .zkey_protocol = formats::kFflonkKey,
+    .section_count = 17,
+    .begins_with_protocol = true,
+    .zero_terms = plonkish::ZeroTerms::drop,
+    .blinding_rows = kBlindingRows,
+    .places =
+        {{{kQl, 7}, {kQr, 8}, {kQm, 9}, {kQo, 10}, {kQc, 11}, {kS1, 12}, {kS2, 13}, {kS3, 14}}},
+    .lagrange_section = 15,
+    .powers_section = 16,
+    .powers_per_row = 9,
+    .more_powers = 18,
+    .key_members = kKeyMembers,
+    .commitment_pointers = kCommitments,
+    .value_pointers = kValues,
+    .proof_member = "polynomials",
+    .calldata_quote = "",
+    .calldata_separator = ",",
+    .peak_elements = 44};
+
+class Fflonk final : public plonkish::System {
+ public:
+  Fflonk() : System(kDialect) {}
+
+  base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
+                            const Job& job) const override {
+    return fflonk::prove(key, std::move(assignment), job);
+  }
+
+ private:
+  [[nodiscard]] bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+                              const Proof& proof) const override {
+    return fflonk::is_valid(key, public_signals, proof);
+  }
+
+  base::Result<std::vector<G1Affine>> commit_to_circuit(
+      const plonkish::FixedCoefficients& fixed, plonkish::Committer& committer) const override {
+    ZKP_TRY(const G1Affine commitment, committer.commit(c0_of(fixed)));
+    return std::vector{commitment};
+  }
+
+  base::Status write_own_sections(const plonkish::FixedCoefficients& fixed,
+                                  formats::ContainerStream& file) const override {
+    return file.write_section(kC0Section, plonkish::Elements(c0_of(fixed)).bytes());
+  }
+};
+
+}  // namespace
+
+const plonkish::System& proof_system() {
+  static const plonkish::System& only = *new Fflonk;  // other threads may outlive main()
+  return only;
+}
+
+}  // namespace zkp::prover::fflonk

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/systems/plonkish/system.h"
+
+namespace zkp::prover::fflonk {
+
+// FFLONK over BN254 (Gabizon, Williamson 2021), with the keys, proofs and transcript of snarkjs.
+const plonkish::System& proof_system();
+
+}  // namespace zkp::prover::fflonk

@@ -1,0 +1,70 @@
+#pragma once
+
+#include <array>
+#include <span>
+
+#include "prover/systems/plonkish/assignment.h"
+
+// What FFLONK's prover and verifier share. PLONK's polynomials are interleaved into three:
+//   C0  the fixed ones               opened modulo Z0 = X^8 - xi
+//   C1  a, b, c, T0                                Z1 = X^4 - xi
+//   C2  z, T1, T2                                  Z2 = (X^3 - xi) (X^3 - xi w)
+// T0, T1 and T2 are the quotients for the gates, the start of z and the copies. The remainder R_i of
+// C_i has the values of its parts as coefficients. One opening proves all three (Boneh, Drake, Fisch,
+// Gabizon 2020): W1 commits to F, the sum of alpha^i (C_i - R_i) / Z_i, and W2 shows at y that it does.
+namespace zkp::prover::fflonk {
+
+using curve::G1Affine;
+using field::Fr;
+using plonkish::Fixed;
+using plonkish::Proof;
+using plonkish::Table;
+using plonkish::VerifyingKey;
+using enum plonkish::Fixed;
+
+inline constexpr std::size_t kBlindingRows = 2;
+inline constexpr std::array kC0Order = {kQl, kQr, kQo, kQm, kQc, kS1, kS2, kS3};
+plonkish::Polynomial c0_of(const plonkish::FixedCoefficients& fixed);
+
+// The parts of a proof. Its values begin with those of the fixed polynomials at xi. "Next" is at xi w.
+enum Commitment : std::uint8_t { kC1, kC2, kW1, kW2, kCommitmentCount };
+enum Value : std::uint8_t {
+  kAtA = plonkish::kFixedCount,
+  kAtB,
+  kAtC,
+  kAtZ,
+  kNextZ,
+  kNextT1,
+  kNextT2,
+  kHint,
+  kValueCount
+};
+
+// Each function derives the challenges of a round from the parts that the proof has by then.
+struct Challenges {
+  plonkish::Copies copies;
+  Fr seed, xi, next_xi, alpha, y;
+
+  void after_c1(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
+  void after_c2(const Table& table, const Proof& proof);
+  void after_values(const Proof& proof);
+  void after_w1(const Proof& proof);
+
+  // Z0(y), Z1(y) and Z2(y).
+  [[nodiscard]] std::array<Fr, 3> divisors_at_y() const;
+};
+
+// C0 + c1 C1 + c2 C2 + f F has the value R0(y) + c1 R1(y) + c2 R2(y) at y.
+struct Opening {
+  Fr c1, c2, f;
+};
+Opening opening_at_y(const Challenges& challenges);
+
+// The last value of a proof saves a contract its inversion.
+Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges);
+
+base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
+                          const Job& job);
+bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
+
+}  // namespace zkp::prover::fflonk

@@ -1,0 +1,62 @@
+#include <algorithm>
+
+#include "prover/systems/fflonk/protocol.h"
+
+namespace zkp::prover::fflonk {
+namespace {
+
+template <std::size_t Count>
+Fr horner(const std::array<Fr, Count>& coefficients, const Fr& x) {
+  Fr value;
+  for (std::size_t i = Count; i-- > 0;) value = value * x + coefficients[i];
+  return value;
+}
+
+// R0(y), R1(y) and R2(y). The quotients' values at xi are not in the proof: they are those that
+// satisfy the identities.
+std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& at,
+                                  std::span<const Fr> values, const Challenges& challenges) {
+  const auto& [copies, seed, xi, next_xi, alpha, y] = challenges;
+  const auto fixed = [&](Fixed polynomial) { return values[polynomial]; };
+  const plonkish::Columns<Fr> wires = {values[kAtA], values[kAtB], values[kAtC]};
+  const Fr &z = values[kAtZ], &next_z = values[kNextZ];
+  const Fr over = at.vanishing.inverse();
+  const Fr t0 = (plonkish::gate_terms(wires, fixed) + fixed(kQc) - at.public_sum) * over;
+  const Fr t1 = (z - Fr::one()) * at.first_lagrange * over;
+  const Fr t2 = (z * copies.own(wires, xi, table) - next_z * copies.permuted(wires, fixed)) * over;
+
+  std::array<Fr, kC0Order.size()> r0;
+  std::ranges::transform(kC0Order, r0.begin(), fixed);
+  // R2 is linear in X^3 between its remainders by the two factors of Z2.
+  const Fr here = horner<3>({z, t1, t2}, y);
+  const Fr next = horner<3>({next_z, values[kNextT1], values[kNextT2]}, y);
+  return {horner(r0, y), horner<4>({wires[0], wires[1], wires[2], t0}, y),
+          here + (next - here) * (y.power(3) - xi) * (next_xi - xi).inverse()};
+}
+
+}  // namespace
+
+// snarkjs ignores the hint outside of contracts. Here, a proof is valid only if it is on chain too.
+bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof) {
+  const auto& sent = proof.commitments;
+  Challenges challenges;
+  challenges.after_c1(key, public_signals, proof);
+  challenges.after_c2(key.table, proof);
+  challenges.after_values(proof);
+  challenges.after_w1(proof);
+  const plonkish::TableAt at = key.table.at(challenges.xi, public_signals);
+  const Fr& hint = proof.values[kHint];
+  if (hint.is_zero() || hint != hint_of(key.table, at, challenges)) return false;
+
+  const auto [r0, r1, r2] = remainders_at_y(key.table, at, proof.values, challenges);
+  const auto [c1, c2, f] = opening_at_y(challenges);
+  const plonkish::Multiple product[] = {{key.commitments[0], Fr::one()},
+                                        {sent[kC1], c1},
+                                        {sent[kC2], c2},
+                                        {sent[kW1], f},
+                                        {curve::g1_generator(), -(r0 + c1 * r1 + c2 * r2)},
+                                        {sent[kW2], challenges.y}};
+  return plonkish::is_tau_times(sent[kW2], sum_of(product), key.tau);
+}
+
+}  // namespace zkp::prover::fflonk

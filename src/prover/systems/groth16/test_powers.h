@@ -1,0 +1,86 @@
+#pragma once
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+#include "prover/curve/msm.h"
+#include "prover/formats/container_stream.h"
+#include "prover/formats/points.h"
+#include "prover/formats/prime.h"
+#include "prover/poly/domain.h"
+#include "prover/systems/groth16/trapdoor.h"
+
+// For tests and benchmarks: a prepared .ptau of known secrets, much faster than by a ceremony. It
+// lists no contribution, so setups accept it, and `powersoftau verify` does not.
+namespace zkp::prover::groth16 {
+
+class KnownPowers {
+ public:
+  // REQUIRES: the arguments outlive this object.
+  KnownPowers(const Trapdoor& trapdoor, const backend::Kernels& kernels, const base::Append& out)
+      : trapdoor_(trapdoor), kernels_(kernels), file_(out) {}
+
+  // REQUIRES: power < 28.
+  base::Status write(std::uint32_t power) {
+    const curve::G1Affine& g1 = curve::g1_generator();
+    const curve::G2Affine& g2 = curve::g2_generator();
+    const std::size_t n = std::size_t{1} << power;
+    std::vector<field::Fr> powers(2 * n - 1, field::Fr::one());
+    for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = powers[i - 1] * trapdoor_.tau;
+    ZKP_CHECK(write_header(power));
+    ZKP_CHECK(write_multiples(2, g1, powers));
+    ZKP_CHECK(write_multiples(3, g2, std::span(powers).first(n)));
+    ZKP_CHECK(write_multiples(4, times(trapdoor_.alpha), std::span(powers).first(n)));
+    ZKP_CHECK(write_multiples(5, times(trapdoor_.beta), std::span(powers).first(n)));
+    ZKP_CHECK(write_multiples(6, g2, std::span(&trapdoor_.beta, 1)));
+    ZKP_CHECK(file_.write_section(7, base::Bytes(4)));
+
+    // The largest basis lacks tau^(2n - 1), as in every ceremony.
+    std::vector<field::Fr> bases(4 * n - 1);
+    for (std::uint32_t log = 0; log <= power + 1; ++log) {
+      const std::size_t size = std::size_t{1} << log;
+      std::copy_n(powers.begin(), std::min(size, powers.size()), &bases[size - 1]);
+      ZKP_CHECK(poly::Domain(log, kernels_).inverse(std::span(bases).subspan(size - 1, size)));
+    }
+    ZKP_CHECK(write_multiples(12, g1, bases));
+    bases.resize(2 * n - 1);
+    ZKP_CHECK(write_multiples(13, g2, bases));
+    ZKP_CHECK(write_multiples(14, times(trapdoor_.alpha), bases));
+    return write_multiples(15, times(trapdoor_.beta), bases);
+  }
+
+ private:
+  static curve::G1Affine times(const field::Fr& factor) {
+    return (curve::G1::from_affine(curve::g1_generator()) * factor).to_affine();
+  }
+
+  base::Status write_header(std::uint32_t power) {
+    base::Bytes header(formats::kPrimeBytes + 8);
+    base::store_le<std::uint32_t>(header.data(), field::Fq::kBytes);
+    std::ranges::copy(formats::bytes_of(field::Fq::kModulus), &header[4]);
+    base::store_le(&header[formats::kPrimeBytes], power);
+    base::store_le(&header[formats::kPrimeBytes + 4], power);
+    ZKP_CHECK(file_.begin(formats::kPtauFile, 11));
+    return file_.write_section(1, header);
+  }
+
+  template <class Point>
+  base::Status write_multiples(std::uint32_t id, const Point& base,
+                               std::span<const field::Fr> factors) {
+    constexpr std::size_t kAtOnce = std::size_t{1} << 19;
+    ZKP_CHECK(file_.begin_section(id, factors.size() * sizeof(Point)));
+    for (std::size_t first = 0; first < factors.size(); first += kAtOnce) {
+      const auto some = factors.subspan(first, std::min(kAtOnce, factors.size() - first));
+      ZKP_TRY(const auto points, curve::multiply_fixed_base(base, some, kernels_));
+      ZKP_CHECK(file_.write(formats::bytes_of(std::span(points))));
+    }
+    return {};
+  }
+
+  const Trapdoor& trapdoor_;
+  const backend::Kernels& kernels_;
+  formats::ContainerStream file_;
+};
+
+}  // namespace zkp::prover::groth16

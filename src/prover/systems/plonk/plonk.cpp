@@ -1,0 +1,82 @@
+#include "prover/systems/plonk/plonk.h"
+
+#include "prover/formats/zkey_protocol.h"
+#include "prover/systems/plonk/protocol.h"
+
+namespace zkp::prover::plonk {
+namespace {
+
+using plonkish::KeyMember;
+
+constexpr KeyMember kKeyMembers[] = {
+    {"Qm"},
+    {"Ql"},
+    {"Qr"},
+    {"Qo"},
+    {"Qc"},
+    {"S1"},
+    {"S2"},
+    {"S3"},
+    {"X_2", KeyMember::Kind::tau},
+    {"w", KeyMember::Kind::root_in_json_only, [](const Table& table) { return table.root(); }}};
+constexpr const char* kCommitments[] = {"/A",  "/B",  "/C",   "/Z",   "/T1",
+                                        "/T2", "/T3", "/Wxi", "/Wxiw"};
+constexpr const char* kValues[] = {"/eval_a",  "/eval_b",  "/eval_c",
+                                   "/eval_s1", "/eval_s2", "/eval_zw"};
+
+constexpr plonkish::Dialect kDialect = {
+    .name = "plonk",
+    .title = "PLONK",
+    .zkey_protocol = formats::kPlonkKey,
+    .section_count = 14,
+    .begins_with_protocol = false,
+    .zero_terms = plonkish::ZeroTerms::keep,
+    .blinding_rows = 0,
+    .places =
+        {{{kQm, 7}, {kQl, 8}, {kQr, 9}, {kQo, 10}, {kQc, 11}, {kS1, 12}, {kS2, 12}, {kS3, 12}}},
+    .lagrange_section = 13,
+    .powers_section = 14,
+    .powers_per_row = 1,
+    .more_powers = 6,
+    .key_members = kKeyMembers,
+    .commitment_pointers = kCommitments,
+    .value_pointers = kValues,
+    .proof_member = "Wxi",
+    .calldata_quote = "\"",
+    .calldata_separator = "",
+    .peak_elements = 22};
+
+class Plonk final : public plonkish::System {
+ public:
+  Plonk() : System(kDialect) {}
+
+  base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
+                            const Job& job) const override {
+    return plonk::prove(key, std::move(assignment), job);
+  }
+
+ private:
+  [[nodiscard]] bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+                              const Proof& proof) const override {
+    return plonk::is_valid(key, public_signals, proof);
+  }
+
+  base::Result<std::vector<G1Affine>> commit_to_circuit(
+      const plonkish::FixedCoefficients& fixed, plonkish::Committer& committer) const override {
+    std::vector<G1Affine> commitments;
+    for (const Fixed polynomial : kKeyOrder) {
+      ZKP_TRY(const G1Affine commitment, committer.commit(fixed[polynomial]));
+      commitments.push_back(commitment);
+    }
+    return commitments;
+  }
+};
+
+}  // namespace
+
+const plonkish::System& proof_system() {
+  static const plonkish::System& only = *new Plonk;  // other threads may outlive main()
+  return only;
+}
+
+}  // namespace zkp::prover::plonk

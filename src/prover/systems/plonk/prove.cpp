@@ -1,0 +1,156 @@
+#include <algorithm>
+#include <optional>
+
+#include "prover/systems/plonk/protocol.h"
+#include "prover/systems/plonkish/arguments.h"
+
+namespace zkp::prover::plonk {
+namespace {
+
+using plonkish::Elements;
+using plonkish::Polynomial;
+
+// Each wire is opened once, and z twice. The commitment takes one more random coefficient.
+constexpr std::size_t kWireBlinding = 2;
+// Blinding gives the quotient this many coefficients more than 3n.
+constexpr std::size_t kBeyond = 6;
+
+// The last kBeyond coefficients of p * q, from those of p and q.
+Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
+  Polynomial product(kBeyond);
+  for (std::size_t i = 0; i < kBeyond; ++i) {
+    for (std::size_t j = 0; i + j < kBeyond; ++j) {
+      product[kBeyond - 1 - i - j] += p[p.size() - 1 - i] * q[q.size() - 1 - j];
+    }
+  }
+  return product;
+}
+
+class Rounds {
+ public:
+  Rounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
+      : key_(key),
+        job_(job),
+        n_(key.table().size()),
+        public_signals_(assignment.public_signals),
+        arguments_(std::in_place, key, std::move(assignment), job),
+        committer_(key.srs(), job, kCommitmentCount * n_) {}
+
+  base::Result<Proof> run() {
+    ZKP_TRY(auto wires, arguments_->wire_polynomials(kWireBlinding));
+    std::ranges::move(wires, &polynomials_[kA]);
+    ZKP_CHECK(commit({kA, kB, kC}));
+    challenges_.after_wires(key_.verifying, public_signals_, proof_);
+
+    ZKP_TRY(polynomials_[kZ], arguments_->grand_product(challenges_.copies));
+    ZKP_CHECK(commit({kZ}));
+    challenges_.after_grand_product(proof_);
+
+    ZKP_CHECK(make_quotient());
+    ZKP_CHECK(commit({kT1, kT2, kT3}));
+    challenges_.after_quotient(proof_);
+
+    evaluate();
+    challenges_.after_values(proof_);
+
+    make_openings();
+    ZKP_CHECK(commit({kWxi, kWxiw}));
+    return std::move(proof_);
+  }
+
+ private:
+  base::Status commit(std::initializer_list<Commitment> parts) {
+    for (const Commitment part : parts) {
+      ZKP_TRY(proof_.commitments[part], committer_.commit(polynomials_[part]));
+    }
+    return {};
+  }
+
+  // Only alpha (z own - z(w X) permuted) reaches X^4n. With n >= 8, neither gamma nor beta X is among
+  // the last coefficients of its factors.
+  [[nodiscard]] Polynomial top_of_quotient() const {
+    const Polynomial& z = polynomials_[kZ];
+    Polynomial own(kBeyond), permuted(kBeyond);
+    for (std::size_t i = 0, degree = z.size() - kBeyond; i < kBeyond; ++i, ++degree) {
+      own[i] = z[degree] * challenges_.alpha;
+      permuted[i] = own[i] * key_.table().root().power(degree);
+    }
+    for (std::size_t column = 0; column < plonkish::kColumns; ++column) {
+      const Polynomial& wire = polynomials_[kA + column];
+      const Elements s = key_.fixed[kS1 + column].coefficients;
+      Polynomial factor(kBeyond);
+      for (std::size_t i = 0, degree = wire.size() - kBeyond; i < kBeyond; ++i, ++degree) {
+        factor[i] = degree < n_ ? wire[degree] + s[degree] * challenges_.copies.beta : wire[degree];
+      }
+      own = top_of_product(own, wire);
+      permuted = top_of_product(permuted, factor);
+    }
+    for (std::size_t i = 0; i < kBeyond; ++i) own[i] -= permuted[i];
+    return own;
+  }
+
+  // t = T1 + X^n T2 + X^2n T3. A random number moves from each piece to the one before.
+  base::Status make_quotient() {
+    ZKP_TRY(Polynomial t, arguments_->joint_quotient(challenges_.alpha, top_of_quotient()));
+    add_multiple(t, arguments_->start_quotient(polynomials_[kZ]), challenges_.alpha.squared(),
+                 job_.kernels);
+    arguments_.reset();
+    for (std::size_t i = 0; i < 3; ++i) {
+      const bool is_last = kT1 + i == kT3;
+      Polynomial& piece = polynomials_[kT1 + i] = Polynomial(n_ + (is_last ? kBeyond : 1));
+      std::copy_n(&t[i * n_], piece.size(), &piece[0]);
+      if (is_last) break;
+      piece[n_] = Fr::random(job_.random);
+      t[(i + 1) * n_] -= piece[n_];
+    }
+    return {};
+  }
+
+  void evaluate() {
+    const auto at_xi = [&](Elements p) {
+      return plonkish::evaluate(p, challenges_.xi, job_.kernels);
+    };
+    proof_.values = {at_xi(polynomials_[kA]),
+                     at_xi(polynomials_[kB]),
+                     at_xi(polynomials_[kC]),
+                     at_xi(key_.fixed[kS1].coefficients),
+                     at_xi(key_.fixed[kS2].coefficients),
+                     plonkish::evaluate(polynomials_[kZ], next_xi(), job_.kernels)};
+  }
+
+  // The value at the point is the remainder, so it need not be subtracted.
+  void make_openings() {
+    const Opening opening = opening_at_xi(key_.table(), public_signals_, proof_, challenges_);
+    Polynomial sum(n_ + kBeyond);
+    for (const Fixed polynomial : kKeyOrder) {
+      add_multiple(sum, key_.fixed[polynomial].coefficients, opening.fixed[polynomial],
+                   job_.kernels);
+    }
+    for (std::size_t i = 0; i < opening.committed.size(); ++i) {
+      add_multiple(sum, polynomials_[i], opening.committed[i], job_.kernels);
+    }
+    polynomials_[kWxi] = plonkish::quotient(sum, {1, challenges_.xi}, job_.kernels);
+    polynomials_[kWxiw] = plonkish::quotient(polynomials_[kZ], {1, next_xi()}, job_.kernels);
+  }
+
+  [[nodiscard]] Fr next_xi() const { return challenges_.xi * key_.table().root(); }
+
+  const plonkish::Key& key_;
+  const Job& job_;
+  const std::size_t n_;
+  const std::vector<Fr> public_signals_;
+  std::optional<plonkish::Arguments> arguments_;  // until the quotient is made
+  plonkish::Committer committer_;
+  std::array<Polynomial, kCommitmentCount> polynomials_;
+  Challenges challenges_;
+  Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};
+};
+
+}  // namespace
+
+base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
+                          const Job& job) {
+  return Rounds(key, std::move(assignment), job).run();
+}
+
+}  // namespace zkp::prover::plonk

@@ -1,0 +1,119 @@
+#pragma once
+
+#include <algorithm>
+#include <cstring>
+#include <span>
+#include <vector>
+
+#include "base/secret.h"
+#include "base/unaligned_span.h"
+#include "prover/backend/kernels.h"
+#include "prover/parallel/loops.h"
+
+// Formulas on long arrays of field elements. They are written as for single elements, and computed
+// by the backend's kernels, on pieces that stay in the L1 cache.
+namespace zkp::prover::plonkish {
+
+using field::Fr;
+using Elements = base::UnalignedSpan<Fr>;
+
+// Consecutive indices of arrays.
+struct Rows {
+  static constexpr std::size_t kMost = 64;
+
+  const backend::FieldKernels<Fr>& kernels;
+  std::size_t first, count;
+};
+
+// Calls use(rows) for all of [0, count), on the threads of the calling tbb arena.
+template <class Use>
+void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use) {
+  parallel::for_chunks(count, Rows::kMost, [&](std::size_t begin, std::size_t end) {
+    use(Rows{kernels.fr, begin, end - begin});
+  });
+}
+
+// One element for each of some rows. Wipes them in the end. REQUIRES: the operands of an operator
+// have the same rows, which outlive them.
+class Block {
+ public:
+  // Row i gets array[stride * i + offset].
+  Block(const Rows& rows, Elements array, std::size_t stride = 1, std::size_t offset = 0)
+      : rows_(rows) {
+    for (std::size_t i = 0; i < rows.count; ++i) {
+      values_[i] = array[stride * (rows.first + i) + offset];
+    }
+  }
+  Block(const Block& other) : rows_(other.rows_) {
+    std::copy_n(other.values_, rows_.count, values_);
+  }
+  Block& operator=(const Block&) = delete;
+  ~Block() { base::wipe(values_, sizeof values_); }
+
+  [[nodiscard]] std::span<const Fr> values() const { return {values_, rows_.count}; }
+  void store(std::span<Fr> array) const { std::copy_n(values_, rows_.count, &array[rows_.first]); }
+
+  friend Block operator+(const Block& a, const Block& b) {
+    return a.each([&](std::size_t i) { return a.values_[i] + b.values_[i]; });
+  }
+  friend Block operator+(const Block& a, const Fr& b) {
+    return a.each([&](std::size_t i) { return a.values_[i] + b; });
+  }
+  friend Block operator-(const Block& a, const Block& b) {
+    return a.each([&](std::size_t i) { return a.values_[i] - b.values_[i]; });
+  }
+  friend Block operator*(const Block& a, const Block& b) {
+    Block product(a.rows_);
+    a.rows_.kernels.multiply(product.values_, a.values_, b.values_, a.rows_.count);
+    return product;
+  }
+  friend Block operator*(const Block& a, const Fr& b) { return scaled(a.rows_, a.values_, b); }
+
+ private:
+  friend class Powers;
+  explicit Block(const Rows& rows) : rows_(rows) {}
+
+  static Block scaled(const Rows& rows, const Fr* values, const Fr& factor) {
+    Block product(rows);
+    rows.kernels.scale(product.values_, values, &factor, rows.count);
+    return product;
+  }
+  template <class Value>
+  [[nodiscard]] Block each(const Value& value) const {
+    Block result(rows_);
+    for (std::size_t i = 0; i < rows_.count; ++i) result.values_[i] = value(i);
+    return result;
+  }
+
+  const Rows& rows_;
+  union {  // so that constructors do not clear it
+    Fr values_[Rows::kMost];
+  };
+};
+
+// The array first * ratio^i for i < count, in a fraction of its memory.
+class Powers {
+ public:
+  Powers(const Fr& ratio, std::size_t count, const Fr& first = Fr::one())
+      : fine_(sequence(first, ratio, Rows::kMost)),
+        coarse_(sequence(Fr::one(), ratio.power(Rows::kMost), count / Rows::kMost + 1)) {}
+
+  [[nodiscard]] Fr operator[](std::size_t i) const {
+    return fine_[i % Rows::kMost] * coarse_[i / Rows::kMost];
+  }
+  // REQUIRES: for_rows() has made the rows.
+  [[nodiscard]] Block operator[](const Rows& rows) const {
+    return Block::scaled(rows, fine_.data(), coarse_[rows.first / Rows::kMost]);
+  }
+
+ private:
+  static std::vector<Fr> sequence(const Fr& first, const Fr& ratio, std::size_t count) {
+    std::vector<Fr> values(count, first);
+    for (std::size_t i = 1; i < count; ++i) values[i] = values[i - 1] * ratio;
+    return values;
+  }
+
+  std::vector<Fr> fine_, coarse_;
+};
+
+}  // namespace zkp::prover::plonkish

@@ -1,0 +1,100 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "prover/formats/r1cs.h"
+#include "prover/poly/domain.h"
+#include "prover/systems/plonkish/fixed_values.h"
+#include "prover/systems/plonkish/json.h"
+#include "prover/systems/plonkish/system.h"
+
+namespace zkp::prover::plonkish {
+namespace {
+
+using Forget = std::function<void(base::ByteView)>;
+
+// Each polynomial's values must be those of its coefficients. One random combination checks all.
+base::Status check_extensions(const Key& key, const Forget& forget, const Job& job) {
+  const poly::Domain extended(key.table().domain_log + 2, job.kernels);
+  Polynomial coefficients(extended.size()), values(extended.size());
+  for (const FixedPolynomial& polynomial : key.fixed) {
+    const Fr factor = Fr::random(job.random);
+    add_multiple(coefficients, polynomial.coefficients, factor, job.kernels);
+    add_multiple(values, polynomial.values, factor, job.kernels);
+    forget(polynomial.values.bytes());
+  }
+  ZKP_CHECK(extended.forward(coefficients.span(), job.stop));
+  if (std::ranges::equal(coefficients.span(), values.span())) return {};
+  return key.file.error("the values of a polynomial do not fit its coefficients");
+}
+
+// What differs between a key and a circuit, or nothing.
+std::string find_difference(const Key& key, FixedValues circuit, const Forget& forget) {
+  const Gates& gates = circuit.gates;
+  if (key.wire_count != gates.wire_count || key.table().public_count != gates.public_count ||
+      key.gate_count() != gates.rows.size() || key.table().size() != circuit.table.size()) {
+    return fmt::format("it has {} wires, {} public signals and {} gates, the r1cs {}, {} and {}",
+                       key.wire_count, key.table().public_count, key.gate_count(), gates.wire_count,
+                       gates.public_count, gates.rows.size());
+  }
+  if (key.additions.copy() != gates.additions) return "its additions differ";
+  for (std::size_t row = 0; row < gates.rows.size(); ++row) {
+    const Columns<std::uint32_t> wires = {key.wires[0][row], key.wires[1][row], key.wires[2][row]};
+    if (wires != gates.rows[row].wires) return fmt::format("gate {} has other wires", row);
+  }
+  circuit.table = key.table();  // which may have its own k1 and k2
+  for (std::uint8_t polynomial = 0; polynomial < kFixedCount; ++polynomial) {
+    const Polynomial wanted = circuit.column(Fixed{polynomial});
+    const Elements values = key.fixed[polynomial].values;
+    for (std::size_t row = 0; row < wanted.size(); ++row) {
+      if (values[kExtension * row] != wanted[row]) return fmt::format("gate {} differs", row);
+    }
+    forget(values.bytes());
+  }
+  return {};
+}
+
+// The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again.
+std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
+  constexpr std::uint64_t kProgramAndThreads = 16 << 20;
+  const std::uint64_t elements = key.wire_count + dialect.peak_elements * key.table().size();
+  return kProgramAndThreads + key.used_bytes() + elements * sizeof(Fr) +
+         curve::msm_memory_bytes<curve::G1Params>(key.powers.size()) +
+         curve::msm_buffer_bytes(key.powers.size());
+}
+
+}  // namespace
+
+base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) const {
+  const Forget forget = files.forget ? files.forget : [](base::ByteView) {};
+  ZKP_TRY(const Key key, Key::parse(files.key, dialect_));
+  ZKP_CHECK(key.check_elements(forget));
+  const std::uint64_t constraint_count =
+      key.gate_count() - key.additions.size() - key.table().public_count;
+  if (files.constraints) {
+    ZKP_TRY(const auto constraints, formats::read_r1cs(*files.constraints));
+    forget(*files.constraints);
+    ZKP_TRY(FixedValues circuit, FixedValues::of(constraints, dialect_));
+    const std::string difference = find_difference(key, std::move(circuit), forget);
+    if (!difference.empty()) {
+      return key.file.error("the key was not made for this constraint system: " + difference);
+    }
+  }
+  ZKP_CHECK(check_extensions(key, forget, job));
+  ZKP_TRY(const bool are_powers, are_powers_of_tau(key.srs(), job));
+  if (!are_powers) return key.file.error("its points are not the powers of the tau of X_2");
+  Committer committer(key.srs(), job, kFixedCount * key.table().size());
+  ZKP_TRY(const auto commitments, commit_to_circuit(key.coefficients(), committer));
+  forget(files.key);
+  if (commitments != key.verifying.commitments) {
+    return key.file.error("the commitments in its header do not fit its polynomials");
+  }
+  return KeyFacts{.verification_key_json = write_verification_key_json(key.verifying, dialect_),
+                  .wire_count = key.wire_count,
+                  .public_count = key.table().public_count,
+                  .constraint_count = constraint_count,
+                  .proof_memory_bytes = predicted_proof_bytes(key, dialect_),
+                  .forgeable = why_forgeable(key.verifying.tau)};
+}
+
+}  // namespace zkp::prover::plonkish

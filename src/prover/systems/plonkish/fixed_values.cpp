@@ -1,0 +1,39 @@
+#include "prover/systems/plonkish/fixed_values.h"
+
+#include <fmt/format.h>
+
+namespace zkp::prover::plonkish {
+
+base::Result<FixedValues> FixedValues::of(const circuit::ConstraintSystem& constraints,
+                                          const Dialect& dialect) {
+  Gates gates = gates_of(constraints, dialect.zero_terms);
+  Table table{.public_count = gates.public_count};
+  while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log;
+  if (table.domain_log > kMostDomainLog) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("r1cs: the circuit has {} gates, {} can have 2^{}",
+                                   gates.rows.size(), dialect.title, kMostDomainLog)};
+  }
+  auto permutation = copy_permutation(gates, table.size() - dialect.blinding_rows, table.size());
+  return FixedValues{std::move(gates), table, std::move(permutation)};
+}
+
+Polynomial FixedValues::column(Fixed polynomial) const {
+  constexpr std::size_t kChunk = 4096;
+  const std::size_t n = table.size();
+  Polynomial values(n);
+  if (polynomial < kSelectorCount) {
+    for (std::size_t i = 0; i < gates.rows.size(); ++i)
+      values[i] = gates.rows[i].selectors[polynomial];
+    return values;
+  }
+  const Fr w = table.root();
+  const Columns<Powers> names = {{{w, n}, {w, n, table.k1}, {w, n, table.k2}}};
+  const auto places = std::span(permutation).subspan((polynomial - kSelectorCount) * n, n);
+  parallel::for_chunks(n, kChunk, [&](std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i < end; ++i) values[i] = names[places[i] / n][places[i] % n];
+  });
+  return values;
+}
+
+}  // namespace zkp::prover::plonkish

@@ -1,0 +1,124 @@
+#include "prover/systems/plonkish/json.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "prover/formats/json_values.h"
+
+namespace zkp::prover::plonkish {
+namespace {
+
+using formats::json_of;
+using formats::JsonReader;
+using nlohmann::json;
+using nlohmann::ordered_json;
+
+std::uint32_t read_count(const json& document, const std::string& pointer, JsonReader& reader) {
+  const field::Limbs number = reader.at<Fr>(document, pointer).to_standard();
+  const auto count = static_cast<std::uint32_t>(number[0]);
+  if (number != field::Limbs{count, 0, 0, 0}) reader.wrong(pointer, "want a number below 2^32");
+  return count;
+}
+
+}  // namespace
+
+base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect) {
+  constexpr const char* kName = "proof";
+  ZKP_TRY(const json document,
+          formats::parse_document(text, {kName, dialect.proof_member, dialect.name}));
+  JsonReader reader;
+  Proof proof;
+  for (const char* pointer : dialect.commitment_pointers) {
+    proof.commitments.push_back(reader.at<curve::G1Affine>(document, pointer));
+  }
+  for (const char* pointer : dialect.value_pointers) {
+    proof.values.push_back(reader.at<Fr>(document, pointer));
+  }
+  const base::Status status = reader.status(kName);
+  if (status.ok()) return proof;
+  ZKP_CHECK(formats::check_curve(document, kName));
+  return status.error();
+}
+
+std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
+  using Pointer = ordered_json::json_pointer;
+  ordered_json document;
+  for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
+    document[Pointer(dialect.commitment_pointers[i])] = json_of(proof.commitments[i]);
+  }
+  for (std::size_t i = 0; i < proof.values.size(); ++i) {
+    document[Pointer(dialect.value_pointers[i])] = json_of(proof.values[i]);
+  }
+  document["protocol"] = dialect.name;
+  document["curve"] = formats::kCurveName;
+  return formats::text_of(document);
+}
+
+base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
+                                                      const Dialect& dialect) {
+  constexpr const char* kName = "verification key";
+  constexpr auto kCheck = JsonReader::Check::group;
+  const KeyMember& telling =
+      *std::ranges::find(dialect.key_members, KeyMember::Kind::commitment, &KeyMember::kind);
+  ZKP_TRY(const json document, formats::parse_document(text, {kName, telling.name, dialect.name}));
+  ZKP_CHECK(formats::check_curve(document, kName));
+  JsonReader reader;
+  VerifyingKey key{.table = {.domain_log = read_count(document, "/power", reader),
+                             .public_count = read_count(document, "/nPublic", reader),
+                             .k1 = reader.at<Fr>(document, "/k1"),
+                             .k2 = reader.at<Fr>(document, "/k2")}};
+  ZKP_CHECK(reader.status(kName));
+  if (const std::string fault = key.table.find_fault(); !fault.empty()) {
+    return base::Error{base::ErrorCode::invalid_argument, fmt::format("{}: {}", kName, fault)};
+  }
+  for (const auto& [name, kind, root] : dialect.key_members) {
+    const std::string pointer = base::pointer_to("", name);
+    if (kind == KeyMember::Kind::commitment) {
+      key.commitments.push_back(reader.at<curve::G1Affine>(document, pointer, kCheck));
+    } else if (kind == KeyMember::Kind::tau) {
+      key.tau = reader.at<curve::G2Affine>(document, pointer, kCheck);
+    } else if (document.contains(name) && reader.at<Fr>(document, pointer) != root(key.table)) {
+      reader.wrong(pointer, "is not the usual root of unity");
+    }
+  }
+  ZKP_CHECK(reader.status(kName));
+  if (key.tau.is_infinity()) reader.wrong("/X_2", "is the point at infinity");
+  ZKP_CHECK(reader.status(kName));
+  return key;
+}
+
+std::string write_verification_key_json(const VerifyingKey& key, const Dialect& dialect) {
+  ordered_json document;
+  document["protocol"] = dialect.name;
+  document["curve"] = formats::kCurveName;
+  document["nPublic"] = key.table.public_count;
+  document["power"] = key.table.domain_log;
+  document["k1"] = json_of(key.table.k1);
+  document["k2"] = json_of(key.table.k2);
+  auto commitment = key.commitments.begin();
+  for (const auto& [name, kind, root] : dialect.key_members) {
+    if (kind == KeyMember::Kind::commitment) {
+      document[name] = json_of(*commitment++);
+    } else {
+      document[name] = kind == KeyMember::Kind::tau ? json_of(key.tau) : json_of(root(key.table));
+    }
+  }
+  return formats::text_of(document);
+}
+
+// snarkjs has one space, after the first word.
+std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
+                           const Dialect& dialect) {
+  const auto word = [&](const auto& value) {
+    return fmt::format("{0}{1}{0}", dialect.calldata_quote, formats::hex_word(value.to_standard()));
+  };
+  std::vector<std::string> words, signals;
+  for (const auto& [x, y] : proof.commitments) words.insert(words.end(), {word(x), word(y)});
+  for (const Fr& value : proof.values) words.push_back(word(value));
+  for (const Fr& signal : public_signals) signals.push_back(word(signal));
+  return fmt::format("[{}, {}]{}[{}]", words[0], fmt::join(words.begin() + 1, words.end(), ","),
+                     dialect.calldata_separator, fmt::join(signals, ","));
+}
+
+}  // namespace zkp::prover::plonkish

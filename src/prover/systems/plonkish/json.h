@@ -1,0 +1,25 @@
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "prover/systems/plonkish/dialect.h"
+
+// Proofs and verification keys as text: the same bytes that snarkjs writes. Errors: invalid_argument
+// with JSON pointers.
+namespace zkp::prover::plonkish {
+
+// Leaves the check of the points to the verifier.
+base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect);
+std::string write_proof_json(const Proof& proof, const Dialect& dialect);
+
+base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
+                                                      const Dialect& dialect);
+std::string write_verification_key_json(const VerifyingKey& key, const Dialect& dialect);
+
+std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
+                           const Dialect& dialect);
+
+}  // namespace zkp::prover::plonkish

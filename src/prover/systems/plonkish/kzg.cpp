@@ -1,0 +1,62 @@
+#include "prover/systems/plonkish/kzg.h"
+
+#include <vector>
+
+#include "prover/curve/pairing.h"
+
+namespace zkp::prover::plonkish {
+
+// With a random x and s = the sum of x^i powers[i]: s without its first term is tau x times s
+// without its last one.
+base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job) {
+  const std::size_t last = srs.powers.size() - 1;
+  if (srs.powers[0] != curve::g1_generator()) return false;
+  const Fr x = Fr::random(job.random);
+  const Powers powers_of_x(x, last + 1);
+  Polynomial series(last + 1);
+  for_rows(series.size(), job.kernels,
+           [&](const Rows& rows) { powers_of_x[rows].store(series.span()); });
+  const Job quiet{.kernels = job.kernels, .random = job.random, .stop = job.stop};
+  ZKP_TRY(const G1Affine sum, Committer(srs, quiet, series.size()).commit(series));
+  const Multiple without_last[] = {{sum, x}, {srs.powers[last], -(series[last] * x)}};
+  const Multiple without_first[] = {{sum, Fr::one()}, {srs.powers[0], -Fr::one()}};
+  return is_tau_times(sum_of(without_last), sum_of(without_first), srs.tau);
+}
+
+base::Result<G1Affine> Committer::commit(Elements polynomial) {
+  constexpr std::size_t kChunk = 4096;
+  ZKP_ASSERT(polynomial.size() <= srs_.powers.size());
+  base::SecretVector<field::Limbs> scalars(base::large_vector<field::Limbs>(polynomial.size()));
+  parallel::for_chunks(polynomial.size(), kChunk, [&](std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i < end; ++i) {
+      scalars.reveal_mutable()[i] = polynomial[i].to_standard();
+    }
+  });
+  std::size_t left = polynomial.size();
+  const auto report = [&](std::size_t count) {
+    left -= count;
+    meter_.add(static_cast<double>(count), "commitments");
+  };
+  ZKP_TRY(const curve::G1 sum,
+          curve::msm(srs_.powers.subspan(0, scalars.size()), scalars.reveal(), job_.kernels,
+                     {.stop = job_.stop, .buffers = &buffers_, .progress = report}));
+  report(left);
+  return sum.to_affine();
+}
+
+G1Affine sum_of(std::span<const Multiple> multiples) {
+  std::vector<G1Affine> points;
+  std::vector<field::Limbs> scalars;
+  for (const auto& [point, factor] : multiples) {
+    points.push_back(point);
+    scalars.push_back(factor.to_standard());
+  }
+  return curve::msm(points, scalars, backend::portable_kernels()).value().to_affine();
+}
+
+bool is_tau_times(const G1Affine& point, const G1Affine& product, const G2Affine& tau) {
+  const curve::PointPair pairs[] = {{point, tau}, {-product, curve::g2_generator()}};
+  return curve::pairing_product(pairs) == curve::Fq12::one();
+}
+
+}  // namespace zkp::prover::plonkish

@@ -1,0 +1,71 @@
+#include "prover/systems/plonkish/polynomial.h"
+
+#include <gtest/gtest.h>
+
+#include "prover/systems/plonkish/cosets.h"
+
+namespace zkp::prover::plonkish {
+namespace {
+
+std::vector<Fr> random_elements(std::size_t count, base::Random& random) {
+  std::vector<Fr> elements(count);
+  for (Fr& element : elements) element = Fr::random(random);
+  return elements;
+}
+
+TEST(Polynomial, DivisionIsUndoneByMultiplication) {
+  base::SeededRandom random(1);
+  const backend::Kernels& kernels = **backend::choose_kernels();
+  for (const std::size_t k : {1U, 3U, 4U, 8U}) {
+    const std::size_t chunk = 512 * k;
+    for (const std::size_t size :
+         {k, k + 1, 5 * k - 1, chunk, chunk + 1, chunk + k + 1, 3 * chunk - 1}) {
+      const std::vector<Fr> p = random_elements(size, random);
+      const Binomial divisor{k, Fr::random(random)};
+      const Polynomial q = quotient(p, divisor, kernels);
+      std::vector<Fr> again = Elements(remainder(p, divisor, kernels)).copy();
+      again.resize(size);
+      for (std::size_t i = 0; i < q.size(); ++i) {
+        again[i + k] += q[i];
+        again[i] -= q[i] * divisor.constant;
+      }
+      EXPECT_TRUE(again == p) << "degree " << k << ", size " << size;
+    }
+  }
+}
+
+TEST(Polynomial, TheRemainderOfInterleavedOnesHasTheirValues) {
+  base::SeededRandom random(2);
+  const backend::Kernels& kernels = backend::portable_kernels();
+  const auto a = random_elements(7, random), b = random_elements(1500, random);
+  const Elements parts[] = {a, b, {}};
+  const Fr x = Fr::random(random);
+  EXPECT_TRUE(Elements(remainder(interleave(parts), {3, x}, kernels)).copy() ==
+              (std::vector{evaluate(a, x, kernels), evaluate(b, x, kernels), Fr::zero()}));
+}
+
+// The dividend t (X^n - 1) is given as its values without an addend, and that as coefficients.
+TEST(Cosets, FindTheQuotient) {
+  base::SeededRandom random(3);
+  const Job job{**backend::choose_kernels(), random};
+  for (const std::uint32_t log : {3U, 7U}) {
+    const Table table{.domain_log = log};
+    const std::size_t n = table.size();
+    const Cosets cosets(table, job);
+    const auto t = random_elements(3 * n + 6, random), addend = random_elements(n, random);
+    const auto dividend = [&](const Rows& rows, std::size_t coset) {
+      std::vector<Fr> values(n);
+      for (std::size_t i = rows.first; i < rows.first + rows.count; ++i) {
+        const Fr x = cosets.points(coset)[i];
+        values[i] = evaluate(t, x, job.kernels) * (x.power(n) - Fr::one()) -
+                    evaluate(addend, x, job.kernels);
+      }
+      return Block(rows, values);
+    };
+    const auto found = cosets.divide(dividend, {addend, Elements(t).subspan(3 * n, 6)});
+    EXPECT_TRUE(Elements(*found).copy() == t) << log;
+  }
+}
+
+}  // namespace
+}  // namespace zkp::prover::plonkish

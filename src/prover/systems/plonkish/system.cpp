@@ -1,0 +1,134 @@
+#include "prover/systems/plonkish/system.h"
+
+#include <fmt/format.h>
+
+#include "prover/solidity/contract.h"
+#include "prover/systems/claim.h"
+#include "prover/systems/plonkish/json.h"
+
+namespace zkp::prover::plonkish {
+namespace {
+
+using base::Error;
+using base::ErrorCode;
+using base::Result;
+
+statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals,
+                          const Dialect& dialect) {
+  return {.proof_json = write_proof_json(proof, dialect),
+          .public_signals_json = formats::write_public_json(public_signals)};
+}
+
+class PlonkishKey final : public LoadedKey {
+ public:
+  PlonkishKey(const System& system, Key key, base::ByteView file)
+      : system_(system), key_(std::move(key)), file_(file) {}
+
+  [[nodiscard]] std::uint32_t wire_count() const override { return key_.wire_count; }
+  [[nodiscard]] std::uint32_t public_count() const override { return key_.table().public_count; }
+  [[nodiscard]] base::ByteView file() const override { return file_; }
+  [[nodiscard]] std::uint64_t memory_bytes() const override { return key_.used_bytes(); }
+  [[nodiscard]] std::string verification_key_json() const override {
+    return write_verification_key_json(key_.verifying, system_.dialect());
+  }
+
+  // The witness has passed all gates, so only the key can be at fault for an invalid proof.
+  Result<statement::Proof> prove(const circuit::Witness& witness, const Job& job) const override {
+    ZKP_TRY(Assignment assignment, assign(key_, witness, job));
+    const std::vector<Fr> signals = assignment.public_signals;
+    ZKP_TRY(const Proof proof, system_.prove(key_, std::move(assignment), job));
+    if (!system_.verify(key_.verifying, signals, proof).ok()) {
+      return Error{ErrorCode::data_loss, "zkey: the key is damaged: its parts do not fit together"};
+    }
+    return texts_of(proof, signals, system_.dialect());
+  }
+
+  base::Status prepare(std::optional<base::ByteView> /*constraints*/,
+                       std::uint64_t /*memory_bytes*/, const Job& /*job*/,
+                       base::ArrayWriter& /*out*/) const override {
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("only Groth16 keys can be prepared, and this one is for {}",
+                             system_.dialect().title)};
+  }
+  base::Status use_cache(base::ArrayReader /*part*/, base::SharedBytes /*cache*/) const override {
+    return Error{ErrorCode::data_loss, "only Groth16 keys have caches"};
+  }
+  [[nodiscard]] CacheState cache_state() const override { return CacheState::none; }
+
+ private:
+  const System& system_;
+  Key key_;
+  base::ByteView file_;
+};
+
+class PlonkishVerifier final : public Verifier {
+ public:
+  PlonkishVerifier(const System& system, VerifyingKey key)
+      : system_(system), key_(std::move(key)) {}
+
+  Result<statement::Proof> verify(const statement::Proof& texts) const override {
+    const auto read = [&](std::string_view text) {
+      return read_proof_json(text, system_.dialect());
+    };
+    ZKP_TRY(const auto claim, read_claim<Proof>(texts, key_.table.public_count, read));
+    ZKP_CHECK(system_.verify(key_, claim.public_signals, claim.proof));
+    return texts_of(claim.proof, claim.public_signals, system_.dialect());
+  }
+
+  [[nodiscard]] std::string solidity_contract() const override {
+    return solidity::contract_for(write_verification_key_json(key_, system_.dialect()));
+  }
+
+ private:
+  const System& system_;
+  VerifyingKey key_;
+};
+
+}  // namespace
+
+base::Status System::verify(const VerifyingKey& key, std::span<const Fr> public_signals,
+                            const Proof& proof) const {
+  if (public_signals.size() != key.table.public_count) {
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("{} public signals, the key wants {}", public_signals.size(),
+                             key.table.public_count)};
+  }
+  for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
+    if (proof.commitments[i].is_on_curve()) continue;
+    return Error{ErrorCode::failed_precondition,
+                 fmt::format("{} is not on the curve", dialect_.commitment_pointers[i] + 1)};
+  }
+  if (is_valid(key, public_signals, proof)) return {};
+  return Error{ErrorCode::failed_precondition, "the verification equation does not hold"};
+}
+
+Result<std::unique_ptr<const LoadedKey>> System::load_key(base::ByteView zkey) const {
+  ZKP_TRY(Key key, Key::parse(zkey, dialect_));
+  ZKP_CHECK(key.check_elements());
+  return std::unique_ptr<const LoadedKey>(
+      std::make_unique<PlonkishKey>(*this, std::move(key), zkey));
+}
+
+Result<std::string> System::verification_key_json(base::ByteView zkey) const {
+  ZKP_TRY(const Key key, Key::parse(zkey, dialect_));
+  return write_verification_key_json(key.verifying, dialect_);
+}
+
+Result<std::shared_ptr<const Verifier>> System::verifier(std::string_view verification_key_json,
+                                                         const VerifierOptions& /*options*/) const {
+  ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json, dialect_));
+  return std::shared_ptr<const Verifier>(std::make_shared<PlonkishVerifier>(*this, std::move(key)));
+}
+
+Result<std::string> System::solidity_calldata(const statement::Proof& proof) const {
+  ZKP_TRY(const Proof read, read_proof_json(proof.proof_json, dialect_));
+  ZKP_TRY(const auto signals, formats::read_public_json(proof.public_signals_json));
+  return write_calldata(read, signals, dialect_);
+}
+
+std::string why_forgeable(const G2Affine& tau) {
+  if (tau != curve::g2_generator() && tau != -curve::g2_generator()) return {};
+  return "its powers of tau have no contribution, so anyone can forge proofs";
+}
+
+}  // namespace zkp::prover::plonkish

@@ -1,0 +1,67 @@
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "base/os/new_file.h"
+#include "prover/formats/container_stream.h"
+#include "prover/systems/plonkish/assignment.h"
+#include "prover/systems/proof_system.h"
+
+namespace zkp::prover::plonkish {
+
+// What a setup has made.
+struct NewKey {
+  std::size_t gate_count, row_count;
+  std::string forgeable;  // why anybody can forge proofs; empty if not
+};
+
+// A proof system for tables of gates, with one reference string for all circuits. PLONK and FFLONK
+// add their rounds. Long functions run on the threads of the calling tbb arena, and can be cancelled.
+class System : public ProofSystem {
+ public:
+  explicit System(const Dialect& dialect) : dialect_(dialect) {}
+  [[nodiscard]] const Dialect& dialect() const { return dialect_; }
+
+  // Writes the same .zkey as snarkjs. The .ptau need not be prepared for phase 2.
+  // invalid_argument, whose message begins with "r1cs" or "ptau"; errors of `out`.
+  base::Result<NewKey> setup(const circuit::ConstraintSystem& constraints, base::ByteView ptau,
+                             const Job& job, const base::Append& out) const;
+
+  // failed_precondition with the reason if the proof is invalid.
+  [[nodiscard]] base::Status verify(const VerifyingKey& key, std::span<const Fr> public_signals,
+                                    const Proof& proof) const;
+
+  [[nodiscard]] std::string_view name() const final { return dialect_.name; }
+  [[nodiscard]] std::uint32_t zkey_protocol() const final { return dialect_.zkey_protocol; }
+  base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const final;
+  base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;
+  base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
+  base::Result<std::shared_ptr<const Verifier>> verifier(
+      std::string_view verification_key_json, const VerifierOptions& options) const final;
+  base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;
+
+  // Does not verify the result.
+  virtual base::Result<Proof> prove(const Key& key, Assignment assignment,
+                                    const Job& job) const = 0;
+
+ private:
+  // REQUIRES: the number of signals is the key's, and the points are on the curve.
+  [[nodiscard]] virtual bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+                                      const Proof& proof) const = 0;
+  // Those of a verification key. They commit to each coefficient once.
+  virtual base::Result<std::vector<G1Affine>> commit_to_circuit(const FixedCoefficients& fixed,
+                                                                Committer& committer) const = 0;
+  // Sections of a .zkey after the powers of tau.
+  virtual base::Status write_own_sections(const FixedCoefficients& /*fixed*/,
+                                          formats::ContainerStream& /*file*/) const {
+    return {};
+  }
+
+  const Dialect& dialect_;
+};
+
+// For NewKey and KeyFacts.
+std::string why_forgeable(const G2Affine& tau);
+
+}  // namespace zkp::prover::plonkish

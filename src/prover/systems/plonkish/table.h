@@ -1,0 +1,67 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string>
+
+#include "prover/systems/plonkish/gates.h"
+
+// The table of gates as polynomials: row i is at w^i, where w is a root of unity of order n. The
+// identities are templates, because provers use them for blocks, and verifiers for one point.
+namespace zkp::prover::plonkish {
+
+inline constexpr std::uint32_t kLeastDomainLog = 3;
+inline constexpr std::uint32_t kMostDomainLog = 26;  // keys have values at the 4n-th roots of unity
+
+// What a verifier calculates itself for a point x.
+struct TableAt {
+  Fr vanishing;                 // x^n - 1
+  Fr first_lagrange = {};       // L_0(x), which is 1 in the first row and 0 in all others
+  Fr public_sum = {};           // of signal i times L_i(x)
+  Fr denominators = Fr::one();  // the product of those of these L_i
+};
+
+struct Table {
+  std::uint32_t domain_log = kLeastDomainLog;
+  std::uint32_t public_count = 0;
+  // The places of the three columns are named w^i, k1 w^i and k2 w^i.
+  Fr k1 = Fr::from_u64(2), k2 = Fr::from_u64(3);
+
+  // What is wrong with these numbers, or nothing. The other functions require nothing to be.
+  [[nodiscard]] std::string find_fault() const;
+  [[nodiscard]] std::size_t size() const { return std::size_t{1} << domain_log; }
+  [[nodiscard]] Fr root() const;
+  [[nodiscard]] TableAt at(const Fr& x, std::span<const Fr> public_signals) const;
+};
+
+template <class Value>
+using Columns = std::array<Value, kColumns>;
+
+// A gate without qc. fixed(kQl) is the value of that polynomial.
+template <class Value, class FixedValue>
+Value gate_terms(const Columns<Value>& wires, const FixedValue& fixed) {
+  const auto& [a, b, c] = wires;
+  return (fixed(kQm) * a + fixed(kQr)) * b + fixed(kQl) * a + fixed(kQo) * c;
+}
+
+// The challenges of the permutation argument. If each wire has one value in all its places, then
+// own() and permuted() have the same product over all rows.
+struct Copies {
+  Fr beta, gamma;
+
+  template <class Value>
+  [[nodiscard]] Value own(const Columns<Value>& wires, const Value& x, const Table& table) const {
+    const auto& [a, b, c] = wires;
+    return (a + x * beta + gamma) * (b + x * (beta * table.k1) + gamma) *
+           (c + x * (beta * table.k2) + gamma);
+  }
+  template <class Value, class FixedValue>
+  [[nodiscard]] Value permuted(const Columns<Value>& wires, const FixedValue& fixed) const {
+    const auto& [a, b, c] = wires;
+    return (a + fixed(kS1) * beta + gamma) * (b + fixed(kS2) * beta + gamma) *
+           (c + fixed(kS3) * beta + gamma);
+  }
+};
+
+}  // namespace zkp::prover::plonkish

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "prover/systems/plonkish/json.h"
+#include "prover/systems/plonkish/system.h"
+
+// The fuzz targets of both proof systems.
+namespace zkp::prover::plonkish {
+
+// Registration accepts only keys that load. A key that loads proves or fails, whatever it contains.
+inline void fuzz_key(const System& system, base::ByteView zkey) {
+  base::SeededRandom random(1);
+  const Job job{backend::portable_kernels(), random};
+  const auto key = system.load_key(zkey);
+  if (system.check_key({std::nullopt, zkey}, job).ok()) ZKP_ASSERT(key.ok());
+  if (!key.ok() || (*key)->wire_count() > 1000) return;
+  ZKP_ASSERT(system.verifier((*key)->verification_key_json(), {job.kernels, random}).ok());
+  constexpr std::uint64_t kOfSeed[] = {1, 178, 5, 7, 35};
+  circuit::Witness witness((*key)->wire_count());
+  for (std::size_t i = 0; i < witness.size(); ++i) {
+    witness.reveal_mutable()[i] = {kOfSeed[i % std::size(kOfSeed)], 0, 0, 0};
+  }
+  (void)(*key)->prove(witness, job);
+}
+
+// What was read is written in a form that reads as the same.
+inline void fuzz_json(const System& system, base::ByteView bytes) {
+  const Dialect& dialect = system.dialect();
+  const auto round_trip = [&](const auto& read, const auto& write) {
+    const auto first = read(base::as_text(bytes), dialect);
+    if (!first.ok()) return;
+    const std::string text = write(*first, dialect);
+    ZKP_ASSERT(write(read(text, dialect).value(), dialect) == text);
+  };
+  round_trip(read_proof_json, write_proof_json);
+  round_trip(read_verification_key_json, write_verification_key_json);
+}
+
+}  // namespace zkp::prover::plonkish
