@@ -229,6 +229,35 @@ struct Adder {
 
   [[gnu::noinline]] static void prepare(const Additions<Point>& at, Work<Group>& work,
                                         FqFactor<kProduct>& product_before) {
+    if (!are_doublings(at) || !set_doublings(at, work)) set_additions(at, work);
+    work.divisor = Group::divisor(work.run);
+    work.product_before = product_before;
+    product_before = factor_of(product(product_before, work.divisor.of(work.run)));
+  }
+
+  // Most steps of a scalar multiplication add points to themselves.
+  ZKP_LANES static bool are_doublings(const Additions<Point>& at) {
+    for (std::size_t i = 0; i < kLanes; ++i) {
+      if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
+    }
+    return true;
+  }
+
+  // Does nothing, and returns false, if a point is infinity.
+  [[gnu::noinline]] static bool set_doublings(const Additions<Point>& at, Work<Group>& work) {
+    Coordinate<1> x, y;
+    Group::load(at.a, x, y);
+    if (Group::is_zero(y).any()) return false;
+    work.x_a = x;
+    work.y_a = negated_where(Mask{}, y);
+    work.run = factor_of(sum(y, y));
+    work.rise = tangent_rise(x);
+    work.x_sum = sum(x, x);
+    work.to_infinity = work.to_a = work.to_b = Mask{};
+    return true;
+  }
+
+  ZKP_LANES static void set_additions(const Additions<Point>& at, Work<Group>& work) {
     Coordinate<1> x_a, y_a, x_b, y_b;
     Group::load(at.a, x_a, y_a);
     Group::load(at.b, x_b, y_b);
@@ -245,9 +274,6 @@ struct Adder {
     if ((same_x | infinite_a | infinite_b).any()) [[unlikely]] {
       set_special(at, same_x, infinite_a, infinite_b, work);
     }
-    work.divisor = Group::divisor(work.run);
-    work.product_before = product_before;
-    product_before = factor_of(product(product_before, work.divisor.of(work.run)));
   }
 
   // Equal points get the slope of the tangent. Where no slope is needed, run = 1.
@@ -266,12 +292,14 @@ struct Adder {
   }
 
   // The slope 3 x^2 / (2 y). Lanes have x / 16 and y / 16, so the numerator is 3 * (4 * x / 16)^2.
+  ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x) {
+    const Coordinate<2> two_x = carried(sum(x, x));
+    const auto squared = carried(square(carried(sum(two_x, two_x))));
+    return Coordinate<kSlope>(canonical(sum(carried(sum(squared, squared)), squared)));
+  }
+
   ZKP_LANES static void set_tangents(const Additions<Point>& at, Mask doubled, Work<Group>& work) {
-    const Coordinate<1> four_x = canonical(difference<2>(work.x_a, Group::zero()));
-    const Coordinate<1> squared = canonical(square(four_x));
-    const Coordinate<1> rise = canonical(sum(canonical(sum(squared, squared)), squared));
-    const typename Group::Slope as_operand = Coordinate<kSlope>(rise);
-    work.rise = selected(doubled, as_operand, work.rise);
+    work.rise = selected(doubled, tangent_rise(work.x_a), work.rise);
     const Coordinate<1> y = signed_y(at.a, at.negate, kNegateA);
     work.run = selected(doubled, factor_of(sum(y, y)), work.run);
   }

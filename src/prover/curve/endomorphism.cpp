@@ -1,6 +1,7 @@
 #include "prover/curve/endomorphism.h"
 
 #include "base/assert.h"
+#include "prover/curve/frobenius.h"
 #include "prover/curve/msm_scalars.h"
 
 namespace zkp::prover::curve {
@@ -14,9 +15,26 @@ constexpr field::Limbs kShort = {0x89d3256894d213e3, 0, 0, 0};
 constexpr field::Limbs kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
 constexpr field::Limbs kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
 
-// a * b / 2^256, rounded down.
+// A reduced basis (by LLL) of the lattice of all (a, b, c, d) of split_in_four() for the scalar 0.
+// Entries are mod 2^128. (1, 0, 0, 0) is the sum of share / 2^256 times each vector.
+struct BasisVector {
+  std::array<field::Wide, 4> entries;
+  field::Limbs share;
+};
+constexpr field::Wide kX = kBnParameter;
+constexpr BasisVector kBasisOfFour[] = {
+    {{2 * kX, kX, kX + 1, -kX}, {0x46f4bda995d51bb1, 0x08e5da66fc7184ae, 0x9e80318ab0d92b93, 0}},
+    {{kX, -kX, -kX, -(2 * kX + 1)},
+     {0x2dff291532e42728, 0x55b4ca7ba3e5577f, 0x9e80318ab0d92b95, 0}},
+    {{kX + 1, -kX, kX, 2 * kX}, {0x071c4c43fac4db00, 0x55b4ca7ba3e55782, 0x9e80318ab0d92b95, 0}},
+    {{2 * kX + 1, kX + 1, -kX, kX},
+     {0xc170977dcef3cd3f, 0x55b4ca7ba3e5577d, 0x9e80318ab0d92b95, 0}}};
+
+field::Wide low_bits(const field::Limbs& value) { return field::Wide{value[1]} << 64 | value[0]; }
+
+// a * b / 2^256, rounded to the nearest integer.
 field::Limbs upper_half(const field::Limbs& a, const field::Limbs& b) {
-  std::uint64_t product[8] = {};
+  std::uint64_t product[8] = {0, 0, 0, std::uint64_t{1} << 63};
   for (std::size_t i = 0; i < 4; ++i) {
     std::uint64_t carry = 0;
     for (std::size_t j = 0; j < 4; ++j) {
@@ -30,7 +48,7 @@ field::Limbs upper_half(const field::Limbs& a, const field::Limbs& b) {
 HalfScalar half_of(const Fr& value) {
   const SignedScalar scalar = signed_of(value.to_standard());
   ZKP_ASSERT(scalar.bits <= 127);
-  return {field::Wide{scalar.magnitude[1]} << 64 | scalar.magnitude[0], scalar.negative};
+  return {low_bits(scalar.magnitude), scalar.negative};
 }
 
 }  // namespace
@@ -42,6 +60,22 @@ HalfScalars split(const Fr& scalar) {
   const Fr of_short = Fr::from_standard(upper_half(standard, kLongOverR));
   const Fr second = of_long * Fr::from_standard(kLong) - of_short * Fr::from_standard(kShort);
   return {half_of(scalar - second * kLambda), half_of(second)};
+}
+
+// The same in four dimensions. The parts are short, so their low 128 bits are enough.
+std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
+  const field::Limbs standard = scalar.to_standard();
+  std::array<field::Wide, 4> rest = {low_bits(standard), 0, 0, 0};
+  for (const BasisVector& vector : kBasisOfFour) {
+    const field::Wide times = low_bits(upper_half(standard, vector.share));
+    for (std::size_t i = 0; i < 4; ++i) rest[i] -= times * vector.entries[i];
+  }
+  std::array<HalfScalar, 4> parts{};
+  for (std::size_t i = 0; i < 4; ++i) {
+    const bool negative = rest[i] >> 127 != 0;
+    parts[i] = {negative ? -rest[i] : rest[i], negative};
+  }
+  return parts;
 }
 
 }  // namespace zkp::prover::curve

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <array>
+
 #include "prover/curve/point.h"
 
 // The endomorphism (x, y) -> (beta * x, y) of G1, which is the multiplication by lambda (Gallant,
@@ -28,7 +30,13 @@ struct HalfScalars {
   HalfScalar first, second;
 };
 
-// scalar = first + second * lambda
+// scalar = first + second * lambda. If there are short halves, these are the result. Those of a
+// fourth root of 1 have 64 bits.
 HalfScalars split(const Fr& scalar);
+
+// scalar = a + b * lambda + (c + d * lambda) * q, with |a|, |b|, |c|, |d| < 2^65. For G2, where the
+// multiplication by q is cheap too: see frobenius.h (Galbraith, Lin, Scott 2009, "GLS"). A fourth
+// root of 1 has parts of one bit.
+std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
 
 }  // namespace zkp::prover::curve

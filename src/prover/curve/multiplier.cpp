@@ -4,16 +4,39 @@
 #include <cstdlib>
 
 #include "prover/curve/endomorphism.h"
-#include "prover/curve/msm_scalars.h"
+#include "prover/curve/frobenius.h"
 #include "prover/curve/signed_digits.h"
 
 namespace zkp::prover::curve {
 namespace {
 
-constexpr int kDigitWidth = 5;                              // digits are 0 or odd, and below 2^4
-constexpr std::size_t kMultiples = 1 << (kDigitWidth - 2);  // P, 3 P ... 15 P
-constexpr std::size_t kTablePoints = 2 * kMultiples;
-constexpr std::size_t kHalfDigits = 128;
+// How the factors of a group are taken apart. Digits are 0 or odd, and below 2^(kDigitWidth - 1).
+template <class Params>
+struct Parts;
+template <>
+struct Parts<G1Params> {
+  static constexpr std::size_t kCount = 2, kDigits = 128;
+  static constexpr int kDigitWidth = 5;
+  static std::array<HalfScalar, kCount> of(const Fr& factor) {
+    const HalfScalars halves = split(factor);
+    return {halves.first, halves.second};
+  }
+  // The point that `part` multiplies, from that of the part without its lowest set bit.
+  static G1Affine base(std::size_t /*part*/, const G1Affine& first) { return times_lambda(first); }
+};
+template <>
+struct Parts<G2Params> {
+  static constexpr std::size_t kCount = 4, kDigits = 66;
+  static constexpr int kDigitWidth = 4;
+  static std::array<HalfScalar, kCount> of(const Fr& factor) { return split_in_four(factor); }
+  static G2Affine base(std::size_t part, const G2Affine& earlier) {
+    return part == 2 ? frobenius(earlier) : times_lambda(earlier);
+  }
+};
+
+template <class Params>
+constexpr std::size_t kMultiples = 1 << (Parts<Params>::kDigitWidth - 2);  // P, 3 P, 5 P ...
+constexpr std::size_t kTablePoints = 16;
 
 constexpr std::uint8_t kSubtract = 0x40;
 constexpr std::uint8_t kDouble = 0x80;
@@ -22,23 +45,24 @@ constexpr std::uint8_t kDouble = 0x80;
 
 template <class Params>
 Multiplier<Params>::Chain Multiplier<Params>::chain_of(const Fr& factor) {
-  // So that the halves of a small negative factor are small.
-  const bool negative = signed_of(factor.to_standard()).negative;
-  const HalfScalars split_factor = split(negative ? -factor : factor);
-  const std::array halves = {split_factor.first, split_factor.second};
-  const std::array digits = {non_adjacent_form<kHalfDigits, kDigitWidth>(halves[0].magnitude),
-                             non_adjacent_form<kHalfDigits, kDigitWidth>(halves[1].magnitude)};
+  using Split = Parts<Params>;
+  static_assert(Split::kCount * kMultiples<Params> == kTablePoints);
+  const auto parts = Split::of(factor);
+  std::array<std::array<signed char, Split::kDigits>, Split::kCount> digits{};
   Chain chain{};
-  chain.needs_lambda = halves[1].magnitude != 0;
-  for (std::size_t i = kHalfDigits; i-- > 0;) {
+  for (std::size_t part = 0; part < Split::kCount; ++part) {
+    digits[part] = non_adjacent_form<Split::kDigits, Split::kDigitWidth>(parts[part].magnitude);
+    if (parts[part].magnitude != 0) chain.parts = static_cast<std::uint8_t>(part + 1);
+  }
+  for (std::size_t i = Split::kDigits; i-- > 0;) {
     if (chain.length > 0) chain.steps[chain.length++] = kDouble;
-    for (std::size_t half = 0; half < 2; ++half) {
-      const signed char digit = digits[half][i];
+    for (std::size_t part = 0; part < Split::kCount; ++part) {
+      const signed char digit = digits[part][i];
       if (digit == 0) continue;
       const auto multiple = static_cast<std::uint8_t>(std::abs(digit) / 2);
-      const bool subtract = ((digit < 0) != halves[half].negative) != negative;
-      chain.steps[chain.length++] =
-          static_cast<std::uint8_t>(half * kMultiples + multiple + (subtract ? kSubtract : 0));
+      const bool subtract = (digit < 0) != parts[part].negative;
+      chain.steps[chain.length++] = static_cast<std::uint8_t>(part * kMultiples<Params> + multiple +
+                                                              (subtract ? kSubtract : 0));
       chain.multiples = std::max(chain.multiples, static_cast<std::uint8_t>(multiple + 1));
     }
   }
@@ -64,7 +88,7 @@ void Multiplier<Params>::multiply(std::span<Affine> points, std::span<const Fr> 
 template <class Params>
 void Multiplier<Params>::fill_tables(std::span<Affine> points) {
   const std::span<const Chain> chains = chains_.reveal();
-  for (std::size_t k = 0; k < kMultiples; ++k) {
+  for (std::size_t k = 0; k < kMultiples<Params>; ++k) {
     std::size_t count = 0;
     for (std::size_t i = 0; i < points.size(); ++i) {
       Affine* const table = &tables_[i * kTablePoints];
@@ -77,9 +101,11 @@ void Multiplier<Params>::fill_tables(std::span<Affine> points) {
   }
   for (std::size_t i = 0; i < points.size(); ++i) {
     Affine* const table = &tables_[i * kTablePoints];
-    if (!chains[i].needs_lambda) continue;
-    std::transform(table, table + chains[i].multiples, table + kMultiples,
-                   [](const Affine& point) { return times_lambda(point); });
+    for (std::size_t part = 1; part < chains[i].parts; ++part) {
+      const Affine* const earlier = table + (part & (part - 1)) * kMultiples<Params>;
+      std::transform(earlier, earlier + chains[i].multiples, table + part * kMultiples<Params>,
+                     [part](const Affine& point) { return Parts<Params>::base(part, point); });
+    }
   }
 }
 

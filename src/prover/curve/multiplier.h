@@ -10,7 +10,8 @@
 namespace zkp::prover::curve {
 
 // Multiplies many points, each by its own factor. Every step is one batch of affine additions and
-// doublings, with one for each point. A random factor takes about 180 steps, and 1 or -1 none.
+// doublings, with one for each point. A random factor takes about 180 steps in G1 and 120 in G2,
+// and 1 or -1 none.
 // Variable time. For one thread at a time.
 template <class Params>
 class Multiplier {
@@ -29,13 +30,13 @@ class Multiplier {
   void multiply(std::span<Affine> points, std::span<const Fr> factors);
 
  private:
-  // Double and add from the highest digits of both halves of a factor, in their width-5 NAF.
+  // Double and add from the highest digits of all parts of a factor (endomorphism.h), in their NAF.
   struct Chain {
     // Each is kDouble, or an index into the point's table, with kSubtract for a negative digit.
     std::array<std::uint8_t, 192> steps;
     std::uint8_t length;     // 0 for the factor 0
     std::uint8_t multiples;  // the steps need so many of P, 3 P, 5 P ...
-    bool needs_lambda;
+    std::uint8_t parts;      // and so many of P, lambda P, q P, lambda q P
   };
   static Chain chain_of(const Fr& factor);
 
@@ -47,7 +48,7 @@ class Multiplier {
 
   std::unique_ptr<BatchAdder<Params>> adder_;
   base::SecretVector<Chain> chains_;
-  std::vector<Affine> tables_;  // of each point: P, 3 P ... 15 P, and lambda times these
+  std::vector<Affine> tables_;  // of each point: the odd multiples for each part
   std::array<const Affine*, kCapacity> a_, b_;
   std::array<Affine*, kCapacity> out_;
   std::array<std::uint8_t, kCapacity> negate_;
