@@ -1,16 +1,40 @@
-// zkp powersoftau verify: phase 1 of a ceremony.
+// zkp powersoftau new | verify | truncate | export: phase 1 of a ceremony.
+// Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
+#include "apps/zkp/powersoftau_run.h"
 #include "cli/output/table.h"
+#include "prover/ceremony/first_challenge.h"
+#include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/verify_powers.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
+namespace powers = prover::ceremony::powers;
+
+struct NewPowersArguments {
+  std::string curve, ptau;
+  std::uint32_t power = 0;
+};
+
+base::Status start_powers(const NewPowersArguments& arguments, const PowersRun& run) {
+  ZKP_CHECK(check_curve_name(arguments.curve));
+  const std::string path = arguments.ptau.empty()
+                               ? fmt::format("powersOfTau{}_0000.ptau", arguments.power)
+                               : arguments.ptau;
+  ZKP_TRY(auto out, OutputFiles::open({{path, Kind::ptau}}, {}, run.job.stop));
+  ZKP_CHECK(out.save_pieces([&](std::size_t, const base::Append& append) {
+    return powers::write_new(arguments.power, append, run.job);
+  }));
+  run.progress.end();
+  fmt::print(out.messages(), "{}\n",
+             hash_text("First Contribution Hash: ", ceremony::first_challenge(arguments.power)));
+  return {};
+}
 
 struct VerifyPowersArguments {
   std::string ptau;
@@ -38,26 +62,122 @@ void print(const ceremony::PowersReport& report) {
   fmt::print("OK: the powers of tau are valid\n");
 }
 
-base::Status verify_powers(const VerifyPowersArguments& arguments, const Environment& environment) {
+base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  ceremony::PowersReport report;
-  {
-    ProgressLine progress("verify");
-    ZKP_TRY_FILE(report, arguments.ptau,
-                 ceremony::verify_powers(ptau.bytes(), {.kernels = environment.kernels,
-                                                        .random = environment.random,
-                                                        .stop = environment.stop,
-                                                        .progress = progress.listener()}));
-  }
+  ZKP_TRY_FILE(const auto report, arguments.ptau,
+               ceremony::verify_powers(ptau.bytes(), run.job, run.pieces));
+  run.progress.end();
   print(report);
   return {};
+}
+
+struct TruncateArguments {
+  std::string ptau;
+  std::optional<std::string> prefix;
+};
+
+base::Status truncate_powers(const TruncateArguments& arguments, const PowersRun& run) {
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  ZKP_TRY_FILE(const auto layout, arguments.ptau,
+               prover::formats::PtauLayout::parse_prepared(ptau.bytes()));
+  const std::string prefix = arguments.prefix.value_or(
+      std::filesystem::path(arguments.ptau).replace_extension().native() + "_");
+  std::vector<Output> outputs;
+  for (std::uint32_t power = 1; power < layout.power; ++power) {
+    outputs.push_back({fmt::format("{}{:02}.ptau", prefix, power), Kind::ptau});
+  }
+  ZKP_TRY(auto out, OutputFiles::open(outputs, {arguments.ptau}, run.job.stop));
+  ZKP_CHECK(out.save_pieces([&](std::size_t index, const base::Append& append) {
+    const auto power = static_cast<std::uint32_t>(index + 1);
+    return powers::truncate(ptau.bytes(), layout, power, append, run.job, run.pieces);
+  }));
+  run.progress.end();
+  for (const Output& output : outputs) fmt::print("{}\n", output.path);
+  return {};
+}
+
+struct ExportPowersArguments {
+  std::string ptau, out = "challenge";
+};
+
+base::Status export_challenge(const ExportPowersArguments& arguments, const PowersRun& run) {
+  ZKP_TRY(auto out, OutputFiles::open({{arguments.out}}, {arguments.ptau}, run.job.stop));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  powers::ChallengeHashes hashes{};
+  const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
+    ZKP_TRY(hashes, powers::export_challenge(ptau.bytes(), append, run.job, run.pieces));
+    return {};
+  });
+  run.progress.end();
+  if (!saved.ok()) return about_input(arguments.ptau, saved.error());
+  fmt::print(out.messages(), "{}\n{}\n", hash_text("Last Response Hash: ", hashes.last_response),
+             hash_text("New Challenge Hash: ", hashes.challenge));
+  return {};
+}
+
+base::Status export_powers_json(const ExportPowersArguments& arguments, const PowersRun& run) {
+  ZKP_TRY(auto out,
+          OutputFiles::open({{arguments.out, Kind::json}}, {arguments.ptau}, run.job.stop));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  const base::Status saved = out.save_pieces([&](std::size_t, const base::Append& append) {
+    return powers::export_json(ptau.bytes(), append, run.job, run.pieces);
+  });
+  return saved.ok() ? saved : about_input(arguments.ptau, saved.error());
+}
+
+// CLI11 would take "08" and "010" for octal numbers.
+std::string without_leading_zeros(const std::string& number) {
+  const std::size_t first = number.find_first_not_of('0');
+  return first == std::string::npos ? number : number.substr(first);
+}
+
+void add_powers_export_commands(CLI::App& powersoftau, Chosen& chosen) {
+  CLI::App* const group = add_command_group(powersoftau, "export", "Write another kind of file");
+  add_powers_command<ExportPowersArguments>(
+      *group, chosen, "challenge",
+      "Write the challenge for a contributor who does not get the .ptau",
+      [](CLI::App& command, ExportPowersArguments& arguments) {
+        command.add_option("ptau", arguments.ptau, "Powers of tau (.ptau)")->required();
+        add_file_argument(command, "challenge", arguments.out, "Challenge to write");
+      },
+      export_challenge);
+  add_powers_command<ExportPowersArguments>(
+      *group, chosen, "json", "Write a prepared file as snarkjs' JSON",
+      [](CLI::App& command, ExportPowersArguments& arguments) {
+        command.add_option("ptau", arguments.ptau, "Powers of tau, prepared (.ptau)")->required();
+        command.add_option("json", arguments.out, "File to write (.json)")->required();
+      },
+      export_powers_json);
 }
 
 }  // namespace
 
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* group = add_command_group(app, "powersoftau", "Powers of tau (.ptau)");
-  add_command<VerifyPowersArguments>(
+  add_powers_command<NewPowersArguments>(
+      *group, chosen, "new", "Start a ceremony",
+      [](CLI::App& command, NewPowersArguments& arguments) {
+        command.add_option("curve", arguments.curve, "bn128")->required();
+        command.add_option("power", arguments.power, "log2 of the most constraints of a circuit")
+            ->required()
+            ->transform(without_leading_zeros)
+            ->check(CLI::Range(std::uint32_t{1}, ceremony::kMostPower));
+        command.add_option("ptau", arguments.ptau,
+                           "File to write (default: powersOfTauPOWER_0000.ptau)");
+      },
+      start_powers);
+  add_powers_contribution_commands(*group, chosen);
+  add_powers_preparation_commands(*group, chosen);
+  add_powers_export_commands(*group, chosen);
+  add_powers_command<TruncateArguments>(
+      *group, chosen, "truncate", "Write a prepared file again for each smaller power",
+      [](CLI::App& command, TruncateArguments& arguments) {
+        command.add_option("ptau", arguments.ptau, "Powers of tau, prepared (.ptau)")->required();
+        command.add_option("--prefix", arguments.prefix,
+                           "Write PREFIX01.ptau, PREFIX02.ptau ... (default: NAME_ for NAME.ptau)");
+      },
+      truncate_powers);
+  add_powers_command<VerifyPowersArguments>(
       *group, chosen, "verify",
       "Verify that a file is the result of a ceremony; exit status 0 if it is valid",
       [](CLI::App& command, VerifyPowersArguments& arguments) {

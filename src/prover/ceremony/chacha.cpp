@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "base/secret.h"
-#include "prover/field/square_root.h"
+#include "prover/ceremony/point_sign.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -45,19 +45,6 @@ void draw(ChaCha& generator, Fq2& value) {
   value.c1 = draw_element<Fq>(generator);
 }
 
-// True if value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
-bool is_negative(const Fq& value) {
-  constexpr Limbs kHalf = [] {
-    Limbs half{};
-    for (std::size_t i = 0; i < 4; ++i) {
-      half[i] = Fq::kModulus[i] >> 1 | (i < 3 ? Fq::kModulus[i + 1] << 63 : 0);
-    }
-    return half;
-  }();
-  return field::less_than(kHalf, value.to_standard());
-}
-bool is_negative(const Fq2& value) { return is_negative(value.c1.is_zero() ? value.c0 : value.c1); }
-
 // Draws an x coordinate and a sign until x belongs to a point of the curve.
 template <class Params>
 curve::AffinePoint<Params> draw_curve_point(ChaCha& generator) {
@@ -65,8 +52,7 @@ curve::AffinePoint<Params> draw_curve_point(ChaCha& generator) {
     typename Params::Coordinate x;
     draw(generator, x);
     const bool negative = (generator.next_u32() & 1) != 0;
-    const auto y = field::square_root(x.squared() * x + Params::b());
-    if (y) return {x, is_negative(*y) == negative ? *y : -*y};
+    if (const auto point = point_with_x<Params>(x, negative)) return *point;
   }
 }
 

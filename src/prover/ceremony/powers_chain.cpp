@@ -1,7 +1,5 @@
 #include "prover/ceremony/powers_chain.h"
 
-#include <array>
-
 #include <fmt/format.h>
 
 namespace zkp::prover::ceremony {
@@ -9,9 +7,6 @@ namespace {
 
 using base::Error;
 using base::ErrorCode;
-using curve::Fr;
-using curve::G1;
-using curve::G2;
 
 // tau, alpha or beta of a contribution.
 struct Secret {
@@ -43,37 +38,15 @@ base::Status check_g2(const Multiplication<G2Affine>& g2, const KnowledgeProof& 
       fmt::format("{}: {} in G2 was not multiplied by the secret of the proof", who, name));
 }
 
-// Recomputes the proofs of a beacon contribution. The generator first yields all three secrets,
-// then a point s for each.
 base::Status check_beacon(const PowersContribution& contribution, const TranscriptHash& challenge,
                           const std::string& who, const Job& options) {
   ZKP_TRY(ChaCha generator,
           generator_of(*contribution.parameters.beacon, options.stop, options.progress));
-  std::array<Fr, 3> secrets;
-  for (Fr& secret : secrets) secret = generator.draw_scalar();
-  const KnowledgeProof* const proofs[] = {&contribution.tau, &contribution.alpha,
-                                          &contribution.beta};
-  for (std::size_t i = 0; i < secrets.size(); ++i) {
-    const G1Affine from = generator.draw_g1();
-    const Multiplication<G1Affine> g1 = {from, (G1::from_affine(from) * secrets[i]).to_affine()};
-    const G2Affine base = proof_base(static_cast<std::uint8_t>(i), challenge, g1);
-    if (proofs[i]->g1.from != g1.from || proofs[i]->g1.to != g1.to ||
-        proofs[i]->g2 != (G2::from_affine(base) * secrets[i]).to_affine()) {
-      return invalid_powers(who + ": its proofs do not match its beacon");
-    }
+  if (uncompressed_proofs(draw_key(generator, challenge).proofs) !=
+      uncompressed_proofs(contribution.proofs)) {
+    return invalid_powers(who + ": its proofs do not match its beacon");
   }
   return {};
-}
-
-base::Status check_contribution(const PowersContribution& now, const PowersContribution& before,
-                                const std::string& who, const Job& options) {
-  const TranscriptHash& challenge = before.next_challenge;
-  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, options));
-  ZKP_CHECK(check_secret({"tau", 0, now.tau, before.tau_g1, now.tau_g1}, challenge, who));
-  ZKP_CHECK(check_secret({"alpha", 1, now.alpha, before.alpha_g1, now.alpha_g1}, challenge, who));
-  ZKP_CHECK(check_secret({"beta", 2, now.beta, before.beta_g1, now.beta_g1}, challenge, who));
-  ZKP_CHECK(check_g2({before.tau_g2, now.tau_g2}, now.tau, "tau", who));
-  return check_g2({before.beta_g2, now.beta_g2}, now.beta, "beta", who);
 }
 
 }  // namespace
@@ -82,22 +55,32 @@ Error invalid_powers(std::string_view message) {
   return {ErrorCode::failed_precondition, fmt::format("ptau: {}", message)};
 }
 
+base::Status verify_powers_contribution(const PowersContribution& now,
+                                        const PowersContribution& before, const std::string& who,
+                                        const Job& options) {
+  const TranscriptHash& challenge = before.next_challenge;
+  const auto& [tau, alpha, beta] = now.proofs;
+  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, options));
+  ZKP_CHECK(check_secret({"tau", kTau, tau, before.tau_g1, now.tau_g1}, challenge, who));
+  ZKP_CHECK(check_secret({"alpha", kAlpha, alpha, before.alpha_g1, now.alpha_g1}, challenge, who));
+  ZKP_CHECK(check_secret({"beta", kBeta, beta, before.beta_g1, now.beta_g1}, challenge, who));
+  ZKP_CHECK(check_g2({before.tau_g2, now.tau_g2}, tau, "tau", who));
+  return check_g2({before.beta_g2, now.beta_g2}, beta, "beta", who);
+}
+
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 const TranscriptHash& first_challenge, const Job& options) {
+                                 std::uint32_t ceremony_power, const Job& options) {
   if (contributions.empty()) {
     return invalid_powers(
         "there is no contribution, so everybody knows the secret of these powers");
   }
-  PowersContribution first;
-  first.tau_g1 = first.alpha_g1 = first.beta_g1 = curve::g1_generator();
-  first.tau_g2 = first.beta_g2 = curve::g2_generator();
-  first.next_challenge = first_challenge;
-  const PowersContribution* before = &first;
+  const PowersContribution start = ceremony_start(ceremony_power);
+  const PowersContribution* before = &start;
   for (std::size_t i = 0; i < contributions.size(); ++i) {
     if (options.stop.stop_requested())
       return Error{ErrorCode::cancelled, "the verification was cancelled"};
-    ZKP_CHECK(check_contribution(contributions[i], *before, fmt::format("contribution {}", i + 1),
-                                 options));
+    ZKP_CHECK(verify_powers_contribution(contributions[i], *before,
+                                         fmt::format("contribution {}", i + 1), options));
     before = &contributions[i];
   }
   return {};

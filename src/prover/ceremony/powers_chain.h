@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "prover/ceremony/powers_contributions.h"
@@ -9,10 +10,14 @@ namespace zkp::prover::ceremony {
 // The error for powers that must not be used: failed_precondition.
 base::Error invalid_powers(std::string_view message);
 
-// Checks that each contribution continues from the previous one, and the first one from the
-// generators. Does not look at the points in the file. failed_precondition if a check fails, or if
-// there are no contributions.
+// Checks that a contribution continues from the one before it. Does not look at the points in the
+// file. `who` begins the message of the error, which is failed_precondition.
+base::Status verify_powers_contribution(const PowersContribution& now,
+                                        const PowersContribution& before, const std::string& who,
+                                        const Job& options);
+
+// The same for all contributions of a ceremony. Also an error if there are none.
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 const TranscriptHash& first_challenge, const Job& options);
+                                 std::uint32_t ceremony_power, const Job& options);
 
 }  // namespace zkp::prover::ceremony

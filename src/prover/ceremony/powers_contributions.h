@@ -1,8 +1,11 @@
 #pragma once
 
+#include <array>
 #include <vector>
 
+#include "base/secret.h"
 #include "prover/ceremony/parameters.h"
+#include "prover/ceremony/resumed_hash.h"
 #include "prover/ceremony/transcript.h"
 #include "prover/curve/same_ratio.h"
 #include "prover/formats/ptau_layout.h"
@@ -22,11 +25,17 @@ struct KnowledgeProof {
   G2Affine g2;
 };
 
+// What a contributor has a secret for. An index of the arrays below.
+inline constexpr std::uint8_t kTau = 0, kAlpha = 1, kBeta = 2;
+using KnowledgeProofs = std::array<KnowledgeProof, 3>;
+inline constexpr std::size_t kProofsBytes = 6 * sizeof(G1Affine) + 3 * sizeof(G2Affine);
+
 struct PowersContribution {
   // The first powers in the file after this contribution.
   G1Affine tau_g1, alpha_g1, beta_g1;
   G2Affine tau_g2, beta_g2;
-  KnowledgeProof tau, alpha, beta;
+  KnowledgeProofs proofs;
+  SavedHash before_proofs{};        // `response`, unfinished
   TranscriptHash response{};        // hash of the previous challenge, the new powers and the proofs
   TranscriptHash next_challenge{};  // hash of the response and the new powers
   Parameters parameters;
@@ -36,8 +45,23 @@ struct PowersContribution {
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
     const formats::PtauLayout& layout);
 
-// The point of G2 that a proof multiplies by its secret. `what` is 0 for
-// tau, 1 for alpha, 2 for beta.
+// The bytes of section 7.
+base::Bytes write_powers_contributions(std::span<const PowersContribution> contributions);
+
+// What the first contribution continues from: the generators, and the hashes of a new ceremony.
+PowersContribution ceremony_start(std::uint32_t ceremony_power);
+
+// The proofs as they are hashed, and as a response ends: the points of G1, then those of G2.
+base::Bytes uncompressed_proofs(const KnowledgeProofs& proofs);
+
+struct ContributorKey {
+  base::Secret<std::array<field::Fr, 3>> secrets;
+  KnowledgeProofs proofs;
+};
+// The secrets that a generator yields, and their proofs for this challenge.
+ContributorKey draw_key(ChaCha& generator, const TranscriptHash& challenge);
+
+// The point of G2 that a proof multiplies by its secret. `what` is kTau, kAlpha or kBeta.
 G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
                     const Multiplication<G1Affine>& g1);
 

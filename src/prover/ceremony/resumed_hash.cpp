@@ -80,6 +80,15 @@ struct Saved {
     bytes_before = base::load_le<std::uint64_t>(&saved[kBlockBytes + sizeof(State)]);
     bytes_in_block = base::load_le<std::uint64_t>(&saved[kBlockBytes + sizeof(State) + 8]);
   }
+
+  [[nodiscard]] SavedHash bytes() const {
+    SavedHash saved{};
+    std::memcpy(saved.data(), block.data(), bytes_in_block);
+    std::memcpy(&saved[kBlockBytes], state.data(), sizeof(State));
+    base::store_le(&saved[kBlockBytes + sizeof(State)], bytes_before);
+    base::store_le(&saved[kBlockBytes + sizeof(State) + 8], bytes_in_block);
+    return saved;
+  }
 };
 
 }  // namespace
@@ -89,27 +98,37 @@ bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved) {
   return from.bytes_before % kBlockBytes == 0 && from.bytes_in_block <= kBlockBytes;
 }
 
+SavedHash begin_hash() {
+  constexpr std::uint64_t kParameters = 0x01010040;  // sequential, no key, a digest of 64 bytes
+  Saved hash(SavedHash{});
+  hash.state = kInitialValues;
+  hash.state[0] ^= kParameters;
+  return hash.bytes();
+}
+
 // The last block is compressed with a different flag, so a full block stays in the buffer until
 // more bytes follow.
-TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
-                           base::ByteView more) {
+SavedHash continue_hash(std::span<const std::uint8_t, kSavedHashBytes> saved, base::ByteView more) {
   ZKP_ASSERT(is_saved_hash(saved));
   Saved hash(saved);
-  std::uint64_t total = hash.bytes_before + hash.bytes_in_block;
-  std::size_t filled = hash.bytes_in_block;
   while (!more.empty()) {
-    if (filled == kBlockBytes) {
-      compress(hash.state, hash.block, total, false);
-      filled = 0;
+    if (hash.bytes_in_block == kBlockBytes) {
+      hash.bytes_before += kBlockBytes;
+      hash.bytes_in_block = 0;
+      compress(hash.state, hash.block, hash.bytes_before, false);
     }
-    const std::size_t count = std::min(kBlockBytes - filled, more.size());
-    std::memcpy(&hash.block[filled], more.data(), count);
-    filled += count;
-    total += count;
+    const std::size_t count = std::min<std::size_t>(kBlockBytes - hash.bytes_in_block, more.size());
+    std::memcpy(&hash.block[hash.bytes_in_block], more.data(), count);
+    hash.bytes_in_block += count;
     more = more.subspan(count);
   }
-  std::fill(hash.block.begin() + static_cast<std::ptrdiff_t>(filled), hash.block.end(), 0);
-  compress(hash.state, hash.block, total, true);
+  return hash.bytes();
+}
+
+TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
+                           base::ByteView more) {
+  Saved hash(continue_hash(saved, more));
+  compress(hash.state, hash.block, hash.bytes_before + hash.bytes_in_block, true);
   TranscriptHash digest;
   std::memcpy(digest.data(), hash.state.data(), digest.size());
   return digest;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <span>
 
 #include "prover/ceremony/transcript.h"
@@ -10,12 +11,19 @@ namespace zkp::prover::ceremony {
 //   current block (128 bytes), state (64 bytes),
 //   number of bytes before this block u64, number of bytes in this block u64
 inline constexpr std::size_t kSavedHashBytes = 128 + 64 + 8 + 8;
+using SavedHash = std::array<std::uint8_t, kSavedHashBytes>;
 
 // Checks the two byte counts.
 bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved);
 
-// Adds `more` to an unfinished hash and returns the digest (RFC 7693). OpenSSL cannot resume a
-// saved state. REQUIRES: is_saved_hash(saved).
+// The unfinished hash of no bytes.
+SavedHash begin_hash();
+
+// Adds `more` to an unfinished hash (RFC 7693). OpenSSL can neither save nor resume a state. The
+// unused part of the result's block is zeros. REQUIRES: is_saved_hash(saved).
+SavedHash continue_hash(std::span<const std::uint8_t, kSavedHashBytes> saved, base::ByteView more);
+
+// The same, but returns the digest.
 TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
                            base::ByteView more);
 

@@ -1,215 +1,223 @@
 #include "prover/ceremony/verify_powers.h"
 
+#include <algorithm>
+#include <utility>
+
 #include <fmt/format.h>
 
-#include "prover/ceremony/combination.h"
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers_chain.h"
-#include "prover/formats/points.h"
+#include "prover/ceremony/powers_sections.h"
+#include "prover/curve/msm.h"
 #include "prover/job/progress_meter.h"
 #include "prover/parallel/loops.h"
+#include "prover/poly/roots.h"
 
+// All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one random
+// rho. Their coefficients and their values have closed forms, so each piece can be checked alone.
+// Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
 namespace zkp::prover::ceremony {
 namespace {
 
-using base::ByteView;
-using base::Error;
-using base::ErrorCode;
 using curve::AffinePoint;
 using curve::Fr;
-using curve::G1Params;
-using curve::G2Params;
+using curve::JacobianPoint;
 using field::Limbs;
-using formats::PointChecks;
 using formats::PtauLayout;
 
-// A section of powers, and the section with its Lagrange bases.
-struct Section {
-  int number;
-  ByteView points;
-  int lagrange_number;
-  ByteView lagrange;
-};
+// first, first * ratio, first * ratio^2 ...
+std::vector<Fr> progression(Fr first, const Fr& ratio, std::size_t count) {
+  std::vector<Fr> terms(count);
+  for (Fr& term : terms) term = std::exchange(first, first * ratio);
+  return terms;
+}
 
-std::string name_of(int section) { return fmt::format("section {}", section); }
+// The values of p_d at `count` points of a coset, from its point `first` on.
+// p_d(x) = ((rho x)^d - 1) / (rho x - 1).
+std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& coset,
+                                std::size_t first, std::size_t count) {
+  const Fr root = poly::root_of_order(coset.log);
+  const Fr start = rho * coset.shift * root.power(first);
+  std::vector<Fr> values = progression(start, root, count), scratch(count);
+  for (Fr& value : values) value -= Fr::one();
+  field::invert_batch<Fr>(values, scratch);
+  const Fr ratio = root.power(d);
+  Fr raised = start.power(d);
+  for (Fr& value : values) value *= std::exchange(raised, raised * ratio) - Fr::one();
+  return values;
+}
 
 class Verifier {
  public:
-  Verifier(const PtauLayout& layout, const PowersContribution& last, const Job& options)
-      : layout_(layout), last_(last), options_(options), meter_(options.progress, total_work()) {}
+  Verifier(const PtauLayout& layout, const PieceReader& reader, const PowersContribution& last,
+           const Job& options)
+      : layout_(layout),
+        reader_(reader),
+        last_(last),
+        options_(options),
+        rho_(Fr::random(options.random)),
+        meter_(options.progress,
+               static_cast<double>(powers_bytes(layout.power)) * (layout.is_prepared() ? 3 : 1)) {}
 
-  base::Status run() {
-    const PtauLayout& file = layout_;
-    ZKP_CHECK(check_section<G1Params>({2, file.tau_g1, 12, file.lagrange_tau_g1},
-                                      {curve::g1_generator(), last_.tau_g1}));
-    ZKP_CHECK(check_section<G2Params>({3, file.tau_g2, 13, file.lagrange_tau_g2},
-                                      {curve::g2_generator(), last_.tau_g2}));
-    ZKP_CHECK(check_section<G1Params>({4, file.alpha_tau_g1, 14, file.lagrange_alpha_tau_g1},
-                                      {last_.alpha_g1}));
-    ZKP_CHECK(check_section<G1Params>({5, file.beta_tau_g1, 15, file.lagrange_beta_tau_g1},
-                                      {last_.beta_g1}));
-    ByteView beta_g2 = file.beta_g2;
-    ZKP_TRY(const G2Affine beta,
-            formats::take_point<G2Affine>(file.file, beta_g2, PointChecks::subgroup, "section 6"));
-    if (beta != last_.beta_g2)
-      return invalid_powers("section 6 does not match beta of the last contribution");
-    return {};
+  // Returns the hash of the last response and the powers: the challenge for the next contributor.
+  base::Result<TranscriptHash> run() {
+    next_challenge_.add(last_.response);
+    ZKP_CHECK(for_each_section(layout_.power, [&](const auto& section) { return check(section); }));
+    return next_challenge_.finish();
   }
 
  private:
-  // `begin`: the expected first points.
   template <class Params>
-  base::Status check_section(const Section& section,
-                             std::initializer_list<AffinePoint<Params>> begin) {
-    ZKP_TRY(const auto powers, read<Params>(section.points, section.number));
-    if (!std::equal(begin.begin(), begin.end(), powers.begin())) {
+  base::Status check(const PowersSection<Params>& section) {
+    ZKP_TRY(const auto at_tau, evaluate_with_powers(section));
+    ZKP_CHECK(check_start(section));
+    if (!section.has_bases()) return {};
+    ZKP_CHECK(check_ratio(section, at_tau.back()));
+    for (std::size_t log = 0; layout_.is_prepared() && log < at_tau.size(); ++log) {
+      ZKP_TRY(const auto by_basis, evaluate_with_basis(section, log));
+      if (by_basis != at_tau[log]) {
+        return invalid_powers(fmt::format("section {} is not the Lagrange bases of section {}",
+                                          section.bases_id(), section.id));
+      }
+    }
+    return {};
+  }
+
+  // p_d(tau) times the section's first point, for each domain. d is the size of the domain, but one
+  // less for the largest of section 12, which has one point more than there are powers.
+  template <class Params>
+  base::Result<std::vector<JacobianPoint<Params>>> evaluate_with_powers(
+      const PowersSection<Params>& section) {
+    using Point = AffinePoint<Params>;
+    std::vector<JacobianPoint<Params>> sums;
+    auto sum = JacobianPoint<Params>::infinity();
+    const auto add_piece = [&](std::span<const Point> points, std::size_t first) {
+      base::Status added;
+      parallel::invoke([&] { next_challenge_.add_points(points); },
+                       [&] {
+                         const auto factors = progression(rho_.power(first), rho_, points.size());
+                         added = add_products(sum, points, factors, "powers");
+                       });
+      return added;
+    };
+    for (std::size_t log = 0, first = 0; log <= section.largest_log(); ++log) {
+      const std::size_t end = std::min(std::uint64_t{1} << log, section.count);
+      ZKP_CHECK(
+          reader_.read_points<Point>({layout_.file, section.id, first, end - first}, add_piece));
+      sums.push_back(sum);
+      first = end;
+    }
+    return sums;
+  }
+
+  // The same for one domain, from the values of p_d and the Lagrange basis.
+  template <class Params>
+  base::Result<JacobianPoint<Params>> evaluate_with_basis(const PowersSection<Params>& section,
+                                                          std::size_t log) {
+    using Point = AffinePoint<Params>;
+    const std::uint64_t d = std::min(std::uint64_t{1} << log, section.count);
+    auto sum = JacobianPoint<Params>::infinity();
+    std::size_t begin = section.basis_offset(log) / sizeof(Point);
+    for (const Coset& coset : cosets_of_domain(log)) {
+      const auto add_piece = [&](std::span<const Point> points, std::size_t first) {
+        const auto values = values_on_coset(rho_, d, coset, first - begin, points.size());
+        return add_products(sum, points, values, "Lagrange bases");
+      };
+      const std::size_t count = std::size_t{1} << coset.log;
+      ZKP_CHECK(
+          reader_.read_points<Point>({layout_.file, section.bases_id(), begin, count}, add_piece));
+      begin += count;
+    }
+    return sum;
+  }
+
+  template <class Params>
+  base::Status add_products(JacobianPoint<Params>& sum, std::span<const AffinePoint<Params>> points,
+                            const std::vector<Fr>& factors, const char* stage) {
+    std::vector<Limbs> scalars(factors.size());
+    std::ranges::transform(factors, scalars.begin(), &Fr::to_standard);
+    ZKP_TRY(const JacobianPoint<Params> more,
+            curve::msm(points, scalars, options_.kernels, {.stop = options_.stop}));
+    sum = sum + more;
+    meter_.add(static_cast<double>(points.size_bytes()), stage);
+    return {};
+  }
+
+  template <class Params>
+  [[nodiscard]] AffinePoint<Params> point_at(const PowersSection<Params>& section,
+                                             std::size_t index) const {
+    const base::ByteView bytes = layout_.file.section(section.id).value();
+    return base::UnalignedSpan<AffinePoint<Params>>::of_bytes(bytes)[index];
+  }
+
+  template <class Params>
+  base::Status check_start(const PowersSection<Params>& section) const {
+    const std::vector<AffinePoint<Params>> want = start_of(section);
+    for (std::size_t i = 0; i < want.size(); ++i) {
+      if (point_at(section, i) == want[i]) continue;
+      if (section.id == ptau_section::kBetaG2) {
+        return invalid_powers("section 6 does not match beta of the last contribution");
+      }
       return invalid_powers(fmt::format(
-          "section {} does not start with the points of the last contribution", section.number));
-    }
-    ZKP_CHECK(check_powers<Params>(powers, section.number));
-    meter_.add(static_cast<double>(section.points.size()), "powers");
-    if (layout_.is_prepared()) ZKP_CHECK(check_lagrange_bases<Params>(section, powers));
-    return {};
-  }
-
-  template <class Params>
-  base::Result<std::vector<AffinePoint<Params>>> read(ByteView bytes, int section) {
-    return formats::read_points<AffinePoint<Params>>(layout_.file, bytes, PointChecks::subgroup,
-                                                     name_of(section), options_.kernels);
-  }
-
-  // Checks that each point is tau times the previous one.
-  template <class Params>
-  base::Status check_powers(std::span<const AffinePoint<Params>> powers, int section) {
-    const std::vector<Limbs> weights = random_weights(powers.size() - 1, options_.random);
-    ZKP_TRY(const auto from, affine_msm<Params>(powers.first(weights.size()), weights, options_));
-    ZKP_TRY(const auto to, affine_msm<Params>(powers.subspan(1), weights, options_));
-    if (!differ_by_tau({from, to})) {
-      return invalid_powers(fmt::format("section {} is not a sequence of powers of tau", section));
+          "section {} does not start with the points of the last contribution", section.id));
     }
     return {};
   }
+  [[nodiscard]] std::vector<G1Affine> start_of(
+      const PowersSection<curve::G1Params>& section) const {
+    if (section.id == ptau_section::kTauG1) return {curve::g1_generator(), last_.tau_g1};
+    return {section.id == ptau_section::kAlphaTauG1 ? last_.alpha_g1 : last_.beta_g1};
+  }
+  [[nodiscard]] std::vector<G2Affine> start_of(
+      const PowersSection<curve::G2Params>& section) const {
+    if (section.id == ptau_section::kTauG2) return {curve::g2_generator(), last_.tau_g2};
+    return {last_.beta_g2};
+  }
 
-  bool differ_by_tau(const Multiplication<G1Affine>& points) const {
+  // Each point is tau times the previous one if `sum` without its first term is rho * tau times
+  // `sum` without its last term.
+  template <class Params>
+  base::Status check_ratio(const PowersSection<Params>& section,
+                           const JacobianPoint<Params>& sum) const {
+    const std::size_t last = section.count - 1;
+    const auto last_term =
+        JacobianPoint<Params>::from_affine(point_at(section, last)) * rho_.power(last);
+    if (differ_by_tau(
+            {((sum + -last_term) * rho_).to_affine(), (sum + -point_at(section, 0)).to_affine()})) {
+      return {};
+    }
+    return invalid_powers(fmt::format("section {} is not a sequence of powers of tau", section.id));
+  }
+  [[nodiscard]] bool differ_by_tau(const Multiplication<G1Affine>& points) const {
     return same_ratio(points, {curve::g2_generator(), last_.tau_g2});
   }
-  bool differ_by_tau(const Multiplication<G2Affine>& points) const {
+  [[nodiscard]] bool differ_by_tau(const Multiplication<G2Affine>& points) const {
     return same_ratio({curve::g1_generator(), last_.tau_g1}, points);
   }
 
-  // Checks the Lagrange bases of all domains with one comparison. For each domain, take a random
-  // polynomial. Its value at tau is both the MSM of its coefficients with the powers, and the MSM
-  // of its values with the Lagrange basis. The sums over all domains must be equal.
-  // The section contains one basis after the other, smallest domain first. The largest domain of
-  // section 12 has one point more than there are powers, so the last
-  // coefficient of its polynomial is 0.
-  template <class Params>
-  base::Status check_lagrange_bases(const Section& section,
-                                    std::span<const AffinePoint<Params>> powers) {
-    ZKP_TRY(const auto bases, read<Params>(section.lagrange, section.lagrange_number));
-    std::vector<Fr> coefficients(powers.size());
-    std::vector<Limbs> values;
-    values.reserve(bases.size());
-    for (std::size_t size = 1; values.size() < bases.size(); size *= 2) {
-      std::vector<Fr> polynomial(size);
-      const std::vector<Limbs> weights =
-          random_weights(std::min(size, powers.size()), options_.random);
-      for (std::size_t i = 0; i < weights.size(); ++i) {
-        polynomial[i] = Fr::from_standard(weights[i]);
-        coefficients[i] += polynomial[i];
-      }
-      ZKP_TRY(const auto of_domain, evaluate_on_domain(std::move(polynomial), options_));
-      values.insert(values.end(), of_domain.begin(), of_domain.end());
-    }
-    std::vector<Limbs> scalars;
-    scalars.reserve(powers.size());
-    for (const Fr& coefficient : coefficients) scalars.push_back(coefficient.to_standard());
-    ZKP_TRY(const auto by_powers, affine_msm<Params>(powers, scalars, options_));
-    ZKP_TRY(const auto by_bases,
-            affine_msm<Params>(std::span<const AffinePoint<Params>>(bases), values, options_));
-    if (by_powers != by_bases) {
-      return invalid_powers(fmt::format("section {} is not the Lagrange bases of section {}",
-                                        section.lagrange_number, section.number));
-    }
-    meter_.add(static_cast<double>(section.lagrange.size()), "Lagrange bases");
-    return {};
-  }
-
-  [[nodiscard]] double total_work() const {
-    double total = 0;
-    for (const ByteView& section :
-         {layout_.tau_g1, layout_.tau_g2, layout_.alpha_tau_g1, layout_.beta_tau_g1,
-          layout_.lagrange_tau_g1, layout_.lagrange_tau_g2, layout_.lagrange_alpha_tau_g1,
-          layout_.lagrange_beta_tau_g1}) {
-      total += static_cast<double>(section.size());
-    }
-    return total;
-  }
-
   const PtauLayout& layout_;
+  const PieceReader& reader_;
   const PowersContribution& last_;
   const Job& options_;
+  const Fr rho_;
   ProgressMeter meter_;
+  Transcript next_challenge_;
 };
-
-template <class Point>
-void add_section(Transcript& transcript, ByteView bytes, const std::stop_token& stop) {
-  constexpr std::size_t kPointsPerStep = std::size_t{1} << 12;
-  std::vector<Point> points;
-  while (!bytes.empty() && !stop.stop_requested()) {
-    points.resize(std::min(kPointsPerStep, bytes.size() / sizeof(Point)));
-    std::memcpy(points.data(), bytes.data(), points.size() * sizeof(Point));
-    transcript.add_points(std::span<const Point>(points));
-    bytes = bytes.subspan(points.size() * sizeof(Point));
-  }
-}
-
-// The hash of the last response and the powers in the file: the challenge for the next contributor.
-TranscriptHash next_challenge(const PtauLayout& layout, const TranscriptHash& response,
-                              const std::stop_token& stop) {
-  Transcript transcript;
-  transcript.add(response);
-  add_section<G1Affine>(transcript, layout.tau_g1, stop);
-  add_section<G2Affine>(transcript, layout.tau_g2, stop);
-  add_section<G1Affine>(transcript, layout.alpha_tau_g1, stop);
-  add_section<G1Affine>(transcript, layout.beta_tau_g1, stop);
-  add_section<G2Affine>(transcript, layout.beta_g2, stop);
-  return transcript.finish();
-}
-
-base::Result<PtauLayout> parse(ByteView ptau) {
-  ZKP_TRY(PtauLayout layout, PtauLayout::parse_whole(ptau));
-  if (layout.power < 1 || layout.power > layout.ceremony_power ||
-      layout.ceremony_power > kMostPower) {
-    return layout.file.error(fmt::format(
-        "header has power {} of a ceremony of power {}, want 1 <= power <= ceremony <= {}",
-        layout.power, layout.ceremony_power, kMostPower));
-  }
-  return layout;
-}
 
 }  // namespace
 
-base::Result<PowersReport> verify_powers(ByteView ptau, const Job& options) {
-  ZKP_TRY(const PtauLayout layout, parse(ptau));
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+                                         const Pieces& pieces) {
+  ZKP_TRY(const PtauLayout layout, PtauLayout::parse_whole(ptau));
   PowersReport report{.power = layout.power,
                       .ceremony_power = layout.ceremony_power,
-                      .is_prepared = layout.is_prepared()};
+                      .is_prepared = layout.is_prepared(),
+                      .first_challenge = first_challenge(layout.ceremony_power)};
   ZKP_TRY(report.contributions, read_powers_contributions(layout));
-  if (report.contributions.empty()) {
-    return invalid_powers(
-        "there is no contribution, so everybody knows the secret of these powers");
-  }
+  ZKP_CHECK(verify_powers_chain(report.contributions, layout.ceremony_power, options));
   const PowersContribution& last = report.contributions.back();
-  report.first_challenge = first_challenge(layout.ceremony_power);
-  ZKP_CHECK(verify_powers_chain(report.contributions, report.first_challenge, options));
-  base::Status points;
-  parallel::invoke(
-      [&] { points = Verifier(layout, last, options).run(); },
-      [&] { report.next_challenge = next_challenge(layout, last.response, options.stop); });
-  if (options.stop.stop_requested())
-    return Error{ErrorCode::cancelled, "the verification was cancelled"};
-  ZKP_CHECK(points);
+  const PieceReader reader(ptau, pieces, options);
+  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, options).run());
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {
     return invalid_powers("the next challenge of the last contribution does not match the points");
   }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "prover/ceremony/pieces.h"
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/job/job.h"
 
@@ -19,10 +20,11 @@ struct PowersReport {
 //     has valid proofs of knowledge. Beacons are recomputed.
 //   - Each point is on its curve and in its subgroup.
 //   - The points are powers of the last contribution's tau, alpha and beta, and their Lagrange
-//     bases. This uses random linear combinations, which miss a wrong
-//     point with probability 2^-128.
+//     bases. This uses random linear combinations, which miss a wrong point with a probability
+//     below 2^-128.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
 // used, cancelled. Uses the threads of the calling tbb arena.
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options);
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+                                         const Pieces& pieces = {});
 
 }  // namespace zkp::prover::ceremony

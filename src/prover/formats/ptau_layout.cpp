@@ -22,27 +22,55 @@ base::Result<PtauLayout> PtauLayout::parse(base::ByteView bytes, std::uint32_t d
     return layout.file.error(
         fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", layout.power, domain_log));
   }
-  if (!layout.file.has(kLagrangeTauG1)) {
-    return layout.file.error("section 12 is missing: the ceremony is not prepared for phase 2");
-  }
   ZKP_CHECK(layout.find_powers());
+  ZKP_CHECK(layout.find_lagrange_bases());
+  ZKP_CHECK(layout.require_largest_basis());
+  return layout;
+}
+
+base::Result<PtauLayout> PtauLayout::parse_history(base::ByteView bytes) {
+  ZKP_TRY(Container container, Container::parse(bytes, kPtauFile));
+  PtauLayout layout(std::move(container));
+  ZKP_CHECK(layout.parse_header());
+  if (layout.power < 1 || layout.power > layout.ceremony_power ||
+      layout.ceremony_power > kMostPower) {
+    return layout.file.error(fmt::format(
+        "header has power {} of a ceremony of power {}, want 1 <= power <= ceremony <= {}",
+        layout.power, layout.ceremony_power, kMostPower));
+  }
+  ZKP_TRY(layout.contributions, layout.file.section(7));
+  return layout;
+}
+
+base::Result<PtauLayout> PtauLayout::parse_powers(base::ByteView bytes) {
+  ZKP_TRY(PtauLayout layout, parse_history(bytes));
+  ZKP_CHECK(layout.find_powers());
+  ZKP_TRY(layout.tau_g2, layout.file.section(3, kPointBytes<G2Affine> << layout.power));
+  return layout;
+}
+
+base::Result<PtauLayout> PtauLayout::parse_prepared(base::ByteView bytes) {
+  ZKP_TRY(PtauLayout layout, parse_powers(bytes));
   ZKP_CHECK(layout.find_lagrange_bases());
   return layout;
 }
 
 base::Result<PtauLayout> PtauLayout::parse_whole(base::ByteView bytes) {
-  ZKP_TRY(Container container, Container::parse(bytes, kPtauFile));
-  PtauLayout layout(std::move(container));
-  ZKP_CHECK(layout.parse_header());
-  ZKP_CHECK(layout.find_powers());
-  ZKP_TRY(layout.tau_g2, layout.file.section(3, kPointBytes<G2Affine> << layout.power));
-  ZKP_TRY(layout.contributions, layout.file.section(7));
-  if (layout.file.has(kLagrangeTauG1)) ZKP_CHECK(layout.find_lagrange_bases());
+  ZKP_TRY(PtauLayout layout, parse_powers(bytes));
+  if (!layout.file.has(kLagrangeTauG1)) return layout;
+  ZKP_CHECK(layout.find_lagrange_bases());
+  ZKP_CHECK(layout.require_largest_basis());
   return layout;
 }
 
 base::Status PtauLayout::parse_header() {
-  ZKP_TRY(const base::ByteView header, header_section<field::Fq>(file, kHeader, kHeaderBytes));
+  ZKP_TRY(base::ByteView header, file.section(kHeader));
+  if (base::Status prime = check_prime<field::Fq>(file, header); !prime.ok()) {
+    base::Error error = std::move(prime).error();
+    if (error.message.ends_with("BLS12-381")) error.message += ": use snarkjs for it";
+    return error;
+  }
+  ZKP_TRY(header, file.section(kHeader, kHeaderBytes));
   power = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
   ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes + 4]);
   if (power > kMostPower) {
@@ -54,6 +82,9 @@ base::Status PtauLayout::parse_header() {
 base::Status PtauLayout::find_powers() {
   constexpr std::uint64_t kG1 = kPointBytes<G1Affine>, kG2 = kPointBytes<G2Affine>;
   const std::uint64_t n = std::uint64_t{1} << power;
+  if (!file.has(2)) {
+    return file.error("section 2 is missing: the file has no points, as after --nopoints");
+  }
   ZKP_TRY(tau_g1, file.section(2, (2 * n - 1) * kG1));
   ZKP_TRY(alpha_tau_g1, file.section(4, n * kG1));
   ZKP_TRY(beta_tau_g1, file.section(5, n * kG1));
@@ -64,10 +95,27 @@ base::Status PtauLayout::find_powers() {
 base::Status PtauLayout::find_lagrange_bases() {
   constexpr std::uint64_t kG1 = kPointBytes<G1Affine>, kG2 = kPointBytes<G2Affine>;
   const std::uint64_t n = std::uint64_t{1} << power;
-  ZKP_TRY(lagrange_tau_g1, file.section(kLagrangeTauG1, (4 * n - 1) * kG1));
+  if (!file.has(kLagrangeTauG1)) {
+    return file.error("section 12 is missing: the ceremony is not prepared for phase 2");
+  }
+  ZKP_TRY(lagrange_tau_g1, file.section(kLagrangeTauG1));
+  if ((lagrange_tau_g1.size() + kG1) % (2 * n * kG1) != 0) {
+    return file.section(kLagrangeTauG1, (4 * n - 1) * kG1).error();
+  }
   ZKP_TRY(lagrange_tau_g2, file.section(13, (2 * n - 1) * kG2));
   ZKP_TRY(lagrange_alpha_tau_g1, file.section(14, (2 * n - 1) * kG1));
   ZKP_TRY(lagrange_beta_tau_g1, file.section(15, (2 * n - 1) * kG1));
+  return {};
+}
+
+base::Status PtauLayout::require_largest_basis() {
+  const std::uint64_t size_bytes = ((std::uint64_t{4} << power) - 1) * kPointBytes<G1Affine>;
+  if (lagrange_tau_g1.size() < size_bytes) {
+    return file.error(fmt::format(
+        "section 12 has {} bytes, want {}: it is of an old kind, so run `zkp powersoftau convert`",
+        lagrange_tau_g1.size(), size_bytes));
+  }
+  lagrange_tau_g1 = lagrange_tau_g1.first(size_bytes);
   return {};
 }
 

@@ -10,7 +10,8 @@
 //   12  L_i(tau) G1                 13  L_i(tau) G2
 //   14  L_i(tau) alpha G1           15  L_i(tau) beta G1
 // Sections 12 to 15 contain the Lagrange bases for domains of 1, 2, 4, ..., n points, one after the
-// other. Section 12 also has the one for 2n points.
+// other. Section 12 also has the one for 2n points. Old files lack that, and each `powersoftau
+// convert` appends it, even if it is there already.
 namespace zkp::prover::formats {
 
 // The sections of a .ptau. parse() checks that they have the sizes that the header implies, and
@@ -19,6 +20,12 @@ struct PtauLayout {
   // For key generation: reads only the sections that this needs. invalid_argument if the file is
   // not prepared for phase 2, or too small for a domain of 2^domain_log points.
   static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log);
+  // Reads only the header and the contributions. `import response --nopoints` writes no more.
+  static base::Result<PtauLayout> parse_history(base::ByteView bytes);
+  // Reads sections 1 to 7.
+  static base::Result<PtauLayout> parse_powers(base::ByteView bytes);
+  // Reads all sections of a prepared file, also of an old one. `lagrange_tau_g1` is the whole section.
+  static base::Result<PtauLayout> parse_prepared(base::ByteView bytes);
   // For verification: reads all sections. Those of phase 2 are empty if the file is not prepared.
   static base::Result<PtauLayout> parse_whole(base::ByteView bytes);
 
@@ -35,6 +42,7 @@ struct PtauLayout {
   base::Status parse_header();
   base::Status find_powers();
   base::Status find_lagrange_bases();
+  base::Status require_largest_basis();
 };
 
 }  // namespace zkp::prover::formats

@@ -1,0 +1,192 @@
+// zkp powersoftau contribute | beacon | challenge contribute | import response
+// Arguments are in the order of snarkjs.
+#include <fmt/format.h>
+
+#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/powersoftau_run.h"
+#include "base/hex.h"
+#include "prover/ceremony/powers/contribute.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace ceremony = prover::ceremony;
+namespace powers = prover::ceremony::powers;
+
+struct PowersContributionArguments {
+  std::string in, out, name, entropy;
+  std::string beacon;
+  unsigned iterations_log = 0;
+};
+
+base::Status contribute_to_powers(const PowersContributionArguments& arguments,
+                                  const std::optional<ceremony::Beacon>& beacon,
+                                  const PowersRun& run) {
+  const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
+  ZKP_CHECK(ceremony::check_parameters(parameters));
+  // The new file may replace the old one: it has all its contributions.
+  ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
+  // Before a beacon is hashed, which can take hours.
+  ZKP_TRY_FILE(const auto layout, arguments.in,
+               prover::formats::PtauLayout::parse_powers(ptau.bytes()));
+  ZKP_TRY(ceremony::ChaCha generator,
+          beacon ? ceremony::generator_of(*beacon, run.job.stop, run.job.progress)
+                 : ceremony::generator_of(run.job.random, arguments.entropy));
+  ceremony::PowersContribution made;
+  const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
+    ZKP_TRY(made,
+            powers::contribute(ptau.bytes(), generator, parameters, file, run.job, run.pieces));
+    return {};
+  });
+  run.progress.end();
+  if (!saved.ok()) return about_input(arguments.in, saved.error());
+  if (layout.file.has(12)) {
+    warn({arguments.out, "unlike its input, it is not prepared for phase 2"});
+  }
+  fmt::print(out.messages(), "{}\n{}\n", hash_text("Contribution Response Hash: ", made.response),
+             hash_text("Next Challenge Hash: ", made.next_challenge));
+  return {};
+}
+
+base::Status contribute_random_powers(const PowersContributionArguments& arguments,
+                                      const PowersRun& run) {
+  return contribute_to_powers(arguments, {}, run);
+}
+
+base::Status contribute_powers_of_beacon(const PowersContributionArguments& arguments,
+                                         const PowersRun& run) {
+  ZKP_TRY(base::Bytes value, base::from_hex(arguments.beacon));
+  const ceremony::Beacon beacon = {std::move(value),
+                                   static_cast<std::uint8_t>(arguments.iterations_log)};
+  return contribute_to_powers(arguments, beacon, run);
+}
+
+struct RespondArguments {
+  std::string curve, challenge, response, entropy;
+};
+
+// Challenges and responses are no UserFile: they begin with a hash, which can look like any kind of
+// file.
+base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
+  ZKP_CHECK(check_curve_name(arguments.curve));
+  std::string path = arguments.response;
+  if (path.empty()) path = std::filesystem::path(arguments.challenge).replace_extension("response");
+  ZKP_TRY(auto out, OutputFiles::open({{path}}, {arguments.challenge}, run.job.stop));
+  ZKP_TRY(const auto challenge, base::MappedFile::open(arguments.challenge));
+  ceremony::ChaCha generator = ceremony::generator_of(run.job.random, arguments.entropy);
+  powers::ResponseHashes hashes{};
+  const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
+    ZKP_TRY(hashes, powers::respond(challenge.bytes(), generator, append, run.job, run.pieces));
+    return {};
+  });
+  run.progress.end();
+  if (!saved.ok()) return about_input(arguments.challenge, saved.error());
+  fmt::print(out.messages(), "{}\n{}\n{}\n",
+             hash_text("Claimed Previous Response Hash: ", hashes.last_response),
+             hash_text("Current Challenge Hash: ", hashes.challenge),
+             hash_text("Contribution Response Hash: ", hashes.response));
+  return {};
+}
+
+struct ImportResponseArguments {
+  std::string in, response, out, name;
+  bool no_points = false, no_check = false;
+};
+
+base::Status import_powers(const ImportResponseArguments& arguments, const PowersRun& run) {
+  ZKP_CHECK(ceremony::check_parameters({.name = arguments.name, .beacon = {}}));
+  // A file without points may not replace the old one.
+  std::vector inputs = {arguments.response};
+  if (arguments.no_points) inputs.push_back(arguments.in);
+  ZKP_TRY(auto out, PtauOutput::open(arguments.out, inputs, run));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
+  ZKP_TRY(const auto response, base::MappedFile::open(arguments.response));
+  const powers::Import import = {.ptau = ptau.bytes(),
+                                 .response = response.bytes(),
+                                 .name = arguments.name,
+                                 .with_points = !arguments.no_points,
+                                 .with_checks = !arguments.no_check};
+  ceremony::PowersContribution made;
+  const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
+    ZKP_TRY(made, powers::import_response(import, file, run.job, run.pieces));
+    return {};
+  });
+  run.progress.end();
+  if (!saved.ok()) {
+    const bool is_of_response = saved.error().message.starts_with("response: ");
+    return about_input(is_of_response ? arguments.response : arguments.in, saved.error());
+  }
+  fmt::print(out.messages(), "{}\n", hash_text("Contribution Response Hash: ", made.response));
+  if (import.with_points) {
+    fmt::print(out.messages(), "{}\n", hash_text("Next Challenge Hash: ", made.next_challenge));
+  }
+  return {};
+}
+
+void declare_contributor_name(CLI::App& command, std::string& name) {
+  command.add_option("-n,--name", name, "Name of the contributor; published in the file");
+}
+
+void declare_powers_entropy(CLI::App& command, std::string& entropy) {
+  command.add_option("-e,--entropy", entropy,
+                     "Any text; hashed together with random bytes of the operating system");
+}
+
+void declare_powers_contribution(CLI::App& command, PowersContributionArguments& arguments) {
+  command.add_option("in", arguments.in, "Powers of tau to contribute to (.ptau)")->required();
+  command.add_option("out", arguments.out, "Powers of tau to write (.ptau)")->required();
+  declare_contributor_name(command, arguments.name);
+}
+
+}  // namespace
+
+void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
+  add_powers_command<PowersContributionArguments>(
+      powersoftau, chosen, "contribute",
+      "Add a contribution with a random secret, which is then deleted",
+      [](CLI::App& command, PowersContributionArguments& arguments) {
+        declare_powers_contribution(command, arguments);
+        declare_powers_entropy(command, arguments.entropy);
+      },
+      contribute_random_powers);
+  add_powers_command<PowersContributionArguments>(
+      powersoftau, chosen, "beacon",
+      "Add the last contribution, derived from a public random value that nobody could choose",
+      [](CLI::App& command, PowersContributionArguments& arguments) {
+        declare_powers_contribution(command, arguments);
+        command.add_option("value", arguments.beacon, "Random value (hexadecimal)")->required();
+        command.add_option("iterations", arguments.iterations_log, "log2 of the number of hashes")
+            ->required()
+            ->check(CLI::Range(ceremony::Beacon::kLeastIterationsLog,
+                               ceremony::Beacon::kMostIterationsLog));
+      },
+      contribute_powers_of_beacon);
+  add_powers_command<RespondArguments>(
+      *add_command_group(powersoftau, "challenge", "Contribute without the .ptau"), chosen,
+      "contribute", "Answer a challenge with a random secret, which is then deleted",
+      [](CLI::App& command, RespondArguments& arguments) {
+        command.add_option("curve", arguments.curve, "bn128")->required();
+        command.add_option("challenge", arguments.challenge, "From `export challenge`")->required();
+        command.add_option("response", arguments.response,
+                           "Response to write (default: CHALLENGE.response)");
+        declare_powers_entropy(command, arguments.entropy);
+      },
+      respond_to_challenge);
+  add_powers_command<ImportResponseArguments>(
+      *add_command_group(powersoftau, "import", "Take a contribution that was made elsewhere"),
+      chosen, "response", "Add the contribution in a response",
+      [](CLI::App& command, ImportResponseArguments& arguments) {
+        command.add_option("in", arguments.in, "Powers of tau of the challenge (.ptau)")
+            ->required();
+        command.add_option("response", arguments.response, "The contributor's answer")->required();
+        command.add_option("out", arguments.out, "Powers of tau to write (.ptau)")->required();
+        declare_contributor_name(command, arguments.name);
+        command.add_flag("--nopoints", arguments.no_points,
+                         "Write only the contributions: enough to import the next response");
+        command.add_flag("--nocheck", arguments.no_check, "Do not check the contributor's proofs");
+      },
+      import_powers);
+}
+
+}  // namespace zkp::apps

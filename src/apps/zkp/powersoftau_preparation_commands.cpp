@@ -1,0 +1,94 @@
+// zkp powersoftau prepare phase2 | convert
+#include <fmt/format.h>
+
+#include "apps/zkp/powersoftau_run.h"
+#include "prover/ceremony/powers/preparation.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace powers = prover::ceremony::powers;
+
+struct PreparePowersArguments {
+  std::string in, out;
+};
+
+// Returns the fraction of the work that was found finished.
+base::Result<double> prepare_into_file(const powers::Preparation& preparation,
+                                       const std::filesystem::path& path,
+                                       const std::string& input) {
+  constexpr std::size_t kMostNameBytes = 240;
+  const std::string name = path.filename().native().substr(0, kMostNameBytes);
+  const std::filesystem::path part_path = path.parent_path() / (name + ".part");
+  const std::filesystem::path notes_path = path.parent_path() / (name + ".part.notes");
+  for (const std::filesystem::path& used : {part_path, notes_path}) {
+    if (std::error_code missing; std::filesystem::equivalent(used, input, missing)) {
+      return base::Error{base::ErrorCode::conflict,
+                         fmt::format("{} is needed for the unfinished output. Choose another name",
+                                     used.native())};
+    }
+  }
+  ZKP_TRY(auto part, powers::WorkFile::open(part_path));
+  ZKP_TRY(auto notes, powers::WorkFile::open(notes_path));
+  const auto found = preparation.run(part, notes);
+  if (!found.ok()) {
+    const bool is_cancelled = found.error().code == base::ErrorCode::cancelled;
+    return base::Error{
+        found.error().code,
+        fmt::format("{}. The same command continues from {}",
+                    is_cancelled ? "interrupted" : found.error().message, part_path.native())};
+  }
+  ZKP_CHECK(part.save_as(path));
+  ZKP_CHECK(base::remove_file(notes_path));
+  return found;
+}
+
+base::Result<double> prepare_into_stream(const powers::Preparation& preparation, PtauOutput& out) {
+  ZKP_TRY(auto part, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
+  ZKP_TRY(auto notes, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
+  ZKP_TRY(const double found, preparation.run(part, notes));
+  ZKP_CHECK(out.stream(preparation.size_bytes(),
+                       [&](auto offset, auto piece) { return part.read(offset, piece); }));
+  return found;
+}
+
+template <powers::Preparation::Bases kBases>
+base::Status prepare_powers(const PreparePowersArguments& arguments, const PowersRun& run) {
+  // The new file may replace the old one: it has all its content.
+  ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
+  const auto preparation = powers::Preparation::plan(ptau.bytes(), kBases, run.job, run.pieces);
+  if (!preparation.ok()) return about_input(arguments.in, preparation.error());
+  ZKP_TRY(const double found, out.file()
+                                  ? prepare_into_file(*preparation, *out.file(), arguments.in)
+                                  : prepare_into_stream(*preparation, out));
+  run.progress.end();
+  if (found > 0) {
+    fmt::print(out.messages(), "Continued an earlier run, which had done {:.1f} % of the work\n",
+               100 * found);
+  }
+  if (preparation->input().power < preparation->input().ceremony_power) {
+    warn({arguments.out, "it does not say that its input was truncated, so `verify` refuses it"});
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_powers_preparation_commands(CLI::App& powersoftau, Chosen& chosen) {
+  using Bases = powers::Preparation::Bases;
+  const auto declare = [](CLI::App& command, PreparePowersArguments& arguments) {
+    command.add_option("in", arguments.in, "Powers of tau (.ptau)")->required();
+    command.add_option("out", arguments.out, "Prepared powers of tau to write (.ptau)")->required();
+  };
+  add_powers_command<PreparePowersArguments>(
+      *add_command_group(powersoftau, "prepare", "Finish a ceremony"), chosen, "phase2",
+      "Add the Lagrange bases, which setups need; continues after an interruption", declare,
+      prepare_powers<Bases::all>);
+  add_powers_command<PreparePowersArguments>(
+      powersoftau, chosen, "convert",
+      "Add the Lagrange basis that files prepared by early versions of snarkjs lack", declare,
+      prepare_powers<Bases::largest>);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,98 @@
+#include "apps/zkp/powersoftau_run.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include <fmt/format.h>
+
+#include "base/os/resources.h"
+#include "cli/output/table.h"
+
+namespace zkp::apps {
+
+using prover::ceremony::MemoryPlan;
+
+void PowersLimits::declare(CLI::App& command) {
+  constexpr std::uint64_t kMostMb = std::uint64_t{1} << 30;
+  command
+      .add_option("--memory-mb", memory_mb,
+                  "Memory that it may take, in MiB (default: half of the machine's, at most 4096)")
+      ->check(CLI::Range(MemoryPlan::kLeastBytes >> 20, kMostMb));
+  command.add_option("--threads", threads, "Threads (default: all cores)")
+      ->check(CLI::Range(1, 1024));
+}
+
+MemoryPlan PowersLimits::plan() const {
+  constexpr std::uint64_t kMostByDefault = std::uint64_t{4096} << 20;
+  const base::Resources& machine = base::usable_resources();
+  const std::uint64_t usual =
+      std::clamp(machine.memory_bytes / 2, MemoryPlan::kLeastBytes, kMostByDefault);
+  return {memory_mb == 0 ? usual : memory_mb << 20,
+          threads == 0 ? machine.cores : std::min(threads, machine.cores)};
+}
+
+base::Status check_curve_name(const std::string& name) {
+  std::string plain;
+  for (const char letter : name) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if (std::isalnum(byte) != 0) plain += static_cast<char>(std::tolower(byte));
+  }
+  if (plain == "bn128" || plain == "bn254" || plain == "altbn128") return {};
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
+                  printable(name))};
+}
+
+base::Error about_input(const std::string& path, const base::Error& error) {
+  const bool is_of_content = error.code == base::ErrorCode::invalid_argument ||
+                             error.code == base::ErrorCode::failed_precondition;
+  return is_of_content ? about_file(path, error) : error;
+}
+
+base::Result<PtauOutput> PtauOutput::open(const std::string& path,
+                                          const std::vector<std::string>& inputs,
+                                          const PowersRun& run) {
+  namespace fs = std::filesystem;
+  ZKP_TRY(auto checked, OutputFiles::open({{path, Kind::ptau}}, inputs, run.job.stop));
+  PtauOutput output(std::move(checked));
+  std::error_code missing;
+  if (output.messages() != stdout || fs::is_other(path, missing)) return output;
+  fs::path file = path;
+  while (fs::is_symlink(file, missing)) file = file.parent_path() / fs::read_symlink(file, missing);
+  output.file_ = file;
+  return output;
+}
+
+std::filesystem::path PtauOutput::temporary_folder() {
+  std::error_code unusable;
+  const std::filesystem::path folder = std::filesystem::temp_directory_path(unusable);
+  return unusable ? "/tmp" : folder;
+}
+
+base::Status PtauOutput::save(const std::function<base::Status(base::NewFile&)>& write) {
+  ZKP_TRY(auto made, file_ ? base::NewFile::create_unlisted(*file_, base::kPublicFileMode)
+                           : base::NewFile::create_unnamed(temporary_folder()));
+  ZKP_CHECK(write(made));
+  if (file_) return made.save();
+  ZKP_TRY(const base::MappedFile mapped, made.map());
+  return stream(made.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
+    std::ranges::copy(mapped.bytes().subspan(offset, piece.size()), piece.begin());
+    base::MappedFile::forget(mapped.bytes());
+    return base::Status();
+  });
+}
+
+base::Status PtauOutput::stream(std::uint64_t size_bytes, const Read& read) {
+  return checked_.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
+    base::Bytes piece(std::size_t{1} << 20);
+    for (std::uint64_t offset = 0; offset < size_bytes; offset += piece.size()) {
+      piece.resize(std::min<std::uint64_t>(piece.size(), size_bytes - offset));
+      ZKP_CHECK(read(offset, piece));
+      ZKP_CHECK(append(piece));
+    }
+    return {};
+  });
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,96 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "apps/zkp/files.h"
+#include "cli/command/command.h"
+#include "prover/ceremony/pieces.h"
+#include "prover/parallel/threads.h"
+
+// What the commands of `zkp powersoftau` share.
+namespace zkp::apps {
+
+// The options of all of them.
+struct PowersLimits {
+  std::uint64_t memory_mb = 0;
+  unsigned threads = 0;
+
+  void declare(CLI::App& command);
+  [[nodiscard]] prover::ceremony::MemoryPlan plan() const;
+};
+
+// Passed to each of them.
+struct PowersRun {
+  const prover::Job& job;
+  prover::ceremony::Pieces pieces;
+  ProgressLine& progress;
+};
+
+// Like add_command(), for an action(arguments, PowersRun) that runs within the limits.
+template <class Arguments, class Declare, class Action>
+void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& name,
+                        const std::string& description, Declare declare, Action action) {
+  struct Options {
+    Arguments arguments;
+    PowersLimits limits;
+  };
+  const std::string title =
+      parent.get_name() == "powersoftau" ? name : parent.get_name() + " " + name;
+  add_command<Options>(
+      parent, chosen, name, description,
+      [&declare](CLI::App& command, Options& options) {
+        declare(command, options.arguments);
+        options.limits.declare(command);
+      },
+      [title, action](const Options& options, const Environment& environment) {
+        const prover::ceremony::MemoryPlan plan = options.limits.plan();
+        ProgressLine progress(title);
+        const prover::Job job = {environment.kernels, environment.random, environment.stop,
+                                 progress.listener()};
+        return prover::parallel::run_on(plan.threads, [&] {
+          return action(options.arguments, PowersRun{job, {plan.piece_bytes, true}, progress});
+        });
+      });
+}
+
+// invalid_argument unless this is a name of BN254 that snarkjs accepts.
+base::Status check_curve_name(const std::string& name);
+
+// Names the input in an error that its content has caused.
+base::Error about_input(const std::string& path, const base::Error& error);
+
+// A .ptau that is read again while it is written. If it goes to a pipe or a device, it is made in
+// the folder for temporary files first.
+class PtauOutput {
+ public:
+  // Errors: those of OutputFiles::open().
+  static base::Result<PtauOutput> open(const std::string& path,
+                                       const std::vector<std::string>& inputs,
+                                       const PowersRun& run);
+
+  // The regular file, without symbolic links. None for a stream.
+  [[nodiscard]] const std::optional<std::filesystem::path>& file() const { return file_; }
+  static std::filesystem::path temporary_folder();
+
+  // Calls `write` with an empty file, and saves that.
+  base::Status save(const std::function<base::Status(base::NewFile&)>& write);
+  // Writes the stream, with what read(offset, piece) fills the pieces with. REQUIRES: no file().
+  using Read = std::function<base::Status(std::uint64_t, std::span<std::uint8_t>)>;
+  base::Status stream(std::uint64_t size_bytes, const Read& read);
+
+  [[nodiscard]] std::FILE* messages() const { return checked_.messages(); }
+
+ private:
+  explicit PtauOutput(OutputFiles checked) : checked_(std::move(checked)) {}
+
+  OutputFiles checked_;
+  std::optional<std::filesystem::path> file_;
+};
+
+void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen);
+void add_powers_preparation_commands(CLI::App& powersoftau, Chosen& chosen);
+
+}  // namespace zkp::apps

@@ -1,0 +1,51 @@
+#include "prover/ceremony/pieces.h"
+
+#include <algorithm>
+
+#include "base/os/file.h"
+#include "prover/parallel/loops.h"
+
+namespace zkp::prover::ceremony {
+
+// The numbers are measured: test/interop/powers.mjs checks them.
+MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
+  constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
+  constexpr std::uint64_t kArrays = 12;  // of the size of a piece, with what malloc keeps of them
+  ZKP_ASSERT(memory_bytes >= kLeastBytes && cores > 0);
+  const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
+  threads =
+      static_cast<unsigned>(std::min<std::uint64_t>(cores, free_bytes * 2 / 3 / kThreadBytes));
+  piece_bytes = (free_bytes - threads * kThreadBytes) / kArrays;
+}
+
+std::size_t PieceReader::piece_points(std::size_t point_bytes) const {
+  constexpr std::size_t kPointsPerThread = 1 << 14;
+  return std::clamp<std::size_t>(pieces_.most_bytes / point_bytes, 1,
+                                 kPointsPerThread * parallel::thread_count());
+}
+
+base::Status PieceReader::read_items(base::ByteView part, std::size_t item_bytes, std::size_t items,
+                                     const VisitBytes& visit) const {
+  for (std::size_t first = 0; !part.empty(); first += items) {
+    if (job_.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "interrupted"};
+    const base::ByteView piece = part.first(std::min(part.size(), items * item_bytes));
+    ZKP_CHECK(visit(piece, first));
+    release();
+    part = part.subspan(piece.size());
+  }
+  return {};
+}
+
+base::Status PieceReader::read_bytes(
+    base::ByteView part, const std::function<base::Status(base::ByteView)>& visit) const {
+  constexpr std::size_t kEnoughBytes = 1 << 20;
+  return read_items(part, 1, std::min(pieces_.most_bytes, kEnoughBytes),
+                    [&](base::ByteView piece, std::size_t) { return visit(piece); });
+}
+
+// The whole file, because the system also maps the neighbours of a page.
+void PieceReader::release() const {
+  if (pieces_.inputs_are_mapped) base::MappedFile::forget(file_);
+}
+
+}  // namespace zkp::prover::ceremony

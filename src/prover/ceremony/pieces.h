@@ -1,0 +1,83 @@
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "prover/formats/points.h"
+#include "prover/job/job.h"
+
+// The files of a ceremony can be much larger than the memory, so they are worked on in pieces.
+namespace zkp::prover::ceremony {
+
+struct Pieces {
+  // Of the points of one piece. An operation has a few arrays of this size.
+  std::size_t most_bytes = std::size_t{64} << 20;
+  // All inputs are the bytes of a base::MappedFile. Their pages are released after each piece.
+  bool inputs_are_mapped = false;
+};
+
+// How a process stays within a limit of its resident memory.
+struct MemoryPlan {
+  static constexpr std::uint64_t kLeastBytes = std::uint64_t{32} << 20;
+
+  // REQUIRES: memory_bytes >= kLeastBytes, cores > 0.
+  MemoryPlan(std::uint64_t memory_bytes, unsigned cores);
+
+  unsigned threads;
+  std::size_t piece_bytes;
+};
+
+// Reads parts of one file. Each function ends with the first error of `visit`, or with `cancelled`
+// after a stop request.
+class PieceReader {
+ public:
+  // REQUIRES: `job` outlives this object.
+  PieceReader(base::ByteView file, const Pieces& pieces, const Job& job)
+      : file_(file), pieces_(pieces), job_(job) {}
+
+  // The number of points in a piece: enough for all threads, if the memory allows it.
+  [[nodiscard]] std::size_t piece_points(std::size_t point_bytes) const;
+
+  // Calls `visit` with consecutive pieces of `part`, and the index of their first item. Each has
+  // `items` items of `item_bytes`, or fewer if it is the last.
+  using VisitBytes = std::function<base::Status(base::ByteView piece, std::size_t first)>;
+  base::Status read_items(base::ByteView part, std::size_t item_bytes, std::size_t items,
+                          const VisitBytes& visit) const;
+
+  // The same for bytes that need no interpretation.
+  base::Status read_bytes(base::ByteView part,
+                          const std::function<base::Status(base::ByteView)>& visit) const;
+
+  // Points of a section, from the index `first` on.
+  struct Points {
+    const formats::Container& file;
+    std::uint32_t section;
+    std::size_t first, count;
+    formats::PointChecks checks = formats::PointChecks::subgroup;
+  };
+  // Calls visit(std::span<Point>, index of the first in the section) with checked copies of them.
+  // REQUIRES: the section has these points.
+  template <class Point, class Visit>
+  base::Status read_points(const Points& points, const Visit& visit) const {
+    const std::string name = "section " + std::to_string(points.section);
+    const base::ByteView section = points.file.section(points.section).value();
+    const auto check = [&](base::ByteView piece, std::size_t first) -> base::Status {
+      ZKP_TRY(std::vector<Point> copy,
+              formats::read_points<Point>(points.file, piece, points.checks, name, job_.kernels,
+                                          points.first + first));
+      release();
+      return visit(std::span(copy), points.first + first);
+    };
+    return read_items(section.subspan(points.first * sizeof(Point), points.count * sizeof(Point)),
+                      sizeof(Point), piece_points(sizeof(Point)), check);
+  }
+
+ private:
+  void release() const;
+
+  base::ByteView file_;
+  Pieces pieces_;
+  const Job& job_;
+};
+
+}  // namespace zkp::prover::ceremony

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <optional>
+
+#include "prover/curve/point.h"
+#include "prover/field/square_root.h"
+
+// How ceremonies tell the two points with the same x apart.
+namespace zkp::prover::ceremony {
+
+// True if value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
+inline bool is_negative(const field::Fq& value) {
+  constexpr field::Limbs kHalf = [] {
+    field::Limbs half{};
+    for (std::size_t i = 0; i < 4; ++i) {
+      half[i] = field::Fq::kModulus[i] >> 1 | (i < 3 ? field::Fq::kModulus[i + 1] << 63 : 0);
+    }
+    return half;
+  }();
+  return field::less_than(kHalf, value.to_standard());
+}
+inline bool is_negative(const field::Fq2& value) {
+  return is_negative(value.c1.is_zero() ? value.c0 : value.c1);
+}
+
+// The point of the curve with this x and this sign of y, if there is one.
+template <class Params>
+std::optional<curve::AffinePoint<Params>> point_with_x(const typename Params::Coordinate& x,
+                                                       bool negative) {
+  const auto y = field::square_root(x.squared() * x + Params::b());
+  if (!y) return std::nullopt;
+  return curve::AffinePoint<Params>{x, is_negative(*y) == negative ? *y : -*y};
+}
+
+}  // namespace zkp::prover::ceremony

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "base/os/new_file.h"
+#include "prover/ceremony/pieces.h"
+#include "prover/ceremony/powers_contributions.h"
+
+// The ways in which a ceremony gets a contribution. Secrets are drawn from a generator (see
+// parameters.h), never leave the memory, and are wiped. Points are checked to be in their subgroup
+// first, because multiplying others would leak information about the secrets.
+// All use the threads of the calling tbb arena. Errors: invalid_argument for a damaged input,
+// failed_precondition for one that does not fit, cancelled, and those of `out`.
+namespace zkp::prover::ceremony::powers {
+
+// Writes the .ptau with one more contribution to the empty file `out`, and returns that
+// contribution. For a beacon, the result equals that of snarkjs byte for byte.
+// REQUIRES: check_parameters(parameters) succeeds.
+base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generator,
+                                            const Parameters& parameters, base::NewFile& out,
+                                            const Job& job, const Pieces& pieces = {});
+
+struct ResponseHashes {
+  TranscriptHash last_response;  // as the challenge claims
+  TranscriptHash challenge, response;
+};
+// Writes the response to a challenge (exchange.h).
+base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator,
+                                     const base::Append& out, const Job& job,
+                                     const Pieces& pieces = {});
+
+struct Import {
+  base::ByteView ptau;  // may be without points
+  base::ByteView response;
+  std::string name = {};  // REQUIRES: check_parameters() accepts it
+  bool with_points = true;
+  // Of the proofs of knowledge, and of the first powers. verify_powers() checks all powers.
+  bool with_checks = true;
+};
+// Like contribute(), for the contribution in a response. The result equals that of snarkjs.
+base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
+                                                 const Job& job, const Pieces& pieces = {});
+
+}  // namespace zkp::prover::ceremony::powers

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <span>
+
+#include "base/os/new_file.h"
+#include "prover/ceremony/pieces.h"
+#include "prover/ceremony/powers/history.h"
+#include "prover/ceremony/powers_sections.h"
+
+namespace zkp::prover::ceremony::powers {
+
+// The next challenge of a contribution whose points were not imported.
+inline constexpr TranscriptHash kUnknownChallenge = [] {
+  TranscriptHash hash{};
+  hash.fill(0xff);
+  return hash;
+}();
+
+// Writes the .ptau after a contribution, and makes the record of that contribution. Call begin(),
+// add() for all pieces of all sections in their order, and finish(). One thread at a time.
+class NextPtau {
+ public:
+  // Which command of snarkjs the file is to equal.
+  enum class Source { contribution, response, response_without_points };
+
+  // REQUIRES: `out` is empty, and outlives this object.
+  NextPtau(History history, Source source, base::NewFile& out);
+
+  base::Status begin();
+
+  // Points of a section from the index `first` on, and the same compressed. Without points, only
+  // the first two of a section are needed uncompressed.
+  template <class Params>
+  base::Status add(const PowersSection<Params>& section, std::size_t first,
+                   std::span<const curve::AffinePoint<Params>> points, base::ByteView compressed);
+
+  // Returns the new contribution.
+  base::Result<PowersContribution> finish(const KnowledgeProofs& proofs,
+                                          const Parameters& parameters, const Job& job,
+                                          const Pieces& pieces);
+
+ private:
+  [[nodiscard]] bool has_points() const { return source_ != Source::response_without_points; }
+  void keep_start(std::uint32_t section, std::size_t index, const G1Affine& point);
+  void keep_start(std::uint32_t section, std::size_t index, const G2Affine& point);
+  void keep_leftover(std::size_t first, base::ByteView compressed);
+  base::Result<TranscriptHash> hash_points(const Job& job, const Pieces& pieces) const;
+
+  History history_;
+  Source source_;
+  base::NewFile& out_;
+  PowersContribution made_;
+  base::Bytes leftover_;
+};
+
+}  // namespace zkp::prover::ceremony::powers

@@ -1,0 +1,61 @@
+#pragma once
+
+#include <vector>
+
+#include "prover/ceremony/powers/lagrange_basis.h"
+#include "prover/formats/ptau_layout.h"
+
+namespace zkp::prover::ceremony::powers {
+
+// Prepares a ceremony for phase 2: adds the Lagrange bases of all domains to its .ptau. The result
+// equals that of snarkjs byte for byte. Uses the threads of the calling tbb arena.
+class Preparation {
+ public:
+  enum class Bases {
+    all,
+    // `powersoftau convert`: keeps the bases of a prepared file, and adds the one that old files lack.
+    largest
+  };
+
+  // Checks the whole input, and writes nothing. Errors: invalid_argument, cancelled.
+  // REQUIRES: `ptau` and `job` outlive the result.
+  static base::Result<Preparation> plan(base::ByteView ptau, Bases bases, const Job& job,
+                                        const Pieces& pieces = {});
+
+  [[nodiscard]] const formats::PtauLayout& input() const { return layout_; }
+  [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }  // of the result
+
+  // Writes the result into `out`. Both files may have any content. What an interrupted call with the
+  // same input has finished in them is not calculated again: returns that fraction of the work.
+  // `out` is no .ptau until it is complete. Errors: cancelled, and those of the files.
+  base::Result<double> run(WorkFile& out, WorkFile& notes) const;
+
+ private:
+  // A section of the result.
+  struct Part {
+    std::uint32_t id;
+    std::uint64_t offset, size_bytes;  // of its content
+    base::ByteView copied;             // what it begins with
+  };
+  struct Task {
+    Basis basis;
+    std::size_t point_bytes;
+  };
+
+  Preparation(base::ByteView ptau, formats::PtauLayout layout, const Job& job, const Pieces& pieces)
+      : ptau_(ptau), layout_(std::move(layout)), job_(job), pieces_(pieces) {}
+  void lay_out(Bases bases);
+  base::Status check_and_hash();
+  base::Status copy_sections(WorkFile& out) const;
+
+  base::ByteView ptau_;
+  formats::PtauLayout layout_;
+  const Job& job_;
+  Pieces pieces_;
+  std::vector<Part> parts_;
+  std::vector<Task> tasks_;
+  std::uint64_t size_bytes_ = 0;
+  TranscriptHash input_hash_{};
+};
+
+}  // namespace zkp::prover::ceremony::powers

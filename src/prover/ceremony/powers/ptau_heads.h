@@ -1,0 +1,25 @@
+#pragma once
+
+#include <cstdint>
+
+#include "base/bytes.h"
+
+// The bytes of a .ptau around the contents of its sections, for files that are written in pieces.
+namespace zkp::prover::ceremony::powers {
+
+inline constexpr std::uint32_t kSectionsWithoutPoints = 2, kSectionsOfPowers = 7,
+                               kSectionsWithBases = 11;
+
+struct PtauHeader {
+  std::uint32_t sections;  // of the whole file
+  std::uint32_t power;
+  std::uint32_t ceremony_power = power;
+};
+
+// The beginning of the file, up to the end of section 1.
+base::Bytes file_head(const PtauHeader& header);
+
+// What comes before the content of a section.
+base::Bytes section_head(std::uint32_t id, std::uint64_t size_bytes);
+
+}  // namespace zkp::prover::ceremony::powers

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <filesystem>
+#include <span>
+
+#include "base/bytes.h"
+#include "base/os/descriptor.h"
+#include "base/result.h"
+
+namespace zkp::prover::ceremony::powers {
+
+// A file that is read and written at any place, and that outlives the process. Only one process has
+// it open. Errors are those of base/os/file.h.
+class WorkFile {
+ public:
+  // Makes the file if there is none. conflict if another process has it open.
+  static base::Result<WorkFile> open(const std::filesystem::path& path);
+  // A file in `folder` that ends with this object.
+  static base::Result<WorkFile> open_unnamed(const std::filesystem::path& folder);
+
+  // New bytes are zeros.
+  base::Status resize(std::uint64_t size_bytes);
+  // REQUIRES: these bytes are within the file.
+  base::Status read(std::uint64_t offset, std::span<std::uint8_t> out) const;
+  base::Status write(std::uint64_t offset, base::ByteView bytes);
+
+  // Forces the content to disk, and then renames the file. REQUIRES: `path` is in the same folder.
+  base::Status save_as(const std::filesystem::path& path);
+
+ private:
+  WorkFile(base::Descriptor file, std::filesystem::path path)
+      : file_(std::move(file)), path_(std::move(path)) {}
+
+  base::Descriptor file_;
+  std::filesystem::path path_;
+};
+
+}  // namespace zkp::prover::ceremony::powers

@@ -1,0 +1,75 @@
+#pragma once
+
+#include <bit>
+#include <cstdint>
+#include <vector>
+
+#include "base/result.h"
+#include "prover/curve/point.h"
+#include "prover/poly/domain.h"
+
+// The lists of points of a powers-of-tau ceremony. formats/ptau_layout.h describes them.
+namespace zkp::prover::ceremony {
+
+namespace ptau_section {
+inline constexpr std::uint32_t kHeader = 1, kTauG1 = 2, kTauG2 = 3, kAlphaTauG1 = 4, kBetaTauG1 = 5,
+                               kBetaG2 = 6, kContributions = 7;
+}  // namespace ptau_section
+
+template <class Params>
+struct PowersSection {
+  using Point = curve::AffinePoint<Params>;
+
+  std::uint32_t id;
+  const char* name;  // as snarkjs calls it
+  std::uint64_t count;
+
+  [[nodiscard]] std::uint64_t size_bytes() const { return count * sizeof(Point); }
+
+  // Its Lagrange bases are for the domains of 2^0 to 2^largest_log() points.
+  [[nodiscard]] bool has_bases() const { return id != ptau_section::kBetaG2; }
+  [[nodiscard]] std::uint32_t bases_id() const { return id + 10; }
+  [[nodiscard]] std::size_t largest_log() const {
+    return static_cast<std::size_t>(std::countr_zero(std::bit_ceil(count)));
+  }
+  [[nodiscard]] std::uint64_t bases_bytes() const {
+    return has_bases() ? basis_offset(largest_log() + 1) : 0;
+  }
+  // Where the basis for 2^log points begins in its section.
+  static std::uint64_t basis_offset(std::size_t log) {
+    return ((std::uint64_t{1} << log) - 1) * sizeof(Point);
+  }
+};
+
+// Calls `visit` with each PowersSection, in the order of all files and hashes, until it fails.
+template <class Visit>
+base::Status for_each_section(std::uint32_t power, const Visit& visit) {
+  using InG1 = PowersSection<curve::G1Params>;
+  using InG2 = PowersSection<curve::G2Params>;
+  const std::uint64_t n = std::uint64_t{1} << power;
+  ZKP_CHECK(visit(InG1{ptau_section::kTauG1, "tauG1", 2 * n - 1}));
+  ZKP_CHECK(visit(InG2{ptau_section::kTauG2, "tauG2", n}));
+  ZKP_CHECK(visit(InG1{ptau_section::kAlphaTauG1, "alphaTauG1", n}));
+  ZKP_CHECK(visit(InG1{ptau_section::kBetaTauG1, "betaTauG1", n}));
+  return visit(InG2{ptau_section::kBetaG2, "betaG2", 1});
+}
+
+// The size of all these sections.
+inline std::uint64_t powers_bytes(std::uint32_t power) {
+  return (std::uint64_t{384} << power) + 64;
+}
+
+// The points shift * w^i for i < 2^log, where w has the order 2^log.
+struct Coset {
+  std::size_t log;
+  field::Fr shift;
+};
+
+// The domain of a basis of 2^log points. Fr has no root of unity of the order 2^29, so snarkjs makes
+// that domain of two halves.
+inline std::vector<Coset> cosets_of_domain(std::size_t log) {
+  if (log <= poly::Domain::kMostLog) return {{log, field::Fr::one()}};
+  return {{log - 1, field::Fr::one()}, {log - 1, field::Fr::from_u64(25)}};
+}
+
+}  // namespace zkp::prover::ceremony
