@@ -13,7 +13,10 @@ const testFile = (name) => fs.readFileSync(join(here, "../../src/prover/testdata
 const usualFiles = {
   "circuit.r1cs": testFile("product.r1cs"),
   "circuit.wasm": testFile("product.wasm"),
+  "circuit.sym": testFile("product.sym"),
   "circuit_final.zkey": testFile("product.zkey"),
+  "first.zkey": testFile("product_0000.zkey"),
+  "key.mpcparams": testFile("product.mpcparams"),
   "powersoftau.ptau": testFile("product.ptau"),
   "witness.wtns": testFile("product.wtns"),
   "proof.json": testFile("proof.json"),
@@ -57,22 +60,31 @@ function namesInSnarkjs() {
   );
 }
 
-// The commands that both have, and what is needed besides the defaults. Only the file `differs` has other bytes.
+// Commands, and what they need besides the defaults. Only the file `differs` has other bytes.
 const shared = {
-  "groth16 setup": { differs: "circuit_0000.zkey" },
+  "file info": { words: "circuit.r1cs" },
+  "groth16 setup": {},
   "groth16 prove": { words: "circuit_final.zkey -protocol=groth16", differs: "proof.json" },
   "groth16 fullprove": { differs: "proof.json" },
   "groth16 verify": {},
   "powersoftau verify": { words: "powersoftau.ptau" },
+  "r1cs export json": {},
+  "r1cs print": {},
   "r1cs info": { words: "-c circuit.r1cs" },
   "wtns calculate": {},
   "wtns check": {},
+  "wtns debug": { words: "-g --set -trigger" },
   "wtns export json": {},
   "zkey beacon": { words: "circuit_final.zkey -name='a b=c' new.zkey 01aB 10 -e=x" },
+  "zkey bellman contribute": { words: "bn128 key.mpcparams -e=words", differs: "key.response" },
   "zkey contribute": { words: "-e=words circuit_final.zkey new.zkey --n=One", differs: "new.zkey" },
+  "zkey export bellman": { words: "circuit_final.zkey" },
+  "zkey export json": {},
   "zkey export soliditycalldata": { words: "public.json", printsTheSame: true },
   "zkey export solidityverifier": { differs: "verifier.sol" },
   "zkey export verificationkey": {},
+  "zkey import bellman": { words: "first.zkey key.mpcparams new.zkey -n=Both" },
+  "zkey verify init": { words: "first.zkey" },
   "zkey verify r1cs": {},
 };
 
@@ -134,6 +146,11 @@ async function checkOutputs() {
       "g16f input.json circuit.wasm circuit_final.zkey out",
       "wc circuit.wasm input.json out",
       "wej witness.wtns out",
+      "rej circuit.r1cs out",
+      "zkbc bn128 key.mpcparams out",
+      "zkeb circuit_final.zkey out",
+      "zkej circuit_final.zkey out",
+      "zkib first.zkey key.mpcparams out",
       "zkc circuit_final.zkey out",
       "zkev circuit_final.zkey out",
       "zkesv circuit_final.zkey out",

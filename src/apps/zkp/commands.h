@@ -11,9 +11,11 @@ void add_groth16_setup_command(CLI::App& groth16, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);  // subcommands of `zkp zkey`
+void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen);  // REQUIRES: it has `export`
 void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
+void add_file_commands(CLI::App& app, Chosen& chosen);
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);  // of `zkp proof`
 void add_circuit_commands(CLI::App& app, Chosen& chosen);

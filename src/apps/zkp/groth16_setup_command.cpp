@@ -1,10 +1,16 @@
 // zkp groth16 setup. Arguments are in the order of snarkjs.
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
-#include "prover/formats/ptau.h"
+#include "apps/zkp/streamed_output.h"
+#include "base/os/resources.h"
 #include "prover/formats/r1cs.h"
+#include "prover/formats/r1cs_layout.h"
+#include "prover/parallel/threads.h"
+#include "prover/systems/groth16/ceremony/first_key.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/setup.h"
 
@@ -16,6 +22,14 @@ namespace formats = prover::formats;
 
 struct SetupArguments {
   std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey;
+  std::uint64_t memory_mb = 0;
+
+  [[nodiscard]] std::uint64_t memory_bytes() const {
+    if (memory_mb != 0) return memory_mb << 20;
+    return std::clamp(base::usable_resources().memory_bytes / 2,
+                      groth16::SetupPieces::kLeastMemoryBytes,
+                      groth16::SetupPieces::kUsualMemoryBytes);
+  }
 };
 
 // Whether the last of two arguments is a development key to write, and not the powers of tau. What
@@ -30,46 +44,57 @@ bool names_new_key(const std::string& path) {
   return !found.ok() || *found == Kind::zkey || *found == Kind::empty || *found == Kind::unknown;
 }
 
-base::Result<groth16::ProvingKey> key_from_ceremony(const prover::circuit::ConstraintSystem& system,
-                                                    const std::string& ptau_path,
-                                                    const prover::Job& options) {
-  ZKP_TRY(const auto ptau, UserFile::open(ptau_path, Kind::ptau));
-  ZKP_TRY(const std::uint32_t domain_log, groth16::domain_log_of(system));
-  ZKP_TRY_FILE(const auto powers, ptau_path, formats::read_ptau(ptau.bytes(), domain_log));
-  ZKP_TRY(auto key, groth16::setup_from_ptau(system, powers, options));
-  ZKP_TRY_FILE(key.contributions, ptau_path, groth16::initial_contributions(key, ptau.bytes()));
-  return key;
+std::string sizes_text(const std::string& zkey, const formats::R1csLayout& r1cs) {
+  return fmt::format("{}: {} constraints, {} wires, {} public signals", zkey, r1cs.constraint_count,
+                     r1cs.wire_count, r1cs.public_count());
+}
+
+base::Status set_up_for_development(const std::string& r1cs_path, const std::string& zkey,
+                                    const Environment& environment) {
+  ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {r1cs_path}, environment.stop));
+  ZKP_TRY(const auto r1cs, UserFile::open(r1cs_path, Kind::r1cs));
+  ZKP_TRY_FILE(const auto layout, r1cs_path, formats::R1csLayout::parse(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto system, r1cs_path, formats::read_r1cs(r1cs.bytes()));
+  ProgressLine progress("setup");
+  ZKP_TRY(const auto key, groth16::setup(system, watched_job(environment, progress)));
+  ZKP_CHECK(out.save({groth16::write_zkey(key)}));
+  progress.end();
+  fmt::print(out.messages(), "{}\n", sizes_text(zkey, layout));
+  fmt::print(stderr,
+             "zkp: this is a development key: whoever made it could forge proofs. For production, "
+             "pass the .ptau file of a ceremony\n");
+  return {};
 }
 
 base::Status setup(const SetupArguments& arguments, const Environment& environment) {
-  const bool ceremony = !arguments.zkey.empty() || !names_new_key(arguments.ptau);
-  std::string zkey = ceremony ? arguments.zkey : arguments.ptau;
-  if (zkey.empty()) zkey = "circuit_0000.zkey";
+  if (arguments.zkey.empty() && names_new_key(arguments.ptau)) {
+    return set_up_for_development(arguments.r1cs, arguments.ptau, environment);
+  }
+  const std::string zkey = arguments.zkey.empty() ? "circuit_0000.zkey" : arguments.zkey;
   ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
   ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
+  ZKP_TRY_FILE(const auto layout, arguments.r1cs, formats::R1csLayout::parse(r1cs.bytes()));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ProgressLine progress("setup");
-  const prover::Job options{.kernels = environment.kernels,
-                            .random = environment.random,
-                            .stop = environment.stop,
-                            .progress = progress.listener()};
-  ZKP_TRY(const auto key, ceremony ? key_from_ceremony(system, arguments.ptau, options)
-                                   : groth16::setup(system, options));
-  ZKP_CHECK(out.save({groth16::write_zkey(key)}));
+  prover::ceremony::TranscriptHash circuit_hash{};
+  const groth16::SetupFiles files = {r1cs.bytes(), ptau.bytes(), base::MappedFile::forget};
+  const auto pieces = groth16::SetupPieces::within(arguments.memory_bytes());
+  const auto write = [&](const base::Append& append) -> base::Status {
+    ZKP_TRY(circuit_hash,
+            write_first_key(files, pieces, append, watched_job(environment, progress)));
+    return {};
+  };
+  // Each thread takes memory.
+  ZKP_CHECK(prover::parallel::run_on(static_cast<unsigned>(pieces.tasks.count), [&] {
+    return save_streamed(out, {{"r1cs", arguments.r1cs}, {"ptau", arguments.ptau}}, environment,
+                         write);
+  }));
   progress.end();
-  fmt::print(out.messages(), "{}: {} constraints, {} wires, {} public signals\n", zkey,
-             system.constraint_count(), system.wire_count, system.public_count());
-  if (ceremony) {
-    fmt::print(
-        stderr,
-        "zkp: this key has no contributions yet, so anyone can forge proofs with it. Add one "
-        "with `zkp zkey contribute` before you use it\n");
-  } else {
-    fmt::print(
-        stderr,
-        "zkp: this is a development key: whoever made it could forge proofs. For production, "
-        "pass the .ptau file of a ceremony\n");
-  }
+  fmt::print(out.messages(), "{}\n{}\n", sizes_text(zkey, layout),
+             hash_text("Circuit Hash: ", circuit_hash));
+  fmt::print(stderr,
+             "zkp: this key has no contributions yet, so anyone can forge proofs with it. Add one "
+             "with `zkp zkey contribute` before you use it\n");
   return {};
 }
 
@@ -85,6 +110,12 @@ void add_groth16_setup_command(CLI::App& groth16, Chosen& chosen) {
         add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
         add_file_argument(command, "zkey", arguments.zkey,
                           "Key to write (default: circuit_0000.zkey)");
+        command
+            .add_option("--memory-mb", arguments.memory_mb,
+                        "Memory that a setup from powers of tau may take, in MiB (default: half of "
+                        "the machine's, at most 1024)")
+            ->check(
+                CLI::Range(groth16::SetupPieces::kLeastMemoryBytes >> 20, std::uint64_t{1} << 24));
       },
       setup);
 }

@@ -1,10 +1,10 @@
-// zkp zkey contribute | beacon | verify: phase 2 of a ceremony.
+// zkp zkey contribute | beacon | verify | verify init: phase 2 of a ceremony.
 // Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
+#include "apps/zkp/streamed_output.h"
 #include "base/hex.h"
 #include "cli/output/table.h"
 #include "prover/formats/r1cs.h"
@@ -16,13 +16,6 @@ namespace {
 
 namespace ceremony = prover::ceremony;
 namespace formats = prover::formats;
-
-prover::Job options_of(const Environment& environment, ProgressLine& progress) {
-  return {.kernels = environment.kernels,
-          .random = environment.random,
-          .stop = environment.stop,
-          .progress = progress.listener()};
-}
 
 struct ContributeArguments {
   std::string in, out, name, entropy;
@@ -37,7 +30,7 @@ base::Status contribute(const ContributeArguments& arguments,
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {}, environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.in, Kind::zkey));
   ProgressLine progress("contribute");
-  const auto options = options_of(environment, progress);
+  const auto options = watched_job(environment, progress);
   ZKP_TRY(ceremony::ChaCha generator,
           beacon ? ceremony::generator_of(*beacon, options.stop, options.progress)
                  : ceremony::generator_of(environment.random, arguments.entropy));
@@ -72,22 +65,13 @@ base::Status contribute_beacon(const BeaconArguments& arguments, const Environme
 }
 
 struct VerifyKeyArguments {
-  std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
+  std::string origin;  // the circuit, or the first key
+  std::string ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
   bool allow_insecure_setup = false;
 };
 
-base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ceremony::KeyContributions contributions;
-  {
-    ProgressLine progress("verify");
-    ZKP_TRY(contributions,
-            ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
-                                 options_of(environment, progress), ceremony::FirstKey::accept));
-  }
+base::Status report_valid_key(const ceremony::KeyContributions& contributions,
+                              const VerifyKeyArguments& arguments) {
   if (contributions.list.empty()) {
     const std::string danger = "there is no contribution, so anyone can forge proofs with this key";
     if (!arguments.allow_insecure_setup) {
@@ -110,6 +94,33 @@ base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& 
   return {};
 }
 
+template <class Origin>
+base::Status verify_against(const Origin& origin, const VerifyKeyArguments& arguments,
+                            const Environment& environment) {
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  ProgressLine progress("verify");
+  ZKP_TRY(const auto contributions,
+          ceremony::verify_key(origin, ptau.bytes(), zkey.bytes(),
+                               watched_job(environment, progress), ceremony::FirstKey::accept));
+  progress.end();
+  return report_valid_key(contributions, arguments);
+}
+
+base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.origin, Kind::r1cs));
+  ZKP_TRY_FILE(const auto system, arguments.origin, formats::read_r1cs(r1cs.bytes()));
+  return verify_against(system, arguments, environment);
+}
+
+base::Status verify_key_from_first(const VerifyKeyArguments& arguments,
+                                   const Environment& environment) {
+  ZKP_TRY(const auto first, UserFile::open(arguments.origin, Kind::zkey));
+  ZKP_TRY_FILE(const auto layout, arguments.origin,
+               prover::groth16::ZkeyLayout::parse(first.bytes()));
+  return verify_against(layout, arguments, environment);
+}
+
 }  // namespace
 
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
@@ -123,8 +134,10 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       zkey, chosen, "contribute", "Add a contribution with a random secret, which is then deleted",
       [=](CLI::App& command, ContributeArguments& arguments) {
         declare_files(command, arguments);
-        command.add_option("-e,--entropy", arguments.entropy,
-                           "Any text; hashed together with random bytes of the operating system");
+        command
+            .add_option("-e,--entropy", arguments.entropy,
+                        "Any text; hashed together with random bytes of the operating system")
+            ->envname("ZKP_ENTROPY");
       },
       contribute_randomness);
   add_command<BeaconArguments>(
@@ -143,7 +156,8 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       zkey, chosen, "verify",
       "Verify that a key is the result of a ceremony for a circuit; exit status 0 if it is valid",
       [](CLI::App& command, VerifyKeyArguments& arguments) {
-        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        arguments.origin = "circuit.r1cs";
+        add_file_argument(command, "r1cs", arguments.origin, "Constraint system (.r1cs)");
         add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         command.add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
@@ -151,6 +165,17 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
                          "`zkey verify r1cs` imply this");
       },
       verify_key);
+  add_command<VerifyKeyArguments>(
+      *zkey.get_subcommand("verify"), chosen, "init",
+      "The same against the first key of the ceremony, which is not checked against the circuit",
+      [](CLI::App& command, VerifyKeyArguments& arguments) {
+        arguments.origin = "circuit_0000.zkey";
+        arguments.allow_insecure_setup = true;  // as in snarkjs
+        add_file_argument(command, "first", arguments.origin, "Key from `groth16 setup` (.zkey)");
+        add_file_argument(command, "ptau", arguments.ptau, "Powers of tau (.ptau)");
+        add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+      },
+      verify_key_from_first);
 }
 
 }  // namespace zkp::apps

@@ -5,6 +5,7 @@
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_cache.h"
 #include "base/os/resources.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::apps {
 namespace {
@@ -50,6 +51,9 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   ZKP_TRY(auto out,
           OutputFiles::open({{path, Kind::cache}}, {arguments.zkey, arguments.r1cs, arguments.wasm},
                             environment.stop));
+  if (const auto layout = prover::groth16::ZkeyLayout::parse(zkey.bytes()); !layout.ok()) {
+    return about_file(arguments.zkey, layout.error());  // only keys of Groth16 can be prepared
+  }
   ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
   engine::Preparation preparation{.program = program ? &*program : nullptr,

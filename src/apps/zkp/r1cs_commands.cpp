@@ -1,20 +1,28 @@
-// zkp r1cs info
+// zkp r1cs info | print | export json. Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
-#include "prover/formats/r1cs.h"
+#include "apps/zkp/streamed_output.h"
+#include "prover/formats/r1cs_export.h"
+#include "prover/formats/sym.h"
 
 namespace zkp::apps {
 namespace {
 
-struct InfoArguments {
+namespace formats = prover::formats;
+
+struct R1csArguments {
   std::string r1cs = "circuit.r1cs";
+  std::string other;  // if it is empty, its name follows from the first
 };
 
-base::Status info(const InfoArguments& arguments, const Environment& /*environment*/) {
+base::Status info(const R1csArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto file, UserFile::open(arguments.r1cs, Kind::r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, prover::formats::read_r1cs(file.bytes()));
+  ZKP_TRY_FILE(const auto system, arguments.r1cs,
+               formats::R1csLayout::parse_with_custom_gates(file.bytes()));
+  if (const base::Status whole = formats::check_rows(system); !whole.ok()) {
+    return about_file(arguments.r1cs, whole.error());
+  }
   fmt::print(
       "Curve: bn-128\n"
       "# of Wires: {}\n"
@@ -23,21 +31,63 @@ base::Status info(const InfoArguments& arguments, const Environment& /*environme
       "# of Public Inputs: {}\n"
       "# of Labels: {}\n"
       "# of Outputs: {}\n",
-      system.wire_count, system.constraint_count(), system.private_input_count,
+      system.wire_count, system.constraint_count, system.private_input_count,
       system.public_input_count, system.label_count, system.public_output_count);
   return {};
+}
+
+base::Status print_constraints(const R1csArguments& arguments, const Environment& environment) {
+  const std::string path =
+      arguments.other.empty() ? with_extension(arguments.r1cs, "sym") : arguments.other;
+  ZKP_TRY(auto out, OutputFiles::open({{"-"}}, {}, environment.stop));
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY_FILE(const auto layout, arguments.r1cs,
+               formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
+  ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
+  ZKP_TRY_FILE(const auto names, path, formats::read_wire_names(sym.text(), layout.wire_count));
+  return save_streamed(
+      out, {{"r1cs", arguments.r1cs}}, environment,
+      [&](const base::Append& append) { return write_constraints(layout, names, append); });
+}
+
+base::Status export_constraints(const R1csArguments& arguments, const Environment& environment) {
+  const std::string path =
+      arguments.other.empty() ? with_extension(arguments.r1cs, "json") : arguments.other;
+  ZKP_TRY(auto out, OutputFiles::open({{path, Kind::json}}, {arguments.r1cs}, environment.stop));
+  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY_FILE(const auto layout, arguments.r1cs,
+               formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
+  return save_streamed(out, {{"r1cs", arguments.r1cs}}, environment,
+                       [&](const base::Append& append) { return write_r1cs_json(layout, append); });
 }
 
 }  // namespace
 
 void add_r1cs_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* group = add_command_group(app, "r1cs", "Constraint systems (.r1cs)");
-  add_command<InfoArguments>(
+  add_command<R1csArguments>(
       *group, chosen, "info", "Print the number of wires, constraints and signals",
-      [](CLI::App& command, InfoArguments& arguments) {
+      [](CLI::App& command, R1csArguments& arguments) {
         add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
       },
       info);
+  add_command<R1csArguments>(
+      *group, chosen, "print", "Print the constraints with the names of their signals",
+      [](CLI::App& command, R1csArguments& arguments) {
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        add_file_argument(command, "sym", arguments.other,
+                          "Symbols (default: `r1cs` with the extension .sym)");
+      },
+      print_constraints);
+  add_command<R1csArguments>(
+      *add_command_group(*group, "export", "Export a constraint system"), chosen, "json",
+      "The constraints, the labels of the wires and the custom gates, as JSON",
+      [](CLI::App& command, R1csArguments& arguments) {
+        add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        add_file_argument(command, "out", arguments.other,
+                          "File to write (default: `r1cs` with the extension .json)");
+      },
+      export_constraints);
 }
 
 }  // namespace zkp::apps

@@ -1,10 +1,11 @@
-// zkp wtns calculate | check | export json. Arguments are in the order of snarkjs.
+// zkp wtns calculate | debug | check | export json. Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
+#include "apps/zkp/streamed_output.h"
 #include "apps/zkp/witness_files.h"
 #include "prover/formats/r1cs.h"
+#include "prover/formats/sym.h"
 #include "prover/formats/wtns.h"
 
 namespace zkp::apps {
@@ -17,11 +18,40 @@ struct CalculateArguments {
   std::string witness = "witness.wtns";
 };
 
+void declare_calculation(CLI::App& command, CalculateArguments& arguments) {
+  add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
+  add_file_argument(command, "input", arguments.files.input, "Inputs (JSON), - for standard input");
+  add_file_argument(command, "witness", arguments.witness, "Witness to write (.wtns)");
+}
+
 base::Status calculate(const CalculateArguments& arguments, const Environment& environment) {
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                             {arguments.files.wasm, arguments.files.input}, environment.stop));
   ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
+  return out.save({formats::write_wtns(witness).reveal()});
+}
+
+struct DebugArguments : CalculateArguments {
+  std::string sym;
+  bool get = false, set = false, trigger = false;
+};
+
+// calculate() has all checks on already. Programs of circom 2 report no steps, to snarkjs neither.
+base::Status debug_witness(const DebugArguments& arguments, const Environment& environment) {
+  const std::string path =
+      arguments.sym.empty() ? with_extension(arguments.files.wasm, "sym") : arguments.sym;
+  ZKP_TRY(auto out,
+          OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
+                            {arguments.files.wasm, arguments.files.input, path}, environment.stop));
+  ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
+  if (arguments.get || arguments.set || arguments.trigger) {
+    warn({"--get, --set and --trigger", "these options have no effect: use log() in the circuit"});
+  }
+  ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
+  const auto names =
+      formats::read_wire_names(sym.text(), static_cast<std::uint32_t>(witness.size()));
+  if (!names.ok()) return about_file(path, names.error());
   return out.save({formats::write_wtns(witness).reveal()});
 }
 
@@ -82,13 +112,19 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       *group, chosen, "calculate",
       "Calculate a witness with circom's program; the circuit's log() output goes to standard "
       "error",
-      [](CLI::App& command, CalculateArguments& arguments) {
-        add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
-        add_file_argument(command, "input", arguments.files.input,
-                          "Inputs (JSON), - for standard input");
-        add_file_argument(command, "witness", arguments.witness, "Witness to write (.wtns)");
+      declare_calculation, calculate);
+  add_command<DebugArguments>(
+      *group, chosen, "debug", "The same, and check that the symbols fit the witness",
+      [](CLI::App& command, DebugArguments& arguments) {
+        declare_calculation(command, arguments);
+        add_file_argument(command, "sym", arguments.sym,
+                          "Symbols (default: `wasm` with the extension .sym)");
+        constexpr const char* kNoEffect = "No effect, as in snarkjs with programs of circom 2";
+        command.add_flag("-g,--get", arguments.get, kNoEffect);
+        command.add_flag("-s,--set", arguments.set, kNoEffect);
+        command.add_flag("-t,--trigger", arguments.trigger, kNoEffect);
       },
-      calculate);
+      debug_witness);
   add_command<CheckArguments>(
       *group, chosen, "check",
       "Check that a witness satisfies a constraint system; exit status 0 if it does",

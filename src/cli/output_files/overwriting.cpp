@@ -23,7 +23,11 @@ bool is_precious(Kind kind) {
 
 bool holds_verification_key(const std::string& path) {
   const auto file = files::UserFile::open(path, Kind::json);
-  return file.ok() && file->text().find("\"vk_delta_2\"") != std::string_view::npos;
+  // The JSON of a whole proving key has these points too, after the sizes of its numbers.
+  if (!file.ok() ||
+      file->text().substr(0, files::kHeadBytes).find("\"n8q\"") != std::string_view::npos)
+    return false;
+  return file->text().find("\"vk_delta_2\"") != std::string_view::npos;
 }
 
 base::Error not_replaced(const Output& output, std::string_view what) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstring>
+#include <string>
 
 #include "prover/field/field.h"
 #include "prover/field/prime_name.h"
@@ -41,6 +42,14 @@ base::Result<base::ByteView> header_section(const Container& file, std::uint32_t
   ZKP_TRY(const base::ByteView bytes, file.section(id));
   ZKP_CHECK(check_prime<Field>(file, bytes));
   return file.section(id, size_bytes);
+}
+
+// The modulus, as JSON files have it.
+template <class Field>
+std::string decimal_modulus() {
+  std::string text = (-Field::one()).to_decimal();
+  ++text.back();  // it is even, so nothing is carried
+  return text;
 }
 
 template <class Field>

@@ -7,9 +7,14 @@ namespace zkp::prover::formats {
 using field::Fr;
 
 base::Result<R1csLayout> R1csLayout::parse(base::ByteView bytes) {
+  ZKP_TRY(R1csLayout layout, parse_with_custom_gates(bytes));
+  ZKP_CHECK(layout.refuse_custom_gates());
+  return layout;
+}
+
+base::Result<R1csLayout> R1csLayout::parse_with_custom_gates(base::ByteView bytes) {
   ZKP_TRY(Container container, Container::parse(bytes, kR1csFile));
   R1csLayout layout(std::move(container));
-  ZKP_CHECK(layout.refuse_custom_gates());
   ZKP_CHECK(layout.parse_header());
   ZKP_CHECK(layout.find_sections());
   return layout;
@@ -91,6 +96,14 @@ base::Status R1csRows::finish() const {
   if (rest_.empty()) return {};
   return layout_.file.error(
       fmt::format("section 2 has {} bytes after its last constraint", rest_.size()));
+}
+
+base::Status check_rows(const R1csLayout& layout) {
+  R1csRows rows(layout);
+  for (std::uint64_t i = 0; i < std::uint64_t{3} * layout.constraint_count; ++i) {
+    ZKP_CHECK(rows.next([](const R1csTerm&) {}));
+  }
+  return rows.finish();
 }
 
 }  // namespace zkp::prover::formats

@@ -8,7 +8,8 @@
 namespace zkp::prover::formats {
 
 namespace r1cs_section {
-inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCustomGateUses = 5;
+inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCustomGates = 4,
+                               kCustomGateUses = 5;
 }  // namespace r1cs_section
 
 inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
@@ -18,7 +19,9 @@ inline constexpr std::size_t kLeastConstraintBytes = 3 * 4;              // thre
 // The sections of an .r1cs. parse() allocates nothing that depends on the file's numbers. Holds
 // views into the file's bytes.
 struct R1csLayout {
+  // Refuses a circuit that uses custom gates: its constraints alone prove less than it states.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
+  static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   Container file;
   std::uint32_t wire_count = 0, public_output_count = 0, public_input_count = 0,
@@ -73,5 +76,8 @@ class R1csRows {
   base::ByteView rest_;
   std::uint64_t rows_ = 0;
 };
+
+// Reads all rows, for their errors.
+base::Status check_rows(const R1csLayout& layout);
 
 }  // namespace zkp::prover::formats

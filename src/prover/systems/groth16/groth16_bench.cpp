@@ -119,46 +119,6 @@ BENCHMARK(bench_setup)
     ->Iterations(1)
     ->UseRealTime();
 
-// The result of a powers of tau ceremony with a known trapdoor.
-formats::PowersOfTau powers_for(const Trapdoor& trapdoor, std::uint32_t domain_log) {
-  const std::vector<Fr> lagrange = poly::Domain(domain_log, kernels()).lagrange_at(trapdoor.tau);
-  const std::vector<Fr> twice = poly::Domain(domain_log + 1, kernels()).lagrange_at(trapdoor.tau);
-  const auto g1 = [&](const Fr& factor, std::span<const Fr> values) {
-    std::vector<Fr> scalars(values.begin(), values.end());
-    for (Fr& scalar : scalars) scalar *= factor;
-    return *curve::multiply_fixed_base(curve::g1_generator(), scalars, kernels());
-  };
-  formats::PowersOfTau powers{
-      .domain_log = domain_log,
-      .lagrange_tau_g1 = g1(Fr::one(), lagrange),
-      .lagrange_alpha_tau_g1 = g1(trapdoor.alpha, lagrange),
-      .lagrange_beta_tau_g1 = g1(trapdoor.beta, lagrange),
-      .lagrange_tau_g2 = *curve::multiply_fixed_base(curve::g2_generator(), lagrange, kernels())};
-  const std::vector<G1Affine> h = g1(Fr::one(), twice);
-  for (std::size_t i = 1; i < h.size(); i += 2) powers.h.push_back(h[i]);
-  return powers;
-}
-
-// Random rows of up to 4 terms. Half of the coefficients have 254 bits.
-void bench_setup_from_ptau(benchmark::State& state) {
-  const auto system = random_instance(1, static_cast<std::uint32_t>(state.range(0)), 1).system;
-  const formats::PowersOfTau powers =
-      powers_for(random_trapdoor(1).reveal(), *domain_log_of(system));
-  base::SystemRandom random;
-  tbb::task_arena arena(static_cast<int>(state.range(1)));
-  for (auto _ : state) {
-    arena.execute([&] {
-      benchmark::DoNotOptimize(
-          setup_from_ptau(system, powers, {.kernels = kernels(), .random = random}));
-    });
-  }
-}
-BENCHMARK(bench_setup_from_ptau)
-    ->Args({60000, 2})
-    ->Unit(benchmark::kMillisecond)
-    ->Iterations(1)
-    ->UseRealTime();
-
 void bench_verify(benchmark::State& state) {
   const Fixture& f = fixture(1000);
   base::SystemRandom random;

@@ -43,12 +43,6 @@ base::Status check_system(const circuit::ConstraintSystem& system) {
   return {};
 }
 
-KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& term) {
-  const field::Limbs r2 = Fr::from_standard(term.coefficient.limb).limb;
-  return {matrix, static_cast<std::uint32_t>(row), term.wire,
-          std::bit_cast<std::array<std::uint32_t, 8>>(r2)};
-}
-
 // With the rows for the constant and the public signals.
 std::size_t term_count_of(const circuit::ConstraintSystem& system) {
   return system.a.terms.size() + system.b.terms.size() + system.public_count() + 1;
@@ -78,6 +72,12 @@ base::Result<std::vector<KeyTerm>> key_terms(const circuit::ConstraintSystem& sy
 }
 
 }  // namespace
+
+KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& term) {
+  const field::Limbs r2 = Fr::from_standard(term.coefficient.limb).limb;
+  return {matrix, static_cast<std::uint32_t>(row), term.wire,
+          std::bit_cast<std::array<std::uint32_t, 8>>(r2)};
+}
 
 // The same as in snarkjs (zkey_new.js): floor(log2(constraints + public_count)) + 1, with
 // log2(0) = 0.

@@ -10,4 +10,7 @@ namespace zkp::prover::groth16 {
 // field.
 base::Result<ProvingKey> key_without_points(const circuit::ConstraintSystem& system);
 
+// A term of the matrix A (0) or B (1), as keys store it.
+KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& term);
+
 }  // namespace zkp::prover::groth16

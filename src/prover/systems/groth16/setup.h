@@ -1,6 +1,5 @@
 #pragma once
 
-#include "prover/formats/ptau.h"
 #include "prover/job/job.h"
 #include "prover/systems/groth16/keys.h"
 
@@ -12,12 +11,6 @@ namespace zkp::prover::groth16 {
 // Errors: invalid_argument if the system is malformed, or has 2^27 or more constraints and public
 // signals; cancelled.
 base::Result<ProvingKey> setup(const circuit::ConstraintSystem& system, const Job& options);
-
-// The initial key of phase 2, with the same points as from `snarkjs groth16 setup`. delta is the
-// generator, so the key is secure only after a contribution.
-// `contributions` is empty; the file writer adds the circuit's hash.
-base::Result<ProvingKey> setup_from_ptau(const circuit::ConstraintSystem& system,
-                                         const formats::PowersOfTau& powers, const Job& options);
 
 // log2 of domain_size(), see ProvingKey. Error: invalid_argument if the field has no such domain.
 base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,

@@ -11,8 +11,6 @@ namespace {
 
 using base::ErrorCode;
 
-constexpr std::uint64_t kSetupRounds = 10;  // random systems, with a setup each
-
 circuit::ConstraintSystem empty_system(std::size_t constraints, std::uint32_t public_count) {
   circuit::ConstraintSystem system;
   system.wire_count = 1 + public_count;
@@ -97,59 +95,6 @@ TEST(Setup, DividesTheSecretPartByDelta) {
   EXPECT_EQ(key->delta1, times({&plain->delta1, 1}, with_delta.reveal().delta)[0]);
 }
 
-void expect_equal(const ProvingKey& a, const ProvingKey& b) {
-  EXPECT_EQ(a.verifying, b.verifying);
-  EXPECT_EQ(a.beta1, b.beta1);
-  EXPECT_EQ(a.delta1, b.delta1);
-  EXPECT_EQ(a.a, b.a);
-  EXPECT_EQ(a.b1, b.b1);
-  EXPECT_EQ(a.b2, b.b2);
-  EXPECT_EQ(a.c, b.c);
-  EXPECT_EQ(a.h, b.h);
-  EXPECT_EQ(a.terms, b.terms);
-}
-
-TEST(SetupFromPtau, EqualsSetupWithTheSameSecret) {
-  for (std::uint64_t seed = 1; seed <= kSetupRounds; ++seed) {
-    const auto constraints = static_cast<std::uint32_t>(seed % 20);
-    const Instance made = random_instance(seed, constraints, static_cast<std::uint32_t>(seed % 4));
-    base::Secret<Trapdoor> trapdoor = random_trapdoor(seed);
-    trapdoor.reveal_mutable().delta = Fr::one();
-    base::SeededRandom random(1);
-    const Job options{.kernels = kernels(), .random = random};
-    const auto key = setup_with_trapdoor(made.system, trapdoor, options);
-    ASSERT_TRUE(key.ok());
-    const auto from_powers =
-        setup_from_ptau(made.system, powers_of(trapdoor.reveal(), key->domain_log), options);
-    ASSERT_TRUE(from_powers.ok());
-    expect_equal(*key, *from_powers);
-  }
-}
-
-// A column with so many terms that msm() uses the bucket method.
-TEST(SetupFromPtau, TakesDenseColumns) {
-  const Instance made = random_instance(3, 100, 1, 20);
-  base::Secret<Trapdoor> trapdoor = random_trapdoor(3);
-  trapdoor.reveal_mutable().delta = Fr::one();
-  base::SeededRandom random(1);
-  const Job options{.kernels = kernels(), .random = random};
-  const auto key = setup_with_trapdoor(made.system, trapdoor, options);
-  const auto from_powers = setup_from_ptau(made.system, powers_of(trapdoor.reveal(), 7), options);
-  ASSERT_TRUE(key.ok() && from_powers.ok());
-  expect_equal(*key, *from_powers);
-}
-
-TEST(SetupFromPtau, RefusesPowersOfAnotherSize) {
-  base::SeededRandom random(1);
-  const Job options{.kernels = kernels(), .random = random};
-  const auto system = multiplication(3, 4).system;
-  formats::PowersOfTau powers = powers_of(random_trapdoor(1).reveal(), 3);
-  EXPECT_EQ(code_of(setup_from_ptau(system, powers, options)), ErrorCode::invalid_argument);
-  powers = powers_of(random_trapdoor(1).reveal(), 2);
-  powers.h.pop_back();
-  EXPECT_EQ(code_of(setup_from_ptau(system, powers, options)), ErrorCode::invalid_argument);
-}
-
 // Requests a stop after `stage_count` reports.
 struct StopAfter {
   std::stop_source source;
@@ -161,7 +106,6 @@ struct StopAfter {
 
 TEST(Setup, StopsWhenAsked) {
   const auto system = random_instance(1, 50, 1).system;
-  const formats::PowersOfTau powers = powers_of(random_trapdoor(1).reveal(), 6);
   base::SeededRandom random(1);
   for (const int reports : {0, 1, 2}) {
     std::stop_source source;
@@ -171,15 +115,6 @@ TEST(Setup, StopsWhenAsked) {
                       .stop = source.get_token(),
                       .progress = StopAfter{source, reports}};
     EXPECT_EQ(code_of(setup(system, options)), ErrorCode::cancelled) << reports;
-  }
-  for (const int reports : {0, 1, 2}) {
-    std::stop_source source;
-    if (reports == 0) source.request_stop();
-    const Job options{.kernels = kernels(),
-                      .random = random,
-                      .stop = source.get_token(),
-                      .progress = StopAfter{source, reports}};
-    EXPECT_EQ(code_of(setup_from_ptau(system, powers, options)), ErrorCode::cancelled) << reports;
   }
 }
 
@@ -193,12 +128,6 @@ TEST(Setup, ReportsProgressUpToOne) {
     last = fraction;
   };
   ASSERT_TRUE(setup(system, {.kernels = kernels(), .random = random, .progress = listener}).ok());
-  EXPECT_TRUE(rises);
-  EXPECT_DOUBLE_EQ(last, 1);
-  last = 0;
-  ASSERT_TRUE(setup_from_ptau(system, powers_of(random_trapdoor(1).reveal(), 6),
-                              {.kernels = kernels(), .random = random, .progress = listener})
-                  .ok());
   EXPECT_TRUE(rises);
   EXPECT_DOUBLE_EQ(last, 1);
 }

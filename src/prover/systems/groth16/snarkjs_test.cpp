@@ -134,14 +134,6 @@ TEST(Snarkjs, SetupGivesTheSamePoints) {
   expect_answers(*key);
 }
 
-TEST(Snarkjs, SetupFromPtauGivesTheSamePoints) {
-  base::SeededRandom random(1);
-  const auto key = setup_from_ptau(instance().system, powers_of(trapdoor().reveal(), 2),
-                                   {.kernels = kernels(), .random = random});
-  ASSERT_TRUE(key.ok());
-  expect_answers(*key);
-}
-
 TEST(Snarkjs, ProveGivesTheSameProof) {
   base::SeededRandom random(1);
   const Instance made = instance();

@@ -116,26 +116,4 @@ inline base::Secret<Trapdoor> random_trapdoor(std::uint64_t seed) {
                                  .delta = Fr::random(random)});
 }
 
-// The result of a powers of tau ceremony with this trapdoor. Ignores trapdoor.delta.
-inline formats::PowersOfTau powers_of(const Trapdoor& trapdoor, std::uint32_t domain_log) {
-  const curve::G1 g1 = curve::G1::from_affine(curve::g1_generator());
-  const curve::G2 g2 = curve::G2::from_affine(curve::g2_generator());
-  formats::PowersOfTau powers;
-  powers.domain_log = domain_log;
-  for (const Fr& value : poly::Domain(domain_log, kernels()).lagrange_at(trapdoor.tau)) {
-    powers.lagrange_tau_g1.push_back((g1 * value).to_affine());
-    powers.lagrange_alpha_tau_g1.push_back((g1 * (trapdoor.alpha * value)).to_affine());
-    powers.lagrange_beta_tau_g1.push_back((g1 * (trapdoor.beta * value)).to_affine());
-    powers.lagrange_tau_g2.push_back((g2 * value).to_affine());
-  }
-  const std::vector<Fr> twice = poly::Domain(domain_log + 1, kernels()).lagrange_at(trapdoor.tau);
-  for (std::size_t i = 1; i < twice.size(); i += 2) {
-    powers.h.push_back((g1 * twice[i]).to_affine());
-  }
-  powers.alpha1 = (g1 * trapdoor.alpha).to_affine();
-  powers.beta1 = (g1 * trapdoor.beta).to_affine();
-  powers.beta2 = (g2 * trapdoor.beta).to_affine();
-  return powers;
-}
-
 }  // namespace zkp::prover::groth16

@@ -1,16 +1,24 @@
 #include "base/assert.h"
-#include "prover/formats/ptau.h"
-#include "prover/systems/groth16/ceremony/new_key.h"
+#include "base/random.h"
+#include "prover/formats/r1cs.h"
+#include "prover/systems/groth16/ceremony/first_key.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/test_circuits.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp;          // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  if (const auto powers = formats::read_ptau({data, size}, 0)) {
-    ZKP_ASSERT(powers->h.size() == 1 && powers->lagrange_tau_g2.size() == 1);
-  }
-  // initial_contributions() does not validate the points that it hashes.
-  groth16::ProvingKey key;
-  key.delta1 = curve::g1_generator();
-  (void)groth16::initial_contributions(key, {data, size});
+  static const base::Bytes r1cs = formats::write_r1cs(groth16::multiplication(2, 3).system);
+  base::Bytes key;
+  const base::Append append = [&key](base::ByteView bytes) -> base::Status {
+    key.insert(key.end(), bytes.begin(), bytes.end());
+    return {};
+  };
+  base::SeededRandom random(1);
+  const auto hash =
+      groth16::write_first_key({r1cs, {data, size}}, {.sums_bytes = 256, .tasks = {.terms = 4}},
+                               append, {backend::portable_kernels(), random});
+  ZKP_ASSERT(!hash.ok() || groth16::ZkeyLayout::parse(key).ok());
   return 0;
 }

@@ -6,9 +6,11 @@
 
 #include "prover/ceremony/combination.h"
 #include "prover/formats/points.h"
-#include "prover/formats/ptau.h"
 #include "prover/formats/ptau_layout.h"
+#include "prover/formats/r1cs.h"
 #include "prover/poly/roots.h"
+#include "prover/systems/groth16/ceremony/delta.h"
+#include "prover/systems/groth16/ceremony/first_key.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 
 namespace zkp::prover::ceremony {
@@ -25,17 +27,23 @@ constexpr double kInitialKeyShare = 0.8;  // of the total time
 // Makes the first key of the ceremony again, in the file format.
 base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, ByteView ptau,
                                       const Job& options) {
-  ZKP_TRY(const std::uint32_t domain_log, groth16::domain_log_of(system));
-  ZKP_TRY(const formats::PowersOfTau powers, formats::read_ptau(ptau, domain_log));
+  ZKP_TRY(const groth16::KeySizes sizes, groth16::key_sizes_of(system));
   Job setup = options;
   if (options.progress) {
     setup.progress = [&options](double fraction, const char* stage) {
       options.progress(kInitialKeyShare * fraction, stage);
     };
   }
-  ZKP_TRY(groth16::ProvingKey key, groth16::setup_from_ptau(system, powers, setup));
-  ZKP_TRY(key.contributions, groth16::initial_contributions(key, ptau));
-  return groth16::write_zkey(key);
+  base::Bytes key;
+  const base::Append append = [&](ByteView bytes) -> base::Status {
+    key.reserve(groth16::zkey_bytes(sizes));
+    key.insert(key.end(), bytes.begin(), bytes.end());
+    return {};
+  };
+  ZKP_CHECK(groth16::write_first_key(
+      {.r1cs = formats::write_r1cs(system), .ptau = ptau},
+      groth16::SetupPieces::within(groth16::SetupPieces::kUsualMemoryBytes), append, setup));
+  return key;
 }
 
 // Compares two lists of entries. The error names the first entry that differs.
@@ -160,16 +168,35 @@ base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, con
   return {};
 }
 
-base::Status check_first_delta(const ZkeyLayout& key) {
-  ByteView rest = key.header_points.last(sizeof(G1Affine) + sizeof(G2Affine));
-  ZKP_TRY(const auto g1,
-          formats::take_point<G1Affine>(key.file, rest, PointChecks::curve, "delta1"));
-  ZKP_TRY(const auto g2,
-          formats::take_point<G2Affine>(key.file, rest, PointChecks::curve, "delta2"));
-  if (g1 == curve::g1_generator() && g2 == curve::g2_generator()) return {};
+base::Result<bool> has_first_delta(const ZkeyLayout& key) {
+  ZKP_TRY(const Delta delta, read_delta(key));
+  return delta.g1 == curve::g1_generator() && delta.g2 == curve::g2_generator();
+}
+
+base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey, FirstKey first_key,
+                                           const Job& options) {
+  if (key.contribution_count() > 0 || first_key == FirstKey::refuse) {
+    return verify_contributions(zkey, options.stop, options.progress);
+  }
+  ZKP_TRY(const bool is_first, has_first_delta(key));
+  if (is_first) return read_key_contributions(key);
   return invalid_key(
       "there is no contribution, but delta is not the generator: this is a development key, or "
       "damaged");
+}
+
+base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, ByteView ptau,
+                          const Job& options) {
+  ZKP_CHECK(check_unchanged(key, initial));
+  ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
+  if (powers.power < key.domain_log) {
+    return powers.file.error(
+        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log));
+  }
+  ZKP_TRY(const Delta delta, read_delta(key));
+  ZKP_CHECK(check_c(key, initial, delta.g2, options));
+  if (options.progress) options.progress(kInitialKeyShare + (1 - kInitialKeyShare) / 2, "C");
+  return check_h(key, powers, delta.g2, options);
 }
 
 }  // namespace
@@ -177,22 +204,23 @@ base::Status check_first_delta(const ZkeyLayout& key) {
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system, ByteView ptau,
                                           ByteView zkey, const Job& options, FirstKey first_key) {
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
-  ZKP_TRY(KeyContributions contributions, read_key_contributions(key));
-  if (contributions.list.empty() && first_key == FirstKey::accept) {
-    ZKP_CHECK(check_first_delta(key));
-  } else {
-    ZKP_CHECK(verify_contributions(zkey, options.stop, options.progress));
-  }
+  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
   ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, options));
   ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
-  ZKP_CHECK(check_unchanged(key, initial));
-  ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse(ptau, key.domain_log));
-  ByteView delta2_bytes = key.header_points.last(sizeof(G2Affine));
-  ZKP_TRY(const G2Affine delta2,
-          formats::take_point<G2Affine>(key.file, delta2_bytes, PointChecks::subgroup, "delta2"));
-  ZKP_CHECK(check_c(key, initial, delta2, options));
-  if (options.progress) options.progress(kInitialKeyShare + (1 - kInitialKeyShare) / 2, "C");
-  ZKP_CHECK(check_h(key, powers, delta2, options));
+  ZKP_CHECK(check_points(key, initial, ptau, options));
+  return contributions;
+}
+
+base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView ptau, ByteView zkey,
+                                          const Job& options, FirstKey first_key) {
+  ZKP_TRY(const bool is_first, has_first_delta(initial));
+  if (!is_first || initial.contribution_count() > 0) {
+    return invalid_key(
+        "the key to compare with is not the first of a ceremony: use the one from `groth16 setup`");
+  }
+  ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
+  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
+  ZKP_CHECK(check_points(key, initial, ptau, options));
   return contributions;
 }
 

@@ -24,6 +24,12 @@ base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& syste
                                           const Job& options,
                                           FirstKey first_key = FirstKey::refuse);
 
+// The same against the first key of the ceremony, which is taken for the circuit's. Of the powers,
+// this needs only those for H, so they need not be prepared.
+base::Result<KeyContributions> verify_key(const groth16::ZkeyLayout& initial, base::ByteView ptau,
+                                          base::ByteView zkey, const Job& options,
+                                          FirstKey first_key = FirstKey::refuse);
+
 // The checks that need neither the circuit nor the powers: the chain of contributions, and delta.
 base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop,
                                                     const Progress& progress = {});

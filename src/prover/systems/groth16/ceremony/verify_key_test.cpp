@@ -212,6 +212,7 @@ TEST(VerifyKey, RefusesAnotherCircuit) {
             "zkey: ");
   other = product();
   ++other.wire_count;
+  other.wire_labels.clear();
   EXPECT_EQ(verdict(test_file("product.zkey"), test_file("product.ptau"), other),
             "zkey: another circuit: 5 wires, 1 public signals and a domain of 2^2, want 6, 1 and "
             "2^2");

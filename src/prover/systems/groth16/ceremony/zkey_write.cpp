@@ -14,20 +14,6 @@ std::size_t size_of(const std::vector<Point>& points) {
   return points.size() * formats::kPointBytes<Point>;
 }
 
-void write_header(formats::ContainerWriter& writer, const ProvingKey& key) {
-  formats::write_prime<Fq>(writer);
-  formats::write_prime<Fr>(writer);
-  writer.write_u32(key.wire_count);
-  writer.write_u32(key.public_count);
-  writer.write_u32(1U << key.domain_log);
-  formats::write_point(writer, key.verifying.alpha1);
-  formats::write_point(writer, key.beta1);
-  formats::write_point(writer, key.verifying.beta2);
-  formats::write_point(writer, key.verifying.gamma2);
-  formats::write_point(writer, key.delta1);
-  formats::write_point(writer, key.verifying.delta2);
-}
-
 template <class Point>
 void write_section(formats::ContainerWriter& writer, std::uint32_t id,
                    const std::vector<Point>& points) {
@@ -36,6 +22,21 @@ void write_section(formats::ContainerWriter& writer, std::uint32_t id,
 }
 
 }  // namespace
+
+base::Bytes zkey_header(const ProvingKeyHeader& key) {
+  base::Bytes bytes;
+  const auto append = [&bytes](const auto&... values) {
+    for (const base::ByteView part :
+         {base::ByteView(reinterpret_cast<const std::uint8_t*>(&values), sizeof values)...}) {
+      bytes.insert(bytes.end(), part.begin(), part.end());
+    }
+  };
+  append(std::uint32_t{Fq::kBytes}, Fq::kModulus, std::uint32_t{Fr::kBytes}, Fr::kModulus);
+  append(key.wire_count, key.public_count, std::uint32_t{1} << key.domain_log);
+  append(key.verifying.alpha1, key.beta1, key.verifying.beta2, key.verifying.gamma2, key.delta1,
+         key.verifying.delta2);
+  return bytes;
+}
 
 // The sections are in the order of `snarkjs zkey contribute`, so that its
 // files are reproduced exactly.
@@ -58,7 +59,7 @@ base::Bytes write_zkey(const ProvingKey& key) {
   writer.begin_section(zkey_section::kProtocol, 4);
   writer.write_u32(kGroth16);
   writer.begin_section(zkey_section::kHeader, kZkeyHeaderBytes);
-  write_header(writer, key);
+  writer.write(zkey_header(key));
   write_section(writer, zkey_section::kIc, key.verifying.ic);
   writer.begin_section(zkey_section::kCoefficients, coefficients_bytes);
   writer.write_u32(static_cast<std::uint32_t>(key.terms.size()));

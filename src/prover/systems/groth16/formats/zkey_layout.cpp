@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "prover/formats/zkey_protocol.h"
+
 namespace zkp::prover::groth16 {
 namespace {
 
@@ -17,12 +19,6 @@ constexpr std::size_t kMostContributionsBytes = 16 << 20;
 constexpr std::size_t kContributionBytes =
     3 * formats::kPointBytes<G1Affine> + formats::kPointBytes<G2Affine> + kCircuitHashBytes + 4;
 
-std::string name_of_protocol(std::uint32_t id) {
-  constexpr std::uint32_t kPlonk = 2, kFflonk = 10;
-  if (id == kPlonk) return "PLONK";
-  return id == kFflonk ? "FFLONK" : fmt::format("protocol {}", id);
-}
-
 }  // namespace
 
 base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
@@ -35,13 +31,7 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
 }
 
 base::Status ZkeyLayout::parse_header() {
-  ZKP_TRY(const base::ByteView protocol, file.section(zkey_section::kProtocol, 4));
-  if (const auto id = base::load_le<std::uint32_t>(protocol.data()); id != kGroth16) {
-    return file.error(
-        fmt::format("want a key for Groth16, got one for {}: use snarkjs for it, or make a key "
-                    "with `zkp groth16 setup`",
-                    name_of_protocol(id)));
-  }
+  ZKP_CHECK(formats::check_zkey_protocol(file, formats::kGroth16Key));
   ZKP_TRY(const base::ByteView header,
           formats::header_section<Fq>(file, zkey_section::kHeader, kZkeyHeaderBytes));
   ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes)));

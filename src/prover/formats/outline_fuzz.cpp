@@ -1,0 +1,10 @@
+#include "prover/formats/container.h"
+#include "prover/formats/outline.h"
+
+using namespace zkp::prover::formats;  // NOLINT: the entry point stands outside of it
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const auto outline = outline_of({data, size});
+  if (Container::parse({data, size}, kZkeyFile)) ZKP_ASSERT(outline && outline->fault.empty());
+  return 0;
+}

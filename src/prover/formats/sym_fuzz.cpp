@@ -1,0 +1,12 @@
+#include "base/assert.h"
+#include "base/bytes.h"
+#include "base/control_characters.h"
+#include "prover/formats/sym.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  if (const auto names =
+          zkp::prover::formats::read_wire_names(zkp::base::as_text({data, size}), 20)) {
+    for (const std::string& name : *names) ZKP_ASSERT(!zkp::base::has_control_characters(name));
+  }
+  return 0;
+}

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "prover/ceremony/transcript.h"
+#include "prover/systems/groth16/keys.h"
+
+// The circuit hash of snarkjs: the transcript of a key before its first contribution. It covers the
+// header's points, and then the lists IC, H, C, A, B1 and B2.
+namespace zkp::prover::groth16 {
+
+void add_header_points(ceremony::Transcript& hash, const ProvingKeyHeader& key);
+
+// H is hashed in monomial form: as (tau^(n + i) - tau^i) G1, for a domain of n points. The list says
+// that it has n - 1 points. But snarkjs reads 2^14 at a time and does not shorten the last read, so
+// for n > 2^14 it hashes n. The extra one needs tau^(2n - 1). A ceremony of exactly this size does not
+// have it, and snarkjs uses the bytes that follow section 2 instead.
+std::size_t hashed_h_count(std::size_t domain_size);
+
+// Adds `count` of these points, from i = `first` on. `powers` are the 2n * 64 bytes from the start of
+// section 2 of a .ptau. They are not checked.
+void add_monomial_h(ceremony::Transcript& hash, base::ByteView powers, std::size_t first,
+                    std::size_t count);
+
+// Section 10 of a key with this hash and no contributions.
+base::Bytes without_contributions(const ceremony::TranscriptHash& circuit_hash);
+
+}  // namespace zkp::prover::groth16

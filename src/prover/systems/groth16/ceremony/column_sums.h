@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <stop_token>
+#include <vector>
+
+#include "prover/backend/kernels.h"
+#include "prover/curve/point.h"
+
+namespace zkp::prover::groth16 {
+
+// How much a ColumnSums does at once.
+struct SumTasks {
+  std::size_t count = 1;  // in parallel
+  std::size_t terms = 1;  // of each
+
+  // The memory of one task, in G2. In G1 it is less.
+  static constexpr std::size_t kFixedBytes = std::size_t{6} << 20, kTermBytes = 512;
+};
+
+// The product of a sparse matrix and a list of points: for each column, the sum of
+// coefficient * point over its terms. Fastest if terms of the same column come close together, as in
+// the rows of a circuit. Variable time. One thread calls it, and those of its tbb arena help.
+template <class Params>
+class ColumnSums {
+ public:
+  using Affine = curve::AffinePoint<Params>;
+
+  // After a stop request, the sums are undefined. REQUIRES: `kernels` outlives this object.
+  ColumnSums(std::size_t column_count, const SumTasks& tasks, const backend::Kernels& kernels,
+             std::stop_token stop);
+  ~ColumnSums();
+
+  // REQUIRES: column < column_count; the coefficient is in standard form and below r; the point is
+  // in its group.
+  void add(std::uint32_t column, const field::Limbs& coefficient, const Affine& point);
+  // Must be the last call.
+  std::vector<Affine> finish();
+
+ private:
+  class Task;
+  void run_tasks();
+
+  const SumTasks limits_;
+  const backend::Kernels& kernels_;
+  const std::stop_token stop_;
+  std::vector<std::unique_ptr<Task>> tasks_;
+  std::size_t full_tasks_ = 0;
+  std::mutex mutex_;  // of sums_
+  std::vector<Affine> sums_;
+};
+
+extern template class ColumnSums<curve::G1Params>;
+extern template class ColumnSums<curve::G2Params>;
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "base/secret.h"
+#include "prover/systems/groth16/ceremony/key_contributions.h"
+
+// What a contribution does to the small parts of a key, in whichever format that is.
+namespace zkp::prover::ceremony {
+
+struct Delta {
+  G1Affine g1;
+  G2Affine g2;
+};
+
+base::Result<Delta> read_delta(const groth16::ZkeyLayout& layout);
+
+struct DeltaChange {
+  KeyContribution contribution;
+  Delta after;
+  base::Secret<curve::Fr> inverse;  // of the secret: the factor for C and H
+};
+
+// Draws a secret from `generator`, and multiplies delta by it. failed_precondition if delta is not
+// that of the last contribution. REQUIRES: delta's points are in their groups.
+base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,
+                                       ChaCha& generator, const Parameters& parameters);
+
+// Section 2 of the key, with another delta.
+base::Bytes header_with(const groth16::ZkeyLayout& layout, const Delta& delta);
+// Section 10 of the key, with more contributions.
+base::Bytes contributions_with(const groth16::ZkeyLayout& layout,
+                               std::span<const KeyContribution> added);
+
+}  // namespace zkp::prover::ceremony

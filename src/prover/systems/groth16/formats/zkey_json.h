@@ -1,0 +1,12 @@
+#pragma once
+
+#include "base/os/new_file.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+
+namespace zkp::prover::groth16 {
+
+// Writes the bytes of `snarkjs zkey export json`, piece by piece. Points need not be on their curves.
+// Errors: invalid_argument for a number that is out of range, and those of `out`.
+base::Status write_zkey_json(const ZkeyLayout& key, const base::Append& out);
+
+}  // namespace zkp::prover::groth16
