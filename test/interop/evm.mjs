@@ -1,25 +1,28 @@
-// Compiles Solidity verifiers with solc, and runs them in an EVM.
+// Compiles Solidity verifiers with solc, and runs them in an EVM. SOLC=FOLDER takes another version of the package solc.
 import { strict as assert } from "node:assert";
+import { createRequire } from "node:module";
 import { Chain, Common, Hardfork } from "@ethereumjs/common";
 import { EVM } from "@ethereumjs/evm";
-import solc from "solc";
 
+const solc = createRequire(import.meta.url)(process.env.SOLC ?? "solc");
 const gasLimit = 30_000_000n;
 
 // Settings of solc.
 export const plain = {};
 export const optimized = { optimizer: { enabled: true, runs: 200 } };
+// The same settings with --via-ir, in a list that is empty if the compiler is too old for it.
+export const viaIR = (settings) =>
+  solc.version().localeCompare("0.8.13", "en", { numeric: true }) >= 0 ? [{ ...settings, viaIR: true }] : [];
 
 // The last contract of the source: its name, ABI and code. A warning is an error, unless `lenient` is set.
-export function compile(source, settings = plain, { compiler = solc, lenient = false } = {}) {
+export function compile(source, settings = plain, { lenient = false } = {}) {
   const outputSelection = { "*": { "*": ["abi", "evm.bytecode.object", "evm.methodIdentifiers"] } };
   const input = {
     language: "Solidity",
     sources: { "verifier.sol": { content: source } },
-    settings: { evmVersion: "istanbul", ...settings, outputSelection },
+    settings: { ...settings, outputSelection },
   };
-  if (compiler === solc) input.settings.evmVersion = "cancun";
-  const { errors = [], contracts } = JSON.parse(compiler.compile(JSON.stringify(input)));
+  const { errors = [], contracts } = JSON.parse(solc.compile(JSON.stringify(input)));
   const findings = errors.filter(({ severity }) => severity === "error" || !lenient);
   assert.deepEqual(findings.map(({ formattedMessage }) => formattedMessage), []);
   const [, name] = [...source.matchAll(/^contract (\w+)/gm)].at(-1);
@@ -31,11 +34,21 @@ export function compile(source, settings = plain, { compiler = solc, lenient = f
 // these are the words of the call.
 export const wordsOf = (calldata) => calldata.match(/0x[0-9a-f]+/g).map(BigInt);
 
-// Deploys a result of compile() on a new chain, which refuses more than 24,576 bytes of code. `precompiles` replaces
-// precompiled contracts: { number: function }. Returns call(words, functionName), which gives the function's boolean
-// result and the gas of its execution. A call that reverts is an error.
-export async function deploy({ code, selectors }, precompiles = {}) {
-  const evm = await EVM.create({ common: new Common({ chain: Chain.Mainnet, hardfork: Hardfork.Cancun }) });
+// What a precompiled contract can be replaced with.
+export const failing = (input) => ({
+  returnValue: new Uint8Array(), executionGasUsed: input.gasLimit, exceptionError: { error: "out of gas" },
+});
+export const absent = () => ({ returnValue: new Uint8Array(), executionGasUsed: 0n });
+
+// Deploys a result of compile() on a new chain. That refuses more than 24,576 bytes of code, unless `anySize` is set.
+// `precompiles` replaces precompiled contracts by their numbers. Returns call(words, functionName), which gives the
+// function's boolean result and the gas of its execution. A call that reverts is an error.
+export async function deploy({ code, selectors }, { precompiles = {}, anySize = false } = {}) {
+  const evm = await EVM.create({
+    common: new Common({ chain: Chain.Mainnet, hardfork: Hardfork.Cancun }),
+    allowUnlimitedContractSize: anySize,
+    allowUnlimitedInitCodeSize: anySize,
+  });
   for (const [number, run] of Object.entries(precompiles)) evm.precompiles.set(number.padStart(40, "0"), run);
   // As each transaction does. Otherwise the first call of each would cost 2,500 gas more.
   for (const address of evm.precompiles.keys()) evm.journal.addAlwaysWarmAddress(address);

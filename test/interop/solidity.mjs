@@ -1,33 +1,193 @@
-// The exported contract under the Solidity compiler.
+// The contracts of all three proof systems, in an EVM. Part of run.mjs, or alone:
+//
+//   ZKP=build/release/bin/zkp node test/interop/solidity.mjs [--all]
+//
+// --all compares the gas for more signals and settings of the compiler, and takes some minutes.
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import solc from "solc";
-import { check, file, zkpOk } from "./tools.mjs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import ejs from "ejs";
+import * as snarkjs from "snarkjs";
+import { absent, compile, deploy, failing, optimized, plain, viaIR, wordsOf } from "./evm.mjs";
+import { powersOfTau, proven, signals } from "./shapes.mjs";
+import { Q, R } from "./spelled.mjs";
+import { check, here, runChecks } from "./tools.mjs";
 
-const scalarField = "21888242871839275222246405745257275088548364400416034343698204186575808495617";
+// The words of a proof are coordinates, then scalars. `points` says where those of G1 begin.
+const systems = {
+  groth16: {
+    name: "Groth16Verifier", types: ["uint256[2]", "uint256[2][2]", "uint256[2]"],
+    coordinates: 8, points: [0, 6], precompiles: [6, 7, 8],
+  },
+  plonk: {
+    name: "PlonkVerifier", types: ["uint256[24]"],
+    coordinates: 18, points: [0, 2, 4, 6, 8, 10, 12, 14, 16], precompiles: [5, 6, 7, 8],
+  },
+  fflonk: {
+    name: "FflonkVerifier", types: ["bytes32[24]"],
+    coordinates: 8, points: [0, 2, 4, 6], precompiles: [6, 7, 8],
+  },
+};
 
-export function compileVerifier(source, publicCount) {
-  const input = {
-    language: "Solidity",
-    sources: { "verifier.sol": { content: source } },
-    settings: { outputSelection: { "*": { "*": ["abi", "evm.bytecode.object"] } } },
-  };
-  const output = JSON.parse(solc.compile(JSON.stringify(input)));
-  const findings = (output.errors ?? []).map((error) => error.formattedMessage);
-  assert.deepEqual(findings, []);
-  const contracts = Object.values(output.contracts["verifier.sol"]);
-  assert.equal(contracts.length, 1);
-  const [contract] = contracts;
-  assert.ok(contract.evm.bytecode.object.length > 0);
-  const [verify] = contract.abi.filter((entry) => entry.name === "verifyProof");
-  const types = verify.inputs.map((entry) => entry.type);
-  assert.deepEqual(types, ["uint256[2]", "uint256[2][2]", "uint256[2]", `uint256[${publicCount}]`]);
-  assert.ok(source.includes(scalarField), "the contract does not name r");
+// For which numbers of signals and which settings the gas is compared, and the settings for an inheriting contract.
+const everySetting = [plain, optimized, ...viaIR(plain), ...viaIR(optimized)];
+const quick = { counts: [1], settings: [plain, optimized], inherited: [plain, ...viaIR(plain)] };
+const all = { counts: [1, 2, 30], settings: everySetting, inherited: everySetting };
+
+const templateIn = (folder, protocol) => readFileSync(join(here, folder, `verifier_${protocol}.sol.ejs`), "utf8");
+const renderedByEjs = (key) => ejs.render(templateIn("../../api/solidity", key.protocol), key);
+
+// Without public signals, FFLONK's contract takes one that is 0, and the others take none.
+const signalWords = (protocol, count) => (protocol === "fflonk" ? Math.max(count, 1) : count);
+const parameterTypes = (protocol, count) =>
+  [...systems[protocol].types, `uint256[${signalWords(protocol, count)}]`].filter((type) => type !== "uint256[0]");
+export const wordsOfCall = ({ protocol, calldata, signals: { length } }) =>
+  [...wordsOf(calldata), ...Array(signalWords(protocol, length) - length).fill(0n)];
+
+// Compiles without a warning, and has the interface that users know.
+export function compileVerifier(source, publicCount, protocol = "groth16", settings = plain) {
+  const contract = compile(source, settings);
+  assert.equal(contract.name, systems[protocol].name);
+  assert.deepEqual(Object.keys(contract.selectors), [`verifyProof(${parameterTypes(protocol, publicCount)})`]);
+  assert.equal(contract.abi[0].stateMutability, "view");
+  return contract;
 }
 
-export function checkSolidity({ publicSignals }) {
-  return check("the Solidity verifier compiles without a warning", () => {
-    zkpOk("zkey", "export", "solidityverifier", file("circuit.zkey"), file("verifier.sol"));
-    compileVerifier(readFileSync(file("verifier.sol"), "utf8"), publicSignals.length);
+// Of a result of proven().
+export const deployVerifier = (statement, settings) =>
+  deploy(compileVerifier(statement.contract, statement.signals.length, statement.protocol, settings));
+
+const replaced = (words, at, ...others) => [...words.slice(0, at), ...others, ...words.slice(at + others.length)];
+
+export async function assertRejectsEachChange(statement, call) {
+  const { coordinates, points } = systems[statement.protocol];
+  const words = wordsOfCall(statement);
+  const rejects = async (what, changed, { malformed }) => {
+    const { valid, gas } = await call(changed);
+    assert.ok(!valid, `accepts ${what}`);
+    // The transcript alone would reject these. The gas shows that a check has come first. Groth16's contract leaves the
+    // checks of points to the pairing.
+    if (malformed && statement.protocol !== "groth16") assert.ok(gas < 100_000, `${what} costs ${gas} gas`);
+  };
+  assert.ok((await call(words)).valid);
+  for (const [at, word] of words.entries()) {
+    const modulus = at < coordinates ? Q : R;
+    await rejects(`word ${at} plus 1`, replaced(words, at, (word + 1n) % modulus), { malformed: at < coordinates });
+    await rejects(`word ${at} plus its modulus`, replaced(words, at, word + modulus), { malformed: true });
+  }
+  for (const at of points) {
+    await rejects(`the point at ${at} negated`, replaced(words, at + 1, Q - words[at + 1]), { malformed: false });
+    await rejects(`infinity at ${at}`, replaced(words, at, 0n, 0n), { malformed: true });
+  }
+  await rejects("only zeros", words.map(() => 0n), { malformed: true });
+}
+
+// Prints the gas. Both contracts must accept the proof.
+export async function assertGasAtMostSnarkjs(statement, settings, call) {
+  const { protocol, paths } = statement;
+  const words = wordsOfCall(statement);
+  const ours = await call(words);
+  assert.ok(ours.valid);
+  const how = `optimizer ${settings.optimizer ? "on" : "off"}${settings.viaIR ? ", via IR" : ""}`;
+  const line = `gas of ${statement.title}, ${how}: ${ours.gas}`;
+  if (signalWords(protocol, statement.signals.length) === 0) return console.log(`${line}; snarkjs has no such contract`);
+
+  const templates = { [protocol]: templateIn("node_modules/snarkjs/templates", protocol) };
+  const source = await snarkjs.zKey.exportSolidityVerifier(paths.zkey, templates);
+  const theirCall = await deploy(compile(source, settings, { lenient: true }), { anySize: true });
+  const theirs = await theirCall(words);
+  console.log(`${line}; snarkjs ${theirs.gas}`);
+  assert.ok(theirs.valid, "snarkjs' contract rejects the proof");
+  assert.ok(ours.gas <= theirs.gas);
+}
+
+// A user's contract with common names of its own. It returns the opposite, which shows that verifyProof came back to it.
+function inheriting({ protocol, contract, signals: { length } }) {
+  const types = parameterTypes(protocol, length);
+  const call = `verifyProof(${types.map((_, i) => `p${i}`)})`;
+  return `${contract}
+contract User is ${systems[protocol].name} {
+    uint256 constant R = 7;
+    uint256 constant N = 8;
+    struct Proof { uint256 r; uint256 n; }
+    function refuses(${types.map((type, i) => `${type} calldata p${i}`)}) external view returns (bool) {
+        Proof memory earlier = Proof(R, N);
+        bool valid = ${call};
+        uint256[40] memory later;
+        bytes memory empty;
+        require(${call} == valid && earlier.r == R && earlier.n == N && empty.length == 0);
+        for (uint256 i = 0; i < 40; i++) require(later[i] == 0);
+        return !valid;
+    }
+}`;
+}
+
+const withLastChanged = (words) => replaced(words, words.length - 1, words.at(-1) ^ 1n);
+
+async function checkSurroundings(statement, allSettings) {
+  const { protocol, title } = statement;
+  const words = wordsOfCall(statement);
+  await check(`${title}: a contract that inherits the verifier goes on after calling it`, async () => {
+    for (const settings of allSettings) {
+      const call = await deploy(compile(inheriting(statement), settings));
+      assert.equal((await call(words, "refuses")).valid, false);
+      assert.equal((await call(withLastChanged(words), "refuses")).valid, true);
+    }
   });
+  await check(`${title}: the result is false if a precompiled contract fails or is absent`, async () => {
+    const contract = compile(statement.contract);
+    for (const number of systems[protocol].precompiles) {
+      for (const replacement of [failing, absent]) {
+        const call = await deploy(contract, { precompiles: { [number]: replacement } });
+        assert.equal((await call(words)).valid, false, `contract ${number} is ${replacement.name}`);
+      }
+    }
+  });
+}
+
+// PLONK has infinity in the key if no gate has a constant. Groth16's proof stays valid if a signal of 0 loses its point.
+function checkInfinity({ protocol, title, key, signals: given, calldata }) {
+  return check(`${title}: the key may have the point at infinity`, async () => {
+    const infinity = ["0", "1", "0"];
+    if (protocol === "plonk") assert.deepEqual(key.Qc, infinity);
+    const changed = protocol === "groth16" ? { ...key, IC: replaced(key.IC, 1 + given.indexOf("0"), infinity) } : key;
+    const call = await deploy(compile(renderedByEjs(changed)));
+    assert.ok((await call(wordsOf(calldata))).valid);
+  });
+}
+
+async function checkSystem(protocol, ptau, extent) {
+  const [none, two, many] = [0, 2, 250].map((count) => proven(protocol, signals(count), ptau));
+  await check(`${protocol}: zkp writes the same contracts as EJS`, () => {
+    for (const { contract, key } of [none, two, many]) assert.equal(contract, renderedByEjs(key));
+  });
+  await check(`${protocol}: the contract accepts a proof, for at most the gas of snarkjs' contract`, async () => {
+    for (const count of extent.counts) {
+      const statement = proven(protocol, signals(count), ptau);
+      for (const settings of extent.settings) {
+        await assertGasAtMostSnarkjs(statement, settings, await deployVerifier(statement, settings));
+      }
+    }
+  });
+  await check(`${two.title}: the contract rejects each change of the proof or a signal`, async () => {
+    await assertRejectsEachChange(two, await deployVerifier(two, plain));
+  });
+  await check(`${protocol}: the contract works without public signals, and with 250`, async () => {
+    for (const statement of [none, many]) {
+      const call = await deployVerifier(statement, plain);
+      assert.ok((await call(wordsOfCall(statement))).valid);
+      assert.ok(!(await call(withLastChanged(wordsOfCall(statement)))).valid);
+    }
+  });
+  await checkSurroundings(two, extent.inherited);
+  if (protocol !== "fflonk") await checkInfinity(two);
+}
+
+export async function checkSolidity({ extent = quick } = {}) {
+  for (const protocol of Object.keys(systems)) await checkSystem(protocol, powersOfTau(11), extent);
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  await runChecks("solidity", () => checkSolidity({ extent: process.argv.includes("--all") ? all : quick }));
 }
