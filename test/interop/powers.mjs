@@ -124,6 +124,11 @@ async function checkTurns() {
     ours("prepare", "phase2", at("turn3.ptau"), at("turn4.ptau"));
     await assertBothAccept("turn4.ptau");
   });
+  await check("a beacon after a contribution equals that of snarkjs", async () => {
+    await theirs.beacon(at("turn1.ptau"), at("their.ptau"), undefined, beaconValue.repeat(3), 11);
+    ours("beacon", at("turn1.ptau"), at("our.ptau"), beaconValue.repeat(3), "11");
+    assertSame("our.ptau", "their.ptau");
+  });
   await check("the same entropy gives another secret", () => {
     ours("contribute", at("full.ptau"), at("our.ptau"), "--name=ours", "-e=some text");
     assert.ok(!readFileSync(at("our.ptau")).equals(readFileSync(at("turn1.ptau"))));
@@ -131,7 +136,7 @@ async function checkTurns() {
 }
 
 async function checkRefusals() {
-  await check("powersoftau names what is wrong, and writes nothing", async () => {
+  await check("powersoftau names what is wrong, and writes nothing", () => {
     const out = at("refused.ptau");
     assertRefuses(/use snarkjs for it/, "new", "bls12-381", "4", out);
     assertRefuses(/use snarkjs for it/, "challenge", "contribute", "bls12381", at("second"), out);
@@ -151,7 +156,7 @@ async function checkRefusals() {
 async function interruptPreparation(input, signal) {
   const child = spawn(zkpProgram, ["powersoftau", "prepare", "phase2", at(input), at("out.ptau"), "--threads=1"], { stdio: "ignore" });
   const ended = once(child, "exit");
-  const notes = at("out.ptau.part.notes");
+  const notes = at("out.ptau.unfinished.notes");
   const hasSeals = () => existsSync(notes) && readFileSync(notes).subarray(1024, 1040).some((byte) => byte !== 0);
   while (!hasSeals() && child.exitCode === null) await sleep(2);
   child.kill(signal);
@@ -167,18 +172,18 @@ async function checkInterruptions() {
       copyFileSync(at("final.ptau"), at("out.ptau"));
       await interruptPreparation("large1.ptau", signal);
       assertSame("out.ptau", "final.ptau");
-      assertRefuses(/ptau/, "verify", at("out.ptau.part"));
-      const part = openSync(at("out.ptau.part"), "r+");
+      assertRefuses(/ptau/, "verify", at("out.ptau.unfinished"));
+      const part = openSync(at("out.ptau.unfinished"), "r+");
       writeSync(part, "a torn write", readFileSync(at("large1.ptau")).length + 200);
       closeSync(part);
       assert.match(ours("prepare", "phase2", at("large1.ptau"), at("out.ptau"), "--memory-mb=32"), /Continued an earlier run/);
       assertSame("out.ptau", "large2.ptau");
-      assert.deepEqual(readdirSync(at(".")).filter((name) => name.includes(".part")), []);
+      assert.deepEqual(readdirSync(at(".")).filter((name) => name.includes(".unfinished")), []);
     });
   }
 }
 
-// With ZKP_LONG, also the commands that take a minute for such a file.
+// With ZKP_LONG, also the commands that take minutes for such a file.
 async function checkMemory() {
   if (!existsSync("/usr/bin/time")) return skip("memory of powersoftau: there is no GNU time");
   await check("powersoftau works on a file that is larger than its memory", () => {
@@ -192,17 +197,15 @@ async function checkMemory() {
     };
     within("new", "bn128", "17", at("huge.ptau"));
     within("export", "challenge", at("huge.ptau"), at("huge_challenge"));
-    if (!process.env.ZKP_LONG) {
-      within("new", "bn128", "15", at("huge.ptau"));
-      within("contribute", at("huge.ptau"), at("huge.ptau"));
-    } else {
+    if (process.env.ZKP_LONG) {
       within("challenge", "contribute", "bn128", at("huge_challenge"), at("huge_response"));
       within("import", "response", at("huge.ptau"), at("huge_response"), at("huge.ptau"));
-      within("contribute", at("huge.ptau"), at("huge.ptau"));
       within("prepare", "phase2", at("huge.ptau"), at("huge.ptau"));
       within("export", "json", at("huge.ptau"), at("huge.json"));
       within("truncate", at("huge.ptau"));
+      within("verify", at("huge.ptau"));
     }
+    within("contribute", at("huge.ptau"), at("huge.ptau"));
     within("verify", at("huge.ptau"));
   });
 }

@@ -1,11 +1,11 @@
 #include "prover/curve/multiplier.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstdlib>
 
 #include "prover/curve/endomorphism.h"
 #include "prover/curve/frobenius.h"
-#include "prover/curve/signed_digits.h"
 
 namespace zkp::prover::curve {
 namespace {
@@ -38,34 +38,56 @@ template <class Params>
 constexpr std::size_t kMultiples = 1 << (Parts<Params>::kDigitWidth - 2);  // P, 3 P, 5 P ...
 constexpr std::size_t kTablePoints = 16;
 
+constexpr std::uint8_t kAdd = 0x20;
 constexpr std::uint8_t kSubtract = 0x40;
 constexpr std::uint8_t kDouble = 0x80;
 
+// REQUIRES: value != 0.
+std::size_t trailing_zeros(field::Wide value) {
+  const auto low = static_cast<std::uint64_t>(value),
+             high = static_cast<std::uint64_t>(value >> 64);
+  return static_cast<std::size_t>(low != 0 ? std::countr_zero(low) : 64 + std::countr_zero(high));
+}
+
 }  // namespace
 
+// The digits are those of signed_digits.h, made without a branch for each, which would often be
+// mispredicted.
 template <class Params>
 Multiplier<Params>::Chain Multiplier<Params>::chain_of(const Fr& factor) {
   using Split = Parts<Params>;
   static_assert(Split::kCount * kMultiples<Params> == kTablePoints);
+  constexpr int kHalfPeriod = 1 << (Split::kDigitWidth - 1);
   const auto parts = Split::of(factor);
-  std::array<std::array<signed char, Split::kDigits>, Split::kCount> digits{};
+  std::array<std::array<std::uint8_t, Split::kCount>, Split::kDigits> additions{};  // 0: none
+  std::size_t digits = 0;
   Chain chain{};
   for (std::size_t part = 0; part < Split::kCount; ++part) {
-    digits[part] = non_adjacent_form<Split::kDigits, Split::kDigitWidth>(parts[part].magnitude);
-    if (parts[part].magnitude != 0) chain.parts = static_cast<std::uint8_t>(part + 1);
-  }
-  for (std::size_t i = Split::kDigits; i-- > 0;) {
-    if (chain.length > 0) chain.steps[chain.length++] = kDouble;
-    for (std::size_t part = 0; part < Split::kCount; ++part) {
-      const signed char digit = digits[part][i];
-      if (digit == 0) continue;
+    field::Wide rest = parts[part].magnitude;
+    for (std::size_t at = 0; rest != 0;) {
+      const std::size_t zeros = trailing_zeros(rest);
+      at += zeros;
+      rest >>= zeros;
+      const int digit = (static_cast<int>(rest % (2 * kHalfPeriod)) ^ kHalfPeriod) - kHalfPeriod;
+      rest -= static_cast<field::Wide>(digit);
       const auto multiple = static_cast<std::uint8_t>(std::abs(digit) / 2);
       const bool subtract = (digit < 0) != parts[part].negative;
-      chain.steps[chain.length++] = static_cast<std::uint8_t>(part * kMultiples<Params> + multiple +
-                                                              (subtract ? kSubtract : 0));
+      additions.at(at)[part] = static_cast<std::uint8_t>(kAdd + part * kMultiples<Params> +
+                                                         multiple + (subtract ? kSubtract : 0));
       chain.multiples = std::max(chain.multiples, static_cast<std::uint8_t>(multiple + 1));
+      chain.parts = static_cast<std::uint8_t>(part + 1);
+      digits = std::max(digits, at + 1);
     }
   }
+  std::size_t length = 0;
+  for (std::size_t i = digits; i-- > 0;) {
+    for (const std::uint8_t addition : additions[i]) {
+      chain.steps[length] = addition;
+      length += addition != 0 ? 1 : 0;
+    }
+    if (i > 0) chain.steps[length++] = kDouble;
+  }
+  chain.length = static_cast<std::uint8_t>(length);
   return chain;
 }
 
@@ -123,8 +145,13 @@ void Multiplier<Params>::run_chains(std::span<Affine> points) {
     if ((first & kSubtract) != 0) points[i] = -points[i];
     running.push_back(i);
   }
-  for (std::size_t at = 1; !running.empty(); ++at) {
-    std::erase_if(running, [&](std::size_t i) { return chains[i].length <= at; });
+  for (std::size_t at = 1, shortest = 0; !running.empty(); ++at) {
+    if (shortest <= at) {
+      std::erase_if(running, [&](std::size_t i) { return chains[i].length <= at; });
+      shortest = sizeof(Chain::steps);
+      for (const std::size_t i : running)
+        shortest = std::min<std::size_t>(shortest, chains[i].length);
+    }
     std::size_t front = 0, back = running.size();
     for (const std::size_t i : running) {
       const std::uint8_t step = chains[i].steps[at];

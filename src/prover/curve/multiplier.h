@@ -32,7 +32,7 @@ class Multiplier {
  private:
   // Double and add from the highest digits of all parts of a factor (endomorphism.h), in their NAF.
   struct Chain {
-    // Each is kDouble, or an index into the point's table, with kSubtract for a negative digit.
+    // Each is kDouble, or kAdd and an index into the point's table, with kSubtract for a negative digit.
     std::array<std::uint8_t, 192> steps;
     std::uint8_t length;     // 0 for the factor 0
     std::uint8_t multiples;  // the steps need so many of P, 3 P, 5 P ...

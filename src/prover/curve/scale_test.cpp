@@ -4,32 +4,50 @@
 
 #include "prover/backend/testing_kernels.h"
 #include "prover/curve/endomorphism.h"
+#include "prover/curve/frobenius.h"
 #include "prover/curve/testing_points.h"
 
 namespace zkp::prover::curve {
 namespace {
+
+constexpr Fr kQ = Fr::from_u64(6) * Fr::from_u64(kBnParameter).squared();  // mod r
 
 std::vector<Fr> factors() {
   base::SeededRandom random(1);
   std::vector<Fr> factors = {
       Fr::zero(), Fr::one(),           -Fr::one(),       kLambda,
       -kLambda,   kLambda + Fr::one(), Fr::from_u64(31), Fr::from_u64(5).inverse()};
+  factors.insert(factors.end(), {kQ, kQ.power(3)});
   for (int i = 0; i < 4; ++i) factors.push_back(Fr::random(random));
   return factors;
 }
 
-TEST(Split, GivesHalvesOfTheScalar) {
+Fr value_of(const HalfScalar& half) {
+  const Fr magnitude = Fr::from_standard({static_cast<std::uint64_t>(half.magnitude),
+                                          static_cast<std::uint64_t>(half.magnitude >> 64)});
+  return half.negative ? -magnitude : magnitude;
+}
+
+TEST(Split, GivesShortPartsOfTheScalar) {
   base::SeededRandom random(2);
   std::vector<Fr> scalars = factors();
   for (int i = 0; i < 1000; ++i) scalars.push_back(Fr::random(random));
-  const auto value = [](const HalfScalar& half) {
-    const Fr magnitude = Fr::from_standard({static_cast<std::uint64_t>(half.magnitude),
-                                            static_cast<std::uint64_t>(half.magnitude >> 64)});
-    return half.negative ? -magnitude : magnitude;
-  };
   for (const Fr& scalar : scalars) {
     const HalfScalars halves = split(scalar);
-    EXPECT_EQ(value(halves.first) + value(halves.second) * kLambda, scalar);
+    EXPECT_EQ(value_of(halves.first) + value_of(halves.second) * kLambda, scalar);
+    const auto [a, b, c, d] = split_in_four(scalar);
+    EXPECT_EQ(value_of(a) + value_of(b) * kLambda + (value_of(c) + value_of(d) * kLambda) * kQ,
+              scalar);
+    EXPECT_TRUE((a.magnitude | b.magnitude | c.magnitude | d.magnitude) >> 65 == 0);
+  }
+}
+
+TEST(Split, MakesTheFourthRootsCheap) {
+  for (const Fr& root : {kQ.power(3), -kQ.power(3)}) {
+    ASSERT_EQ(root.squared(), -Fr::one());
+    const HalfScalars halves = split(root);
+    EXPECT_TRUE((halves.first.magnitude | halves.second.magnitude) >> 65 == 0);
+    for (const HalfScalar& part : split_in_four(root)) EXPECT_TRUE(part.magnitude <= 1);
   }
 }
 

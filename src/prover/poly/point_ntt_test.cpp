@@ -61,6 +61,22 @@ TEST(PointNtt, TakesMorePointsThanOneTask) {
   expect_transforms(curve::g1_generator(), random_logs(11), **backend::choose_kernels());
 }
 
+TEST(PointNtt, TransformsEachRow) {
+  const backend::Kernels& kernels = **backend::choose_kernels();
+  for (const std::size_t log : {0U, 1U, 3U}) {
+    const std::size_t row = std::size_t{1} << log;
+    std::vector<Fr> values = random_logs(5);
+    values.resize(3 * row);
+    auto points = curve::multiply_fixed_base(curve::g1_generator(), values, kernels).value();
+    ASSERT_TRUE(forward_rows<curve::G1Params>(points, row, {kernels}).ok());
+    for (std::size_t first = 0; first < values.size(); first += row) {
+      ASSERT_TRUE(Domain(log, kernels).forward(std::span(values).subspan(first, row)).ok());
+    }
+    EXPECT_TRUE(points ==
+                curve::multiply_fixed_base(curve::g1_generator(), values, kernels).value());
+  }
+}
+
 TEST(PointNtt, IsCancelled) {
   std::stop_source source;
   std::vector points(16, curve::g1_generator());

@@ -1,6 +1,7 @@
 #include "prover/ceremony/powers/contribute.h"
 
 #include <algorithm>
+#include <functional>
 
 #include <fmt/format.h>
 
@@ -8,6 +9,7 @@
 #include "prover/ceremony/powers/exchange.h"
 #include "prover/ceremony/powers/next_ptau.h"
 #include "prover/ceremony/powers_chain.h"
+#include "prover/curve/msm.h"
 #include "prover/curve/scale.h"
 #include "prover/job/progress_meter.h"
 
@@ -37,6 +39,14 @@ class KeyMultiplier {
     const auto report = [&](std::size_t count) {
       meter_.add(static_cast<double>(count * sizeof(points[0])), section.name);
     };
+    // As in the first contribution of a ceremony. A table of multiples then replaces all doublings.
+    if (std::ranges::adjacent_find(points, std::not_equal_to()) == points.end()) {
+      ZKP_TRY(const auto products,
+              curve::multiply_fixed_base(points[0], factors, job_.kernels, job_.stop));
+      std::ranges::copy(products, points.begin());
+      report(points.size());
+      return {};
+    }
     return curve::scale_each(points, [factors](std::size_t i) { return factors[i]; },
                              {job_.kernels, job_.stop, report});
   }

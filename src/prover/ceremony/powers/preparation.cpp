@@ -66,11 +66,13 @@ base::Status Preparation::check_and_hash() {
 
 base::Status Preparation::copy_sections(WorkFile& out) const {
   const PieceReader reader(ptau_, pieces_, job_);
+  ProgressMeter meter(job_.progress, static_cast<double>(ptau_.size()));
   for (const Part& part : parts_) {
     const base::Bytes head = section_head(part.id, part.size_bytes);
     ZKP_CHECK(out.write(part.offset - head.size(), head));
     std::uint64_t offset = part.offset;
     ZKP_CHECK(reader.read_bytes(part.copied, [&](base::ByteView piece) {
+      meter.add(static_cast<double>(piece.size()), "copy of the input");
       return out.write(std::exchange(offset, offset + piece.size()), piece);
     }));
   }
@@ -91,6 +93,7 @@ base::Result<double> Preparation::run(WorkFile& out, WorkFile& notes) const {
   ZKP_CHECK(out.resize(size_bytes_));
   ZKP_CHECK(notes.resize(seals_bytes + scratch_bytes));
   ZKP_CHECK(copy_sections(out));
+  if (job_.progress) job_.progress(0, "search for finished pieces");
   BasisMaker maker({out, notes, seals_bytes, input_hash_}, work, job_, pieces_);
   for (const auto& [basis, point_bytes] : tasks_) {
     ZKP_CHECK(point_bytes == sizeof(G1Affine) ? maker.make<curve::G1Params>(basis)

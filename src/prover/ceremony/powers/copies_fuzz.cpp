@@ -1,0 +1,35 @@
+#include "base/assert.h"
+#include "prover/ceremony/powers/copies.h"
+#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers_contributions.h"
+
+using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using zkp::base::Bytes;
+using zkp::base::ByteView;
+
+// The input is a .ptau of any kind: without points, prepared, or of an old version.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  namespace powers = ceremony::powers;
+  const ByteView file(data, size);
+  zkp::base::SeededRandom random(1);
+  const Job job = {backend::portable_kernels(), random};
+  Bytes written;
+  const zkp::base::Append append = [&written](ByteView piece) {
+    written.insert(written.end(), piece.begin(), piece.end());
+    return zkp::base::Status();
+  };
+  if (const auto layout = formats::PtauLayout::parse_prepared(file); layout && layout->power > 1) {
+    ZKP_ASSERT(powers::truncate(file, *layout, layout->power - 1, append, job).ok());
+    ZKP_ASSERT(formats::PtauLayout::parse_whole(written).ok());
+  }
+  if (const auto layout = formats::PtauLayout::parse_history(file)) {
+    if (const auto contributions = ceremony::read_powers_contributions(*layout)) {
+      ZKP_ASSERT(ceremony::write_powers_contributions(*contributions).size() <=
+                 layout->contributions.size());
+    }
+  }
+  (void)powers::export_json(file, append, job);
+  (void)powers::export_challenge(file, append, job);
+  (void)powers::Preparation::plan(file, powers::Preparation::Bases::largest, job);
+  return 0;
+}
