@@ -76,7 +76,7 @@ const shared = {
   "wtns debug": { words: "-g --set -trigger" },
   "wtns export json": {},
   "zkey beacon": { words: "circuit_final.zkey -name='a b=c' new.zkey 01aB 10 -e=x" },
-  "zkey bellman contribute": { words: "bn128 key.mpcparams -e=words", differs: "key.response" },
+  "zkey bellman contribute": { words: "bn128 key.mpcparams response -e=words", differs: "response" },
   "zkey contribute": { words: "-e=words circuit_final.zkey new.zkey --n=One", differs: "new.zkey" },
   "zkey export bellman": { words: "circuit_final.zkey" },
   "zkey export json": {},
@@ -106,7 +106,7 @@ async function checkWords() {
     assert.equal(commands.length, 42);
     for (const names of commands) {
       const usage = new RegExp(`^Usage: zkp ${names[0].replace("verify r1cs", "verify")} `, "m");
-      const { stdout } = succeeds(names.map((name) => `zkp ${name} -h`).join(";"));
+      const { stdout } = succeeds(names.map((name) => `zkp ${name} a.file -h`).join(";"));
       assert.equal(stdout.split(usage).length - 1, names.length, names[0]);
     }
   });

@@ -82,6 +82,7 @@ function compare(name, ptau) {
     theirRuns.push(measure([process.execPath, join(modules, "snarkjs/build/cli.cjs"), "groth16", "setup", r1cs, ptau, theirKey]));
     run("cmp", [ourKey, theirKey]);
   }
+  if (ourRuns.some(({ mib }) => mib > Number(options["memory-mb"] ?? 1024))) throw new Error(`${name}: zkp took too much memory`);
   const constraints = run(zkp, ["r1cs", "info", r1cs]).match(/Constraints: (\d+)/)?.[1];
   const ours = medians(ourRuns);
   let line = `${name}, ${constraints} constraints: zkp ${ours.seconds.toFixed(2)} s, ${ours.mib.toFixed(0)} MiB`;
