@@ -1,4 +1,5 @@
 /* libzkp: witnesses, proofs and verification for circom circuits, with the files of snarkjs.
+ * A key says whether its proofs are Groth16, PLONK or FFLONK.
  *
  * Errors. A function that can fail returns null or a zkp_error, which the caller frees. After an
  * error, its outputs are null. Bad files, bad inputs and null arguments give errors.
@@ -146,7 +147,8 @@ ZKP_API void zkp_program_free(zkp_program* program);
  * was. A cache that is damaged, or of another key or version, gives ZKP_INVALID_ARGUMENT. */
 
 /* Makes a cache and uses it, in the time of 10 to 200 proofs. `r1cs` and `program` may be null. With
- * the .r1cs, most keys gain more. To pause the call, block in its progress callback. */
+ * the .r1cs, most keys gain more. To pause the call, block in its progress callback.
+ * Only for Groth16: other keys give ZKP_INVALID_ARGUMENT. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                                                const zkp_program* program, const zkp_job* job);
 /* For hosts that prepare the keys that are used often. The library prepares none unasked. */

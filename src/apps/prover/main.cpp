@@ -8,6 +8,7 @@
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"
 #include "files/user_file.h"
+#include "prover/systems/groth16/system/groth16_system.h"
 
 namespace zkp::apps {
 namespace {
@@ -37,7 +38,8 @@ base::Status prove(const Arguments& arguments) {
                             {arguments.zkey, arguments.witness}, {}));
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, prover::engine::load_key(zkey.bytes()));
+  ZKP_TRY_FILE(const auto key, arguments.zkey,
+               prover::groth16::proof_system().load_key(zkey.bytes()));
   bindings::KeyCache cache(*key);
   cache.use_beside(arguments.zkey, options, map_cache);
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));

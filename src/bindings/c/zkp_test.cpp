@@ -84,6 +84,18 @@ TEST_F(Library, ProofsAreRandomAndNameTheirProtocolAndCurve) {
   EXPECT_THAT(without_spaces(first), HasSubstr(R"("protocol":"groth16","curve":"bn128")"));
 }
 
+TEST_F(Library, TakesTheProofSystemFromTheKey) {
+  for (const std::string name : {"plonk", "fflonk"}) {
+    const auto other = open_key(kProduct + "product_" + name + ".zkey");
+    const auto its_verifier = open_verifier(kProduct + name + "_verification_key.json");
+    const Proof made = full_prove(other, program, kProductInputs);
+    EXPECT_EQ(verify(its_verifier, made.proof, made.signals), ZKP_OK);
+    EXPECT_EQ(verify(its_verifier, made.proof, R"(["179"])"), ZKP_INVALID_PROOF);
+    EXPECT_EQ(verify(its_verifier, proof, signals), ZKP_INVALID_ARGUMENT);
+    EXPECT_EQ(verify(verifier, made.proof, made.signals), ZKP_INVALID_ARGUMENT);
+  }
+}
+
 TEST_F(Library, ProvesWithoutPublicSignals) {
   const auto count = open_key(kCount + ".zkey");
   const Proof made = prove(count, read(kCount + ".wtns"));

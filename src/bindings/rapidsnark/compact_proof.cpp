@@ -2,8 +2,14 @@
 
 #include "bindings/guest.h"
 #include "prover/formats/wtns.h"
+#include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::bindings {
+
+base::Status require_groth16(const prover::LoadedKey& key) {
+  ZKP_CHECK(prover::groth16::read_zkey_sizes(key.file()));
+  return {};
+}
 
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns) {
   ZKP_TRY(const auto options, default_options());

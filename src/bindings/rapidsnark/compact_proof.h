@@ -4,6 +4,9 @@
 
 namespace zkp::bindings {
 
+// rapidsnark's interface and its buffers are for Groth16 alone. invalid_argument.
+base::Status require_groth16(const prover::LoadedKey& key);
+
 // A proof from the bytes of a .wtns, in JSON without white space, as rapidsnark writes it.
 // Errors: see engine::prove().
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns);

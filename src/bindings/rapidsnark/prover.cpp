@@ -48,7 +48,17 @@ Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
 Result<HeldKey> key_of_file(const char* path) {
   ZKP_CHECK(require(path, "the key's path"));
   ZKP_TRY(const auto options, default_options());
-  return HeldKey::open(path, options);
+  ZKP_TRY(HeldKey held, HeldKey::open(path, options));
+  if (const Status fits = require_groth16(*held.key); !fits.ok()) {
+    return files::about_file(path, fits.error());
+  }
+  return held;
+}
+
+Result<HeldKey> key_of_bytes(HeldFile file) {
+  ZKP_TRY(HeldKey held, HeldKey::load(std::move(file)));
+  ZKP_CHECK(require_groth16(*held.key));
+  return held;
 }
 
 Status find_public_size(base::ByteView zkey, Size* public_size) {
@@ -136,7 +146,7 @@ int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char*
     ZKP_CHECK(require(static_cast<const void*>(prover), "the place for the prover"));
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     ZKP_TRY(HeldFile file, HeldFile::copy(bytes, Kind::zkey));
-    ZKP_TRY(HeldKey key, HeldKey::load(std::move(file)));
+    ZKP_TRY(HeldKey key, key_of_bytes(std::move(file)));
     *prover = new HeldKey(std::move(key));
     return {};
   });
@@ -170,7 +180,7 @@ int groth16_prover(const void* zkey, Size zkey_size, const void* wtns, Size wtns
   return answer(error, error_size, [&](int& code) -> Status {
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     ZKP_TRY(HeldFile file, HeldFile::borrow(bytes, Kind::zkey));
-    ZKP_TRY(const HeldKey key, HeldKey::load(std::move(file)));
+    ZKP_TRY(const HeldKey key, key_of_bytes(std::move(file)));
     return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
                       code);
   });

@@ -179,6 +179,11 @@ TEST_P(RapidsnarkProof, BadFilesAndAWrongWitnessAreErrors) {
   }
 }
 
+TEST_P(RapidsnarkProof, AKeyOfAnotherProofSystemIsAnError) {
+  EXPECT_EQ(GetParam().prove(read(kProduct + "product_plonk.zkey"), wtns, out), PROVER_ERROR);
+  EXPECT_THAT(out.message.text(), testing::HasSubstr("got one for PLONK"));
+}
+
 TEST_P(RapidsnarkProof, NullOutputsAreErrors) {
   const std::function<void(Buffers&)> changes[] = {
       [](Buffers& each) { each.proof.data = nullptr; },

@@ -108,7 +108,7 @@ class ProofSystem {
   // Refuses a key whose proofs would not hide the witness: invalid_argument.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
-  // Checks, in little memory, that a key is complete and belongs to the constraint system.
+  // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint system.
   // invalid_argument, whose message begins with "r1cs" or "zkey"; cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
   // From the beginning of a key, without the checks of the rest. invalid_argument.

@@ -26,11 +26,10 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
 base::Result<G1Affine> Committer::commit(Elements polynomial) {
   constexpr std::size_t kChunk = 4096;
   ZKP_ASSERT(polynomial.size() <= srs_.powers.size());
-  base::SecretVector<field::Limbs> scalars(base::large_vector<field::Limbs>(polynomial.size()));
+  const base::LargeArray<field::Limbs> memory(polynomial.size());
+  const std::span<field::Limbs> scalars = memory.values();
   parallel::for_chunks(polynomial.size(), kChunk, [&](std::size_t begin, std::size_t end) {
-    for (std::size_t i = begin; i < end; ++i) {
-      scalars.reveal_mutable()[i] = polynomial[i].to_standard();
-    }
+    for (std::size_t i = begin; i < end; ++i) scalars[i] = polynomial[i].to_standard();
   });
   std::size_t left = polynomial.size();
   const auto report = [&](std::size_t count) {
@@ -38,7 +37,7 @@ base::Result<G1Affine> Committer::commit(Elements polynomial) {
     meter_.add(static_cast<double>(count), "commitments");
   };
   ZKP_TRY(const curve::G1 sum,
-          curve::msm(srs_.powers.subspan(0, scalars.size()), scalars.reveal(), job_.kernels,
+          curve::msm(srs_.powers.subspan(0, scalars.size()), scalars, job_.kernels,
                      {.stop = job_.stop, .buffers = &buffers_, .progress = report}));
   report(left);
   return sum.to_affine();

@@ -42,6 +42,24 @@ Polynomial remainders_of_tails(Elements p, const Binomial& divisor,
 
 }  // namespace
 
+Polynomial::Polynomial(std::size_t size) {
+  constexpr std::size_t kLargeBytes = 4 << 20;
+  if (size * sizeof(Fr) < kLargeBytes) {
+    small_ = base::SecretVector<Fr>(size);
+    elements_ = small_.reveal_mutable();
+  } else {
+    large_ = std::make_unique<base::LargeArray<Fr>>(size);
+    elements_ = large_->values();
+  }
+}
+
+Polynomial& Polynomial::operator=(Polynomial&& other) noexcept {
+  small_ = std::move(other.small_);
+  large_ = std::move(other.large_);
+  elements_ = std::exchange(other.elements_, {});
+  return *this;
+}
+
 void scale(Polynomial& p, const Fr& factor, const backend::Kernels& kernels) {
   for_rows(p.size(), kernels, [&](const Rows& rows) { (Block(rows, p) * factor).store(p.span()); });
 }

@@ -1,30 +1,36 @@
 #pragma once
 
+#include <memory>
 #include <span>
+#include <utility>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_array.h"
 #include "prover/systems/plonkish/block.h"
 
 // Polynomials over Fr, as lists of coefficients with the constant first. The functions run on the
 // threads of the calling tbb arena.
 namespace zkp::prover::plonkish {
 
-// Coefficients or values of a polynomial that may depend on a witness. They begin as zeros, and are
-// wiped in the end.
+// Coefficients or values of a polynomial that may depend on a witness. They begin as zeros. In the
+// end they are wiped, or go back to the system.
 class Polynomial {
  public:
   Polynomial() = default;
-  explicit Polynomial(std::size_t size) : elements_(base::large_vector<Fr>(size)) {}
+  explicit Polynomial(std::size_t size);
+  Polynomial(Polynomial&& other) noexcept { *this = std::move(other); }
+  Polynomial& operator=(Polynomial&& other) noexcept;
 
   [[nodiscard]] std::size_t size() const { return elements_.size(); }
-  [[nodiscard]] const Fr& operator[](std::size_t i) const { return elements_.reveal()[i]; }
-  [[nodiscard]] Fr& operator[](std::size_t i) { return elements_.reveal_mutable()[i]; }
-  [[nodiscard]] std::span<Fr> span() { return elements_.reveal_mutable(); }
+  [[nodiscard]] const Fr& operator[](std::size_t i) const { return elements_[i]; }
+  [[nodiscard]] Fr& operator[](std::size_t i) { return elements_[i]; }
+  [[nodiscard]] std::span<Fr> span() { return elements_; }
   // NOLINTNEXTLINE(google-explicit-constructor): as a vector becomes a span
-  operator Elements() const { return elements_.reveal(); }
+  operator Elements() const { return elements_; }
 
  private:
-  base::SecretVector<Fr> elements_;
+  base::SecretVector<Fr> small_;
+  std::unique_ptr<base::LargeArray<Fr>> large_;  // which no single thread has to clear
+  std::span<Fr> elements_;                       // of one of them
 };
 
 // The divisor X^degree - constant.

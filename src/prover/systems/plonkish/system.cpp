@@ -63,15 +63,22 @@ class PlonkishKey final : public LoadedKey {
 
 class PlonkishVerifier final : public Verifier {
  public:
-  PlonkishVerifier(const System& system, VerifyingKey key)
-      : system_(system), key_(std::move(key)) {}
+  PlonkishVerifier(const System& system, VerifyingKey key, BatchCounters* counters)
+      : system_(system), key_(std::move(key)), counters_(counters) {}
 
   Result<statement::Proof> verify(const statement::Proof& texts) const override {
     const auto read = [&](std::string_view text) {
       return read_proof_json(text, system_.dialect());
     };
     ZKP_TRY(const auto claim, read_claim<Proof>(texts, key_.table.public_count, read));
-    ZKP_CHECK(system_.verify(key_, claim.public_signals, claim.proof));
+    if (counters_ != nullptr) ++counters_->waiting;
+    const base::Status verdict = system_.verify(key_, claim.public_signals, claim.proof);
+    if (counters_ != nullptr) {  // each proof is a batch of its own
+      --counters_->waiting;
+      ++counters_->verified;
+      ++counters_->batches;
+    }
+    ZKP_CHECK(verdict);
     return texts_of(claim.proof, claim.public_signals, system_.dialect());
   }
 
@@ -82,6 +89,7 @@ class PlonkishVerifier final : public Verifier {
  private:
   const System& system_;
   VerifyingKey key_;
+  BatchCounters* counters_;
 };
 
 }  // namespace
@@ -115,9 +123,10 @@ Result<std::string> System::verification_key_json(base::ByteView zkey) const {
 }
 
 Result<std::shared_ptr<const Verifier>> System::verifier(std::string_view verification_key_json,
-                                                         const VerifierOptions& /*options*/) const {
+                                                         const VerifierOptions& options) const {
   ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json, dialect_));
-  return std::shared_ptr<const Verifier>(std::make_shared<PlonkishVerifier>(*this, std::move(key)));
+  return std::shared_ptr<const Verifier>(
+      std::make_shared<PlonkishVerifier>(*this, std::move(key), options.batches));
 }
 
 Result<std::string> System::solidity_calldata(const statement::Proof& proof) const {

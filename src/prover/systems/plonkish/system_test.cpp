@@ -198,6 +198,14 @@ TEST_P(BothSystems, RejectsEachChangedElement) {
   EXPECT_EQ(message_of(system.verify(key, {}, proof)), "0 public signals, the key wants 1");
 }
 
+TEST_P(BothSystems, CountsWhatItVerifies) {
+  BatchCounters counters;
+  const auto verifier = system.verifier(verification_key, {job.kernels, random, &counters}).value();
+  EXPECT_FALSE(verifier->verify({of_snarkjs.proof_json, "[1]"}).ok());
+  EXPECT_EQ(counters.verified, 1U);
+  EXPECT_EQ(counters.waiting, 0U);
+}
+
 TEST_P(BothSystems, SaysWhatIsWrongWithATextFile) {
   const auto with = [](const std::string& text, const std::string& pointer, const json& value) {
     json document = json::parse(text);
