@@ -220,8 +220,7 @@ zkp_module(cli/command DEPS cli/output_files cli/program)
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/circuit/catalogue
-       prover/ceremony/powers prover/systems/groth16/ceremony prover/engine)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/ceremony/powers prover/checking)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

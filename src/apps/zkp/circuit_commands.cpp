@@ -10,6 +10,7 @@
 #include "apps/zkp/witness_files.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
+#include "prover/checking/universal_key.h"
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
 #include "statement/statement.h"
@@ -100,11 +101,21 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   return api.call(request);
 }
 
+// The network checks the rest: that the key follows from its tau and the circuit.
+base::Status check_tau(const CircuitOptions& options, const UserFile& zkey) {
+  ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
+  const base::Status same = prover::check_same_tau(zkey.bytes(), ptau.bytes());
+  if (!same.ok()) return about_file(options.zkey, same.error());
+  fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
+  return {};
+}
+
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
 // which powers of tau the user trusts.
 base::Status check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                             const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
+  if (prover::is_universal_key(zkey.bytes())) return check_tau(options, zkey);
   ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
   ProgressLine progress("verify");
@@ -177,7 +188,8 @@ void declare_add(CLI::App& command, CircuitOptions& options) {
       "--r1cs", options.r1cs,
       "Constraint system (.r1cs). The network then checks that the key was made for it");
   command.add_option("--wasm", options.wasm, "Witness program (.wasm)")->required();
-  command.add_option("--zkey", options.zkey, "Proving key (.zkey)")->required();
+  command.add_option("--zkey", options.zkey, "Proving key (.zkey) for Groth16, PLONK or FFLONK")
+      ->required();
   command
       .add_option("--ptau", options.ptau,
                   "Powers of tau (.ptau). Verifies the key's ceremony before the upload, like "

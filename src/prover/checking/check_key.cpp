@@ -2,6 +2,7 @@
 
 #include "base/log/log.h"
 #include "prover/checking/circom_checker.h"
+#include "prover/checking/universal_key.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
@@ -64,14 +65,18 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
 Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
                                                  std::uint32_t contribution_count,
                                                  const CheckOptions& options) const {
-  // The keys of other systems have no ceremony of their own, only that of their powers of tau.
-  if (engine::system_of_key(files.key).name() != statement::kGroth16) return SetupKind::contributed;
-  if (contribution_count == 0) return SetupKind::development;
+  const bool is_universal = is_universal_key(files.key);
+  if (contribution_count == 0 && !is_universal) return SetupKind::development;
   if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
-  ZKP_TRY(const auto system, formats::read_r1cs(*files.constraints));
-  const auto verified = ceremony::verify_key(
-      system, options_.trusted_powers, files.key,
-      {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
+  const auto verify = [&]() -> base::Status {
+    if (is_universal) return check_same_tau(files.key, options_.trusted_powers);
+    ZKP_TRY(const auto system, formats::read_r1cs(*files.constraints));
+    ZKP_CHECK(ceremony::verify_key(
+        system, options_.trusted_powers, files.key,
+        {.kernels = options_.kernels, .random = options_.random, .stop = options.stop}));
+    return {};
+  };
+  const base::Status verified = verify();
   if (verified.ok()) return SetupKind::verified;
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
   base::log_info("A key was not made from the trusted powers of tau: {}", verified.error().message);

@@ -107,7 +107,11 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
   }
 }
 
-statement::ProofSystems CircomProver::proof_systems() const { return {statement::kGroth16}; }
+statement::ProofSystems CircomProver::proof_systems() const {
+  statement::ProofSystems names;
+  for (const ProofSystem* system : engine::proof_systems()) names.emplace(system->name());
+  return names;
+}
 
 // Others have checked the key, but a worker does not trust them with private inputs: load_key()
 // refuses a key whose proofs would not hide them.

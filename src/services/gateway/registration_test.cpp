@@ -557,5 +557,59 @@ TEST_F(RegistrationTest, AcceptsSharesWithoutReadingThem) {
   EXPECT_EQ(inputs_of(running), "encrypted");
 }
 
+// Of a proof system whose keys have no ceremony of their own.
+class UniversalKeyTest : public RegistrationTest, public testing::WithParamInterface<std::string> {
+ protected:
+  const std::string key_ = test_file("testdata/product_" + GetParam() + ".zkey");
+};
+INSTANTIATE_TEST_SUITE_P(All, UniversalKeyTest, testing::Values("plonk", "fflonk"));
+
+TEST_P(UniversalKeyTest, NamesItsProofSystemAndCountsAsContributed) {
+  EXPECT_EQ(put("/api/v1/circuits/product", files()).json()["proof_system"], "groth16");
+  const json added = put("/api/v1/circuits/product", files("zkey", key_)).json();
+  EXPECT_EQ(added["circuit"], "product@2");
+  EXPECT_EQ(added["proof_system"], GetParam());
+  EXPECT_EQ(added["setup"], "contributed");
+  EXPECT_EQ(client().get(added["verification_key"]).json()["protocol"], GetParam());
+  EXPECT_THAT(client().get(added["verifier"]).body, testing::HasSubstr("verifyProof"));
+  EXPECT_GT(store_->find_circuit("default:product@2")->memory_bytes, key_.size());
+}
+
+TEST_P(UniversalKeyTest, IsVerifiedOnlyWithItsPowersAndItsConstraints) {
+  const std::string own = test_file("testdata/powers6.ptau"),
+                    other = test_file("testdata/product.ptau");
+  trusted_powers_ = base::as_bytes(own);
+  start();
+  EXPECT_EQ(put("/api/v1/circuits/a", files("zkey", key_)).json()["setup"], "verified");
+  EXPECT_EQ(put("/api/v1/circuits/b", {{"wasm", wasm_}, {"zkey", key_}}).json()["setup"],
+            "contributed");
+  trusted_powers_ = base::as_bytes(other);
+  start();
+  EXPECT_EQ(put("/api/v1/circuits/c", files("zkey", key_)).json()["setup"], "contributed");
+}
+
+TEST_P(UniversalKeyTest, MustBeWholeAndOfTheCircuit) {
+  refusal(files("zkey", key_.substr(0, key_.size() - 1)), "zkey");
+  refusal({{"wasm", program_of_wires(6)}, {"zkey", key_}}, "wasm");
+}
+
+TEST_P(UniversalKeyTest, TakesWitnessesButNoShares) {
+  put("/api/v1/circuits/product", files("zkey", key_));
+  const auto post = [&](const Part& inputs) {
+    return client().request("POST", "/api/v1/proof",
+                            multipart({{"task", R"({"circuit_type": "product"})"}, inputs}),
+                            {{"Content-Type", "multipart/form-data; boundary=limit"}});
+  };
+  const auto refused = post({"share", "encrypted"});
+  EXPECT_EQ(refused.status, 422U);
+  EXPECT_THAT(
+      refused.body,
+      testing::HasSubstr("private proving needs a key for groth16, but that of product@1 is for " +
+                         GetParam()));
+  ASSERT_EQ(post({"witness", test_file("testdata/product.wtns")}).status, 202U);
+  EXPECT_EQ(store_->expected_signals(run_next().id).value(),
+            statement::ExpectedSignals{R"(["178"])"});
+}
+
 }  // namespace
 }  // namespace zkp::services::gateway

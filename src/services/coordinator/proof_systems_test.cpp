@@ -1,0 +1,138 @@
+#include <gmock/gmock.h>
+#include <nlohmann/json.hpp>
+
+#include "base/os/file.h"
+#include "prover/engine/prove.h"
+#include "prover/formats/wtns.h"
+#include "services/coordinator/leader_work.h"
+#include "services/coordinator/messages.h"
+#include "services/coordinator/test_cluster.h"
+
+// The leader with real keys and proofs of PLONK and FFLONK.
+namespace zkp::services::coordinator::proof_systems_test {
+namespace {
+
+namespace scheduler = network::scheduler;
+using network::task::Proof;
+using network::task::Status;
+using network::task::TaskId;
+using nlohmann::json;
+using Verdict = scheduler::ProofVerified::Verdict;
+
+std::string test_file(const std::string& name) {
+  return base::read_file(std::string(ZKP_SOURCE_DIR) + "/src/prover/testdata/" + name).value();
+}
+
+// The places of a proof's points and numbers.
+std::vector<json::json_pointer> elements_of(const json& part, const json::json_pointer& place) {
+  if (!part.is_object()) return {place};
+  std::vector<json::json_pointer> found;
+  for (const auto& [name, member] : part.items()) {
+    if (name == "protocol" || name == "curve") continue;
+    std::ranges::copy(elements_of(member, place / name), std::back_inserter(found));
+  }
+  return found;
+}
+
+struct System {
+  std::string name;
+  std::size_t element_count;  // of a proof
+};
+
+class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterface<System> {
+ protected:
+  // Its expected signals are unknown, so only the verification can find a wrong one.
+  TaskId submit_product() {
+    const auto key = proofs_.check_key({.key = base::as_bytes(zkey_)}, {}).value();
+    const network::store::Circuit circuit{.key_digest = "sha256:product",
+                                          .proof_system = key.proof_system,
+                                          .verification_key_json = key.verification_key_json,
+                                          .memory_bytes = key.proof_memory_bytes};
+    const network::store::Submission submission{
+        .id = TaskId::make(clock_.now(), random_),
+        .project = statement::kDefaultProject,
+        .statement =
+            {store_->register_circuit({statement::kDefaultProject, "product"}, circuit, {})->id},
+        .sealed_inputs = base::to_bytes("the encrypted inputs"),
+        .expected = {"[null]"},
+        .now = clock_.now()};
+    return store_->submit(submission, 10)->task.id;
+  }
+  Proof prove_product() {
+    const auto key = prover::engine::load_key(base::as_bytes(zkey_)).value();
+    const auto witness = prover::formats::read_wtns(base::as_bytes(test_file("product.wtns")));
+    return prover::engine::prove(
+               *key, witness.value(),
+               {.kernels = prover::backend::portable_kernels(), .random = random_})
+        .value();
+  }
+
+  const std::string zkey_ = test_file("product_" + GetParam().name + ".zkey");
+};
+
+INSTANTIATE_TEST_SUITE_P(All, ProofSystemTest,
+                         testing::Values(System{"plonk", 15}, System{"fflonk", 20}),
+                         [](const auto& info) { return info.param.name; });
+
+TEST_P(ProofSystemTest, OnlyAWorkerThatAnnouncesItAndHasTheMemoryGetsTheTask) {
+  publish_key();
+  const auto coordinator = lead(2);
+  const TaskId id = submit_product();
+  v1::Hello small = hello("small"), large = hello("large");
+  small.add_proof_systems(GetParam().name);
+  small.set_memory_bytes(1000);
+  large.add_proof_systems(GetParam().name);
+  join(*coordinator, small);
+  const WorkerPtr old = join(*coordinator, hello("old", 2));
+  const TaskId later = submit();
+  EXPECT_EQ(next_assignment(old).task_id(), later.to_string());
+  EXPECT_EQ(find(id).attempt.value, 0U);
+
+  const WorkerPtr worker = join(*coordinator, large);
+  const Proof proof = prove_product();
+  succeed(*coordinator, worker, next_assignment(worker), proof);
+  EXPECT_EQ(wait_for(id, Status::completed).proof, proof);
+}
+
+TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {
+  constexpr network::task::Term kTerm{1};
+  const network::task::Task task = find(submit_product());
+  const scheduler::AttemptRef ref{task.id, {1}};
+  LeaderWork work(*store_, *artifacts_, proofs_, clock_);
+  ASSERT_TRUE(work.take_over(kTerm).ok());
+  ASSERT_TRUE(
+      work.carry_out(kTerm, scheduler::Claim{ref, {"worker"}, task.project, task.statement, {}})
+          .ok());
+  const auto verdict_on = [&](const Proof& proof) {
+    const auto answer = work.carry_out(kTerm, scheduler::Verify{{"worker"}, ref, proof});
+    return std::get<scheduler::ProofVerified>(*answer.value()).verdict;
+  };
+
+  const Proof right = prove_product();
+  const json proof = json::parse(right.proof_json);
+  const auto elements = elements_of(proof, json::json_pointer());
+  ASSERT_EQ(elements.size(), GetParam().element_count);
+  for (const auto& place : elements) {
+    json changed = proof;
+    changed[place] = proof[place].is_array() ? json{"1", "2", "1"} : json("7");  // well-formed
+    EXPECT_EQ(verdict_on({changed.dump(), right.public_signals_json}), Verdict::rejected) << place;
+  }
+  for (const char* signals : {R"(["179"])", R"(["178", "0"])", "[]"}) {
+    EXPECT_EQ(verdict_on({right.proof_json, signals}), Verdict::rejected) << signals;
+  }
+  EXPECT_EQ(verdict_on({test_file("proof.json"), right.public_signals_json}), Verdict::rejected);
+  EXPECT_EQ(verdict_on({right.proof_json, R"(["178"])"}), Verdict::completed);
+}
+
+TEST_F(CoordinatorTest, AWorkerAnnouncesFewProofSystemsWithPrintableNames) {
+  v1::Hello unprintable = hello("worker"), many = unprintable;
+  unprintable.add_proof_systems("plonk\n");
+  EXPECT_FALSE(read_hello(unprintable).ok());
+  for (int i = 0; i < 64; ++i) many.add_proof_systems(std::to_string(i));
+  EXPECT_EQ(read_hello(many).value().proof_systems.size(), 64U);
+  many.add_proof_systems("plonk");
+  EXPECT_FALSE(read_hello(many).ok());
+}
+
+}  // namespace
+}  // namespace zkp::services::coordinator::proof_systems_test
