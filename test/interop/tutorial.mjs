@@ -165,7 +165,7 @@ export async function checkTutorial({ power, constraints } = SMALL) {
   await check("tutorial: these are the commands of snarkjs' README", () => {
     const commandOf = (/** @type {string} */ line) => line.replace(/ (bn128|\S*[._]).*/, "");
     const readme = readFileSync(join(here, "node_modules/snarkjs/README.md"), "utf8");
-    const theirs = Array.from(readme.matchAll(/^snarkjs (\w+ \w+ .*)/gm), ([, line]) => line).filter(
+    const theirs = Array.from(readme.matchAll(/^snarkjs (?!is )(\w+ \w+ .*)/gm), ([, line]) => line).filter(
       (line) => !line.includes("--help"),
     );
     assert.equal(theirs.length, 38);

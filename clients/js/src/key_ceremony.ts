@@ -1,8 +1,7 @@
 // Phase 2 of a ceremony, for Groth16. Hashes have 64 bytes. `entropy` is mixed with the randomness of the system, and may be
 // missing.
-import type { Word } from "./platform.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
-import { addBeacon, curveName, hashIn, input, jsonFrom, loudly, named, orRefusal, output, zkp } from "./zkp.js";
+import { addBeacon, curveName, hashIn, input, jsonFrom, named, output, refusal, verdictOf, zkp } from "./zkp.js";
 
 const HASH = "Contribution Hash";
 
@@ -18,7 +17,7 @@ export async function contribute(
   return hashIn(await zkp(words, logger, { entropy }), HASH);
 }
 
-/** Returns the hash of the contribution, or false if the beacon or the key is refused. */
+/** Returns the hash of the contribution, or false if the beacon is refused. */
 export async function beacon(
   oldZkey: InputFile,
   newZkey: OutputFile,
@@ -32,11 +31,6 @@ export async function beacon(
   return text && hashIn(text, HASH);
 }
 
-function succeeds(words: Word[], logger: Logger | undefined, ofRefusal = logger): Promise<boolean> {
-  const called = zkp(["zkey", ...words], logger).then(() => true);
-  return orRefusal(called, false, ofRefusal);
-}
-
 /** Like snarkjs, this accepts a key without contributions, with which anyone can forge proofs. The logger gets a warning. */
 export async function verifyFromR1cs(
   r1cs: InputFile,
@@ -44,7 +38,7 @@ export async function verifyFromR1cs(
   zkey: InputFile,
   logger?: Logger,
 ): Promise<boolean> {
-  return succeeds(["verify", "r1cs", input(r1cs), input(ptau), input(zkey)], logger);
+  return verdictOf(zkp(["zkey", "verify", "r1cs", input(r1cs), input(ptau), input(zkey)], logger), logger);
 }
 
 /** The same with the first key of the ceremony in place of the circuit. */
@@ -54,7 +48,7 @@ export async function verifyFromInit(
   zkey: InputFile,
   logger?: Logger,
 ): Promise<boolean> {
-  return succeeds(["verify", "init", input(first), input(ptau), input(zkey)], logger);
+  return verdictOf(zkp(["zkey", "verify", "init", input(first), input(ptau), input(zkey)], logger), logger);
 }
 
 export async function exportBellman(zkey: InputFile, parameters: OutputFile, logger?: Logger): Promise<void> {
@@ -81,8 +75,8 @@ export async function importBellman(
   name?: string,
   logger?: Logger,
 ): Promise<boolean> {
-  const files = [input(oldZkey), input(response), output(newZkey)];
-  return succeeds(["import", "bellman", ...files, ...named(name)], logger, loudly(logger));
+  const words = ["zkey", "import", "bellman", input(oldZkey), input(response), output(newZkey), ...named(name)];
+  return zkp(words, logger).then(() => true, refusal(/ the parameters\b/, false, logger));
 }
 
 export async function exportJson(zkey: InputFile): Promise<Untyped> {

@@ -1,6 +1,6 @@
 // Phase 1 of a ceremony. Hashes have 64 bytes. `entropy` is mixed with the randomness of the system, and may be missing.
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
-import { addBeacon, curveName, hashIn, input, jsonFrom, named, orRefusal, output, zkp } from "./zkp.js";
+import { addBeacon, curveName, hashIn, input, jsonFrom, named, output, verdictOf, zkp } from "./zkp.js";
 
 const GROUP = "powersoftau";
 
@@ -11,7 +11,10 @@ export async function newAccumulator(
   file: OutputFile,
   logger?: Logger,
 ): Promise<Uint8Array> {
-  return hashIn(await zkp([GROUP, "new", curveName(curve), `${Number(power)}`, output(file)], logger), "Hash");
+  return hashIn(
+    await zkp([GROUP, "new", curveName(curve), `${Number(power)}`, output(file)], logger),
+    "First Contribution Hash",
+  );
 }
 
 /** Returns the hash of the response. */
@@ -42,7 +45,10 @@ export async function beacon(
 
 /** Returns the hash of the challenge. */
 export async function exportChallenge(ptau: InputFile, challenge: OutputFile, logger?: Logger): Promise<Uint8Array> {
-  return hashIn(await zkp([GROUP, "export", "challenge", input(ptau), output(challenge)], logger), "Challenge");
+  return hashIn(
+    await zkp([GROUP, "export", "challenge", input(ptau), output(challenge)], logger),
+    "New Challenge Hash",
+  );
 }
 
 export async function challengeContribute(
@@ -57,7 +63,10 @@ export async function challengeContribute(
   });
 }
 
-/** Returns the hash of the next challenge. Without `importPoints`, the new file has only the list of contributions. */
+/**
+ * Returns the hash of the next challenge. Without `importPoints`, the new file has only the list of contributions, and all
+ * bits of the hash are 1.
+ */
 export async function importResponse(
   oldPtau: InputFile,
   response: InputFile,
@@ -68,7 +77,8 @@ export async function importResponse(
 ): Promise<Uint8Array> {
   const options = [...named(name), ...(importPoints ? [] : ["--nopoints"])];
   const words = [GROUP, "import", "response", input(oldPtau), input(response), output(newPtau), ...options];
-  return hashIn(await zkp(words, logger), "Next Challenge");
+  const text = await zkp(words, logger);
+  return importPoints ? hashIn(text, "Next Challenge Hash") : new Uint8Array(64).fill(0xff);
 }
 
 export async function preparePhase2(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger): Promise<void> {
@@ -81,7 +91,7 @@ export async function convert(oldPtau: InputFile, newPtau: OutputFile, logger?: 
 
 /** Writes a file for each smaller power: `${template}01.ptau`, `${template}02.ptau` and so on. */
 export async function truncate(ptau: InputFile, template: string, logger?: Logger): Promise<true> {
-  await zkp([GROUP, "truncate", input(ptau), output(template)], logger);
+  await zkp([GROUP, "truncate", "--prefix", output(template), input(ptau)], logger);
   return true;
 }
 
@@ -89,8 +99,7 @@ export async function truncate(ptau: InputFile, template: string, logger?: Logge
 export async function verify(
   ...[ptau, logger]: [ptau: InputFile, logger?: Untyped, ...unused: unknown[]]
 ): Promise<boolean> {
-  const verified = zkp([GROUP, "verify", input(ptau)], logger).then(() => true);
-  return orRefusal(verified, false, logger);
+  return verdictOf(zkp([GROUP, "verify", input(ptau)], logger), logger);
 }
 
 /** With `verbose`, the console shows the progress. */

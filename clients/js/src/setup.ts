@@ -1,24 +1,24 @@
 // The first key of each proof system, from a circuit and prepared powers of tau.
 import type { System } from "./systems.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
-import { hashIn, input, loudly, orRefusal, output, zkp } from "./zkp.js";
+import { hashIn, input, output, refusal, zkp } from "./zkp.js";
 
 // @types/snarkjs allows a Uint8Array as the key, to which nothing can write.
 type Setup = [r1csName: InputFile, ptauName: InputFile, zkeyName: OutputFile | Uint8Array, logger?: Logger];
+
+const UNSUITED = /a ceremony of 2\^|not prepared for phase 2/;
 
 const setup = (system: System, ...[r1cs, ptau, zkey, logger]: Setup): Promise<string> =>
   zkp([system, "setup", input(r1cs), input(ptau), output(zkey as OutputFile)], logger);
 
 /** Returns the hash of the circuit, or -1 if the powers do not suit it. */
 export async function newZKey(...args: Setup): Promise<Untyped> {
-  const made = setup("groth16", ...args).then((text) => hashIn(text, "Circuit Hash"));
-  return orRefusal(made, -1, loudly(args[3]));
+  return setup("groth16", ...args).then((text) => hashIn(text, "Circuit Hash"), refusal(UNSUITED, -1, args[3]));
 }
 
 /** Returns nothing, or -1 if the powers do not suit the circuit. */
 export async function plonkSetup(...args: Setup): Promise<Untyped> {
-  const made = setup("plonk", ...args).then(() => undefined);
-  return orRefusal(made, -1, loudly(args[3]));
+  return setup("plonk", ...args).then(() => undefined, refusal(UNSUITED, -1, args[3]));
 }
 
 /** Fails if the powers do not suit the circuit. */

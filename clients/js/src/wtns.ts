@@ -6,7 +6,7 @@ import { platform } from "./platform.js";
 import { Sections } from "./sections.js";
 import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "./types.js";
 import { calculateWitness, toWtns } from "./witness.js";
-import { input, orRefusal, zkp } from "./zkp.js";
+import { input, verdictOf, zkp } from "./zkp.js";
 
 /** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
 export interface WitnessOptions extends WitnessTrace {
@@ -102,8 +102,7 @@ export async function debug(
 export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, logger?: Logger): Promise<boolean> {
   const witness = artifactOf(wtnsFilename);
   const [word, secret] = typeof witness === "string" ? [input(witness)] : ["-", witness];
-  const checked = zkp(["wtns", "check", input(r1csFilename), word], logger, { secret }).then(() => true);
-  return orRefusal(checked, false, logger);
+  return verdictOf(zkp(["wtns", "check", input(r1csFilename), word], logger, { secret }), logger);
 }
 
 /** The values of a .wtns file as BigInts, for any prime. */

@@ -69,24 +69,34 @@ export async function jsonFrom(words: Word[], logger?: Logger): Promise<Untyped>
   return json;
 }
 
-// zkp could read the files, and objects to what they hold.
-const REFUSAL = /: (ptau|zkey|witness): /;
+const isErrorOfZkp = (error: unknown): error is ZkpError =>
+  error instanceof ZkpError && error.code === "native" && error.message.startsWith("zkp: ");
 
-/** snarkjs has a result for files that it refuses, and logs the reason. Other failures stay errors. */
-export function orRefusal<Result, Refusal>(
-  call: Promise<Result>,
-  refusal: Refusal,
-  logger?: Logger,
-): Promise<Result | Refusal> {
-  return call.catch((error: unknown) => {
-    if (!(error instanceof ZkpError && error.code === "native" && REFUSAL.test(error.message))) throw error;
+const NO_VERDICT = /: cannot \w+|: want an? [^,]*, got |it is incomplete|compressed|interrupted|cancelled/;
+
+/** The verdict of a command that checks files. If it could not read them, that is an error. */
+export async function verdictOf(call: Promise<unknown>, logger?: Logger): Promise<boolean> {
+  try {
+    await call;
+    return true;
+  } catch (error) {
+    if (!isErrorOfZkp(error) || NO_VERDICT.test(error.message)) throw error;
     logger?.error?.(error.message);
-    return refusal;
-  });
+    return false;
+  }
 }
 
-/** For functions whose result few callers look at: without a logger, the console gets the reason of a refusal. */
-export const loudly = (logger?: Logger): Logger => logger ?? { error: warnOnConsole };
+// Few callers look at these results, so the console gets the reason if there is no logger.
+const tellRefusal = (reason: string, logger?: Logger) => (logger ? logger.error?.(reason) : warnOnConsole(reason));
+
+/** For catch(). snarkjs answers some faults with a result, and not with an error. `reason` is how zkp names them. */
+export function refusal<Result>(reason: RegExp, result: Result, logger?: Logger): (error: unknown) => Result {
+  return (error) => {
+    if (!isErrorOfZkp(error) || !reason.test(error.message)) throw error;
+    tellRefusal(error.message, logger);
+    return result;
+  };
+}
 
 /** Runs `zkp GROUP beacon`. Returns what it prints, or false. */
 export async function addBeacon(
@@ -98,8 +108,9 @@ export async function addBeacon(
 ) {
   const iterations = parseInt(String(exponent));
   if (!/^([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
-    loudly(logger).error?.("a beacon needs 1 to 255 bytes in hexadecimal digits, and an exponent from 10 to 63");
+    tellRefusal("a beacon needs 1 to 255 bytes in hexadecimal digits, and an exponent from 10 to 63", logger);
     return false;
   }
-  return orRefusal(zkp([group, "beacon", ...files, value, `${iterations}`], logger), false as const, loudly(logger));
+  const isTruncated = refusal(/nobody can contribute/, false as const, logger);
+  return zkp([group, "beacon", ...files, value, `${iterations}`], logger).catch(isTruncated);
 }

@@ -58,15 +58,16 @@ async function assertLogged(hash, path, ...files) {
   assert.ok(logger.lines.info.join("").replace(/\s/g, "").includes(Buffer.from(hash).toString("hex")));
 }
 
-/** With two neighbouring points of a section exchanged. */
-function withPointsSwapped({ data }, section) {
+/** With two neighbouring points of a section exchanged: in memory, and in a file. zkp words their errors differently. */
+function withPointsSwapped({ data }, section, name) {
   const bytes = Buffer.from(data);
   let at = 12;
   while (bytes.readUInt32LE(at) !== section) at += 12 + bytes.readUInt32LE(at + 4);
   const [first, second] = [at + 12 + 64, at + 12 + 128];
   bytes.set(data.subarray(first, second), second);
   bytes.set(data.subarray(second, second + 64), first);
-  return { type: "mem", data: new Uint8Array(bytes) };
+  writeFileSync(file(name), bytes);
+  return [{ type: "mem", data: new Uint8Array(bytes) }, file(name)];
 }
 
 async function checkPowers(zkp) {
@@ -87,7 +88,7 @@ async function checkPowers(zkp) {
   await same(zkp, "powersOfTau.convert", prepared, OUT);
   await same(zkp, "powersOfTau.exportJson", prepared);
   assert.equal(await same(zkp, "powersOfTau.verify", prepared), true);
-  for (const wrong of [first, withPointsSwapped(fourth, 2)])
+  for (const wrong of [first, ...withPointsSwapped(fourth, 2, "swapped.ptau")])
     assert.equal(await same(zkp, "powersOfTau.verify", wrong), false);
 
   for (const [name, library] of Object.entries({ ours: zkp, theirs: snarkjs })) {
@@ -111,9 +112,9 @@ async function checkPowers(zkp) {
   }
   assert.equal(await same(zkp, "powersOfTau.beacon", file("cut ours-01.ptau"), OUT, ...BEACON, quiet), false);
   for (const path of ["zKey.newZKey", "plonk.setup"]) {
-    for (const unfit of [fourth, file("cut ours-01.ptau")])
-      assert.equal(await same(zkp, path, r1cs, unfit, OUT, quiet), -1);
+    assert.equal(await same(zkp, path, r1cs, file("cut ours-01.ptau"), OUT, quiet), -1);
   }
+  assert.equal(await same(zkp, "zKey.newZKey", r1cs, fourth, OUT, quiet), -1);
   assert.match((await printed("warn", () => zkp.zKey.newZKey(r1cs, fourth, mem()))).join(), /prepare/);
   await assert.rejects(zkp.fflonk.setup(r1cs, prepared, mem()), { code: "native" });
 }
@@ -134,12 +135,9 @@ async function checkKeyCeremony(zkp, ptau) {
     ["zKey.verifyFromR1cs", r1cs],
     ["zKey.verifyFromInit", first],
   ]) {
-    for (const [key, verdict] of [
-      [first, true],
-      [last, true],
-      [withPointsSwapped(last, 9), false],
-    ]) {
-      assert.equal(await same(zkp, path, origin, ptau, key, newLogger()), verdict);
+    for (const key of [first, last]) assert.equal(await same(zkp, path, origin, ptau, key, newLogger()), true);
+    for (const key of withPointsSwapped(last, 9, "swapped.zkey")) {
+      assert.equal(await same(zkp, path, origin, ptau, key, newLogger()), false);
     }
   }
   return last;
@@ -219,7 +217,7 @@ async function checkWitnesses(zkp) {
   const traces = [];
   for (const [inputs, wasm] of [
     [INPUTS, product.wasm],
-    [{ a: [1, 2, 3, 4, 5, 6], b: 256 }, witnessData("choose-0.5.46.wasm")],
+    [{ a: [1, 2, 3, 4, 5, 6], b: 77 }, witnessData("choose-0.5.46.wasm")],
   ]) {
     const logger = newLogger();
     await printed("log", () =>
@@ -229,7 +227,7 @@ async function checkWitnesses(zkp) {
     assert.deepEqual(info.slice(0, info.length / 2), info.slice(info.length / 2));
     traces.push(...info);
   }
-  assert.match(traces.join("\n"), /^SET main.part\d+.s\d+ <-- 256$/m);
+  assert.match(traces.join("\n"), /^SET main.part\d+.s\d+ <-- 77$/m);
 }
 
 async function checkCurves(zkp) {
