@@ -46,6 +46,11 @@ TEST(SnarkjsWords, TakesTheLongestName) {
   EXPECT_EQ(translated("pt2 a --memory-mb 64 b"), "powersoftau prepare phase2 --memory-mb=64 a b");
 }
 
+TEST(SnarkjsWords, KeepsOurOwnOptionsWithTheirValues) {
+  EXPECT_EQ(translated("ptt a --threads 2 --prefix b"),
+            "powersoftau truncate --prefix=b --threads=2 a");
+}
+
 TEST(SnarkjsWords, FlagsTakeNoArgument) {
   EXPECT_EQ(translated("ptir -nopoints a -nocheck=1 b -n=x c"),
             "powersoftau import response --name=x --nopoints --nocheck a b c");
