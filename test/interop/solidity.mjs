@@ -30,10 +30,11 @@ const systems = {
   },
 };
 
-// For which numbers of signals and which settings the gas is compared, and the settings for an inheriting contract.
+// For which numbers of signals and which settings the gas is compared. The settings for an inheriting contract, and for
+// those with the fewest and the most signals.
 const everySetting = [plain, optimized, ...viaIR(plain), ...viaIR(optimized)];
-const quick = { counts: [1], settings: [plain, optimized], inherited: [plain, ...viaIR(plain)] };
-const all = { counts: [1, 2, 30], settings: everySetting, inherited: everySetting };
+const quick = { counts: [1], settings: [plain, optimized], inherited: [plain, ...viaIR(plain)], sizes: [plain] };
+const all = { counts: [1, 2, 30], settings: everySetting, inherited: everySetting, sizes: everySetting };
 
 const templateIn = (folder, protocol) => readFileSync(join(here, folder, `verifier_${protocol}.sol.ejs`), "utf8");
 const renderedByEjs = (key) => ejs.render(templateIn("../../api/solidity", key.protocol), key);
@@ -175,9 +176,11 @@ async function checkSystem(protocol, ptau, extent) {
   });
   await check(`${protocol}: the contract works without public signals, and with 250`, async () => {
     for (const statement of [none, many]) {
-      const call = await deployVerifier(statement, plain);
-      assert.ok((await call(wordsOfCall(statement))).valid);
-      assert.ok(!(await call(withLastChanged(wordsOfCall(statement)))).valid);
+      for (const settings of extent.sizes) {
+        const call = await deployVerifier(statement, settings);
+        assert.ok((await call(wordsOfCall(statement))).valid);
+        assert.ok(!(await call(withLastChanged(wordsOfCall(statement)))).valid);
+      }
     }
   });
   await checkSurroundings(two, extent.inherited);

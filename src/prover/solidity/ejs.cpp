@@ -65,8 +65,8 @@ class Renderer {
   // Values are kept as they are printed: most are too large for a number.
   std::string expression() {
     std::string left = operand();
-    if (accept(" + ")) return std::to_string(std::stoul(left) + std::stoul(operand()));
-    if (accept(" * ")) return std::to_string(std::stoul(left) * std::stoul(operand()));
+    if (accept(" * ")) left = std::to_string(std::stoul(left) * std::stoul(operand()));
+    if (accept(" + ")) left = std::to_string(std::stoul(left) + std::stoul(operand()));
     if (!accept(" == ")) return left;
     const bool equal = left == operand();
     if (!accept(" ? ")) return equal ? "true" : "false";

@@ -14,8 +14,8 @@ namespace zkp::prover::solidity {
 //   <% for (let i = 0; i < EXPRESSION; i++) { -%> ... <% } -%>
 //
 // An operand is a number, `i`, or a member of `data` with any number of [EXPRESSION] after it.
-// An expression is an operand, `A + B` or `A * B` of small numbers, the comparison `A == B`, or
-// `A == B ? C : D`. The spaces are as shown, and "-%>" stands at the end of a line.
+// An expression is an operand, `A * B + C` of small numbers or a part of that, the comparison
+// `A == B`, or `A == B ? C : D`. The spaces are as shown, and "-%>" ends a line.
 //
 // REQUIRES: the template keeps to this, its loops are not nested, and each operand is a number or a
 // string of digits.

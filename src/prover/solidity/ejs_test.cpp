@@ -20,7 +20,7 @@ TEST(Ejs, KeepsTextWithoutTags) {
 
 TEST(Ejs, PrintsNumbersAndStringsWithAllTheirDigits) {
   EXPECT_EQ(rendered("<%= count %>, <%= large_1 %>;"), "2, 123456789012345678901234567890;");
-  EXPECT_EQ(rendered("<%= points[count][1] %><%= 32 * count %>"), "864");
+  EXPECT_EQ(rendered("<%= points[count][1] %><%= 32 * count + 1 %>"), "865");
 }
 
 TEST(Ejs, ChoosesByAComparison) {
