@@ -47,11 +47,11 @@ async function checkSetups() {
       compileCircuit(file(`${name}.circom`));
       const inputs = [file(`${name}.r1cs`), testFile("product.ptau")];
       const output = zkpOk("groth16", "setup", ...inputs, file(`${name}.zkey`));
-      assert.equal(hashIn("Circuit Hash:", output), hex(await snarkjs.zKey.newZKey(...inputs, file("theirs.zkey"))));
-      assertSame(`${name}.zkey`, "theirs.zkey");
-      zkpOk("zkey", "export", "bellman", file("theirs.zkey"), file("ours.mpcparams"));
-      await snarkjs.zKey.exportBellman(file("theirs.zkey"), file("theirs.mpcparams"));
-      assertSame("ours.mpcparams", "theirs.mpcparams");
+      assert.equal(hashIn("Circuit Hash:", output), hex(await snarkjs.zKey.newZKey(...inputs, file("x-theirs.zkey"))));
+      assertSame(`${name}.zkey`, "x-theirs.zkey");
+      zkpOk("zkey", "export", "bellman", file("x-theirs.zkey"), file("x-ours.mpcparams"));
+      await snarkjs.zKey.exportBellman(file("x-theirs.zkey"), file("x-theirs.mpcparams"));
+      assertSame("x-ours.mpcparams", "x-theirs.mpcparams");
     });
   }
   await check("a setup that is interrupted or killed leaves the folder as it was", async () => {
@@ -82,15 +82,15 @@ async function checkTexts() {
     ["zkey", file("closed.zkey")],
   ]) {
     await check(`${kind} export json writes the file of snarkjs: ${path.split("/").pop()}`, () => {
-      zkpOk(kind, "export", "json", path, file("ours.json"));
-      runSnarkjs(kind, "export", "json", path, file("theirs.json"));
-      assertSame("ours.json", "theirs.json");
+      zkpOk(kind, "export", "json", path, file("x-ours.json"));
+      runSnarkjs(kind, "export", "json", path, file("x-theirs.json"));
+      assertSame("x-ours.json", "x-theirs.json");
     });
   }
   await check("zkey export json has the values of snarkjs for a real circuit", async () => {
-    zkpOk("zkey", "export", "json", file("circuit.zkey"), file("ours.json"));
+    zkpOk("zkey", "export", "json", file("circuit.zkey"), file("x-ours.json"));
     const theirs = await snarkjs.zKey.exportJson(file("circuit.zkey"));
-    assert.equal(fs.readFileSync(file("ours.json"), "utf8"), JSON.stringify(theirs, null, 1));
+    assert.equal(fs.readFileSync(file("x-ours.json"), "utf8"), JSON.stringify(theirs, null, 1));
   });
   await check("r1cs print prints the lines of snarkjs", () => {
     const theirs = runSnarkjs("r1cs", "print", file("circuit.r1cs")).match(/\[ .*/g) ?? [];
@@ -102,8 +102,8 @@ async function checkTexts() {
     for (const name of ["initial.zkey", "circuit.r1cs", "final.ptau", "circuit.wtns"]) {
       assert.deepEqual(sections(zkpOk("file", "info", file(name))), sections(runSnarkjs("file", "info", file(name))));
     }
-    fs.writeFileSync(file("cut"), fs.readFileSync(file("circuit.zkey")).subarray(0, 2000));
-    const { status, stdout, stderr } = zkp("file", "info", file("cut"));
+    fs.writeFileSync(file("x-cut"), fs.readFileSync(file("circuit.zkey")).subarray(0, 2000));
+    const { status, stdout, stderr } = zkp("file", "info", file("x-cut"));
     assert.equal(status, 1);
     assert.match(stdout, /#4 !!/);
     assert.match(stderr, /cut: section 4 has \d+ bytes left/);
@@ -114,18 +114,18 @@ async function checkBellman() {
   const { exportBellman, bellmanContribute, importBellman, verifyFromInit } = snarkjs.zKey;
   await check("zkey export bellman writes the file of snarkjs", async () => {
     zkpOk("zkey", "export", "bellman", file("circuit.zkey"), file("0.mpcparams"));
-    await exportBellman(file("circuit.zkey"), file("theirs.mpcparams"));
-    assertSame("0.mpcparams", "theirs.mpcparams");
+    await exportBellman(file("circuit.zkey"), file("x-theirs.mpcparams"));
+    assertSame("0.mpcparams", "x-theirs.mpcparams");
   });
   await check("both contribute in turn, import the same key, and accept it", async () => {
     const output = zkpOk("zkey", "bellman", "contribute", "BN-128", file("0.mpcparams"), "-e=text");
     const curve = await snarkjs.curves.getCurveFromName("bn128");
     const theirHash = await bellmanContribute(curve, file("0.response"), file("2.mpcparams"), "more text");
     fs.writeFileSync(file("2.gz"), gzipSync(fs.readFileSync(file("2.mpcparams"))));
-    zkpOk("zkey", "import", "bellman", file("circuit.zkey"), file("2.gz"), file("ours.zkey"), "-n=Zoë");
-    assert.ok(await importBellman(file("circuit.zkey"), file("2.mpcparams"), file("theirs.zkey"), "Zoë"));
-    assertSame("ours.zkey", "theirs.zkey");
-    const files = [file("initial.zkey"), file("1.ptau"), file("ours.zkey")];
+    zkpOk("zkey", "import", "bellman", file("circuit.zkey"), file("2.gz"), file("x-ours.zkey"), "-n=Zoë");
+    assert.ok(await importBellman(file("circuit.zkey"), file("2.mpcparams"), file("x-theirs.zkey"), "Zoë"));
+    assertSame("x-ours.zkey", "x-theirs.zkey");
+    const files = [file("initial.zkey"), file("1.ptau"), file("x-ours.zkey")];
     assert.ok(await verifyFromInit(...files));
     const report = zkpOk("zkey", "verify", "init", ...files);
     assert.equal(hashIn("#2 Zoë:", report), hashIn("Contribution Hash:", output));
@@ -145,7 +145,7 @@ async function checkBellman() {
 
 async function checkOtherSystems() {
   await check("commands for Groth16 alone say that a key is for PLONK, and file info shows it", async () => {
-    const [key, out] = [file("plonk.zkey"), file("no.zkey")];
+    const [key, out] = [file("x-plonk.zkey"), file("no.zkey")];
     await snarkjs.plonk.setup(testFile("product.r1cs"), file("final.ptau"), key);
     assert.match(zkpOk("file", "info", key), /Protocol: +plonk/);
     for (const args of [
