@@ -151,8 +151,8 @@ async function checkRefusals() {
   });
 }
 
-// Starts the preparation, and sends the signal as soon as a piece is finished.
-/** @type {(input: string, signal: NodeJS.Signals) => Promise<void>} */
+// Starts the preparation, and sends the signal as soon as a piece is finished. False if that was too late.
+/** @type {(input: string, signal: NodeJS.Signals) => Promise<boolean>} */
 async function interruptPreparation(input, signal) {
   const child = spawn(zkpProgram, ["powersoftau", "prepare", "phase2", at(input), at("out.ptau"), "--threads=1"], { stdio: "ignore" });
   const ended = once(child, "exit");
@@ -160,7 +160,9 @@ async function interruptPreparation(input, signal) {
   const hasSeals = () => existsSync(notes) && readFileSync(notes).subarray(1024, 1040).some((byte) => byte !== 0);
   while (!hasSeals() && child.exitCode === null) await sleep(2);
   child.kill(signal);
-  assert.notEqual((await ended)[0], 0, "it has finished before the signal");
+  const [status] = await ended;
+  assert.ok(status === 0 || existsSync(notes), "it has failed, or deleted its pieces");
+  return existsSync(at("out.ptau.unfinished"));
 }
 
 async function checkInterruptions() {
@@ -169,8 +171,11 @@ async function checkInterruptions() {
   ours("prepare", "phase2", at("large1.ptau"), at("large2.ptau"));
   for (const signal of /** @type {NodeJS.Signals[]} */ (["SIGINT", "SIGKILL"])) {
     await check(`prepare phase2 continues after ${signal}, and an earlier output stays until then`, async () => {
-      copyFileSync(at("final.ptau"), at("out.ptau"));
-      await interruptPreparation("large1.ptau", signal);
+      for (let attempts = 1, isInterrupted = false; !isInterrupted; attempts += 1) {
+        assert.ok(attempts <= 10, "it always finishes in spite of the signal");
+        copyFileSync(at("final.ptau"), at("out.ptau"));
+        isInterrupted = await interruptPreparation("large1.ptau", signal);
+      }
       assertSame("out.ptau", "final.ptau");
       assertRefuses(/ptau/, "verify", at("out.ptau.unfinished"));
       const part = openSync(at("out.ptau.unfinished"), "r+");

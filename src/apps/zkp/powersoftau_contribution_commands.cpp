@@ -56,8 +56,11 @@ base::Status contribute_random_powers(const PowersContributionArguments& argumen
 
 base::Status contribute_powers_of_beacon(const PowersContributionArguments& arguments,
                                          const PowersRun& run) {
-  ZKP_TRY(base::Bytes value, base::from_hex(arguments.beacon));
-  const ceremony::Beacon beacon = {std::move(value),
+  auto value = base::from_hex(arguments.beacon);
+  if (!value.ok()) {
+    return base::Error{value.error().code, "the beacon's value: " + value.error().message};
+  }
+  const ceremony::Beacon beacon = {*std::move(value),
                                    static_cast<std::uint8_t>(arguments.iterations_log)};
   return contribute_to_powers(arguments, beacon, run);
 }
