@@ -2,7 +2,7 @@
 //
 //   ZKP=build/release/bin/zkp node test/interop/tutorial.mjs [--full]
 //
-// --full has the tutorial's sizes, 2^14 powers and 1,000 constraints. snarkjs then needs about half an hour of CPU time.
+// --full has the tutorial's sizes, 2^14 powers and 1,000 constraints. snarkjs then needs many minutes.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

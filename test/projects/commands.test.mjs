@@ -50,7 +50,7 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   const key = JSON.parse(project.read("verification_key.json"));
   project.write({ "bls.json": { ...key, curve: "bls12381" } });
   const lacking = {
-    "powersoftau new bls12381 2 new.ptau": /BLS12-381/,
+    "powersoftau new bls12381 2 new.ptau": /"bls12381"/,
     "r1cs info product.r1cs": /BLS12-381/,
     "wtns calculate product_js/product.wasm input.json": /BLS12-381/,
     "groth16 verify bls.json": /BLS12-381/,

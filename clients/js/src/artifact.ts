@@ -1,7 +1,7 @@
 import { artifactOf, isPaged } from "./files.js";
-import { platform } from "./platform.js";
+import { platform, type Ranges } from "./platform.js";
 import type { InputFile, ZKArtifact } from "./types.js";
-import { decodeJson, isPacked, unpack } from "./unpack.js";
+import { HEAD_BYTES, decodeJson, isPacked, unpack } from "./unpack.js";
 
 /** The name of a file in a path or URL, without its ending. */
 export function nameOf(artifact: ZKArtifact): string | undefined {
@@ -12,11 +12,19 @@ export function nameOf(artifact: ZKArtifact): string | undefined {
 
 const IN_MEMORY = "the file in memory";
 
-// These three return the content of a file, which is unpacked if it is compressed.
+// These four return the content of a file, which is unpacked if it is compressed.
 export async function blobOf(file: InputFile): Promise<Blob> {
   const artifact = artifactOf(file);
   if (typeof artifact === "string") return unpack(await platform().open(artifact), artifact);
   return unpack(new Blob([artifact as BlobPart]), IN_MEMORY);
+}
+
+export async function rangesOf(file: InputFile): Promise<Ranges> {
+  const artifact = artifactOf(file);
+  if (typeof artifact !== "string") return blobOf(artifact);
+  const ranges = platform().rangesOf?.(artifact);
+  const isPlain = ranges && !isPacked(new Uint8Array(await ranges.slice(0, HEAD_BYTES).arrayBuffer()), artifact);
+  return isPlain ? ranges : blobOf(artifact);
 }
 
 export async function bytesOf(file: InputFile): Promise<Uint8Array> {

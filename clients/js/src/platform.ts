@@ -58,6 +58,11 @@ export interface Command {
   onOther?: Log;
 }
 
+/** A file of which parts can be read, as of a Blob. */
+export interface Ranges {
+  slice(start: number, end: number): { arrayBuffer(): Promise<ArrayBuffer> };
+}
+
 /** A small store that outlives the process or page. Where there is none, nothing is remembered. */
 export interface Memory {
   get(name: string): Promise<string | undefined>;
@@ -80,6 +85,8 @@ export interface Platform {
   pathOf(url: string): string;
   /** The file as a blob, which need not be in memory. A string is a path in Node, and a URL in browsers. */
   open(file: string): Promise<Blob>;
+  /** The same for files that are too large for a blob. */
+  rangesOf?(path: string): Ranges;
   /** Another text if the file has changed. Browsers expect that a file does not change while a page is open. */
   versionOf(file: string): Promise<string>;
   write(path: string, bytes: Uint8Array): Promise<void>;

@@ -1,5 +1,5 @@
 // Constraint systems as objects: https://github.com/iden3/r1csfile/blob/master/doc/r1cs_bin_format.md
-import { blobOf } from "./artifact.js";
+import { rangesOf } from "./artifact.js";
 import { curves } from "./curves.js";
 import { needsSnarkjs } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
@@ -10,7 +10,7 @@ const [HEADER, CONSTRAINTS, LABELS, GATES, USES_OF_GATES] = [1, 2, 3, 4, 5];
 const MOST_NUMBER_BYTES = 128;
 
 async function open(r1cs: InputFile) {
-  const file = await Sections.open(await blobOf(r1cs), "r1cs");
+  const file = await Sections.open(await rangesOf(r1cs), "r1cs");
   const reader = await file.reader(HEADER);
   const n8 = reader.uint32();
   if (n8 === 0 || n8 % 8 !== 0 || n8 > MOST_NUMBER_BYTES) {

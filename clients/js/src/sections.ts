@@ -1,3 +1,5 @@
+import type { Ranges } from "./platform.js";
+
 /** Reads little-endian numbers one after the other. `what` names the bytes in errors. */
 export class Reader {
   private at = 0;
@@ -53,13 +55,13 @@ export class Reader {
 /** A binary file of circom or snarkjs: numbered sections, each after its number (4 bytes) and its size (8 bytes). */
 export class Sections {
   private constructor(
-    private readonly file: Blob,
+    private readonly file: Ranges,
     private readonly type: string,
     private readonly places: Map<number, { start: number; size: number }>,
   ) {}
 
   /** `type` are the first four letters of the file. Reads only where the sections are. */
-  static async open(file: Blob, type: "zkey" | "r1cs" | "wtns"): Promise<Sections> {
+  static async open(file: Ranges, type: "zkey" | "r1cs" | "wtns"): Promise<Sections> {
     const header = await file.slice(0, 12).arrayBuffer();
     if (header.byteLength < 12 || new TextDecoder().decode(header.slice(0, 4)) !== type) {
       throw new Error(`this is not a .${type} file`);

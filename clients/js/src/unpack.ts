@@ -3,7 +3,7 @@ import { ZkpError } from "./errors.js";
 
 const MOST_UNPACKED_BYTES = 2 ** 32 - 1; // of a Blob in Node
 const MOST_WRAPPINGS = 3;
-const HEAD_BYTES = 512;
+export const HEAD_BYTES = 512;
 
 const GZIP = "\x1f\x8b";
 const onlyGzip = (name: string): string =>

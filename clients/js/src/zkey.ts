@@ -1,5 +1,5 @@
 // What the first sections of a .zkey say.
-import { blobOf, forSnarkjs } from "./artifact.js";
+import { rangesOf, forSnarkjs } from "./artifact.js";
 import { pair } from "./bn254.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
 import { offerCurve } from "./global_curve.js";
@@ -72,7 +72,7 @@ function plonkishPart(header: Reader, system: System, domainSize: number): objec
 
 /** Returns snarkjs' verification_key.json, of any proof system. Reads only what that needs. */
 export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<Untyped> {
-  const file = await Sections.open(await blobOf(zkeyName), "zkey");
+  const file = await Sections.open(await rangesOf(zkeyName), "zkey");
   const number = (await file.reader(1)).uint32();
   const protocol = SYSTEMS[number];
   if (!protocol)

@@ -1,7 +1,7 @@
 // The functions that run the program zkp, and the readers beside them. test/interop compares their results with snarkjs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 
@@ -126,6 +126,18 @@ test("private proving refuses other proof systems before it sends anything", asy
   };
   const call = provePrivately({ operators, circuits: { circuit } }, "circuit", { x: 1, y: 2 });
   await assert.rejects(call, { code: "invalid_argument", message: /only for Groth16.*PLONK/ });
+});
+
+test("the verification key is found behind 4 GiB", async () => {
+  // A section of zeros, which takes no space on disk, before the others.
+  const [whole, gap, path] = [readFileSync(zkey), 2 ** 32 + 5, join(folder, "large.zkey")];
+  const head = Buffer.concat([whole.subarray(0, 12)], 24);
+  head.writeUInt32LE(whole.readUInt32LE(8) + 1, 8);
+  head.writeBigUInt64LE(BigInt(gap), 16);
+  writeFileSync(path, head);
+  truncateSync(path, head.length + gap);
+  appendFileSync(path, whole.subarray(12));
+  assert.deepEqual(await zKey.exportVerificationKey(path), JSON.parse(verificationKey));
 });
 
 test("a damaged .r1cs gives a result, or an error about the file", async () => {

@@ -3,8 +3,10 @@ import fs from "node:fs";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
+import { ZkpError } from "../errors.js";
 import type { Platform } from "../platform.js";
 import { runZkp } from "./command.js";
+import { anchored, readRange } from "./files.js";
 import { memory } from "./memory.js";
 import { findNative, whyNotInProcess } from "./native.js";
 import { verifyReceipt } from "./receipt.js";
@@ -17,9 +19,15 @@ export const node: Platform = {
   inheritedSettings,
   pathOf: (url) => fileURLToPath(url),
   async open(file) {
-    await stat(file); // its error names the file
+    const { size } = await stat(file); // its error names the file
     // openAsBlob() does not read it yet. Node 18 lacks that function.
-    return fs.openAsBlob?.(file) ?? new Blob([(await readFile(file)) as BlobPart]);
+    const blob = await (fs.openAsBlob?.(file) ?? new Blob([(await readFile(file)) as BlobPart]));
+    if (blob.size < size) throw new ZkpError("too_large", `${file} has ${size} bytes, too many for this version of Node`);
+    return blob;
+  },
+  rangesOf(given) {
+    const path = anchored(given);
+    return { slice: (start, end) => ({ arrayBuffer: () => readRange(path, start, end) }) };
   },
   async versionOf(file) {
     const { mtimeMs, size } = await stat(file);
