@@ -1,8 +1,9 @@
 // The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
 import { strict as assert } from "node:assert";
 import { once } from "node:events";
+import { fileURLToPath } from "node:url";
 import { startDev } from "../interop/network.mjs";
-import { check, file } from "../interop/tools.mjs";
+import { check, file, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
 
 const origin = "https://shop.example";
@@ -17,6 +18,30 @@ function drawnPixels(values) {
   const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
   chart.remove();
   return new Uint32Array(data.buffer).filter((pixel) => pixel === 0xffff00ff).length;
+}
+
+async function usePlonk(page, url) {
+  const data = (name) => fileURLToPath(new URL(`../../src/prover/testdata/${name}`, import.meta.url));
+  const files = ["--wasm", data("product.wasm"), "--zkey", data("product_plonk.zkey")];
+  zkpOk("circuit", "add", "product", ...files, "--url", url);
+  const answer = await fetch(`${url}/api/v1/proof`, {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify({ circuit_type: "product", inputs: { x: 5, y: 7 } }),
+  });
+  const { task_id: id } = await answer.json();
+  for (const [path, selector] of [
+    ["", "#workers"],
+    ["circuits", "#registered"],
+    ["circuits/product", "#versions"],
+    [`tasks/${id}`, "#proof-title"],
+  ]) {
+    await page.goto(`${url}/#/${path}`);
+    await shows(page, selector, "PLONK");
+  }
+  await page.click("#verify");
+  await shows(page, "#verdict", "Valid");
+  await inspect(page);
 }
 
 export async function useDevelopmentNetwork({ page }) {
@@ -38,6 +63,7 @@ export async function useDevelopmentNetwork({ page }) {
       });
       assert.equal(answer.status, 202);
     });
+    await check("workers, circuits and proofs show their proof system", () => usePlonk(page, url));
     await check("a chart shows a single value, also at its edges", async () => {
       for (const values of [[1], [null, 0.5, null], [null, null, 1], [0, null]]) {
         assert.ok((await page.evaluate(drawnPixels, values)) > 20, JSON.stringify(values));

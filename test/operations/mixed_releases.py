@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from networks import COORDINATORS, TOP, program, wait_until
+from networks import COORDINATORS, TOP, program, run, wait_until
 from operated import Operated, vote
 from proof_systems import SYSTEMS, files_of, verdicts_of_snarkjs
 
@@ -13,7 +13,7 @@ OLD_PROGRAMS = program("", TOP / "build/releases/2")
 class MixedReleases(Operated):
     def setUp(self) -> None:
         super().setUp()
-        self.up()
+        self.up(ZKP_HEARTBEAT_MS="60000")  # a frozen worker stays active
         self.each("stop", OLD, NEW[0])
         self.cluster("start", OLD, OLD_PROGRAMS)
         for system in SYSTEMS:
@@ -101,3 +101,13 @@ class MixedReleases(Operated):
             self.cluster("stop", coordinator)
             self.cluster("start", coordinator, program(""))
         self.expect_verified(waiting)
+
+    def test_a_gateway_and_a_client_of_release_2_deliver_the_proofs(self) -> None:
+        self.cluster("start", NEW[0])
+        self.cluster("stop", "api-gateway")
+        self.cluster("start", "api-gateway", OLD_PROGRAMS)
+        tasks = self.mix(1)
+        self.expect_verified(tasks)
+        access = {"ZKP_URL": self.api.url, "ZKP_API_KEY": self.api.key}
+        run(OLD_PROGRAMS / "zkp", "proof", "wait", tasks[1], "--output", self.folder / "proof", settings=access)
+        self.assertIn('"plonk"', (self.folder / "proof/proof.json").read_text())
