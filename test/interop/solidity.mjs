@@ -106,20 +106,27 @@ export async function assertGasAtMostSnarkjs(statement, settings, call) {
 // A user's contract with common names of its own. It returns the opposite, which shows that verifyProof came back to it.
 function inheriting({ protocol, contract, signals: { length } }) {
   const types = parameterTypes(protocol, length);
-  const call = `verifyProof(${types.map((_, i) => `p${i}`)})`;
   return `${contract}
 contract User is ${systems[protocol].name} {
     uint256 constant R = 7;
     uint256 constant N = 8;
     struct Proof { uint256 r; uint256 n; }
-    function refuses(${types.map((type, i) => `${type} calldata p${i}`)}) external view returns (bool) {
-        Proof memory earlier = Proof(R, N);
-        bool valid = ${call};
-        uint256[40] memory later;
+    function refuses(${types.map((type, i) => `${type} calldata p${i}`)}) external view returns (bool refused) {
+        Proof memory earlier = useMemory();
+        refused = !verifyProof(${types.map((_, i) => `p${i}`)});
+        checkMemory(earlier);
+    }
+    // Free memory need not be zero.
+    function useMemory() private pure returns (Proof memory earlier) {
+        earlier = Proof(R, N);
+        assembly {
+            for { let i := 0 } lt(i, 3000) { i := add(i, 32) } { mstore(add(mload(0x40), i), not(0)) }
+        }
+    }
+    function checkMemory(Proof memory earlier) private pure {
+        Proof memory later;
         bytes memory empty;
-        require(${call} == valid && earlier.r == R && earlier.n == N && empty.length == 0);
-        for (uint256 i = 0; i < 40; i++) require(later[i] == 0);
-        return !valid;
+        require(earlier.r == R && earlier.n == N && later.r == 0 && empty.length == 0);
     }
 }`;
 }
