@@ -5,6 +5,8 @@ navigation:
     quick-start: docs/guides/quick-start.md
     install: docs/guides/install.md
     circom: docs/guides/circom.md
+    ceremony: docs/guides/ceremony.md
+    plonk: docs/PLONK.md
     witness-programs: docs/guides/witness-programs.md
     troubleshooting: docs/guides/troubleshooting.md
   Your application:

@@ -132,8 +132,10 @@ void declare_contributor_name(CLI::App& command, std::string& name) {
 }
 
 void declare_powers_entropy(CLI::App& command, std::string& entropy) {
-  command.add_option("-e,--entropy", entropy,
-                     "Any text; hashed together with random bytes of the operating system");
+  command
+      .add_option("-e,--entropy", entropy,
+                  "Any text; hashed together with random bytes of the operating system")
+      ->envname("ZKP_ENTROPY");
 }
 
 void declare_powers_contribution(CLI::App& command, PowersContributionArguments& arguments) {

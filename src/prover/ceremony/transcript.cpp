@@ -81,4 +81,17 @@ template void append_uncompressed(base::Bytes&, const AffinePoint<G2Params>&);
 template void Transcript::add_points(std::span<const AffinePoint<G1Params>>);
 template void Transcript::add_points(std::span<const AffinePoint<G2Params>>);
 
+bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value) {
+  field::Limbs standard{};
+  std::reverse_copy(bytes, bytes + sizeof standard,
+                    reinterpret_cast<std::uint8_t*>(standard.data()));
+  if (!field::less_than(standard, curve::Fq::kModulus)) return false;
+  value = curve::Fq::from_standard(standard);
+  return true;
+}
+
+bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value) {
+  return read_coordinate(bytes, value.c1) && read_coordinate(bytes + sizeof value.c1, value.c0);
+}
+
 }  // namespace zkp::prover::ceremony

@@ -51,4 +51,8 @@ class Transcript {
 template <class Params>
 void append_uncompressed(base::Bytes& out, const curve::AffinePoint<Params>& point);
 
+// Reads a coordinate of an uncompressed point. False if a number is not below the prime.
+bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value);
+bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value);
+
 }  // namespace zkp::prover::ceremony

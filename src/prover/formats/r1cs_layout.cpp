@@ -24,7 +24,8 @@ base::Status R1csLayout::refuse_custom_gates() const {
   if (!file.has(r1cs_section::kCustomGateUses)) return {};
   ZKP_TRY(const base::ByteView uses, file.section(r1cs_section::kCustomGateUses));
   if (uses.size() >= 4 && base::load_le<std::uint32_t>(uses.data()) == 0) return {};
-  return file.error("the circuit uses custom gates, which Groth16 does not support");
+  return file.error(
+      "the circuit uses custom gates, which Groth16, PLONK and FFLONK do not support");
 }
 
 base::Status R1csLayout::parse_header() {

@@ -159,7 +159,8 @@ TEST(R1cs, RefusesCustomGates) {
   file.insert(file.end(), section.begin(), section.end());
   EXPECT_EQ(error_of(file), "none");
   file[file.size() - 4] = 1;
-  EXPECT_EQ(error_of(file), "r1cs: the circuit uses custom gates, which Groth16 does not support");
+  EXPECT_EQ(error_of(file),
+            "r1cs: the circuit uses custom gates, which Groth16, PLONK and FFLONK do not support");
 }
 
 TEST(R1cs, SurvivesDamage) {

@@ -9,30 +9,14 @@
 #include "prover/ceremony/point_sign.h"
 #include "prover/ceremony/powers_sections.h"
 #include "prover/curve/msm.h"
-#include "prover/formats/prime.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony::powers {
 namespace {
 
 using curve::AffinePoint;
-using curve::Fq;
-using curve::Fq2;
 
 constexpr std::uint8_t kNegativeFlag = 0x80, kInfinityFlag = 0x40;
-
-// False if the number is not below the prime.
-bool read_coordinate(const std::uint8_t* bytes, Fq& value) {
-  std::array<std::uint8_t, Fq::kBytes> reversed;
-  std::reverse_copy(bytes, bytes + Fq::kBytes, reversed.begin());
-  const field::Limbs standard = formats::load_limbs(reversed.data());
-  if (!field::less_than(standard, Fq::kModulus)) return false;
-  value = Fq::from_standard(standard);
-  return true;
-}
-bool read_coordinate(const std::uint8_t* bytes, Fq2& value) {
-  return read_coordinate(bytes, value.c1) && read_coordinate(bytes + Fq::kBytes, value.c0);
-}
 
 // Returns what is wrong, or nullptr. Does not check the subgroup.
 template <class Params>

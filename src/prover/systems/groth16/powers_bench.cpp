@@ -10,10 +10,10 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-base::Status write_known_powers(std::uint32_t power, const char* path) {
+base::Status write_known_powers(std::uint32_t power, bool prepared, const char* path) {
   ZKP_TRY(base::NewFile file, base::NewFile::create_unlisted(path, base::kPublicFileMode));
   const base::Append append = [&](base::ByteView bytes) { return file.append(bytes); };
-  ZKP_CHECK(KnownPowers(random_trapdoor(1).reveal(), kernels(), append).write(power));
+  ZKP_CHECK(KnownPowers(random_trapdoor(1).reveal(), kernels(), append).write(power, prepared));
   return file.save();
 }
 
@@ -21,14 +21,16 @@ base::Status write_known_powers(std::uint32_t power, const char* path) {
 }  // namespace zkp::prover::groth16
 
 int main(int argc, char** argv) {
-  const std::string_view text = argc == 3 ? argv[1] : "";
+  const bool unprepared = argc == 4 && std::string_view(argv[3]) == "--unprepared";
+  const std::string_view text = argc == 3 || unprepared ? argv[1] : "";
   std::uint32_t power = 0;
   std::from_chars(text.data(), text.data() + text.size(), power);
   if (power == 0 || power >= zkp::prover::poly::Domain::kMostLog) {
-    fmt::print(stderr, "usage: {} POWER FILE.ptau, with a power from 1 to 27\n", argv[0]);
+    fmt::print(stderr, "usage: {} POWER FILE.ptau [--unprepared], with a power from 1 to 27\n",
+               argv[0]);
     return 2;
   }
-  const auto status = zkp::prover::groth16::write_known_powers(power, argv[2]);
+  const auto status = zkp::prover::groth16::write_known_powers(power, !unprepared, argv[2]);
   if (!status.ok()) fmt::print(stderr, "{}\n", status.error().message);
   return status.ok() ? 0 : 1;
 }

@@ -22,12 +22,13 @@ class KnownPowers {
       : trapdoor_(trapdoor), kernels_(kernels), file_(out) {}
 
   // REQUIRES: power < 28.
-  base::Status write(std::uint32_t power) {
+  base::Status write(std::uint32_t power, bool prepared = true) {
     const curve::G1Affine& g1 = curve::g1_generator();
     const curve::G2Affine& g2 = curve::g2_generator();
     const std::size_t n = std::size_t{1} << power;
     std::vector<field::Fr> powers(2 * n - 1, field::Fr::one());
     for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = powers[i - 1] * trapdoor_.tau;
+    ZKP_CHECK(file_.begin(formats::kPtauFile, prepared ? 11 : 7));
     ZKP_CHECK(write_header(power));
     ZKP_CHECK(write_multiples(2, g1, powers));
     ZKP_CHECK(write_multiples(3, g2, std::span(powers).first(n)));
@@ -35,6 +36,7 @@ class KnownPowers {
     ZKP_CHECK(write_multiples(5, times(trapdoor_.beta), std::span(powers).first(n)));
     ZKP_CHECK(write_multiples(6, g2, std::span(&trapdoor_.beta, 1)));
     ZKP_CHECK(file_.write_section(7, base::Bytes(4)));
+    if (!prepared) return {};
 
     // The largest basis lacks tau^(2n - 1), as in every ceremony.
     std::vector<field::Fr> bases(4 * n - 1);
@@ -61,7 +63,6 @@ class KnownPowers {
     std::ranges::copy(formats::bytes_of(field::Fq::kModulus), &header[4]);
     base::store_le(&header[formats::kPrimeBytes], power);
     base::store_le(&header[formats::kPrimeBytes + 4], power);
-    ZKP_CHECK(file_.begin(formats::kPtauFile, 11));
     return file_.write_section(1, header);
   }
 

@@ -41,7 +41,7 @@ Bytes known_powers(const Fr& tau, std::uint32_t power) {
   Bytes file;
   const groth16::Trapdoor secrets{.tau = tau, .alpha = Fr::one(), .beta = Fr::one(), .delta = {}};
   EXPECT_TRUE(groth16::KnownPowers(secrets, **backend::choose_kernels(), appending_to(file))
-                  .write(power)
+                  .write(power, false)
                   .ok());
   return file;
 }

@@ -15,27 +15,14 @@ base::Error invalid_parameters(std::string_view message) {
   return {base::ErrorCode::invalid_argument, fmt::format("mpcparams: {}", message)};
 }
 
-// False if the number is not below the prime.
-bool decode_big_endian(ByteView bytes, curve::Fq& value) {
-  field::Limbs limbs{};
-  std::ranges::reverse_copy(bytes, reinterpret_cast<std::uint8_t*>(limbs.data()));
-  if (!field::less_than(limbs, curve::Fq::kModulus)) return false;
-  value = curve::Fq::from_standard(limbs);
-  return true;
-}
-bool decode_big_endian(ByteView bytes, curve::Fq2& value) {
-  return decode_big_endian(bytes.first(32), value.c1) &&
-         decode_big_endian(bytes.last(32), value.c0);
-}
-
 // None if it is not a point of the group. For infinity, bellman sets a flag, and snarkjs writes zeros.
 template <class Point>
 std::optional<Point> decode_bellman_point(ByteView bytes) {
   constexpr std::uint8_t kInfinityFlag = 0x40;
   if ((bytes[0] & kInfinityFlag) != 0) return Point::infinity();
   Point point;
-  const bool is_valid = decode_big_endian(bytes.first(sizeof point.x), point.x) &&
-                        decode_big_endian(bytes.last(sizeof point.y), point.y) &&
+  const bool is_valid = read_coordinate(bytes.data(), point.x) &&
+                        read_coordinate(&bytes[sizeof point.x], point.y) &&
                         curve::is_in_subgroup(point);
   return is_valid ? std::optional(point) : std::nullopt;
 }

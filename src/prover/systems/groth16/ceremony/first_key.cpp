@@ -11,6 +11,7 @@
 #include "prover/formats/container_stream.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
+#include "prover/formats/zkey_protocol.h"
 #include "prover/job/progress_meter.h"
 #include "prover/parallel/loops.h"
 #include "prover/systems/groth16/ceremony/circuit_hash.h"
@@ -200,7 +201,7 @@ class FirstKeyWriter {
     add_header_points(hash_, header);
     ZKP_CHECK(file_.begin(formats::kZkeyFile, zkey_section::kCount));
     ZKP_CHECK(file_.begin_section(zkey_section::kProtocol, 4));
-    ZKP_CHECK(file_.write_u32(kGroth16));
+    ZKP_CHECK(file_.write_u32(formats::kGroth16Key));
     return file_.write_section(zkey_section::kHeader, zkey_header(header));
   }
 

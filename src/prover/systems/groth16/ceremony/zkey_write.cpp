@@ -1,5 +1,6 @@
 #include <array>
 
+#include "prover/formats/zkey_protocol.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
@@ -57,7 +58,7 @@ base::Bytes write_zkey(const ProvingKey& key) {
   base::Bytes bytes(formats::ContainerWriter::file_size(sizes));
   formats::ContainerWriter writer(bytes, formats::kZkeyFile, sizes.size());
   writer.begin_section(zkey_section::kProtocol, 4);
-  writer.write_u32(kGroth16);
+  writer.write_u32(formats::kGroth16Key);
   writer.begin_section(zkey_section::kHeader, kZkeyHeaderBytes);
   writer.write(zkey_header(key));
   write_section(writer, zkey_section::kIc, key.verifying.ic);

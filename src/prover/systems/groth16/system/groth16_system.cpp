@@ -1,10 +1,10 @@
 #include "prover/systems/groth16/system/groth16_system.h"
 
+#include "prover/formats/zkey_protocol.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"
 #include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/system/groth16_key.h"
 #include "prover/systems/groth16/system/groth16_verifier.h"
 
@@ -14,7 +14,7 @@ namespace {
 class Groth16System final : public ProofSystem {
  public:
   [[nodiscard]] std::string_view name() const override { return "groth16"; }
-  [[nodiscard]] std::uint32_t zkey_protocol() const override { return kGroth16; }
+  [[nodiscard]] std::uint32_t zkey_protocol() const override { return formats::kGroth16Key; }
 
   // The subgroup of the points in section B2 needs no check, because each proof is verified.
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
