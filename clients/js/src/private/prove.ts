@@ -109,7 +109,7 @@ export async function provePrivately(
 
   options.signal?.throwIfAborted();
   const seconds = options.deadlineSeconds ?? 600;
-  const expires = Math.floor(Date.now() / 1000) + seconds;
+  const expires = Math.ceil(Date.now() / 1000) + seconds;
   const shares = split(witness.values).map((share, i) =>
     sealShare(share, fromBase64(operators[i].inputs_key), files.zkey.slice("sha256:".length), expires),
   );
