@@ -10,12 +10,14 @@ import { checkFiles } from "./files.mjs";
 import { checkPreparedKeys } from "./prepared.mjs";
 import { checkWitnesses } from "./witness.mjs";
 import { checkVersions } from "./versions.mjs";
+import { checkCounterparts } from "./counterparts.mjs";
 import { checkExports } from "./exports.mjs";
 import { checkPlonk } from "./plonk.mjs";
 import { checkPowers } from "./powers.mjs";
 import { checkSolidity } from "./solidity.mjs";
 import { checkNetwork } from "./network.mjs";
 import { checkSpellings } from "./spellings.mjs";
+import { checkTutorial } from "./tutorial.mjs";
 
 await runChecks("interop", async () => {
   const ceremony = await makeCeremony();
@@ -29,6 +31,8 @@ await runChecks("interop", async () => {
   await checkPowers();
   await checkSolidity();
   await checkPlonk();
+  await checkTutorial();
+  await checkCounterparts();
   await checkNetwork(ceremony);
   await checkSpellings();
 });

@@ -130,8 +130,7 @@ void declare_proof(CLI::App& command, ProofArguments& arguments) {
 }
 
 struct VerifyArguments {
-  std::string verification_key = "verification_key.json";
-  std::string public_signals = "public.json", proof = "proof.json";
+  std::string verification_key, public_signals = "public.json", proof = "proof.json";
 };
 
 // `check` gives the reason why a proof is invalid.
@@ -176,6 +175,7 @@ base::Status verify_plonkish(const plonkish::System& system, const VerifyArgumen
 struct UsualFiles {
   const char* zkey;
   const char* input = "input.json";
+  const char* verification_key = "verification_key.json";
 };
 
 void add_proving_commands(
@@ -208,7 +208,8 @@ void add_proving_commands(
       full_prove);
   add_command<VerifyArguments>(
       group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
-      [](CLI::App& command, VerifyArguments& arguments) {
+      [&](CLI::App& command, VerifyArguments& arguments) {
+        arguments.verification_key = usual.verification_key;
         add_file_argument(command, "verification_key", arguments.verification_key,
                           "Verification key (JSON)");
         add_file_argument(command, "public", arguments.public_signals, "Public signals (JSON)");
@@ -240,7 +241,7 @@ void add_proof_system_commands(CLI::App& app, Chosen& chosen) {
                        verify_groth16);
   add_plonkish_commands(app, chosen, prover::plonk::proof_system(), {"circuit.zkey"});
   add_plonkish_commands(app, chosen, prover::fflonk::proof_system(),
-                        {"circuit.zkey", "witness.json"});
+                        {"circuit.zkey", "witness.json", "circuit.vkey"});
 }
 
 }  // namespace zkp::apps
