@@ -57,7 +57,7 @@ constexpr plonkish::Dialect kDialect = {
     .proof_member = "polynomials",
     .calldata_quote = "",
     .calldata_separator = ",",
-    .peak_elements = 44};
+    .peak_elements = 30};
 
 class Fflonk final : public plonkish::System {
  public:
@@ -82,7 +82,9 @@ class Fflonk final : public plonkish::System {
 
   base::Status write_own_sections(const plonkish::FixedCoefficients& fixed,
                                   formats::ContainerStream& file) const override {
-    return file.write_section(kC0Section, plonkish::Elements(c0_of(fixed)).bytes());
+    plonkish::Polynomial c0(plonkish::size_of(fixed));
+    add_multiple(c0, c0_of(fixed), Fr::one(), backend::portable_kernels());
+    return file.write_section(kC0Section, plonkish::Elements(c0).bytes());
   }
 };
 

@@ -8,10 +8,10 @@ namespace zkp::prover::fflonk {
 
 using plonkish::challenge;
 
-plonkish::Polynomial c0_of(const plonkish::FixedCoefficients& fixed) {
+plonkish::FixedCoefficients c0_of(const plonkish::FixedCoefficients& fixed) {
   plonkish::FixedCoefficients parts;
   std::ranges::transform(kC0Order, parts.begin(), [&](Fixed part) { return fixed[part]; });
-  return plonkish::interleave(parts);
+  return parts;
 }
 
 void Challenges::after_c1(const VerifyingKey& key, std::span<const Fr> public_signals,

@@ -24,7 +24,7 @@ using enum plonkish::Fixed;
 
 inline constexpr std::size_t kBlindingRows = 2;
 inline constexpr std::array kC0Order = {kQl, kQr, kQo, kQm, kQc, kS1, kS2, kS3};
-plonkish::Polynomial c0_of(const plonkish::FixedCoefficients& fixed);
+plonkish::FixedCoefficients c0_of(const plonkish::FixedCoefficients& fixed);
 
 // The parts of a proof. Its values begin with those of the fixed polynomials at xi. "Next" is at xi w.
 enum Commitment : std::uint8_t { kC1, kC2, kW1, kW2, kCommitmentCount };

@@ -1,4 +1,6 @@
+#include <array>
 #include <optional>
+#include <vector>
 
 #include "prover/systems/fflonk/protocol.h"
 #include "prover/systems/plonkish/arguments.h"
@@ -32,77 +34,84 @@ class Rounds {
   base::Result<Proof> run() {
     auto& sent = proof_.commitments;
     ZKP_CHECK(make_c1());
-    ZKP_TRY(sent[kC1], committer_.commit(c1_));
+    ZKP_TRY(sent[kC1], committer_.commit(c1()));
     challenges_.after_c1(key_.verifying, public_signals_, proof_);
 
     ZKP_CHECK(make_c2());
-    ZKP_TRY(sent[kC2], committer_.commit(c2_));
+    ZKP_TRY(sent[kC2], committer_.commit(c2()));
     challenges_.after_c2(key_.table(), proof_);
 
     evaluate();
     challenges_.after_values(proof_);
 
-    make_f();
-    ZKP_TRY(sent[kW1], committer_.commit(f_));
+    Polynomial f = sum_of_quotients();
+    ZKP_TRY(sent[kW1], committer_.commit(f));
     challenges_.after_w1(proof_);
 
-    ZKP_TRY(sent[kW2], committer_.commit(opening()));
+    f = opening(std::move(f));
+    ZKP_TRY(sent[kW2], committer_.commit(f));
     const Table& table = key_.table();
     proof_.values[kHint] = hint_of(table, table.at(challenges_.xi, public_signals_), challenges_);
     return std::move(proof_);
   }
 
  private:
+  [[nodiscard]] std::size_t n() const { return key_.table().size(); }
+  [[nodiscard]] plonkish::FixedCoefficients c0() const { return c0_of(key_.coefficients()); }
+  [[nodiscard]] std::array<Elements, 4> c1() const {
+    return {wires_[0], wires_[1], wires_[2], Elements(t0_).subspan(0, 2 * n())};
+  }
+  [[nodiscard]] std::array<Elements, 3> c2() const { return {z_, t1_, t2_}; }
+
   base::Status make_c1() {
-    ZKP_TRY(const auto wires, arguments_->wire_polynomials(0));
-    ZKP_TRY(const Polynomial t0, arguments_->gates_quotient());
-    const Elements parts[] = {wires[0], wires[1], wires[2],
-                              Elements(t0).subspan(0, 2 * key_.table().size())};
-    c1_ = plonkish::interleave(parts);
+    ZKP_TRY(wires_, arguments_->wire_polynomials(0));
+    ZKP_TRY(t0_, arguments_->gates_quotient());
     return {};
   }
 
   base::Status make_c2() {
-    ZKP_TRY(const Polynomial z, arguments_->grand_product(challenges_.copies));
-    const Polynomial t1 = arguments_->start_quotient(z);
-    ZKP_TRY(const Polynomial t2, arguments_->copies_quotient());
+    ZKP_TRY(z_, arguments_->grand_product(challenges_.copies));
+    t1_ = arguments_->start_quotient(z_);
+    ZKP_TRY(t2_, arguments_->copies_quotient());
     arguments_.reset();
-    const Elements parts[] = {z, t1, t2};
-    c2_ = plonkish::interleave(parts);
     return {};
   }
 
   void evaluate() {
-    const Fr& xi = challenges_.xi;
-    auto& values = proof_.values;
-    for (const Fixed polynomial : kC0Order) {
-      values[polynomial] = plonkish::evaluate(key_.fixed[polynomial].coefficients, xi, kernels_);
-    }
-    std::copy_n(&plonkish::remainder(c1_, {4, xi}, kernels_)[0], plonkish::kColumns, &values[kAtA]);
-    values[kAtZ] = plonkish::remainder(c2_, {3, xi}, kernels_)[0];
-    std::copy_n(&plonkish::remainder(c2_, {3, challenges_.next_xi}, kernels_)[0], 3,
-                &values[kNextZ]);
+    const auto set = [&](std::size_t first, plonkish::Interleaved parts, const Fr& x) {
+      for (const Elements part : parts)
+        proof_.values[first++] = plonkish::evaluate(part, x, kernels_);
+    };
+    set(0, key_.coefficients(), challenges_.xi);
+    set(kAtA, std::array<Elements, 4>{wires_[0], wires_[1], wires_[2], z_}, challenges_.xi);
+    set(kNextZ, c2(), challenges_.next_xi);
   }
 
-  // Divisions drop their remainders, so no R_i is needed.
-  void make_f() {
-    using plonkish::quotient;
-    const Fr &xi = challenges_.xi, &alpha = challenges_.alpha;
-    f_ = quotient(quotient(c2_, {3, xi}, kernels_), {3, challenges_.next_xi}, kernels_);
-    scale(f_, alpha.squared(), kernels_);
-    add_multiple(f_, quotient(c1_, {4, xi}, kernels_), alpha, kernels_);
-    const Polynomial q0 = quotient(c0_of(key_.coefficients()), {8, xi}, kernels_);
-    add_multiple(f_, q0, Fr::one(), kernels_);
+  // F. Dividing by X^k - x divides each of k parts by X - x, and drops the remainder.
+  [[nodiscard]] Polynomial sum_of_quotients() const {
+    Polynomial f(plonkish::size_of(c2()));
+    const auto add = [&](plonkish::Interleaved parts, const Fr& factor, bool also_at_next_xi) {
+      for (std::size_t i = 0; i < parts.size(); ++i) {
+        Polynomial divided = plonkish::quotient(parts[i], challenges_.xi, kernels_);
+        if (also_at_next_xi) divided = plonkish::quotient(divided, challenges_.next_xi, kernels_);
+        std::vector<Elements> alone(parts.size());
+        alone[i] = divided;
+        add_multiple(f, alone, factor, kernels_);
+      }
+    };
+    add(c0(), Fr::one(), false);
+    add(c1(), challenges_.alpha, false);
+    add(c2(), challenges_.alpha.squared(), true);
+    return f;
   }
 
-  Polynomial opening() {
-    const auto [c1, c2, f] = opening_at_y(challenges_);
-    Polynomial sum = std::move(c2_);
-    scale(sum, c2, kernels_);
-    add_multiple(sum, std::exchange(c1_, {}), c1, kernels_);
-    add_multiple(sum, std::exchange(f_, {}), f, kernels_);
-    add_multiple(sum, c0_of(key_.coefficients()), Fr::one(), kernels_);
-    return plonkish::quotient(sum, {1, challenges_.y}, kernels_);
+  [[nodiscard]] Polynomial opening(Polynomial f) const {
+    const Opening factors = opening_at_y(challenges_);
+    scale(f, factors.f, kernels_);
+    add_multiple(f, c0(), Fr::one(), kernels_);
+    add_multiple(f, c1(), factors.c1, kernels_);
+    add_multiple(f, c2(), factors.c2, kernels_);
+    return plonkish::quotient(f, challenges_.y, kernels_);
   }
 
   const plonkish::Key& key_;
@@ -110,7 +119,8 @@ class Rounds {
   const std::vector<Fr> public_signals_;
   std::optional<plonkish::Arguments> arguments_;  // until the last quotient is made
   plonkish::Committer committer_;
-  Polynomial c1_, c2_, f_;
+  plonkish::Columns<Polynomial> wires_;
+  Polynomial t0_, z_, t1_, t2_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), std::vector<Fr>(kValueCount)};
 };

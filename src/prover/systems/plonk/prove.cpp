@@ -129,8 +129,8 @@ class Rounds {
     for (std::size_t i = 0; i < opening.committed.size(); ++i) {
       add_multiple(sum, polynomials_[i], opening.committed[i], job_.kernels);
     }
-    polynomials_[kWxi] = plonkish::quotient(sum, {1, challenges_.xi}, job_.kernels);
-    polynomials_[kWxiw] = plonkish::quotient(polynomials_[kZ], {1, next_xi()}, job_.kernels);
+    polynomials_[kWxi] = plonkish::quotient(sum, challenges_.xi, job_.kernels);
+    polynomials_[kWxiw] = plonkish::quotient(polynomials_[kZ], next_xi(), job_.kernels);
   }
 
   [[nodiscard]] Fr next_xi() const { return challenges_.xi * key_.table().root(); }

@@ -69,7 +69,7 @@ base::Result<Polynomial> Arguments::grand_product(const Copies& copies) {
 
 // L_0 = (X^n - 1) / (n (X - 1))
 Polynomial Arguments::start_quotient(const Polynomial& z) const {
-  Polynomial result = quotient(z, {1, Fr::one()}, job_.kernels);
+  Polynomial result = quotient(z, Fr::one(), job_.kernels);
   scale(result, Fr::from_u64(key_.table().size()).inverse(), job_.kernels);
   return result;
 }

@@ -51,7 +51,10 @@ class Block {
   ~Block() { base::wipe(values_, sizeof values_); }
 
   [[nodiscard]] std::span<const Fr> values() const { return {values_, rows_.count}; }
-  void store(std::span<Fr> array) const { std::copy_n(values_, rows_.count, &array[rows_.first]); }
+  void store(std::span<Fr> array, std::size_t stride = 1, std::size_t offset = 0) const {
+    for (std::size_t i = 0; i < rows_.count; ++i)
+      array[stride * (rows_.first + i) + offset] = values_[i];
+  }
 
   friend Block operator+(const Block& a, const Block& b) {
     return a.each([&](std::size_t i) { return a.values_[i] + b.values_[i]; });

@@ -1,5 +1,6 @@
 #include "prover/systems/plonkish/kzg.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "prover/curve/pairing.h"
@@ -23,15 +24,19 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
   return is_tau_times(sum_of(without_last), sum_of(without_first), srs.tau);
 }
 
-base::Result<G1Affine> Committer::commit(Elements polynomial) {
+base::Result<G1Affine> Committer::commit(Interleaved parts) {
   constexpr std::size_t kChunk = 4096;
-  ZKP_ASSERT(polynomial.size() <= srs_.powers.size());
-  const base::LargeArray<field::Limbs> memory(polynomial.size());
+  const base::LargeArray<field::Limbs> memory(size_of(parts));
   const std::span<field::Limbs> scalars = memory.values();
-  parallel::for_chunks(polynomial.size(), kChunk, [&](std::size_t begin, std::size_t end) {
-    for (std::size_t i = begin; i < end; ++i) scalars[i] = polynomial[i].to_standard();
-  });
-  std::size_t left = polynomial.size();
+  parallel::for_chunks(scalars.size() / parts.size(), kChunk,
+                       [&](std::size_t begin, std::size_t end) {
+                         for (std::size_t part = 0; part < parts.size(); ++part) {
+                           for (std::size_t i = begin; i < std::min(end, parts[part].size()); ++i) {
+                             scalars[i * parts.size() + part] = parts[part][i].to_standard();
+                           }
+                         }
+                       });
+  std::size_t left = scalars.size();
   const auto report = [&](std::size_t count) {
     left -= count;
     meter_.add(static_cast<double>(count), "commitments");

@@ -34,7 +34,8 @@ class Committer {
         buffers_(job.kernels) {}
 
   // REQUIRES: there is a power for each coefficient. Error: cancelled.
-  base::Result<G1Affine> commit(Elements polynomial);
+  base::Result<G1Affine> commit(Interleaved parts);
+  base::Result<G1Affine> commit(Elements polynomial) { return commit(Interleaved(&polynomial, 1)); }
 
  private:
   const Job& job_;

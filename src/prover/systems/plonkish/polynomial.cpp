@@ -2,41 +2,31 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 
 namespace zkp::prover::plonkish {
 namespace {
 
-// A division by X^k - c works on chunks of k * 2^kChunkLog coefficients.
-constexpr std::size_t kChunkLog = 9;
+constexpr std::size_t kChunkLog = 10, kChunkSize = std::size_t{1} << kChunkLog;
 
-// The remainder of one chunk is in the first k elements of the result. The upper half is folded
-// onto the lower one again and again, which suits the kernels better than Horner's rule.
-Polynomial fold(Elements chunk, const Binomial& divisor, const backend::FieldKernels<Fr>& kernels) {
-  std::array<Fr, kChunkLog> powers = {divisor.constant};
-  for (std::size_t i = 1; i < kChunkLog; ++i) powers[i] = powers[i - 1].squared();
-  Polynomial folded(divisor.degree << kChunkLog);
-  for (std::size_t i = 0; i < chunk.size(); ++i) folded[i] = chunk[i];
-  for (std::size_t level = kChunkLog; level-- > 0;) {
-    const std::size_t half = divisor.degree << level;
-    if (half >= chunk.size()) continue;
-    kernels.scale(&folded[half], &folded[half], &powers[level], half);
-    kernels.add(&folded[0], &folded[0], &folded[half], half);
-  }
-  return folded;
-}
-
-// For each chunk, and one after the last: the k coefficients of the remainder of p without the
-// chunks before it.
-Polynomial remainders_of_tails(Elements p, const Binomial& divisor,
-                               const backend::Kernels& kernels) {
-  const std::size_t k = divisor.degree, chunk = k << kChunkLog;
-  Polynomial tails(((p.size() + chunk - 1) / chunk + 1) * k);
-  parallel::for_chunks(p.size(), chunk, [&](std::size_t begin, std::size_t end) {
-    const Polynomial folded = fold(p.subspan(begin, end - begin), divisor, kernels.fr);
-    std::copy_n(&folded[0], k, &tails[begin / chunk * k]);
+// For each chunk of the coefficients, and one after the last: the value at x of p without the chunks
+// before it. A chunk's upper half is folded onto the lower one again and again, which suits the
+// kernels better than Horner's rule.
+Polynomial values_of_tails(Elements p, const Fr& x, const backend::Kernels& kernels) {
+  std::array<Fr, kChunkLog + 1> powers = {x};
+  for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = powers[i - 1].squared();
+  Polynomial tails((p.size() + kChunkSize - 1) / kChunkSize + 1);
+  parallel::for_chunks(p.size(), kChunkSize, [&](std::size_t begin, std::size_t end) {
+    Polynomial folded(std::bit_ceil(end - begin));
+    for (std::size_t i = begin; i < end; ++i) folded[i - begin] = p[i];
+    for (std::size_t half = folded.size() / 2; half > 0; half /= 2) {
+      const Fr& power = powers[static_cast<std::size_t>(std::countr_zero(half))];
+      kernels.fr.scale(&folded[half], &folded[half], &power, half);
+      kernels.fr.add(&folded[0], &folded[0], &folded[half], half);
+    }
+    tails[begin / kChunkSize] = folded[0];
   });
-  const Fr step = divisor.constant.power(std::uint64_t{1} << kChunkLog);
-  for (std::size_t i = tails.size() - k; i-- > 0;) tails[i] += tails[i + k] * step;
+  for (std::size_t i = tails.size() - 1; i-- > 0;) tails[i] += tails[i + 1] * powers.back();
   return tails;
 }
 
@@ -64,51 +54,35 @@ void scale(Polynomial& p, const Fr& factor, const backend::Kernels& kernels) {
   for_rows(p.size(), kernels, [&](const Rows& rows) { (Block(rows, p) * factor).store(p.span()); });
 }
 
-void add_multiple(Polynomial& sum, Elements p, const Fr& factor, const backend::Kernels& kernels) {
-  ZKP_ASSERT(p.size() <= sum.size());
-  for_rows(p.size(), kernels, [&](const Rows& rows) {
-    (Block(rows, sum) + Block(rows, p) * factor).store(sum.span());
-  });
+std::size_t size_of(Interleaved parts) {
+  return parts.size() * std::ranges::max(parts, {}, &Elements::size).size();
 }
 
-// q[i] = p[i + k] + c q[i + k]. The top k coefficients for a chunk are the remainder of those above.
-Polynomial quotient(Elements p, const Binomial& divisor, const backend::Kernels& kernels) {
-  const std::size_t k = divisor.degree, chunk = k << kChunkLog;
-  ZKP_ASSERT(p.size() >= k);
-  const Polynomial tails = remainders_of_tails(p, divisor, kernels);
-  Polynomial q(p.size() - k);
-  parallel::for_chunks(q.size(), chunk, [&](std::size_t begin, std::size_t end) {
-    const std::size_t top = begin + chunk - k;
-    for (std::size_t i = end; i-- > begin;) {
-      if (i >= top) {
-        q[i] = tails[(begin / chunk + 1) * k + i - top];
-      } else {
-        q[i] = i + k < end ? p[i + k] + q[i + k] * divisor.constant : p[i + k];
-      }
-    }
+void add_multiple(Polynomial& sum, Interleaved p, const Fr& factor,
+                  const backend::Kernels& kernels) {
+  ZKP_ASSERT(size_of(p) <= sum.size());
+  for (std::size_t i = 0; i < p.size(); ++i) {
+    for_rows(p[i].size(), kernels, [&](const Rows& rows) {
+      const Block part(rows, p[i]);
+      (Block(rows, sum, p.size(), i) + (factor.is_one() ? part : part * factor))
+          .store(sum.span(), p.size(), i);
+    });
+  }
+}
+
+Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels) {
+  return values_of_tails(p, x, kernels)[0];
+}
+
+// Horner's rule. Coefficient i is the value of p without its first i + 1 coefficients.
+Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels) {
+  const Polynomial tails = values_of_tails(p, x, kernels);
+  Polynomial q(p.size() - 1);
+  parallel::for_chunks(q.size(), kChunkSize, [&](std::size_t begin, std::size_t end) {
+    q[end - 1] = end - begin == kChunkSize ? tails[end / kChunkSize] : p[end];
+    for (std::size_t i = end - 1; i > begin; --i) q[i - 1] = p[i] + q[i] * x;
   });
   return q;
-}
-
-Polynomial remainder(Elements p, const Binomial& divisor, const backend::Kernels& kernels) {
-  const Polynomial tails = remainders_of_tails(p, divisor, kernels);
-  Polynomial first(divisor.degree);
-  std::copy_n(&tails[0], first.size(), &first[0]);
-  return first;
-}
-
-Polynomial interleave(std::span<const Elements> parts) {
-  constexpr std::size_t kChunk = 1024;
-  const std::size_t longest = std::ranges::max(parts, {}, &Elements::size).size();
-  Polynomial whole(longest * parts.size());
-  parallel::for_chunks(longest, kChunk, [&](std::size_t begin, std::size_t end) {
-    for (std::size_t part = 0; part < parts.size(); ++part) {
-      for (std::size_t i = begin; i < std::min(end, parts[part].size()); ++i) {
-        whole[i * parts.size() + part] = parts[part][i];
-      }
-    }
-  });
-  return whole;
 }
 
 }  // namespace zkp::prover::plonkish

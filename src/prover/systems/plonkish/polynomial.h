@@ -33,25 +33,21 @@ class Polynomial {
   std::span<Fr> elements_;                       // of one of them
 };
 
-// The divisor X^degree - constant.
-struct Binomial {
-  std::size_t degree;
-  Fr constant;
-};
+// k parts stand for the sum of X^i parts[i](X^k), which has their coefficients in turn.
+using Interleaved = std::span<const Elements>;
+std::size_t size_of(Interleaved parts);
 
 void scale(Polynomial& p, const Fr& factor, const backend::Kernels& kernels);
 // sum += factor * p. REQUIRES: p is not longer than the sum.
-void add_multiple(Polynomial& sum, Elements p, const Fr& factor, const backend::Kernels& kernels);
-
-// p = quotient * divisor + remainder. REQUIRES: p has at least divisor.degree coefficients.
-Polynomial quotient(Elements p, const Binomial& divisor, const backend::Kernels& kernels);
-Polynomial remainder(Elements p, const Binomial& divisor, const backend::Kernels& kernels);
-
-inline Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels) {
-  return remainder(p, {1, x}, kernels)[0];
+void add_multiple(Polynomial& sum, Interleaved p, const Fr& factor,
+                  const backend::Kernels& kernels);
+inline void add_multiple(Polynomial& sum, Elements p, const Fr& factor,
+                         const backend::Kernels& kernels) {
+  add_multiple(sum, Interleaved(&p, 1), factor, kernels);
 }
 
-// The sum of X^i parts[i](X^k), for k parts. Its remainder by X^k - x has the parts' values at x.
-Polynomial interleave(std::span<const Elements> parts);
+Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels);
+// (p - p(x)) / (X - x). REQUIRES: p has a coefficient.
+Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::plonkish

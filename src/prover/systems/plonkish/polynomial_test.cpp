@@ -16,32 +16,30 @@ std::vector<Fr> random_elements(std::size_t count, base::Random& random) {
 TEST(Polynomial, DivisionIsUndoneByMultiplication) {
   base::SeededRandom random(1);
   const backend::Kernels& kernels = **backend::choose_kernels();
-  for (const std::size_t k : {1U, 3U, 4U, 8U}) {
-    const std::size_t chunk = 512 * k;
-    for (const std::size_t size :
-         {k, k + 1, 5 * k - 1, chunk, chunk + 1, chunk + k + 1, 3 * chunk - 1}) {
-      const std::vector<Fr> p = random_elements(size, random);
-      const Binomial divisor{k, Fr::random(random)};
-      const Polynomial q = quotient(p, divisor, kernels);
-      std::vector<Fr> again = Elements(remainder(p, divisor, kernels)).copy();
-      again.resize(size);
-      for (std::size_t i = 0; i < q.size(); ++i) {
-        again[i + k] += q[i];
-        again[i] -= q[i] * divisor.constant;
-      }
-      EXPECT_TRUE(again == p) << "degree " << k << ", size " << size;
+  for (const std::size_t size : {1U, 2U, 5U, 1023U, 1024U, 1025U, 1026U, 2049U, 3071U}) {
+    const std::vector<Fr> p = random_elements(size, random);
+    const Fr x = Fr::random(random);
+    const Polynomial q = quotient(p, x, kernels);
+    std::vector<Fr> again(size);
+    again[0] = evaluate(p, x, kernels);
+    for (std::size_t i = 0; i < q.size(); ++i) {
+      again[i + 1] += q[i];
+      again[i] -= q[i] * x;
     }
+    EXPECT_TRUE(again == p) << size;
   }
 }
 
-TEST(Polynomial, TheRemainderOfInterleavedOnesHasTheirValues) {
+TEST(Polynomial, InterleavedOnesHaveTheValuesOfTheirParts) {
   base::SeededRandom random(2);
   const backend::Kernels& kernels = backend::portable_kernels();
   const auto a = random_elements(7, random), b = random_elements(1500, random);
-  const Elements parts[] = {a, b, {}};
-  const Fr x = Fr::random(random);
-  EXPECT_TRUE(Elements(remainder(interleave(parts), {3, x}, kernels)).copy() ==
-              (std::vector{evaluate(a, x, kernels), evaluate(b, x, kernels), Fr::zero()}));
+  const Elements parts[] = {a, {}, b};
+  const Fr x = Fr::random(random), factor = Fr::random(random);
+  Polynomial sum(size_of(parts));
+  add_multiple(sum, Interleaved(parts), factor, kernels);
+  EXPECT_EQ(evaluate(sum, x, kernels), factor * (evaluate(a, x.power(3), kernels) +
+                                                 x.squared() * evaluate(b, x.power(3), kernels)));
 }
 
 // The dividend t (X^n - 1) is given as its values without an addend, and that as coefficients.
