@@ -31,8 +31,8 @@ await runChecks("interop", async () => {
   await checkPowers();
   await checkSolidity();
   await checkPlonk();
-  await checkTutorial();
   await checkCounterparts();
   await checkNetwork(ceremony);
   await checkSpellings();
+  await checkTutorial(); // last: it replaces circuit.r1cs
 });

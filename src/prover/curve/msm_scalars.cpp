@@ -36,7 +36,8 @@ MsmCost cost_of(const Windows& windows, std::size_t terms, std::size_t total_bit
   constexpr double kWindowCost = 1000;
   constexpr double kBucketCost = 1;
   constexpr double kSortCost = 0.05;
-  const double digits = double(total_bits) / double(windows.bits) + double(terms) / 2;
+  const double digits = std::min(double(total_bits) / double(windows.bits) + double(terms) / 2,
+                                 double(terms) * double(windows.count));
   const double buckets = double(windows.count) * double(windows.buckets());
   const double additions = digits + buckets;
   return {additions, additions + kBucketCost * buckets +
