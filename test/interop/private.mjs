@@ -174,6 +174,7 @@ async function checkOperators(files, page) {
     await checkFaults(operators);
   } finally {
     recorder?.kill();
-    for (const { child } of operators) child.kill();
+    // The next checks use their folders, which are locked until they have ended.
+    await Promise.all(operators.map(({ child }) => child.kill() && once(child, "exit")));
   }
 }
