@@ -966,7 +966,10 @@ components:
             circuit_type: {type: string, description: "A registered circuit, or a built-in one's id (merkle_tree/3,2)"}
             options: {$ref: "#/components/schemas/Options"}
         witness: {type: string, format: binary, description: A witness (.wtns) that satisfies the circuit}
-        share: {type: string, format: binary, description: "Instead of the witness: a share, encrypted for the workers. Only for groth16"}
+        share:
+          type: string
+          format: binary
+          description: "Instead of the witness: a share, encrypted for the workers. Only for groth16"
     Options:
       type: object
       additionalProperties: false
@@ -1018,7 +1021,9 @@ components:
       required: [polynomials, evaluations, protocol]
       properties:
         polynomials: {type: object, description: "The points C1, C2, W1 and W2, each a list of three numbers"}
-        evaluations: {type: object, description: "The numbers ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w and inv"}
+        evaluations:
+          type: object
+          description: The numbers ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w and inv
         protocol: {const: fflonk}
         curve: {type: string}
     Task:
