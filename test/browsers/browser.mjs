@@ -1,0 +1,128 @@
+// A browser of the system, with one page and an empty profile. No debugger is attached, since that changes how WebAssembly
+// is compiled: the page includes driver.js, which asks this process what to do. The browser can resolve no name.
+import { spawn, spawnSync } from "node:child_process";
+import { EventEmitter, once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+
+import { Site } from "./site.mjs";
+
+const FIREFOX_SETTINGS = {
+  "network.dns.disabled": true,
+  "network.proxy.type": 0,
+  "network.trr.mode": 5,
+  "network.captive-portal-service.enabled": false,
+  "network.connectivity-service.enabled": false,
+  "app.normandy.enabled": false,
+  "browser.newtabpage.enabled": false,
+  "browser.preonboarding.enabled": false,
+  "browser.region.update.enabled": false,
+  "browser.safebrowsing.malware.enabled": false,
+  "browser.safebrowsing.phishing.enabled": false,
+  "browser.startup.homepage_override.mstone": "ignore",
+  "datareporting.policy.dataSubmissionEnabled": false,
+  "dom.push.connection.enabled": false,
+  "extensions.update.enabled": false,
+  "media.gmp-manager.updateEnabled": false,
+};
+
+const KINDS = {
+  chromium: {
+    program: "chromium",
+    options: (profile) => [
+      ...["--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", `--user-data-dir=${profile}`],
+      ...["--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-extensions"],
+      ...["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+    ],
+  },
+  firefox: {
+    program: "firefox-esr",
+    options(profile) {
+      const lines = Object.entries(FIREFOX_SETTINGS).map((pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});\n`);
+      writeFileSync(join(profile, "user.js"), lines.join(""));
+      return ["--headless", "--no-remote", "--profile", profile];
+    },
+  },
+};
+
+/** The name and version, or nothing if it is not installed. Ubuntu's are snaps, which cannot use the scratch folder. */
+export function versionOf(kind) {
+  const said = spawnSync(KINDS[kind].program, ["--version"], { encoding: "utf8" }).stdout ?? "";
+  return said.includes("snap") ? undefined : said.match(/\w+ \d[\w.]+/)?.[0];
+}
+
+export class Browser {
+  #events = new EventEmitter();
+  #profile = mkdtempSync(join(tmpdir(), "zkp-browser-"));
+  #driver;
+  #child;
+  #waiting; // the page's request for its next step
+  #steps = 0;
+
+  /** `kind` is "chromium" or "firefox". The first open() starts it, with these further arguments. */
+  static async create(kind, flags = []) {
+    const browser = Object.assign(new Browser(), { kind, flags });
+    browser.#driver = await Site.start({}, { "Access-Control-Allow-Origin": "*" });
+    browser.#driver.put("/driver.js", readFileSync(new URL("driver.js", import.meta.url)));
+    browser.#driver.handlers.set("/next", async (request, response) => {
+      const message = JSON.parse(await text(request));
+      browser.#waiting = response;
+      browser.#events.emit("message", message);
+    });
+    return browser;
+  }
+
+  /** What each page must include. */
+  get tag() {
+    return `<script type="module" src="${this.origin}/driver.js"></script>`;
+  }
+
+  /** What the Content-Security-Policy of a page must allow for that, in script-src and connect-src. */
+  get origin() {
+    return this.#driver.origin;
+  }
+
+  /** Of all its processes. */
+  get processGroup() {
+    return this.#child.pid;
+  }
+
+  /** Loads a page in the place of the current one. */
+  async open(url) {
+    if (this.#child) return void (await this.#step(`export const destination = ${JSON.stringify(url)};`));
+    const { program, options } = KINDS[this.kind];
+    const env = { ...process.env, HOME: this.#profile, TMPDIR: this.#profile };
+    this.#child = spawn(program, [...options(this.#profile), ...this.flags, url], { env, stdio: "ignore", detached: true });
+    this.#child.on("error", (error) => this.#events.emit("error", error));
+    this.#child.on("exit", (status) => this.#events.emit("message", { error: `${program} has ended with ${status}` }));
+    process.once("exit", this.#kill);
+    await this.#answer();
+  }
+
+  /** Calls a function in the page, where it sees none of its surroundings. Arguments and result are sent as JSON. */
+  run(action, ...args) {
+    return this.#step(`export default () => (${action})(...${JSON.stringify(args)});`);
+  }
+
+  async close() {
+    process.off("exit", this.#kill);
+    if (this.#kill()) await once(this.#child, "exit");
+    this.#driver.close();
+    rmSync(this.#profile, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #kill = () => this.#child?.pid && this.#child.exitCode === null && !this.#child.signalCode && process.kill(-this.#child.pid, "SIGKILL");
+
+  #step(source) {
+    this.#waiting.end(this.#driver.put(`/step-${this.#steps++}.js`, source));
+    return this.#answer();
+  }
+
+  async #answer() {
+    const [{ value, error }] = await once(this.#events, "message");
+    if (error) throw new Error(`in ${this.kind}: ${error}`);
+    return value;
+  }
+}

@@ -1,0 +1,68 @@
+// A website on this machine, as a server of static files would be.
+import { once } from "node:events";
+import { createReadStream, statSync } from "node:fs";
+import { createServer } from "node:http";
+import { extname, join } from "node:path";
+
+/** With these headers, a page is cross-origin isolated. */
+export const ISOLATION = { "Cross-Origin-Opener-Policy": "same-origin", "Cross-Origin-Embedder-Policy": "require-corp" };
+
+const TYPES = {
+  ".css": "text/css",
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript",
+  ".json": "application/json",
+  ".wasm": "application/wasm",
+};
+
+export class Site {
+  /** By path: functions that answer in the place of a file. */
+  handlers = new Map();
+  /** What was asked for, except from handlers: { path, status, bytes }. */
+  requests = [];
+  #server = createServer((request, response) => this.#answer(request, response));
+
+  /** `folders` maps paths that end in a slash to folders. `headers` go with all answers. */
+  static async start(folders = {}, headers = {}) {
+    const site = Object.assign(new Site(), { folders, headers });
+    await once(site.#server.listen(0, "127.0.0.1"), "listening");
+    site.origin = `http://127.0.0.1:${site.#server.address().port}`;
+    return site;
+  }
+
+  /** Serves a text or bytes, and returns their URL. */
+  put(path, content) {
+    this.handlers.set(path, (request, response) => response.end(content));
+    return this.origin + path;
+  }
+
+  close() {
+    this.#server.closeAllConnections();
+    this.#server.close();
+  }
+
+  #fileOf(path) {
+    const [prefix] = Object.keys(this.folders)
+      .filter((start) => path.startsWith(start))
+      .sort((a, b) => b.length - a.length);
+    return prefix && join(this.folders[prefix], path.slice(prefix.length));
+  }
+
+  #answer(request, response) {
+    const path = decodeURI(new URL(request.url, this.origin).pathname);
+    const type = TYPES[extname(path)] ?? "application/octet-stream";
+    const headers = { "Content-Type": type, "Cache-Control": "no-cache", ...this.headers };
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
+    if (this.handlers.has(path)) return this.handlers.get(path)(request, response);
+
+    const file = this.#fileOf(path);
+    const stat = file && statSync(file, { throwIfNoEntry: false });
+    const tag = stat?.isFile() && `"${stat.size}-${stat.mtimeMs}"`;
+    const status = !tag ? 404 : request.headers["if-none-match"] === tag ? 304 : 200;
+    const hasBody = status === 200 && request.method !== "HEAD";
+    this.requests.push({ path, status, bytes: hasBody ? stat.size : 0 });
+    response.writeHead(status, { ...(tag && { ETag: tag }), ...(status === 200 && { "Content-Length": stat.size }) });
+    if (hasBody) createReadStream(file, { highWaterMark: 1 << 20 }).pipe(response);
+    else response.end();
+  }
+}

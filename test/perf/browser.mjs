@@ -1,0 +1,184 @@
+// Groth16 in a browser, from inputs to proof, in turn with snarkjs' build for browsers.
+//
+//   node test/perf/browser.mjs [--circuits semaphore,sha256,large] [--rounds 5] [--later 3] [--isolation both|on|off]
+//     [--only zkp|snarkjs] [--prepared semaphore] [--firefox] [--flag=ARGUMENT]... [--client FOLDER] [--folder FOLDER]
+//
+// Each round starts a browser with an empty profile for each prover, and waits until it is quiet. The first proof is timed
+// in the page, from before the library's import, and loads all files from a server on this machine. --later proofs follow,
+// and for the circuits in --prepared as many with a prepared key. snarkjs verifies all proofs. Prints medians and their ratios.
+//
+// --flag goes to the browser. --client is in the place of clients/js/dist. --folder keeps the circuits for the next run, in
+// folders with circuit.wasm, circuit.zkey, input.json and perhaps circuit.r1cs; --circuits can name any that are there.
+// Needs `scripts/ci browsers` to have run, Linux, and a machine that does nothing else.
+import assert from "node:assert/strict";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
+import { availableParallelism, cpus, tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { gzipSync } from "node:zlib";
+
+import { Browser, versionOf } from "../browsers/browser.mjs";
+import { ISOLATION, Site } from "../browsers/site.mjs";
+import { makeCircuit } from "./browser_circuits.mjs";
+import { becomeQuiet, watch } from "./process_group.mjs";
+
+const { values: options } = parseArgs({
+  options: {
+    circuits: { type: "string", default: "semaphore,sha256,large" },
+    rounds: { type: "string", default: "5" },
+    later: { type: "string", default: "3" },
+    isolation: { type: "string", default: "both" },
+    only: { type: "string" },
+    prepared: { type: "string", default: "semaphore" },
+    firefox: { type: "boolean", default: false },
+    flag: { type: "string", multiple: true, default: [] },
+    client: { type: "string", default: fileURLToPath(new URL("../../clients/js/dist", import.meta.url)) },
+    folder: { type: "string" },
+  },
+});
+const interop = createRequire(new URL("../interop/package.json", import.meta.url));
+const snarkjs = interop("snarkjs");
+const LIBRARIES = { zkp: "/zkp/browser.js", snarkjs: "/snarkjs/snarkjs.min.js" };
+const folders = { "/zkp/": resolve(options.client), "/snarkjs/": dirname(interop.resolve("snarkjs")) };
+const kind = options.firefox ? "firefox" : "chromium";
+const provers = Object.keys(LIBRARIES).filter((name) => name === (options.only ?? name));
+const isolations = { both: [false, true], on: [true], off: [false] }[options.isolation];
+assert.ok(provers.length > 0 && isolations, "want --only zkp|snarkjs and --isolation both|on|off");
+assert.ok(versionOf(kind), `${kind} is not installed`);
+
+// In the page. A timer that is late shows for how long the page's thread was blocked.
+async function prove(url, inputs) {
+  const [begin, TIMER_MS] = [performance.now(), 10];
+  let [last, blockedMs] = [begin, 0];
+  function tick() {
+    blockedMs = Math.max(blockedMs, performance.now() - last - TIMER_MS);
+    last = performance.now();
+  }
+  const timer = setInterval(tick, TIMER_MS);
+  globalThis.library ??= url.endsWith(".min.js")
+    ? await new Promise((loaded, onerror) => {
+        const onload = () => loaded(globalThis.snarkjs);
+        document.head.append(Object.assign(document.createElement("script"), { src: url, onload, onerror }));
+      })
+    : await import(location.origin + url);
+  const result = await globalThis.library.groth16.fullProve(inputs, "/circuit.wasm", "/circuit.zkey");
+  const ms = performance.now() - begin;
+  tick();
+  clearInterval(timer);
+  return { result, ms, blockedMs };
+}
+
+// In the page.
+async function prepare(r1cs) {
+  const begin = performance.now();
+  if (!(await globalThis.library.prepareKey("/circuit.zkey", { wasm: "/circuit.wasm", ...r1cs }))) throw new Error("not prepared");
+  return performance.now() - begin;
+}
+
+const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
+
+/** One browser's figures. */
+async function measure(prover, circuit, isIsolated) {
+  const site = await Site.start({ ...folders, "/": circuit.folder }, isIsolated ? ISOLATION : {});
+  const browser = await Browser.create(kind, options.flag);
+  const results = [];
+  async function proveOnce() {
+    const { result, ...times } = await browser.run(prove, LIBRARIES[prover], circuit.inputs);
+    results.push(result);
+    return times;
+  }
+  async function proveAgain() {
+    const times = [];
+    while (times.length < Number(options.later)) times.push((await proveOnce()).ms);
+    return median(times);
+  }
+  try {
+    await browser.open(site.put("/page.html", `<!doctype html>${browser.tag}`));
+    assert.equal(await browser.run(() => crossOriginIsolated), isIsolated);
+    await becomeQuiet(browser.processGroup);
+    const used = watch(browser.processGroup);
+    const figures = { ...(await proveOnce()), ...used() };
+    figures.loadedMb = site.requests.reduce((sum, { bytes }) => sum + bytes / 1e6, 0);
+    if (Number(options.later) > 0) Object.assign(figures, { laterMs: await proveAgain(), laterMib: used().mib });
+    if (Number(options.later) > 0 && prover === "zkp" && options.prepared.split(",").includes(circuit.name)) {
+      figures.prepareMs = await browser.run(prepare, circuit.hasR1cs ? { r1cs: "/circuit.r1cs" } : {});
+      Object.assign(figures, { preparedMs: await proveAgain(), preparedMib: used().mib });
+    }
+    return { figures, results };
+  } finally {
+    await browser.close();
+    site.close();
+  }
+}
+
+// A label, our figure, and that of snarkjs if it is another one.
+const ROWS = [
+  ["first proof, ms", "ms"],
+  ["its CPU time, ms", "cpuMs"],
+  ["its peak memory, MiB", "mib"],
+  ["the same with mapped files, MiB", "residentMib"],
+  ["longest block of the page, ms", "blockedMs"],
+  ["loaded, MB", "loadedMb"],
+  ["later proofs, ms", "laterMs"],
+  ["peak memory after them, MiB", "laterMib"],
+  ["`prepareKey`, ms", "prepareMs"],
+  ["prepared, against later proofs, ms", "preparedMs", "laterMs"],
+  ["prepared, against the first proof, ms", "preparedMs", "ms"],
+  ["peak memory after them, MiB", "preparedMib", "laterMib"],
+];
+
+function print(title, runs) {
+  const valuesOf = (prover, name) => (runs[prover] ?? []).map((run) => run[name]).filter((value) => value !== undefined);
+  const shown = (value) => value.toFixed(value < 100 ? 1 : 0);
+  function cell(values) {
+    const range = values.length > 1 ? ` (${shown(Math.min(...values))} to ${shown(Math.max(...values))})` : "";
+    return values.length > 0 ? shown(median(values)) + range : "";
+  }
+  console.log(`\n| ${title} | zkp | snarkjs | snarkjs / zkp |\n|---|---|---|---|`);
+  for (const [label, ourName, theirName = ourName] of ROWS) {
+    const [ours, theirs] = [valuesOf("zkp", ourName), valuesOf("snarkjs", theirName)];
+    if (ours.length === 0 && (theirs.length === 0 || ourName !== theirName)) continue;
+    const ratio = median(theirs) / median(ours);
+    console.log(`| ${label} | ${cell(ours)} | ${cell(theirs)} | ${Number.isFinite(ratio) ? ratio.toFixed(2) : ""} |`);
+  }
+}
+
+async function compare(name, folder) {
+  const inputs = JSON.parse(readFileSync(join(folder, "input.json"), "utf8"));
+  const circuit = { name, folder, inputs, hasR1cs: existsSync(join(folder, "circuit.r1cs")) };
+  const key = await snarkjs.zKey.exportVerificationKey(join(folder, "circuit.zkey"));
+  let expectedSignals;
+  for (const isIsolated of isolations) {
+    const runs = {};
+    for (let round = 0; round < Number(options.rounds); round += 1) {
+      for (const prover of round % 2 ? [...provers].reverse() : provers) {
+        const { figures, results } = await measure(prover, circuit, isIsolated);
+        (runs[prover] ??= []).push(figures);
+        for (const { proof, publicSignals } of results) {
+          assert.deepEqual(publicSignals, (expectedSignals ??= publicSignals));
+          assert.ok(await snarkjs.groth16.verify(key, publicSignals, proof), `snarkjs refuses a proof of ${prover}`);
+        }
+      }
+    }
+    print(`${name}, ${isIsolated ? "isolated" : "not isolated"}`, runs);
+  }
+}
+
+console.log(`${versionOf(kind)}, ${availableParallelism()} cores of ${cpus()[0].model}, medians of ${options.rounds} rounds`);
+for (const name of provers.includes("zkp") ? readdirSync(options.client, { recursive: true }) : []) {
+  if (!/(^|\/)zkp(-relaxed)?\.wasm$/.test(name)) continue;
+  const bytes = readFileSync(join(options.client, name));
+  console.log(`${name}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes, { level: 9 }).length / 1000)} kB with gzip`);
+}
+const kept = options.folder ? resolve(options.folder) : mkdtempSync(join(tmpdir(), "zkp-browser-circuits-"));
+try {
+  for (const name of options.circuits.split(",")) {
+    if (!existsSync(join(kept, name, "circuit.zkey"))) makeCircuit(name, join(kept, name));
+    await compare(name, join(kept, name));
+  }
+} finally {
+  await globalThis.curve_bn128?.terminate();
+  if (!options.folder) rmSync(kept, { recursive: true });
+}
