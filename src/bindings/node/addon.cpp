@@ -1,11 +1,14 @@
 // zkp.node: the functions of libzkp for JavaScript. clients/js/src/node/addon.ts describes them.
 #include <algorithm>
+#include <array>
 #include <exception>
 #include <iterator>
 #include <node_api.h>
+#include <tuple>
 #include <utility>
 #include <zkp.h>
 
+#include "bindings/c/for_javascript.h"
 #include "bindings/node/runner.h"
 #include "bindings/node/values.h"
 
@@ -257,6 +260,24 @@ napi_value verify(Arguments& arguments) {
   return start(arguments, std::move(work));
 }
 
+// --- for_javascript.h ---
+
+// For a function with `kCount` ranges, and as many handles of bytes.
+template <auto function, std::size_t kCount>
+napi_value with_ranges(Arguments& arguments) {
+  std::array<std::shared_ptr<Bytes>, kCount> inputs;
+  for (std::size_t i = 0; i < kCount; ++i) inputs[i] = arguments.resource<Bytes>(i);
+  return start(arguments, [inputs](const zkp_job*) -> Outcome {
+    zkp_buffer* output = nullptr;
+    const auto words = [&](const auto&... bytes) {
+      return std::tuple_cat(std::pair(bytes->data(), bytes->size())..., std::tuple(&output));
+    };
+    if (zkp_error* error = std::apply(function, std::apply(words, inputs)))
+      return failure_of(error);
+    return Resource(std::make_shared<Bytes>(view_of(Buffer(output, zkp_buffer_free))));
+  });
+}
+
 // --- the module ---
 
 // The standard library throws if there is no memory or no thread left.
@@ -305,6 +326,9 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<prove>("prove"),
       method<full_prove>("fullProve"),
       method<verify>("verify"),
+      method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
+      method<with_ranges<zkp_js_split, 2>>("zkp_js_split"),
+      method<with_ranges<zkp_js_combine, 5>>("zkp_js_combine"),
   };
   if (!Runner::install(env) ||
       napi_define_properties(env, exports, std::size(properties), properties) != napi_ok) {
