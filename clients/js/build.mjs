@@ -1,15 +1,32 @@
 // Writes dist/: for Node, for bundlers, for <script> (as snarkjs.min.js does, it defines `snarkjs`), and the types; and
 // in dist/cjs/ what require() needs, and the commands. The files contain what is used of @noble and ejs, so the
 // package has no dependencies.
+//
+//   node build.mjs [--release]
+//
+// The WebAssembly modules come from $ZKP_WASM_DIR, or else from build/wasm, where scripts/wasm puts them. Without them,
+// the package works with a native build or a server, and says that it has no WebAssembly, and why, if
+// $ZKP_WASM_PROBLEM tells. --release refuses that.
 import { execFileSync } from "node:child_process";
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 
 import { build } from "esbuild";
 
-rmSync("dist", { recursive: true, force: true });
-for (const folder of ["dist", "dist/cjs"]) {
-  execFileSync("node_modules/.bin/tsc", ["--outDir", folder], { stdio: "inherit" });
+const wasmFolder = process.env.ZKP_WASM_DIR || "../../build/wasm";
+const MODULES = { "zkp-wasm.js": "zkp.wasm", "zkp-wasm-relaxed.js": "zkp-relaxed.wasm" };
+const absent = Object.values(MODULES).find((name) => !existsSync(join(wasmFolder, name)));
+if (absent && process.argv.includes("--release")) {
+  console.error(`build.mjs: ${join(wasmFolder, absent)} is missing, and a release needs it: run scripts/wasm`);
+  process.exit(1);
 }
+const cause = process.env.ZKP_WASM_PROBLEM || "scripts/wasm makes them";
+const whyMissing = absent && `this package was built without its WebAssembly modules (${cause})`;
+
+rmSync("dist", { recursive: true, force: true });
+execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "--outDir", "dist/cjs"], { stdio: "inherit" });
+for (const name of readdirSync("dist/cjs")) cpSync(`dist/cjs/${name}`, `dist/${name}`, { recursive: true });
 writeFileSync("dist/package.json", '{"type": "module"}\n');
 writeFileSync("dist/cjs/package.json", '{"type": "commonjs"}\n');
 // Bundlers accept that a package is missing if it is in a require() in a `try`. Vite does not accept it in an import.
@@ -18,9 +35,30 @@ writeFileSync("dist/snarkjs.cjs", `exports.find = () => {\n${attempts.join("")}}
 
 const external = ["./snarkjs.cjs"];
 const common = { bundle: true, external, target: "es2022", legalComments: "inline", logLevel: "warning" };
-const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node" };
+
+// Bundlers copy no files and build no workers unless they are told to. So the modules are texts in files of JavaScript,
+// which are imported when they are first needed, and the script of the workers is a text too.
+for (const [file, module] of Object.entries(MODULES)) {
+  const packed = whyMissing ? "" : gzipSync(readFileSync(join(wasmFolder, module)), { level: 9 }).toString("base64");
+  writeFileSync(`dist/${file}`, `export const packed = "${packed}";\n`);
+  writeFileSync(`dist/cjs/${file}`, `exports.packed = "${packed}";\n`);
+}
+if (whyMissing) writeFileSync("dist/wasm.missing", `${whyMissing}\n`);
+await build({ ...common, entryPoints: ["src/wasm/worker/main.ts"], minify: true, outfile: "dist/zkp-worker.js" });
+const built = { workerScript: readFileSync("dist/zkp-worker.js", "utf8"), whyMissing };
+const constants = Object.entries(built).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`);
+writeFileSync("dist/built.js", constants.join(""));
+const modules = {
+  name: "modules",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^#dist\/zkp-wasm/ }, ({ path }) => ({ path: path.replace("#dist", "."), external: true })),
+};
+
+const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node", plugins: [modules] };
 await build({ ...node, format: "esm", outfile: "dist/node.js" });
-const cjs = { ...node, format: "cjs", define: { "import.meta.url": "undefined" } };
+// Jest has no import().
+const supported = { "dynamic-import": false };
+const cjs = { ...node, format: "cjs", define: { "import.meta.url": "undefined" }, supported };
 await build({ ...cjs, outfile: "dist/cjs/node.js" });
 // Libraries look for cli.cjs beside require.resolve("snarkjs").
 await build({ ...cjs, entryPoints: ["src/command/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
@@ -34,6 +72,11 @@ const ejs = {
   name: "ejs",
   setup: ({ onResolve }) => onResolve({ filter: /^ejs$/ }, () => ({ path: "./ejs.js", external: true })),
 };
-const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [ejs] };
+const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [ejs, modules] };
 await build({ ...browser, format: "esm", outfile: "dist/browser.js" });
 await build({ ...browser, format: "iife", globalName: "snarkjs", outfile: "dist/snarkjs.min.js" });
+// In a plain script from another origin, import() knows no relative paths.
+const script = readFileSync("dist/snarkjs.min.js", "utf8")
+  .replace("(()=>{", "$&const zkpScriptUrl=globalThis.document?.currentScript?.src;")
+  .replace(/import\(("\.\/(?:zkp-wasm[\w-]*|ejs)\.js")\)/g, "import(zkpScriptUrl?new URL($1,zkpScriptUrl):$1)");
+writeFileSync("dist/snarkjs.min.js", script);

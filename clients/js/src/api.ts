@@ -39,7 +39,7 @@ export const fflonk = {
 export const powersOfTau = orSnarkjs("powersOfTau", { ...powers });
 export const r1cs = orSnarkjs("r1cs", { ...constraints });
 export const wtns = { calculate, debug, exportJson, ...orSnarkjs("wtns", { check }) };
-export const zKey = { exportVerificationKey, ...orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier }) };
+export const zKey = orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier, exportVerificationKey });
 
 /** Tells this package from snarkjs, where an alias has given it that name. */
 export const zkpNetwork = true;

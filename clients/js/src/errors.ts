@@ -10,7 +10,8 @@ export interface InputError {
  *
  * `code` is the code of the API's problem documents (`invalid_argument`, `not_found`, `unauthenticated`, ...) or of a
  * failed task (`invalid_input`, `unsatisfied`, `deadline_exceeded`, ...). It is `unreachable` if the server did not
- * answer, and `no_prover` if there is nothing that could make a proof.
+ * answer, and `no_prover` if there is nothing that could make a proof. On this machine, it is `native` if the prover
+ * refuses a file or an input, `too_large` if the device lacks the memory, and `crashed` if a worker has failed.
  */
 export class ZkpError extends Error {
   readonly code: string;

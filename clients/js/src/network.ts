@@ -16,6 +16,10 @@ export interface Settings extends Partial<Connection> {
    * the key's hash, which it has to read the key for.
    */
   circuits?: Record<string, string>;
+  /** In browsers: keeps proving keys, and the caches of prepared ones, for later visits. */
+  cacheKeys?: boolean;
+  /** For pages whose Content-Security-Policy forbids workers from blobs: where they serve dist/zkp-worker.js. */
+  workerUrl?: string | URL;
 }
 
 /** A proof, and the circuit whose key it was made with, such as `vote@2`. */

@@ -1,7 +1,7 @@
 import { Client } from "./client.js";
 import { INSTALL_SNARKJS, ZkpError } from "./errors.js";
 import type { Settings } from "./network.js";
-import { platform, type NativeProver } from "./platform.js";
+import { platform, whyNoLibrary, type NativeProver } from "./platform.js";
 import { findSnarkjs, type Snarkjs } from "./snarkjs.js";
 
 // Where the functions of snarkjs' API make their proofs.
@@ -10,11 +10,12 @@ export type Place =
   | { place: "server"; url: string }
   /** `reason` says why each proof starts a process. */
   | { place: "native"; program: string; inProcess: boolean; reason?: string }
+  | { place: "wasm"; threads: number; program?: undefined }
   | { place: "snarkjs" }
   | { place: "nowhere"; reason: string };
 
 function whyNowhere(): string {
-  const why = platform().whyNotInProcess?.();
+  const why = whyNoLibrary();
   return (
     `Nothing can make a proof here${why ? `, not even this process: ${why}` : ""}. Set a server with ` +
     "configure({url, key}) or ZKP_URL and ZKP_API_KEY. Or, on Linux, install the package @zkp-network/linux-CPU, or put " +
@@ -34,13 +35,15 @@ export function configure(next: Settings): void {
   platform().shareSettings?.(next ?? {});
 }
 
+export const currentSettings = (): Settings => shared.zkpNetworkSettings ?? platform().inheritedSettings?.() ?? {};
+
 export type Prover =
   | { place: "server"; client: Client; circuits: Record<string, string> }
   | { place: "native"; native: NativeProver }
   | { place: "snarkjs"; snarkjs: Snarkjs };
 
 async function findProver(): Promise<Prover | undefined> {
-  const settings = shared.zkpNetworkSettings ?? platform().inheritedSettings?.() ?? {};
+  const settings = currentSettings();
   const url = settings.url ?? platform().setting("ZKP_URL");
   if (url) {
     const key = settings.key ?? platform().setting("ZKP_API_KEY");
@@ -66,7 +69,8 @@ export async function where(): Promise<Place> {
     case "server":
       return { place: "server", url: prover.client.url };
     case "native": {
-      const { program, inProcess } = prover.native;
+      const { program, inProcess, wasmThreads } = prover.native;
+      if (wasmThreads) return { place: "wasm", threads: wasmThreads };
       const reason = inProcess ? undefined : platform().whyNotInProcess?.();
       return { place: "native", program, inProcess, ...(reason && { reason }) };
     }

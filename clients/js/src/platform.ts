@@ -1,6 +1,8 @@
+import { ZkpError } from "./errors.js";
 import type { Log } from "./log.js";
 import type { Receipt, Settings, SignedProof } from "./network.js";
 import type { System } from "./systems.js";
+import type { ProverOptions } from "./types.js";
 
 /** A path, or the bytes of a file. Either may be compressed. */
 export type NativeFile = string | Uint8Array;
@@ -23,14 +25,23 @@ export interface NativePreparation {
 
 /**
  * Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). The program refuses a
- * key of another `system`, while the addon proves with it.
+ * key of another `system`, while the addon and WebAssembly prove with it.
  */
 export interface NativeProver {
   /** The path of the program zkp, or of the addon if there is no program. */
   readonly program: string;
   readonly inProcess: boolean;
-  fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, system: System): Promise<NativeProof>;
-  prove(witness: Uint8Array, zkey: NativeFile, system: System): Promise<NativeProof>;
+  /** Only of the WebAssembly module: among how many threads it divides a proof. */
+  readonly wasmThreads?: number;
+  fullProve(
+    inputs: string,
+    wasm: NativeFile,
+    zkey: NativeFile,
+    log: Log,
+    system: System,
+    options?: ProverOptions,
+  ): Promise<NativeProof>;
+  prove(witness: Uint8Array, zkey: NativeFile, system: System, options?: ProverOptions): Promise<NativeProof>;
   /** Only in process. Returns a .wtns file. */
   calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
   /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
@@ -38,6 +49,19 @@ export interface NativeProver {
   /** Only in process. */
   prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
   /** Frees what is cached. Calls under way finish, and later ones work. */
+  release(): Promise<void>;
+}
+
+/** See src/bindings/c/for_javascript.h. */
+export type LibraryFunction = "zkp_js_complete_key" | "zkp_js_split" | "zkp_js_combine";
+
+/** The short calls of libzkp, in this process. What the library refuses fails with the code `native`. */
+export interface Library {
+  /** Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
+  verify(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  /** Works on copies of the inputs, and wipes them. */
+  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array>;
+  /** As that of NativeProver. */
   release(): Promise<void>;
 }
 
@@ -93,9 +117,13 @@ export interface Platform {
   /** SHA-256 in hexadecimal digits. */
   sha256(blob: Blob): Promise<string>;
   memory: Memory;
+  /** A native build, or else the WebAssembly module. */
   findNative(): Promise<NativeProver | undefined>;
-  /** After findNative(): why proofs cannot be made in this process, if they cannot. */
+  /** The addon, or else the WebAssembly module, wherever proofs are made. */
+  findLibrary(): Promise<Library | undefined>;
+  /** After either of them: why the addon is not used, if it is not. */
   whyNotInProcess?(): string | undefined;
+  whyNoWasm(): string | undefined;
   /** Resolves to the standard output, or to nothing if there is no program. Fails with the code `native`. */
   runZkp(command: Command): Promise<string | undefined>;
   /** As in receipt.ts, but throws at once. */
@@ -110,4 +138,15 @@ export function usePlatform(platform: Platform): void {
 }
 export function platform(): Platform {
   return current;
+}
+
+/** Why there is neither the addon nor the module, after a search has found none. */
+export function whyNoLibrary(): string {
+  return [current.whyNotInProcess?.(), current.whyNoWasm()].filter(Boolean).join(", and ");
+}
+
+export async function library(): Promise<Library> {
+  const found = await current.findLibrary();
+  if (found) return found;
+  throw new ZkpError("no_prover", `This needs the addon or WebAssembly: ${whyNoLibrary()}`);
 }

@@ -2,7 +2,7 @@ import { orAborted } from "./abort.js";
 import { ZkpError } from "./errors.js";
 import { artifactOf } from "./files.js";
 import { where } from "./place.js";
-import { platform } from "./platform.js";
+import { platform, whyNoLibrary } from "./platform.js";
 import type { InputFile } from "./types.js";
 
 export interface PrepareOptions {
@@ -35,7 +35,7 @@ export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}):
   );
   if (typeof saveTo === "object") throw new TypeError("expected a path or a URL in saveTo, got a file in memory");
   signal?.throwIfAborted();
-  if (saveTo === undefined && (await where()).place !== "native") return false;
+  if (saveTo === undefined && !["native", "wasm"].includes((await where()).place)) return false;
 
   const native = await platform().findNative();
   if (native?.prepare) {
@@ -44,6 +44,6 @@ export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}):
     return true;
   }
   if (saveTo === undefined) return false;
-  const why = platform().whyNotInProcess?.() ?? "it needs Node";
+  const why = whyNoLibrary();
   throw new ZkpError("no_prover", `This process cannot prepare a key: ${why}. Use \`zkp zkey prepare\``);
 }

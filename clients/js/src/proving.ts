@@ -1,16 +1,19 @@
 // prove() and fullProve() of all proof systems, in all places.
+import { orAborted } from "./abort.js";
 import { bytesOf, forSnarkjs, oncePerFile } from "./artifact.js";
 import type { Client } from "./client.js";
+import { ZKP_LACKS } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { artifactOf } from "./files.js";
 import { offerCurve } from "./global_curve.js";
 import { copyOf, signalsOf, toDecimals, warnOnConsole } from "./inputs.js";
+import { logging } from "./log.js";
 import { chooseProver } from "./place.js";
 import type { NativeProof, NativeProver } from "./platform.js";
 import { describeKey, withCircuit } from "./registration.js";
 import { loadSnarkjs, type Snarkjs } from "./snarkjs.js";
 import { expectSystem, type ProofOf, type System } from "./systems.js";
-import type { CircuitInputs, InputFile, Logger, ProofResult, ZKArtifact } from "./types.js";
+import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "./types.js";
 import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
 import { kindOf, type KeyKind } from "./zkey.js";
 
@@ -20,26 +23,28 @@ type Result = ProofResult<ProofOf[System]>;
 interface Job {
   zkey: InputFile;
   wasm?: InputFile;
-  natively(native: NativeProver, zkey: ZKArtifact): Promise<NativeProof>;
-  onServer(client: Client, circuit: string): Promise<Result>;
+  natively(native: NativeProver, zkey: ZKArtifact, options: ProverOptions): Promise<NativeProof>;
+  onServer(client: Client, circuit: string, options: ProverOptions): Promise<Result>;
   withSnarkjs(snarkjs: Snarkjs | Promise<Snarkjs>): Promise<Result>;
 }
 
 const kindOfKey = oncePerFile(kindOf);
 
-async function inPlace(system: System, job: Job, logger?: Logger): Promise<Result> {
+async function inPlace(system: System, job: Job, options: ProverOptions, logger?: Logger): Promise<Result> {
   const prover = await chooseProver();
-  logger?.debug?.(`zkp-network: ${prover.place}`);
+  const isWasm = prover.place === "native" && prover.native.wasmThreads !== undefined;
+  logger?.debug?.(`zkp-network: ${isWasm ? "wasm" : prover.place}`);
   if (prover.place === "snarkjs") return job.withSnarkjs(prover.snarkjs);
   const zkey = artifactOf(job.zkey);
   const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381"));
 
   if (prover.place === "native") {
     try {
-      const { proof, publicSignals } = await job.natively(prover.native, zkey);
+      const { proof, publicSignals } = await job.natively(prover.native, zkey, options);
       return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
     } catch (error) {
-      // Only now, so that other keys are not read for it.
+      // Only now, so that other keys are not read for it. For a page, that is another download.
+      if (options.signal?.aborted || (isWasm && !ZKP_LACKS.test((error as Error)?.message))) throw error;
       const kind = await kindOfKey(zkey).catch((): KeyKind => ({}));
       expectSystem(system, kind.system);
       if (kind.isBls12381) return onOtherCurve();
@@ -48,7 +53,7 @@ async function inPlace(system: System, job: Job, logger?: Logger): Promise<Resul
   }
 
   const onServer = async (circuit: string) => {
-    const { proof, publicSignals } = await job.onServer(prover.client, circuit);
+    const { proof, publicSignals } = await job.onServer(prover.client, circuit, options);
     return { proof, publicSignals };
   };
   const named = typeof zkey === "string" ? prover.circuits[zkey] : undefined;
@@ -59,8 +64,18 @@ async function inPlace(system: System, job: Job, logger?: Logger): Promise<Resul
   return withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, onServer);
 }
 
-async function run(system: System, job: Job, logger?: Logger): Promise<Result> {
-  const result = await inPlace(system, job, logger).finally(offerCurve);
+async function run(system: System, job: Job, given: unknown, logger?: Logger): Promise<Result> {
+  const { singleThread, signal, onProgress } = (given ?? {}) as ProverOptions;
+  signal?.throwIfAborted();
+  let reached = -1;
+  const grow = (fraction: number) => fraction > reached && !signal?.aborted && onProgress?.((reached = fraction));
+  const result = await logging(grow, async (report) => {
+    // A place that cannot stop, or tells no progress, still ends like the others.
+    const options = { singleThread, signal, onProgress: onProgress && report };
+    const made = await orAborted(inPlace(system, job, options, logger), signal).finally(offerCurve);
+    report(1);
+    return made;
+  });
   expectSystem(system, result.proof.protocol); // the addon and servers go by the key
   return result;
 }
@@ -82,12 +97,12 @@ async function fullProve(
   const job: Job = {
     zkey: zkeyFileName,
     wasm: wasmFile,
-    async natively(native, zkey) {
+    async natively(native, zkey, control) {
       const wasm = artifactOf(wasmFile);
-      if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system);
-      return native.fullProve(JSON.stringify(toDecimals(inputs, warn)), wasm, zkey, printLog, system);
+      if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system, control);
+      return native.fullProve(JSON.stringify(toDecimals(inputs, warn)), wasm, zkey, printLog, system, control);
     },
-    onServer: (client, circuit) => client.prove(circuit, inputs, { onWarning: warn }),
+    onServer: (client, circuit, control) => client.prove(circuit, inputs, { ...control, onWarning: warn }),
     async withSnarkjs(snarkjs) {
       warnings.clear();
       const functions = (await snarkjs)[system];
@@ -98,7 +113,7 @@ async function fullProve(
       return result;
     },
   };
-  return run(system, job, logger).finally(() => {
+  return run(system, job, proverOptions, logger).finally(() => {
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
   });
 }
@@ -113,14 +128,14 @@ async function prove(
   const witness = artifactOf(witnessFileName); // at once: the caller may put the next witness into the same object
   const job: Job = {
     zkey: zkeyFileName,
-    natively: async (native, zkey) => native.prove(await bytesOf(witness), zkey, system),
-    onServer: async (client, circuit) => client.proveWitness(circuit, await bytesOf(witness)),
+    natively: async (native, zkey, control) => native.prove(await bytesOf(witness), zkey, system, control),
+    onServer: async (client, circuit, control) => client.proveWitness(circuit, await bytesOf(witness), control),
     async withSnarkjs(snarkjs) {
       const functions = (await snarkjs)[system];
       return functions.prove(...(await Promise.all([zkeyFileName, witness].map(forSnarkjs))), logger, options);
     },
   };
-  return run(system, job, logger);
+  return run(system, job, options, logger);
 }
 
 export interface Provers<Proof> {
@@ -130,13 +145,13 @@ export interface Provers<Proof> {
     zkeyFileName: InputFile,
     logger?: Logger,
     wtnsCalcOptions?: unknown,
-    proverOptions?: unknown,
+    proverOptions?: ProverOptions | object | null,
   ): Promise<ProofResult<Proof>>;
   prove(
     zkeyFileName: InputFile,
     witnessFileName: InputFile,
     logger?: Logger,
-    options?: unknown,
+    options?: ProverOptions | object | null,
   ): Promise<ProofResult<Proof>>;
 }
 

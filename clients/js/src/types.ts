@@ -78,6 +78,16 @@ export interface VerificationKey {
   IC: NumericString[][];
 }
 
+/** The last argument of prove() and fullProve(). */
+export interface ProverOptions {
+  /** WebAssembly and snarkjs then use one core. */
+  singleThread?: boolean;
+  /** Rejects with the signal's reason. */
+  signal?: AbortSignal;
+  /** Gets growing numbers from 0 to 1. */
+  onProgress?: (progress: number) => void;
+}
+
 export interface Logger {
   debug?(message: string): void;
   info?(message: string): void;

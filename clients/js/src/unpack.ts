@@ -20,20 +20,31 @@ const OTHER_FILES: [RegExp, string][] = [
   [/^zky/, "one chunk of a key that was split: use the whole .zkey, as snarkjs itself writes it"],
 ];
 
-async function gunzip(file: Blob, name: string): Promise<Blob> {
-  const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
-  const pieces: BlobPart[] = [];
-  for (let size = 0; size <= MOST_UNPACKED_BYTES;) {
-    const { done, value } = await reader.read().catch((cause: unknown) => {
-      const message = `${name} is compressed with gzip, but damaged or incomplete: download it again`;
-      throw new ZkpError("invalid_argument", message, { cause });
-    });
-    if (done) return new Blob(pieces);
-    pieces.push(value);
-    size += value.length;
+/** Safari cannot iterate over a stream. */
+export async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const reader = stream.getReader();
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
+  } finally {
+    reader.cancel().catch(() => {});
   }
-  await reader.cancel();
-  throw new ZkpError("too_large", `unpacked, ${name} exceeds the limit of ${MOST_UNPACKED_BYTES} bytes`);
+}
+
+async function* gunzip(pieces: AsyncIterator<Uint8Array>, name: string): AsyncGenerator<Uint8Array> {
+  let unreadable: unknown;
+  const packed = new ReadableStream<BufferSource>({
+    async pull(stream) {
+      const { done, value } = await pieces.next().catch((error: unknown) => Promise.reject((unreadable = error)));
+      if (done) stream.close();
+      else stream.enqueue(value as BufferSource);
+    },
+  });
+  try {
+    yield* piecesOf(packed.pipeThrough(new DecompressionStream("gzip")));
+  } catch (cause) {
+    const message = `${name} is compressed with gzip, but damaged or incomplete: download it again`;
+    throw unreadable ?? new ZkpError("invalid_argument", message, { cause });
+  }
 }
 
 /** Whether a file with this beginning is compressed. Throws if it is known to be of no use. */
@@ -45,13 +56,49 @@ export function isPacked(bytes: Uint8Array, name: string): boolean {
   return false;
 }
 
-/** The content of the file. Of a plain file, only the beginning is read. `name` is for errors. */
-export async function unpack(file: Blob, name: string): Promise<Blob> {
-  for (let removed = 0; removed <= MOST_WRAPPINGS; ++removed) {
-    if (!isPacked(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()), name)) return file;
-    file = await gunzip(file, name);
+/** The content of a file that arrives in pieces. `name` is for errors. */
+export async function* unpacked(
+  file: AsyncIterable<Uint8Array>,
+  name: string,
+  removed = 0,
+): AsyncGenerator<Uint8Array> {
+  const rest = file[Symbol.asyncIterator]();
+  try {
+    const first: Uint8Array[] = [];
+    const head: number[] = [];
+    while (head.length < HEAD_BYTES) {
+      const { done, value } = await rest.next();
+      if (done) break;
+      first.push(value);
+      head.push(...value.subarray(0, HEAD_BYTES));
+    }
+    const whole = async function* () {
+      yield* first.splice(0);
+      yield* { [Symbol.asyncIterator]: () => rest };
+    };
+    if (!isPacked(Uint8Array.from(head), name)) return yield* whole();
+    if (removed === MOST_WRAPPINGS) {
+      throw new ZkpError("invalid_argument", `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`);
+    }
+    yield* unpacked(gunzip(whole(), name), name, removed + 1);
+  } finally {
+    rest.return?.().catch(() => {});
   }
-  throw new ZkpError("invalid_argument", `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`);
+}
+
+/** The content of the file. Of a plain file, only the beginning is read. */
+export async function unpack(file: Blob, name: string): Promise<Blob> {
+  if (!isPacked(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()), name)) return file;
+  const pieces: BlobPart[] = [];
+  let size = 0;
+  for await (const piece of unpacked(piecesOf(file.stream()), name)) {
+    size += piece.length;
+    if (size > MOST_UNPACKED_BYTES) {
+      throw new ZkpError("too_large", `unpacked, ${name} exceeds the limit of ${MOST_UNPACKED_BYTES} bytes`);
+    }
+    pieces.push(piece as BlobPart);
+  }
+  return new Blob(pieces);
 }
 
 /** JSON text in UTF-8 or UTF-16, with or without a byte order mark. */

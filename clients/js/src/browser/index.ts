@@ -2,7 +2,13 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
 import { usePlatform, type Platform } from "../platform.js";
+import { whyNoModule } from "../wasm/module.js";
+import { WasmProver } from "../wasm/prover.js";
 import { memory } from "./memory.js";
+import { browserHost } from "./wasm.js";
+
+let wasm: WasmProver | undefined;
+const findWasm = () => (whyNoModule() ? undefined : (wasm ??= new WasmProver(browserHost())));
 
 const browser: Platform = {
   setting: () => undefined,
@@ -23,7 +29,9 @@ const browser: Platform = {
     return bytesToHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)));
   },
   memory,
-  findNative: async () => undefined,
+  findNative: async () => findWasm(),
+  findLibrary: async () => findWasm()?.library,
+  whyNoWasm: whyNoModule,
   runZkp: async () => undefined,
   verifyReceipt() {
     throw new Error("browsers cannot read certificates: verify receipts in Node, or with `zkp receipt verify`");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { NativeProof } from "../platform.js";
+import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
 import { optionalRequire } from "./packages.js";
 
@@ -17,7 +17,7 @@ export type Bytes = Handle<"bytes">;
  * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
  * Errors have the message of libzkp. `log` and `onPercent` must not throw.
  */
-export interface Addon {
+export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => Promise<Bytes>> {
   readonly interfaceVersion: number;
   readonly proofsBeforePreparing: number;
 

@@ -1,39 +1,26 @@
 import { access, constants, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 
+import { Cache, type Lease } from "../cache.js";
 import { ZkpError } from "../errors.js";
-import type { NativeFile, NativePreparation, NativeProof, NativeProver } from "../platform.js";
+import { about, MOST_FILES, MOST_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
+import { logging, type Log } from "../log.js";
+import type { Library, LibraryFunction, NativeFile, NativePreparation, NativeProof, NativeProver } from "../platform.js";
+import { Queue } from "../queue.js";
+import type { System } from "../systems.js";
+import type { ProverOptions } from "../types.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
-import { Cache, type Lease } from "./cache.js";
 import { anchored } from "./files.js";
 import { IdlePreparation } from "./idle_preparation.js";
 import type { Limits } from "./limits.js";
-import { wantedFile, wantedVerifier, type FileKind, type LoadedFile, type LoadedVerifier } from "./loaded.js";
-import { logging, warnOnce, type Log } from "../log.js";
-import { Queue } from "./queue.js";
-
-const MOST_FILES = 128;
-const MOST_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
+import { wantedFile, wantedVerifier, type LoadedFile, type LoadedVerifier } from "./loaded.js";
 
 type Files = Partial<Record<FileKind, NativeFile>>;
 type Handles<Given extends Files> = { [Kind in keyof Given]: Handle<Kind & FileKind> };
 
-const nameOf = (kind: FileKind, file: NativeFile): string =>
-  typeof file === "string" ? file : `the ${kind === "key" ? ".zkey" : ".wasm"} in memory`;
-
-/** Makes the error of a step name the file that it is about, once. */
-async function about<Result>(name: string, step: () => Promise<Result>): Promise<Result> {
-  try {
-    return await step();
-  } catch (error) {
-    const { message } = error as Error;
-    throw new ZkpError("native", message.includes(name) ? message : `${name}: ${message}`);
-  }
-}
-
 /** Proves with the addon. Files are read when it is a call's turn, so a call that waits holds only its arguments. */
-export class InProcess implements NativeProver {
+export class InProcess implements NativeProver, Library {
   readonly inProcess = true;
   private readonly proofs: Queue;
   private readonly witnesses: Queue;
@@ -55,25 +42,34 @@ export class InProcess implements NativeProver {
     this.idle = new IdlePreparation(addon, () => this.files.freeBytes());
   }
 
-  fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log): Promise<NativeProof> {
-    return this.run(this.proofs, { program: wasm, key: zkey }, ({ key, program }) =>
-      logging(log, (safeLog) =>
+  fullProve(
+    inputs: string,
+    wasm: NativeFile,
+    zkey: NativeFile,
+    log: Log,
+    _system?: System,
+    options?: ProverOptions,
+  ): Promise<NativeProof> {
+    return this.run(this.proofs, { program: wasm, key: zkey }, ({ key, program }) => {
+      options?.signal?.throwIfAborted();
+      return logging(log, (safeLog) =>
         about(nameOf("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog)),
-      ).then((proof) => this.proved(key, proof)),
-    );
+      ).then((proof) => this.proved(key, proof));
+    });
   }
 
-  prove(witness: Uint8Array, zkey: NativeFile): Promise<NativeProof> {
-    return this.run(this.proofs, { key: zkey }, ({ key }) =>
-      about(`the witness for ${nameOf("key", zkey)}`, async () => {
+  prove(witness: Uint8Array, zkey: NativeFile, _system?: System, options?: ProverOptions): Promise<NativeProof> {
+    return this.run(this.proofs, { key: zkey }, ({ key }) => {
+      options?.signal?.throwIfAborted();
+      return about(`the witness for ${nameOf("key", zkey)}`, async () => {
         const copy = await copyIn(this.addon, witness);
         try {
           return this.proved(key, await this.addon.prove(key, copy));
         } finally {
           await this.addon.free(copy);
         }
-      }),
-    );
+      });
+    });
   }
 
   calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
@@ -98,6 +94,20 @@ export class InProcess implements NativeProver {
         }
       }),
     );
+  }
+
+  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array> {
+    return this.verifications.run(async () => {
+      const copies: Bytes[] = [];
+      try {
+        for (const input of inputs) copies.push(await copyIn(this.addon, input));
+        return await moveOut(this.addon, await this.addon[name](...copies));
+      } catch (error) {
+        throw new ZkpError("native", (error as Error).message);
+      } finally {
+        for (const copy of copies) await this.addon.free(copy);
+      }
+    });
   }
 
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
@@ -139,9 +149,7 @@ export class InProcess implements NativeProver {
 
   private proved(key: Handle<"key">, proof: NativeProof): NativeProof {
     const cache = this.addon.checkCache(key);
-    if (typeof cache !== "boolean") {
-      warnOnce(`${cache.message}. It is ignored; prepareKey() or \`zkp zkey prepare\` makes a new one`);
-    }
+    if (typeof cache !== "boolean") warnOfCache(cache.message);
     // A preparation that was asked for may make a better cache, which must not be replaced.
     if (cache !== true && this.limits.preparesUnasked && this.preparations.isIdle) this.idle.count(key);
     return proof;

@@ -18,21 +18,28 @@ function setting(name: string, least: number): number | undefined {
   throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${least}`);
 }
 
-function isOn(name: string): boolean {
-  const text = process.env[name] || "true";
+function isOn(name: string, byDefault: boolean): boolean {
+  const text = process.env[name] || String(byDefault);
   if (text === "true" || text === "false") return text === "true";
   throw new ZkpError("invalid_argument", `${name} is '${text}', want true or false`);
 }
 
+/** Whether to use WebAssembly even where there is a native build. */
+export const wantsWasm = (): boolean => isOn("ZKP_WASM", false);
+
+/** What this process may use. Early versions of Node 18 lack two of the functions. */
+export const machine = (): { cores: number; memoryBytes: number } => ({
+  cores: os.availableParallelism?.() ?? os.cpus().length,
+  memoryBytes: Math.min(os.totalmem(), process.constrainedMemory?.() || Infinity),
+});
+
 export function readLimits(): Limits {
-  // Early versions of Node 18 lack both functions.
-  const memory = Math.min(os.totalmem(), process.constrainedMemory?.() || Infinity);
-  const cores = os.availableParallelism?.() ?? os.cpus().length;
+  const { cores, memoryBytes } = machine();
   const cacheMb = setting("ZKP_CACHE_MB", 0);
   return {
     proofsAtOnce: setting("ZKP_PROOFS_AT_ONCE", 1) ?? 2,
     verificationsAtOnce: Math.max(2, cores),
-    cacheBytes: cacheMb === undefined ? memory / 4 : cacheMb * 2 ** 20,
-    preparesUnasked: isOn("ZKP_AUTO_PREPARE"),
+    cacheBytes: cacheMb === undefined ? memoryBytes / 4 : cacheMb * 2 ** 20,
+    preparesUnasked: isOn("ZKP_AUTO_PREPARE", true),
   };
 }

@@ -2,19 +2,16 @@
 import { stat } from "node:fs/promises";
 import timers from "node:timers/promises";
 
+import type { Loaded, Wanted } from "../cache.js";
+import { sizeOfVerifier, type FileKind } from "../in_process.js";
 import type { NativeFile } from "../platform.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, equals } from "./bytes.js";
-import type { Loaded, Wanted } from "./cache.js";
 
 const { setTimeout } = timers; // before an application's tests replace the timers
 
-export type FileKind = "key" | "program";
-
 export interface LoadedFile extends Loaded {
   handle: Handle<FileKind>;
-  /** Of a path. None if it is not known which version was read. */
-  version?: string;
   /** Of a file in memory. */
   copy?: Bytes;
 }
@@ -45,21 +42,22 @@ async function versionOf(path: string): Promise<Version | undefined> {
 const loadFile = (addon: Addon, kind: FileKind, file: string | Bytes): Promise<Handle<FileKind>> =>
   kind === "key" ? addon.loadKey(file) : addon.loadProgram(file);
 
-async function wantedPath(addon: Addon, kind: FileKind, path: string): Promise<Wanted<LoadedFile>> {
+/** `load` reads the file, whose path is absolute. */
+export async function wantedPath<Value extends Loaded>(
+  name: string,
+  path: string,
+  load: () => Promise<Value>,
+): Promise<Wanted<Value & { version?: string }>> {
   const now = await versionOf(path);
   return {
-    name: `${kind} at ${path}`,
+    name,
     compare: ({ version }) => (now && version === now.text ? "same" : "outdated"),
     async load() {
       if (now && now.unsettledMs > 0) await setTimeout(now.unsettledMs);
-      const handle = await loadFile(addon, kind, path);
+      const loaded = await load();
       const after = await versionOf(path);
-      return {
-        handle,
-        version: after?.text === now?.text ? now?.text : undefined,
-        sizeBytes: () => addon.sizeOf(handle),
-        free: () => addon.free(handle),
-      };
+      // None if it is not known which version was read.
+      return { ...loaded, version: after?.text === now?.text ? now?.text : undefined };
     },
   };
 }
@@ -88,7 +86,11 @@ function wantedBytes(addon: Addon, kind: FileKind, array: Uint8Array): Wanted<Lo
 
 /** A path must be absolute. */
 export async function wantedFile(addon: Addon, kind: FileKind, file: NativeFile): Promise<Wanted<LoadedFile>> {
-  return typeof file === "string" ? wantedPath(addon, kind, file) : wantedBytes(addon, kind, file);
+  if (typeof file !== "string") return wantedBytes(addon, kind, file);
+  return wantedPath(`${kind} at ${file}`, file, async () => {
+    const handle = await loadFile(addon, kind, file);
+    return { handle, sizeBytes: () => addon.sizeOf(handle), free: () => addon.free(handle) };
+  });
 }
 
 export function wantedVerifier(addon: Addon, json: string): Wanted<LoadedVerifier> {
@@ -97,8 +99,7 @@ export function wantedVerifier(addon: Addon, json: string): Wanted<LoadedVerifie
     compare: () => "same",
     async load() {
       const handle = await addon.loadVerifier(json);
-      // The text, its points, and the tables for pairings.
-      return { handle, sizeBytes: () => 2 * json.length + 2 ** 16, free: () => addon.free(handle) };
+      return { handle, sizeBytes: () => sizeOfVerifier(json), free: () => addon.free(handle) };
     },
   };
 }

@@ -5,10 +5,11 @@ import { fileURLToPath } from "node:url";
 
 import { ZkpError } from "../errors.js";
 import type { Platform } from "../platform.js";
+import { whyNoModule } from "../wasm/module.js";
 import { runZkp } from "./command.js";
 import { anchored, readRange } from "./files.js";
 import { memory } from "./memory.js";
-import { findNative, whyNotInProcess } from "./native.js";
+import { findLibrary, findNative, whyNotInProcess } from "./native.js";
 import { verifyReceipt } from "./receipt.js";
 import { findSnarkjs } from "./snarkjs.js";
 import { inheritedSettings, shareSettings } from "./threads.js";
@@ -41,7 +42,9 @@ export const node: Platform = {
   },
   memory,
   findNative,
+  findLibrary,
   whyNotInProcess,
+  whyNoWasm: whyNoModule,
   runZkp,
   verifyReceipt,
   findSnarkjs,

@@ -1,0 +1,67 @@
+// Files as streams, and keys that outlast the page in the Cache API. Where the browser refuses to store, nothing is kept.
+import { piecesOf } from "../unpack.js";
+import type { Source } from "../wasm/host.js";
+
+const [KEYS, CACHES] = ["zkp-network keys", "zkp-network prepared keys"];
+
+/** Its last piece is followed by the end of `storing`. */
+function sourceOfResponse(name: string, { body, headers }: Response, storing?: Promise<unknown>): Source {
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    if (body) yield* piecesOf(body);
+    await storing;
+  }
+  return { name, sizeBytes: Number(headers.get("Content-Length")) || undefined, pieces: pieces() };
+}
+
+async function get(url: string, init: RequestInit): Promise<Response> {
+  const response = await fetch(url, init);
+  if (!response.ok) throw new Error(`${url}: status ${response.status}`);
+  return response;
+}
+
+export async function download(url: string, signal: AbortSignal): Promise<Source> {
+  return sourceOfResponse(url, await get(url, { signal }));
+}
+
+async function inStore<Result>(name: string, use: (store: Cache) => Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await use(await caches.open(name));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Differs when the file has changed. None if the server does not tell. */
+function versionOf({ headers }: Response): string | undefined {
+  const modified = headers.get("Last-Modified");
+  return headers.get("ETag") ?? (modified ? `${modified} ${headers.get("Content-Length")}` : undefined);
+}
+
+/** Uses a stored key only after its server has said that it is the current one. */
+export async function openKept(url: string, signal: AbortSignal): Promise<Source> {
+  const stored = await inStore(KEYS, (store) => store.match(url, { ignoreVary: true }));
+  if (stored) {
+    const current = await get(url, { method: "HEAD", cache: "no-store", signal }).catch(() => undefined);
+    if (current && versionOf(current) === versionOf(stored)) return sourceOfResponse(url, stored);
+  }
+  const response = await get(url, { cache: "no-store", signal });
+  if (stored && versionOf(response) !== versionOf(stored)) {
+    await Promise.all([KEYS, CACHES].map((name) => inStore(name, (store) => store.delete(url, { ignoreVary: true }))));
+  }
+  const store = versionOf(response) && (await inStore(KEYS, async (store) => store));
+  const storing = store ? store.put(url, response.clone()).catch(() => {}) : undefined;
+  return sourceOfResponse(url, response, storing);
+}
+
+/** The module checks that it belongs to the key. */
+export async function openCache(keyUrl: string): Promise<Source | undefined> {
+  const stored = await inStore(CACHES, (store) => store.match(keyUrl));
+  return stored && sourceOfResponse(`the stored cache of ${keyUrl}`, stored);
+}
+
+export async function keepCache(keyUrl: string, exportCache: () => Promise<Uint8Array>): Promise<void> {
+  await inStore(CACHES, async (store) => {
+    const cache = await exportCache();
+    await store.put(keyUrl, new Response(cache as BodyInit, { headers: { "Content-Length": `${cache.length}` } }));
+  });
+}

@@ -1,0 +1,67 @@
+import type { Host, StartWorker } from "./host.js";
+import { compile } from "./module.js";
+import { inThisThread, Thread } from "./thread.js";
+
+/**
+ * A leader and its helpers, each started when it is first needed. They end together, and if one fails, all do: helpers
+ * keep tables of the leader's keys.
+ */
+export class Team {
+  private readonly life = new AbortController();
+  private readonly threads = new Map<"leader" | number, Thread>();
+  private connected = 0;
+  private terminated?: Promise<unknown>;
+
+  constructor(
+    private readonly host: Host,
+    private readonly startWorker: StartWorker = host.startWorker ?? inThisThread,
+  ) {
+    this.signal.addEventListener("abort", () => {
+      this.terminated = Promise.all(Array.from(this.threads.values(), (thread) => thread.terminate()));
+    });
+  }
+
+  /** Aborted when the team has ended. */
+  get signal(): AbortSignal {
+    return this.life.signal;
+  }
+
+  leader(): Thread {
+    return this.thread("leader");
+  }
+
+  helper(index: number): Thread {
+    return this.thread(index);
+  }
+
+  /** Gives the leader a channel to each of so many helpers. Their messages do not pass through this thread. */
+  connect(helpers: number): void {
+    for (; this.connected < helpers; ++this.connected) {
+      const [leader, helper] = [this.leader(), this.helper(this.connected)];
+      const { port1, port2 } = new MessageChannel();
+      const end = (reason: unknown) => this.life.abort(reason);
+      leader.run("addHelper", [port1], { transfer: [port1] }).catch(end);
+      helper.run("help", [port2], { transfer: [port2] }).catch(end);
+    }
+  }
+
+  /** Translates the witness programs that are used often. */
+  runBackground(): void {
+    for (const role of ["leader", 0] as const) {
+      this.threads.get(role)?.run("runBackground", [], { inBackground: true }).catch(() => {}); // the team has ended
+    }
+  }
+
+  /** Calls under way fail with the reason. */
+  async end(reason?: unknown): Promise<void> {
+    this.life.abort(reason);
+    await this.terminated;
+  }
+
+  private thread(role: "leader" | number): Thread {
+    this.signal.throwIfAborted();
+    const thread = this.threads.get(role) ?? new Thread(this.startWorker, compile(this.host), this.life);
+    this.threads.set(role, thread);
+    return thread;
+  }
+}

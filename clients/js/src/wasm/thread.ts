@@ -1,0 +1,120 @@
+import { ZkpError } from "../errors.js";
+import type { Log } from "../log.js";
+import type { RunningWorker, Source, StartWorker } from "./host.js";
+import { transferOf, type Failure, type FromWorker, type RemoteFile } from "./messages.js";
+import type { Operations } from "./worker/operations.js";
+import { serve } from "./worker/serve.js";
+
+/** The listeners must not throw. */
+export interface CallOptions {
+  transfer?: Transferable[];
+  onProgress?: Log<number>;
+  onLog?: Log;
+  /** Does not keep the process alive. */
+  inBackground?: boolean;
+}
+
+interface Pending extends CallOptions {
+  resolve(result: unknown): void;
+  reject(error: unknown): void;
+}
+
+/** Stands in for a worker where none can be started. */
+export const inThisThread: StartWorker = (onMessage) => {
+  const receive = serve((message) => queueMicrotask(() => onMessage(message)));
+  return { post: (message) => queueMicrotask(() => receive(message)), terminate() {} };
+};
+
+/** A worker with an instance of the module. Its calls start in the order in which they were made. */
+export class Thread {
+  private static count = 0;
+  readonly id = ++Thread.count;
+  private readonly worker: RunningWorker;
+  private readonly started: Promise<void>;
+  private readonly calls = new Map<number, Pending>();
+  private readonly files = new Map<number, AsyncIterator<Uint8Array>>();
+  private lastId = 0;
+
+  /** If the worker fails, it aborts `life`. Whoever owns that calls terminate() then. */
+  constructor(
+    startWorker: StartWorker,
+    module: Promise<WebAssembly.Module>,
+    private readonly life: AbortController,
+  ) {
+    const end = (reason: unknown) => life.abort(reason);
+    this.started = module.then((module) => this.worker.post({ type: "start", module })).catch(end);
+    this.worker = startWorker((message) => this.receive(message), end);
+    this.worker.setBusy?.(false);
+  }
+
+  async run<Name extends keyof Operations>(
+    operation: Name,
+    args: Parameters<Operations[Name]>,
+    options: CallOptions = {},
+  ): Promise<Awaited<ReturnType<Operations[Name]>>> {
+    this.life.signal.throwIfAborted();
+    const id = ++this.lastId;
+    const result = new Promise((resolve, reject) => this.calls.set(id, { ...options, resolve, reject }));
+    this.updateBusy();
+    this.started
+      .then(() => this.worker.post({ type: "call", id, operation, args }, options.transfer))
+      .catch((error: unknown) => this.life.abort(error));
+    return result as Promise<Awaited<ReturnType<Operations[Name]>>>;
+  }
+
+  /** The worker can pull the file while `use` runs. */
+  async offer<Result>({ name, sizeBytes, pieces }: Source, use: (file: RemoteFile) => Promise<Result>): Promise<Result> {
+    const [id, iterator] = [++this.lastId, pieces[Symbol.asyncIterator]()];
+    this.files.set(id, iterator);
+    try {
+      return await use({ id, name, sizeBytes });
+    } finally {
+      this.files.delete(id);
+      iterator.return?.().catch(() => {});
+    }
+  }
+
+  /** Calls fail with the reason why `life` was aborted. */
+  terminate(): unknown {
+    for (const { reject } of this.calls.values()) reject(this.life.signal.reason);
+    this.calls.clear();
+    return this.worker.terminate();
+  }
+
+  private receive(message: FromWorker): void {
+    switch (message.type) {
+      case "pull":
+        return void this.supply(message.file);
+      case "progress":
+        return this.calls.forEach(({ onProgress }) => onProgress?.(message.fraction));
+      case "log":
+        return this.calls.forEach(({ onLog }) => onLog?.(message.line));
+      case "result":
+        return this.settle(message.id, message.result, message.failure);
+    }
+  }
+
+  private settle(id: number, result: unknown, failure?: Failure): void {
+    const error = failure && new ZkpError(failure.code, failure.message);
+    // Memory is never given back, and a call that has run out of it may have left anything behind.
+    if (error?.code === "crashed" || error?.code === "out_of_memory") return this.life.abort(error);
+    const call = this.calls.get(id);
+    this.calls.delete(id);
+    this.updateBusy();
+    if (error) call?.reject(error);
+    else call?.resolve(result);
+  }
+
+  private async supply(file: number): Promise<void> {
+    try {
+      const bytes: Uint8Array | undefined = (await this.files.get(file)?.next())?.value;
+      this.worker.post({ type: "piece", file, bytes }, transferOf(bytes));
+    } catch (error) {
+      this.worker.post({ type: "piece", file, failure: { code: "native", message: (error as Error)?.message } });
+    }
+  }
+
+  private updateBusy(): void {
+    this.worker.setBusy?.([...this.calls.values()].some(({ inBackground }) => !inBackground));
+  }
+}

@@ -1,0 +1,168 @@
+// One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
+import { ZkpError } from "../../errors.js";
+import { megabytes, NO_RANDOMNESS } from "../messages.js";
+
+/** Of zkp_code. */
+export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY] = [1, 2, 5, 8];
+const MOST_RANDOM_BYTES = 2 ** 16; // in one call
+const [WASI_EIO, WASI_ENOSYS] = [29, 52];
+
+/** A part of the instance's memory. */
+export interface Block {
+  pointer: number;
+  size: number;
+}
+
+/** Blocks, texts and arrays become a pointer and a size. An array is given away. */
+export type Argument = number | Block | string | Uint8Array;
+
+export interface Listeners {
+  send(helper: number, bytes: Uint8Array): void;
+  progress(fraction: number): void;
+  log(line: string): void;
+}
+
+export class LibraryError extends ZkpError {
+  constructor(
+    readonly number: number,
+    message: string,
+  ) {
+    super("native", message);
+  }
+}
+
+/** Overwrites the array, which may be secret, and frees it without waiting for the garbage collector. */
+export function discard(array: Uint8Array): void {
+  array.fill(0);
+  const buffer = array.buffer as ArrayBuffer & { transfer?(size: number): unknown };
+  if (array.length === buffer.byteLength) buffer.transfer?.(0);
+}
+
+export class Instance {
+  exports!: Record<string, (...args: (number | bigint)[]) => number>;
+  private memory!: WebAssembly.Memory;
+  private lacksRandomness = false;
+
+  async start(module: WebAssembly.Module, { send, progress, log }: Listeners): Promise<void> {
+    const host = {
+      send: (helper: number, pointer: number, size: number) => send(helper, this.view({ pointer, size }).slice()),
+      log: (pointer: number, size: number) => log(this.text({ pointer, size })),
+      progress,
+    };
+    const system = {
+      random_get: (pointer: number, size: number) => this.fillRandomly(this.view({ pointer, size })),
+      clock_time_get: (_clock: number, _precision: bigint, result: number) => {
+        const nanoseconds = BigInt(Math.round(performance.now() * 1e6));
+        new DataView(this.memory.buffer).setBigUint64(result >>> 0, nanoseconds, true);
+      },
+    };
+    // The C library also asks for files and the like.
+    const wasi = new Proxy(system, { get: (known, name) => Reflect.get(known, name) ?? (() => WASI_ENOSYS) });
+    const env = { emscripten_notify_memory_growth() {} };
+    const { exports } = await WebAssembly.instantiate(module, { host, env, wasi_snapshot_preview1: wasi });
+    this.exports = exports as Instance["exports"];
+    this.memory = exports.memory as WebAssembly.Memory;
+    this.exports._initialize();
+  }
+
+  /** Valid until the next call. Numbers from 2^31 on come out of the module as negative ones. */
+  view({ pointer, size }: Block): Uint8Array<ArrayBuffer> {
+    return new Uint8Array(this.memory.buffer, pointer >>> 0, size >>> 0);
+  }
+
+  allocate(size: number): Block {
+    return this.checked(this.exports.zkp_wasm_allocate(Math.max(1, size)), size);
+  }
+
+  /** Keeps the content. After an error, the block is as it was. */
+  resize(block: Block, size: number): Block {
+    if (!this.exports.zkp_wasm_resize) {
+      const next = this.allocate(size);
+      this.view(next).set(this.view({ ...block, size: Math.min(size, block.size) }));
+      this.free(block);
+      return next;
+    }
+    return this.checked(this.exports.zkp_wasm_resize(block.pointer, block.size, Math.max(1, size)), size);
+  }
+
+  free({ pointer, size }: Block): void {
+    this.exports.zkp_wasm_free(pointer, size);
+  }
+
+  moveIn(array: Uint8Array): Block {
+    const block = this.allocate(array.length);
+    this.view(block).set(array);
+    discard(array);
+    return block;
+  }
+
+  /** Frees the zkp_buffer. */
+  moveOut(buffer: number): Uint8Array {
+    const { zkp_buffer_data, zkp_buffer_size, zkp_buffer_free } = this.exports;
+    const array = this.view({ pointer: zkp_buffer_data(buffer), size: zkp_buffer_size(buffer) }).slice();
+    zkp_buffer_free(buffer);
+    return array;
+  }
+
+  /** Calls a function that returns a zkp_error, and whose last parameters are so many places for pointers. */
+  call(name: string, args: Argument[], outputs = 0): number[] {
+    const places = this.allocate(4 * outputs);
+    const copies = [places];
+    const words = args.flatMap((given) => {
+      if (typeof given === "number") return given;
+      const value = typeof given === "string" ? new TextEncoder().encode(given) : given;
+      const block = "pointer" in value ? value : this.moveIn(value);
+      if (block !== value) copies.push(block);
+      return [block.pointer, block.size];
+    });
+    const addresses = Array.from({ length: outputs }, (_, index) => places.pointer + 4 * index);
+    const error = this.exports[name](...words, ...addresses);
+    const results = Array.from(new Uint32Array(this.memory.buffer, places.pointer, outputs));
+    for (const copy of copies) this.free(copy);
+    if (error !== 0) throw this.takeError(error);
+    return results;
+  }
+
+  /** What it means that the module has stopped in the middle of a call. */
+  explain(trap: unknown): ZkpError {
+    if (this.lacksRandomness) return new ZkpError("crashed", NO_RANDOMNESS);
+    if (trap instanceof RangeError && /alloc|memory/i.test(trap.message)) return this.outOfMemory();
+    return new ZkpError("crashed", `the prover's WebAssembly has stopped: ${trap}`);
+  }
+
+  private outOfMemory(wantedBytes?: number): ZkpError {
+    const wanted = wantedBytes ? `a block of ${megabytes(wantedBytes)}` : "more";
+    const held = megabytes(this.memory?.buffer.byteLength ?? 0);
+    return new ZkpError("out_of_memory", `WebAssembly has ${held} of memory, and cannot get ${wanted}`);
+  }
+
+  private checked(pointer: number, size: number): Block {
+    if (pointer === 0) throw this.outOfMemory(size);
+    return { pointer: pointer >>> 0, size };
+  }
+
+  private text(block: Block): string {
+    return new TextDecoder().decode(this.view(block));
+  }
+
+  private takeError(error: number): ZkpError {
+    const code = this.exports.zkp_error_code(error);
+    const pointer = this.exports.zkp_error_message(error) >>> 0;
+    const message = this.text({ pointer, size: new Uint8Array(this.memory.buffer, pointer).indexOf(0) });
+    this.exports.zkp_error_free(error);
+    if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);
+    return code === OUT_OF_MEMORY ? this.outOfMemory() : new LibraryError(code, message);
+  }
+
+  private fillRandomly(bytes: Uint8Array<ArrayBuffer>): number {
+    try {
+      for (let at = 0; at < bytes.length; at += MOST_RANDOM_BYTES) {
+        crypto.getRandomValues(bytes.subarray(at, at + MOST_RANDOM_BYTES));
+      }
+      return 0;
+    } catch {
+      this.lacksRandomness = true;
+      return WASI_EIO;
+    }
+  }
+}
