@@ -6,7 +6,7 @@ import type { NativeFile } from "../platform.js";
 import { sourceOf, type Host, type Source } from "./host.js";
 import { megabytes } from "./messages.js";
 import type { Team } from "./team.js";
-import type { Thread } from "./thread.js";
+import type { CallOptions, Thread } from "./thread.js";
 import type { HeldFile } from "./worker/operations.js";
 
 /** An instance has 4 GiB, and a proof needs memory beside its key. */
@@ -50,6 +50,8 @@ async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>)
 export class Files {
   readonly cache: Cache<LoadedFile>;
   private readonly mostBytes: number;
+  /** Of the loaded programs that are still interpreted. */
+  private readonly witnesses = new Map<HeldFile, { thread: Thread; count: number }>();
 
   constructor(
     private readonly host: Host,
@@ -61,6 +63,22 @@ export class Files {
 
   lease(request: Request): Promise<Lease<LoadedFile>> {
     return about(nameOf(request.kind, request.file), async () => this.cache.lease(await this.wanted(request)));
+  }
+
+  countWitness({ held }: LoadedFile): void {
+    const program = this.witnesses.get(held);
+    if (program) program.count += 1;
+  }
+
+  async translate({ thread, held }: Pick<LoadedFile, "thread" | "held">, options?: CallOptions): Promise<void> {
+    if (this.witnesses.delete(held)) held.memoryBytes = await thread.run("translate", [held], options);
+  }
+
+  /** For idle time. Not after the first witness: a page that needs only one would pay for nothing. */
+  translateOftenUsed(): void {
+    for (const [held, { thread, count }] of this.witnesses) {
+      if (count >= 2) this.translate({ thread, held }, { inBackground: true }).catch(() => {}); // the team has ended
+    }
   }
 
   private async wanted(request: Request): Promise<Wanted<LoadedFile>> {
@@ -95,8 +113,12 @@ export class Files {
         thread,
         held,
         sizeBytes: () => held.memoryBytes,
-        free: () => thread.run("free", [held]).catch(() => {}), // the team has ended
+        free: () => {
+          this.witnesses.delete(held);
+          return thread.run("free", [held]).catch(() => {}); // the team has ended
+        },
       };
+      if (kind === "program") this.witnesses.set(held, { thread, count: 0 });
       if (kind === "key" && typeof file === "string") await this.useCache(loaded, file);
       return loaded;
     } catch (error) {

@@ -12,6 +12,7 @@ import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
 import { Team } from "./team.js";
+import type { Thread } from "./thread.js";
 
 const MOST_HELPERS = 16;
 const DEVICE_BYTES_PER_HELPER = 2 ** 29;
@@ -22,6 +23,7 @@ const IDLE_AFTER_MS = 200;
 /** What a call has while it is its turn. */
 interface Turn {
   team: Team;
+  files: Files;
   /** The file stays loaded until the turn ends. */
   load(request: Request): Promise<LoadedFile>;
 }
@@ -97,20 +99,24 @@ export class WasmProver implements NativeProver {
     const file = this.anchored(zkey);
     const [r1cs, wasm] = [this.anchored(preparation.r1cs), this.anchored(preparation.wasm)];
     const saveTo = this.anchored(preparation.saveTo);
-    return this.inTurn(nameOf("key", file), signal, async ({ team, load }) => {
+    return this.inTurn(nameOf("key", file), signal, async ({ team, files, load }) => {
       const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
       const thread = team.leader();
-      const [key, program] = await both(
-        load({ kind: "key", file, thread }),
-        Promise.resolve(wasm === undefined ? undefined : load({ kind: "program", file: wasm, thread })),
-      );
+      const programIn = async (thread: Thread) => (wasm ? load({ kind: "program", file: wasm, thread }) : undefined);
+      const translate = async () => {
+        const program = wasm && (await programIn(team.makerOfWitnesses(this.helpers)));
+        if (program) await files.translate(program);
+      };
+      // Only the addon can take a translation from a cache.
+      const [key, program] = await both(load({ kind: "key", file, thread }), Promise.resolve(save && programIn(thread)));
       const run = (constraints?: RemoteFile) =>
         logging(onProgress, (onProgress) =>
           about(nameOf("key", file), () =>
             thread.run("prepare", [key.held, constraints, program?.held, memoryBytes], { onProgress }),
           ),
         );
-      key.held.memoryBytes = await (r1cs === undefined ? run() : thread.offer(await this.constraints(r1cs, team), run));
+      const prepare = async () => (r1cs === undefined ? run() : thread.offer(await this.constraints(r1cs, team), run));
+      [key.held.memoryBytes] = await both(prepare(), translate());
       key.cacheName = undefined;
       const exportCache = () => thread.run("exportCache", [key.held]);
       if (save) await about(saveTo!, async () => save(await exportCache()));
@@ -132,10 +138,10 @@ export class WasmProver implements NativeProver {
   }
 
   private async witness(turn: Turn, helpers: number, inputs: string, file: NativeFile, log: Log): Promise<Uint8Array> {
-    const thread = helpers > 0 ? turn.team.helper(0) : turn.team.leader();
-    const { held } = await turn.load({ kind: "program", file, thread });
+    const program = await turn.load({ kind: "program", file, thread: turn.team.makerOfWitnesses(helpers) });
+    turn.files.countWitness(program);
     return logging(log, (onLog) =>
-      about(nameOf("program", file), () => thread.run("calculateWitness", [held, inputs], { onLog })),
+      about(nameOf("program", file), () => program.thread.run("calculateWitness", [program.held, inputs], { onLog })),
     );
   }
 
@@ -213,7 +219,7 @@ export class WasmProver implements NativeProver {
     const cancel = () => void team.end(new ZkpError("cancelled", "the call was cancelled"));
     signal?.addEventListener("abort", cancel);
     try {
-      return await orAborted(work({ team, load }), team.signal);
+      return await orAborted(work({ team, files, load }), team.signal);
     } finally {
       signal?.removeEventListener("abort", cancel);
       await files.cache.trim();
@@ -227,7 +233,7 @@ export class WasmProver implements NativeProver {
     // An instance never shrinks. Only its end gives back the memory of a key that is too large to stay.
     if (files.cache.freeBytes() < 0) return void team.end();
     clearTimeout(this.idleTimer);
-    this.idleTimer = setTimeout(() => team.runBackground(), IDLE_AFTER_MS);
+    this.idleTimer = setTimeout(() => files.translateOftenUsed(), IDLE_AFTER_MS);
     this.idleTimer.unref?.(); // a number in browsers
   }
 }

@@ -30,25 +30,19 @@ export class Team {
     return this.thread("leader");
   }
 
-  helper(index: number): Thread {
-    return this.thread(index);
+  /** A helper, if the team has any, so that a witness is made while the leader receives the key. */
+  makerOfWitnesses(helpers: number): Thread {
+    return this.thread(helpers > 0 ? 0 : "leader");
   }
 
   /** Gives the leader a channel to each of so many helpers. Their messages do not pass through this thread. */
   connect(helpers: number): void {
     for (; this.connected < helpers; ++this.connected) {
-      const [leader, helper] = [this.leader(), this.helper(this.connected)];
+      const [leader, helper] = [this.leader(), this.thread(this.connected)];
       const { port1, port2 } = new MessageChannel();
       const end = (reason: unknown) => this.life.abort(reason);
       leader.run("addHelper", [port1], { transfer: [port1] }).catch(end);
       helper.run("help", [port2], { transfer: [port2] }).catch(end);
-    }
-  }
-
-  /** Translates the witness programs that are used often. */
-  runBackground(): void {
-    for (const role of ["leader", 0] as const) {
-      this.threads.get(role)?.run("runBackground", [], { inBackground: true }).catch(() => {}); // the team has ended
     }
   }
 

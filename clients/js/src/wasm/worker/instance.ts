@@ -5,7 +5,6 @@ import { megabytes, NO_RANDOMNESS } from "../messages.js";
 /** Of zkp_code. */
 export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY] = [1, 2, 5, 8];
 const MOST_RANDOM_BYTES = 2 ** 16; // in one call
-const [WASI_EIO, WASI_ENOSYS] = [29, 52];
 
 /** A part of the instance's memory. */
 export interface Block {
@@ -48,18 +47,11 @@ export class Instance {
       send: (helper: number, pointer: number, size: number) => send(helper, this.view({ pointer, size }).slice()),
       log: (pointer: number, size: number) => log(this.text({ pointer, size })),
       progress,
+      random: (pointer: number, size: number) => this.fillRandomly(this.view({ pointer, size })),
+      now: () => performance.now(),
     };
-    const system = {
-      random_get: (pointer: number, size: number) => this.fillRandomly(this.view({ pointer, size })),
-      clock_time_get: (_clock: number, _precision: bigint, result: number) => {
-        const nanoseconds = BigInt(Math.round(performance.now() * 1e6));
-        new DataView(this.memory.buffer).setBigUint64(result >>> 0, nanoseconds, true);
-      },
-    };
-    // The C library also asks for files and the like.
-    const wasi = new Proxy(system, { get: (known, name) => Reflect.get(known, name) ?? (() => WASI_ENOSYS) });
-    const env = { emscripten_notify_memory_growth() {} };
-    const { exports } = await WebAssembly.instantiate(module, { host, env, wasi_snapshot_preview1: wasi });
+    const none = new Proxy({}, { get: () => () => 52 });
+    const { exports } = await WebAssembly.instantiate(module, { host, env: none, wasi_snapshot_preview1: none });
     this.exports = exports as Instance["exports"];
     this.memory = exports.memory as WebAssembly.Memory;
     this.exports._initialize();
@@ -76,12 +68,6 @@ export class Instance {
 
   /** Keeps the content. After an error, the block is as it was. */
   resize(block: Block, size: number): Block {
-    if (!this.exports.zkp_wasm_resize) {
-      const next = this.allocate(size);
-      this.view(next).set(this.view({ ...block, size: Math.min(size, block.size) }));
-      this.free(block);
-      return next;
-    }
     return this.checked(this.exports.zkp_wasm_resize(block.pointer, block.size, Math.max(1, size)), size);
   }
 
@@ -154,15 +140,15 @@ export class Instance {
     return code === OUT_OF_MEMORY ? this.outOfMemory() : new LibraryError(code, message);
   }
 
-  private fillRandomly(bytes: Uint8Array<ArrayBuffer>): number {
+  private fillRandomly(bytes: Uint8Array<ArrayBuffer>): boolean {
     try {
       for (let at = 0; at < bytes.length; at += MOST_RANDOM_BYTES) {
         crypto.getRandomValues(bytes.subarray(at, at + MOST_RANDOM_BYTES));
       }
-      return 0;
+      return true;
     } catch {
       this.lacksRandomness = true;
-      return WASI_EIO;
+      return false;
     }
   }
 }

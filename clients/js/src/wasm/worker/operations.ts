@@ -64,7 +64,7 @@ export class Operations {
         this.post({ type: "progress", fraction });
       },
     });
-    this.job = this.instance.exports.zkp_wasm_new_job?.() ?? 0;
+    this.job = this.instance.exports.zkp_wasm_new_job();
   }
 
   failureOf(error: unknown): Failure {
@@ -138,8 +138,10 @@ export class Operations {
     return this.output("zkp_calculate_witness", [program.handle, inputs, this.job]);
   }
 
-  runBackground(): void {
-    this.instance.exports.zkp_wasm_run_background?.();
+  /** Makes the later witnesses of a program many times faster. Returns its new size. */
+  translate(program: HeldFile): number {
+    this.instance.exports.zkp_wasm_translate(program.handle);
+    return this.sizeOf(program);
   }
 
   addHelper(port: MessagePort): void {
@@ -166,9 +168,7 @@ export class Operations {
     const { instance } = this;
     this.proofs += 1;
     let made = await this.withFile(witness, (wtns) =>
-      instance.exports.zkp_wasm_begin_proof
-        ? instance.call("zkp_wasm_begin_proof", [key.handle, wtns, helpers], 2)
-        : instance.call("zkp_prove", [key.handle, wtns, this.job], 2),
+      instance.call("zkp_wasm_begin_proof", [key.handle, wtns, helpers], 2),
     );
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));
