@@ -80,7 +80,8 @@ function set(curve: Curve | null): void {
 }
 
 async function release(): Promise<void> {
-  await (await platform().findNative())?.release();
+  const holders = new Set([await platform().findNative(), await platform().findLibrary()]);
+  for (const holder of holders) await holder?.release();
 }
 
 /** From now on, globalThis.curve_bn128.terminate() works. */

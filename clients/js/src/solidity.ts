@@ -1,7 +1,7 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
-import { affineG1, affineG2 } from "./bn254.js";
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
+import { toAffine } from "./jacobian.js";
 import { Fr } from "./montgomery.js";
 import type { System } from "./systems.js";
 import type { FflonkProof, Groth16Proof, InputFile, Logger, PlonkProof, PublicSignals, Untyped } from "./types.js";
@@ -9,11 +9,11 @@ import { exportVerificationKey } from "./zkey.js";
 
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
-const xy = (point: string[]): string[] => affineG1(point).slice(0, 2);
+const xy = (point: string[]): string[] => toAffine(point).slice(0, 2);
 const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join(",")}]`;
 
 export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
-  const [x, y] = affineG2(proof.pi_b).map(([real, imaginary]) => [imaginary, real]);
+  const [x, y] = toAffine(proof.pi_b).map(([real, imaginary]) => [imaginary, real]);
   const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
   return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
 }

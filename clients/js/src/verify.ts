@@ -1,5 +1,4 @@
 // Verification, always on this machine.
-import { verifyProof } from "./bn254.js";
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { isBus } from "./inputs.js";
@@ -9,73 +8,12 @@ import { expectSystem, type ProofOf, type System } from "./systems.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "./types.js";
 import { zkp } from "./zkp.js";
 
-type Statement = [VerificationKey, PublicSignals, Groth16Proof];
-
-function decimal(value: unknown): string {
-  const integer = integerOf(value);
-  if (typeof integer === "string") throw new TypeError(`want an integer, got ${integer}`);
-  return String(integer);
-}
-
-const listOf =
-  <Element>(read: (value: unknown) => Element) =>
-  (list: unknown): Element[] => {
-    if (!Array.isArray(list)) throw new TypeError("want a list");
-    return Array.from(list, read);
-  };
-const decimals = listOf(decimal);
-const rows = listOf(decimals);
-
-/** A copy of what decides the verdict, in lists of decimal numbers. Nothing if it has another shape. */
-function inDecimals(...[key, publicSignals, proof]: Statement): Statement | undefined {
-  try {
-    const points = {
-      vk_alpha_1: decimals(key.vk_alpha_1),
-      vk_beta_2: rows(key.vk_beta_2),
-      vk_gamma_2: rows(key.vk_gamma_2),
-      vk_delta_2: rows(key.vk_delta_2),
-      IC: rows(key.IC),
-    };
-    const abc = { pi_a: decimals(proof.pi_a), pi_b: rows(proof.pi_b), pi_c: decimals(proof.pi_c) };
-    return [points as VerificationKey, decimals(publicSignals), abc as Groth16Proof];
-  } catch {
-    return undefined;
-  }
-}
-
-// bn254.ts defines the verdict, and the native verifier reaches it sooner.
-async function isValidGroth16(...given: Statement): Promise<boolean> {
-  const statement = inDecimals(...given);
-  if (!statement) return verifyProof(...given);
-  const native = await platform().findNative();
-  const [key, publicSignals, proof] = statement.map((part) => JSON.stringify(part));
-  // The native verifier refuses more keys, such as one with a bad point that this proof does not use.
-  const verdict = await native?.verify?.(key, publicSignals, proof).catch(() => undefined);
-  return verdict ?? verifyProof(...statement);
-}
-
-/** A copy in which all numbers are decimal texts. */
-function withDecimals(value: unknown): unknown {
-  if (Array.isArray(value)) return Array.from(value, withDecimals);
-  if (isBus(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withDecimals(part)]));
-  const integer = integerOf(value);
-  return typeof integer === "bigint" ? String(integer) : (value ?? null);
-}
-
-// The verdict of the addon, or else that of the program.
-async function isValidNatively(
-  protocol: System,
-  key: Untyped,
-  publicSignals: unknown,
-  proof: unknown,
-): Promise<boolean> {
-  const [keyText, signalsText, proofText] = [
-    { ...(withDecimals(key) as object), protocol, nPublic: Number(key.nPublic), power: Number(key.power) },
-    withDecimals(publicSignals),
-    { ...(withDecimals(proof) as object), protocol },
-  ].map((part) => JSON.stringify(part));
-  const native = await platform().findNative();
-  if (native?.verify) return native.verify(keyText, signalsText, proofText);
+/** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
+async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
+  const parts = [{ ...key, protocol }, publicSignals, { ...proof, protocol }];
+  const [keyText, signalsText, proofText] = parts.map((part) => JSON.stringify(part));
+  const library = await platform().findLibrary();
+  if (library) return library.verify(keyText, signalsText, proofText);
 
   const file = (name: string, text: string) => ({ input: new TextEncoder().encode(text), name });
   const files = [file("the verification key", keyText), file("the signals", signalsText), file("the proof", proofText)];
@@ -86,6 +24,71 @@ async function isValidNatively(
     if (error instanceof ZkpError && /^zkp: (invalid proof|the signals|the proof)\b/.test(error.message)) return false;
     throw error;
   }
+}
+
+/** A copy of lists that are `depth` deep, with decimal texts in them. What is something else becomes null. */
+function decimals(value: unknown, depth: number): Untyped {
+  if (depth === 0) {
+    const integer = integerOf(value);
+    return typeof integer === "bigint" ? String(integer) : null;
+  }
+  if (!Array.isArray(value) && !ArrayBuffer.isView(value)) return null;
+  return Array.from(value as ArrayLike<unknown>, (part) => decimals(part, depth - 1));
+}
+
+// Points at infinity.
+const O1 = ["0", "0"];
+const O2 = [O1, O1];
+
+const pointsOf = (key: VerificationKey): VerificationKey =>
+  ({
+    vk_alpha_1: decimals(key.vk_alpha_1, 1),
+    vk_beta_2: decimals(key.vk_beta_2, 2),
+    vk_gamma_2: decimals(key.vk_gamma_2, 2),
+    vk_delta_2: decimals(key.vk_delta_2, 2),
+    IC: decimals(key.IC, 2),
+  }) as VerificationKey;
+
+/** What a proof with these decimal signals uses of a key: not the points of signals that are 0, which may be wrong. */
+export function usedPartOf(key: VerificationKey, signals: string[]): VerificationKey {
+  const points = pointsOf(key);
+  return { ...points, IC: points.IC?.map((point, i) => (signals[i - 1] === "0" ? O1 : point)) };
+}
+
+/** A key that is wrong is an error, but only if the proof is well-formed and uses the wrong part. */
+async function isValidGroth16(given: VerificationKey, publicSignals: PublicSignals, of: Groth16Proof): Promise<boolean> {
+  if (publicSignals.length + 1 !== given.IC.length) return false;
+  const [key, signals] = [pointsOf(given), decimals(Array.from(publicSignals), 1)];
+  const proof = { pi_a: decimals(of?.pi_a, 1), pi_b: decimals(of?.pi_b, 2), pi_c: decimals(of?.pi_c, 1) };
+  const withKey = (points: object) => isValid("groth16", points, signals, proof);
+  try {
+    return await withKey(key); // the same for all signals, so it stays loaded
+  } catch (error) {
+    if (!(error instanceof ZkpError) || error.code !== "native") throw error;
+  }
+  try {
+    return await withKey(usedPartOf(key, signals));
+  } catch (error) {
+    // With this key, the equation is e(A, B) = e(A, B): it accepts the proof unless that is malformed.
+    const IC = [O1, ...signals.map(() => O1)];
+    const lenient = { vk_alpha_1: proof.pi_a, vk_beta_2: proof.pi_b, vk_gamma_2: O2, vk_delta_2: O2, IC };
+    const isRefused = (other: Error) => (/verification key/.test(other.message) ? false : Promise.reject(other));
+    if (await withKey(lenient).catch(isRefused)) throw error;
+    return false;
+  }
+}
+
+/** A copy in which all numbers are decimal texts. */
+function withDecimals(value: unknown): Untyped {
+  if (Array.isArray(value)) return Array.from(value, withDecimals);
+  if (isBus(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withDecimals(part)]));
+  const integer = integerOf(value);
+  return typeof integer === "bigint" ? String(integer) : (value ?? null);
+}
+
+function isValidPlonkish(system: System, key: Untyped, publicSignals: unknown, proof: unknown): Promise<boolean> {
+  const sizes = { nPublic: Number(key.nPublic), power: Number(key.power) };
+  return isValid(system, { ...withDecimals(key), ...sizes }, withDecimals(publicSignals), withDecimals(proof));
 }
 
 /** Its result is false for a proof that is invalid or malformed. */
@@ -100,7 +103,7 @@ export function verifierOf<Name extends System>(system: Name) {
     if (!namesBn254(key.curve ?? "bn128")) throw needsSnarkjs(`a proof on ${key.curve}`);
     const valid = await (system === "groth16"
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
-      : isValidNatively(system, key, publicSignals, proof));
+      : isValidPlonkish(system, key, publicSignals, proof));
     if (valid) logger?.info?.("OK!");
     else logger?.error?.("Invalid proof");
     return valid;

@@ -1,13 +1,14 @@
 // What the first sections of a .zkey say.
 import { rangesOf, forSnarkjs } from "./artifact.js";
-import { pair } from "./bn254.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
 import { offerCurve } from "./global_curve.js";
 import { F1, Fr } from "./montgomery.js";
+import { platform } from "./platform.js";
 import { Sections, type Reader } from "./sections.js";
 import { loadSnarkjs } from "./snarkjs.js";
 import type { System } from "./systems.js";
 import type { InputFile, Logger, Untyped } from "./types.js";
+import { input, jsonFrom } from "./zkp.js";
 
 const SYSTEMS: Record<number, System | undefined> = { 1: "groth16", 2: "plonk", 10: "fflonk" };
 const BLS12_381_BYTES = 48; // of a coordinate
@@ -47,14 +48,24 @@ export async function kindOf(zkey: Blob): Promise<KeyKind> {
   }
 }
 
-function groth16Part(header: Reader, points: Reader, nPublic: number): object {
+/** e(alpha, beta), from the addon or the WebAssembly module, or else from the program. */
+async function pair(alpha: string[], beta: string[][], zkey: InputFile): Promise<unknown> {
+  const library = await platform().findLibrary();
+  if (!library) return (await jsonFrom(["zkey", "export", "verificationkey", input(zkey)])).vk_alphabeta_12;
+  const key = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
+  const completed = await library.call("zkp_js_complete_key", [new TextEncoder().encode(key)]);
+  return JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;
+}
+
+async function groth16Part(header: Reader, points: Reader, nPublic: number, zkey: InputFile): Promise<object> {
   const vk_alpha_1 = g1(header);
   header.skip(G1_BYTES); // beta
   const [vk_beta_2, vk_gamma_2] = [g2(header), g2(header)];
   header.skip(G1_BYTES); // delta
   const vk_delta_2 = g2(header);
   const IC = points.list(nPublic + 1, () => g1(points));
-  return { vk_alpha_1, vk_beta_2, vk_gamma_2, vk_delta_2, vk_alphabeta_12: pair(vk_alpha_1, vk_beta_2), IC };
+  const vk_alphabeta_12 = await pair(vk_alpha_1, vk_beta_2, zkey);
+  return { vk_alpha_1, vk_beta_2, vk_gamma_2, vk_delta_2, vk_alphabeta_12, IC };
 }
 
 function plonkishPart(header: Reader, system: System, domainSize: number): object {
@@ -88,7 +99,7 @@ export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger
   const [nPublic, domainSize] = [header.uint32(), header.uint32()];
   const rest =
     protocol === "groth16"
-      ? groth16Part(header, await file.reader(3), nPublic)
+      ? await groth16Part(header, await file.reader(3), nPublic, zkeyName)
       : plonkishPart(header, protocol, domainSize);
   return { protocol, curve: "bn128", nPublic, ...rest };
 }

@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { product } from "./product.mjs";
@@ -12,12 +12,28 @@ import { product } from "./product.mjs";
 export const interop = createRequire(new URL("../../../test/interop/", import.meta.url));
 export const dist = fileURLToPath(new URL("../dist/", import.meta.url));
 export const addonPath = join(dist, "zkp.node");
-/** The options of a test that needs the addon. */
-export const withAddon = { skip: !existsSync(addonPath) && "there is no dist/zkp.node" };
+export const program = resolve(process.env.ZKP || join(dist, "../../../build/release/bin/zkp"));
+const [hasAddon, hasProgram] = [addonPath, program].map(existsSync);
+const hasWasm = !existsSync(join(dist, "wasm.missing"));
+
+// The options of tests, by what they need.
+export const withAddon = { skip: !hasAddon && "it is about the addon, and there is no dist/zkp.node" };
+export const withProgram = { skip: !hasProgram && "it is about the program zkp, and there is none: set ZKP" };
+export const withWasm = { skip: !hasWasm && "the client was built without WebAssembly: run scripts/wasm" };
+export const inProcess = { skip: !hasAddon && !hasWasm && "the client has neither the addon nor WebAssembly" };
+export const withCommands = { skip: !hasProgram && !hasWasm && "there is neither the program zkp nor WebAssembly" };
 
 export const testdata = (name) => join(dirname(product.wasm), name);
 export const zkey = testdata("product.zkey");
 export const verificationKey = readFileSync(product.verification_key, "utf8");
+
+// A key as long as product.zkey, whose proofs verification_key.json rejects: the key before the contribution.
+export const otherKey = (() => {
+  const first = readFileSync(testdata("product_0000.zkey"));
+  let end = 12;
+  while (first.readUInt32LE(end) !== 10) end += 12 + first.readUInt32LE(end + 4);
+  return Buffer.concat([first.subarray(0, end), product.zkeyBytes.subarray(end)]);
+})();
 
 export function scratchFolder() {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "zkp-native-")));

@@ -1,32 +1,31 @@
-// Proofs with the addon, in this process.
+// What the addon loads, keeps and frees. in_process.test.mjs has what it shares with WebAssembly.
 import assert from "node:assert/strict";
 import fs, { readFileSync, renameSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import { after, test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { test } from "node:test";
 
-import { addonPath, interop, scratchFolder, slowWasm, testdata, verificationKey, withAddon, zkey } from "./native.mjs";
+import {
+  addonPath,
+  interop,
+  otherKey,
+  scratchFolder,
+  slowWasm,
+  testdata,
+  verificationKey,
+  withAddon,
+  zkey,
+} from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
 const { InProcess } = await load("node/in_process.ts");
 const bytes = await load("node/bytes.ts");
-const snarkjs = interop("snarkjs");
 const addon = withAddon.skip ? undefined : interop(addonPath);
 const folder = scratchFolder();
 const { wasm, zkeyBytes } = product;
 const INPUTS = '{"x": "2", "y": "5"}';
 const ignore = () => {};
-after(() => globalThis.curve_bn128?.terminate());
-
-// A key as long as product.zkey, whose proofs verification_key.json rejects: the key before the contribution.
-const otherKey = (() => {
-  const first = readFileSync(testdata("product_0000.zkey"));
-  let end = 12;
-  while (first.readUInt32LE(end) !== 10) end += 12 + first.readUInt32LE(end + 4);
-  return Buffer.concat([first.subarray(0, end), zkeyBytes.subarray(end)]);
-})();
 
 // Counts the calls of the addon, and knows the handles that are not freed. `hooks` run after a function has succeeded.
 function start(limits = {}, hooks = {}) {
@@ -51,32 +50,6 @@ function start(limits = {}, hooks = {}) {
   return { native, calls, held, prove, usesProductKey: async (key) => isValid(await prove(key)) };
 }
 const times = (count, call) => Promise.all(Array.from({ length: count }, (_, index) => call(index)));
-
-test("snarkjs accepts the proofs from paths and bytes, compressed or not", withAddon, async () => {
-  const { native, held } = start();
-  const packed = (path) => {
-    const copy = join(folder, `${path.slice(-4)}.gz`);
-    writeFileSync(copy, gzipSync(readFileSync(path)));
-    return copy;
-  };
-  const unaligned = (path) => Buffer.concat([Buffer.alloc(3), readFileSync(path)]).subarray(3);
-  const expected = { type: "mem" };
-  await snarkjs.wtns.calculate(JSON.parse(INPUTS), wasm, expected);
-  for (const form of [(path) => path, unaligned, packed, (path) => readFileSync(packed(path))]) {
-    const witness = await native.calculateWitness(INPUTS, form(wasm), ignore);
-    assert.deepEqual(witness, expected.data);
-    for (const made of [
-      await native.fullProve(INPUTS, form(wasm), form(zkey), ignore),
-      await native.prove(witness, form(zkey)),
-    ]) {
-      const [key, signals, proof] = [verificationKey, made.publicSignals, made.proof].map((text) => JSON.parse(text));
-      assert.deepEqual(signals, ["23"]);
-      assert.equal(await snarkjs.groth16.verify(key, signals, proof), true);
-    }
-  }
-  await native.release();
-  assert.equal(held.size, 0);
-});
 
 test("verifies a proof of snarkjs with one load of the key, and keeps 64 keys", withAddon, async () => {
   const { native, calls, held } = start();
@@ -122,26 +95,6 @@ test("errors name the file once, leave nothing behind, and are not cached", with
   await prove(late);
   await native.release();
   assert.equal(held.size, 0);
-});
-
-test("all lines of log() arrive in order before the result, or the error", withAddon, async () => {
-  const { native } = start();
-  const expected = Array.from({ length: 3000 }, (_, index) => `line ${index}`);
-  const linesOf = async (call) => {
-    const lines = [];
-    const outcome = await call((line) => lines.push(line)).catch((error) => error);
-    return [outcome instanceof Error, [...lines]];
-  };
-  for (const y of [1, 13]) {
-    const inputs = JSON.stringify({ x: expected.length, y });
-    const outcomes = await Promise.all([
-      linesOf((log) => native.fullProve(inputs, slowWasm(), zkey, log)),
-      linesOf((log) => native.calculateWitness(inputs, slowWasm(), log)),
-    ]);
-    for (const outcome of outcomes) assert.deepEqual(outcome, [y === 13, expected]);
-  }
-  const throwing = () => assert.fail("no console");
-  await assert.rejects(native.fullProve(INPUTS, slowWasm(), zkey, throwing), { message: "no console" });
 });
 
 test("50 calls share one load, also of a key that is larger than the cache", withAddon, async () => {
@@ -221,18 +174,6 @@ test("notices a change on a file system that counts whole seconds", withAddon, a
     writeFileSync(path, key);
     assert.equal(await usesProductKey(path), key === zkeyBytes);
   }
-});
-
-test("a relative path means the folder at the time of the call", withAddon, async (t) => {
-  const { usesProductKey } = start();
-  const before = process.cwd();
-  t.after(() => process.chdir(before));
-  const calls = [zkeyBytes, otherKey, zkeyBytes, otherKey].map((key) => {
-    process.chdir(fs.mkdtempSync(join(folder, "cwd")));
-    writeFileSync("circuit.zkey", key);
-    return usesProductKey("circuit.zkey");
-  });
-  assert.deepEqual(await Promise.all(calls), [true, false, true, false]);
 });
 
 test("notices bytes that have changed, and keeps both versions", withAddon, async () => {

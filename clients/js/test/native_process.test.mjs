@@ -1,18 +1,28 @@
 // Which prover a process finds, and how it lives and ends with it.
 import assert from "node:assert/strict";
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 
-import { addonPath, dist, runScript, scratchFolder, slowWasm, testdata, withAddon, zkey } from "./native.mjs";
+import {
+  addonPath,
+  dist,
+  inProcess,
+  program,
+  runScript,
+  scratchFolder,
+  slowWasm,
+  testdata,
+  withAddon,
+  withProgram,
+  zkey,
+} from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
 const { Program } = await load("node/program.ts");
 const folder = scratchFolder();
 const text = JSON.stringify;
-const zkpProgram = process.env.ZKP ?? join(dist, "../../../build/release/bin/zkp");
-const withProgram = { skip: !existsSync(zkpProgram) && "there is no program zkp: set ZKP" };
 
 function write(path, content) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -33,12 +43,12 @@ const inWorker = (script) => {
 const once = 'require("events").once';
 const ended = (status, stdout = "") => ({ status, stdout, stderr: "" });
 
-test("a process waits for its proofs, and then ends by itself", withAddon, () => {
+test("a process waits for its proofs, and then ends by itself", inProcess, () => {
   const script = `for (let i = 0; i < 3; ++i) ${quick}.then(({ publicSignals }) => console.log(publicSignals[0]));`;
   assert.deepEqual(runScript(script), ended(0, "23\n23\n23\n"));
 });
 
-test("a process exits while a program is translated", withAddon, () => {
+test("a process exits while a program is translated", inProcess, () => {
   assert.deepEqual(runScript(`await ${quick}; await ${quick}; process.exit(3);`), ended(3));
 });
 
@@ -47,13 +57,13 @@ for (const [when, x] of [
   ["waits for its lines to be printed", 1e9],
 ]) {
   const begin = () => `${endless(x)}; ${endless(x)}; await ${logged(2)};`;
-  test(`a process exits while a witness ${when}`, withAddon, () => {
+  test(`a process exits while a witness ${when}`, inProcess, () => {
     assert.deepEqual(runScript(`${begin()} process.exit(3);`), ended(3));
     assert.deepEqual(runScript(`${endless(x)}; console.log = () => process.exit(4);`), ended(4));
     assert.equal(runScript(`${begin()} throw new Error("uncaught");`).status, 1);
   });
 
-  test(`a worker ends while a witness ${when}`, withAddon, () => {
+  test(`a worker ends while a witness ${when}`, inProcess, () => {
     const worker = inWorker(`await ${quick}; await ${quick}; ${begin()} parentPort.postMessage(0);`);
     const script = `
       for (let round = 0; round < 3; ++round) {
@@ -115,7 +125,7 @@ test("ZKP_AUTO_PREPARE=false leaves keys as they are", withAddon, () => {
   assert.equal(outputWith("off"), "ZKP_AUTO_PREPARE is 'off', want true or false\n");
 });
 
-test("workers prove side by side, and end by themselves", withAddon, () => {
+test("workers prove side by side, and end by themselves", inProcess, () => {
   const worker = inWorker(`await ${quick}; parentPort.postMessage((await ${quick}).publicSignals[0]);`);
   const script = `
     const results = await Promise.all([1, 2, 3].map(() => ${once}(${worker}, "message")));
@@ -123,7 +133,7 @@ test("workers prove side by side, and end by themselves", withAddon, () => {
   assert.deepEqual(runScript(script), ended(0, "23,23,23 23\n"));
 });
 
-test("files and verifications do not wait for proofs", withAddon, () => {
+test("files and verifications do not wait for proofs", inProcess, () => {
   const files = ["verification_key.json", "public.json", "proof.json"].map(testdata);
   const script = `
     for (let i = 0; i < 10; ++i) ${endless(1)};
@@ -176,29 +186,29 @@ test("only two programs run at a time", async () => {
   for (const event of readFileSync(events, "utf8").match(/[+-]/g)) assert.ok((running += event === "+" ? 1 : -1) <= 2);
 });
 
-async function outcomeOf(program, inputs, wasm) {
+async function outcomeOf(path, inputs, wasm) {
   const lines = [];
-  const call = new Program(program, { proofsAtOnce: 1 }).fullProve(inputs, wasm, zkey, (line) => lines.push(line), "groth16");
+  const call = new Program(path, { proofsAtOnce: 1 }).fullProve(inputs, wasm, zkey, (line) => lines.push(line), "groth16");
   return { error: await call.then(() => undefined).catch((error) => error), lines };
 }
 
 test("the program's lines of log() are passed on, and are in no error", withProgram, async () => {
   for (const x of [2, 300]) {
     const lines = Array.from({ length: x }, (_, index) => `line ${index}`);
-    assert.deepEqual(await outcomeOf(zkpProgram, text({ x, y: 1 }), slowWasm()), { error: undefined, lines });
-    const refused = await outcomeOf(zkpProgram, text({ x, y: 13 }), slowWasm());
+    assert.deepEqual(await outcomeOf(program, text({ x, y: 1 }), slowWasm()), { error: undefined, lines });
+    const refused = await outcomeOf(program, text({ x, y: 13 }), slowWasm());
     assert.deepEqual([refused.error.code, refused.lines], ["native", lines]);
     assert.match(refused.error.message, /^zkp: .*slow\.wasm: Assert Failed.*$/);
   }
   const reduced = text({ x: `1${"0".repeat(80)}`, y: 1 }); // gets a warning
-  assert.deepEqual(await outcomeOf(zkpProgram, reduced, product.wasm), { error: undefined, lines: [] });
+  assert.deepEqual(await outcomeOf(program, reduced, product.wasm), { error: undefined, lines: [] });
 });
 
 test("the program's warning about a cache is given once", withProgram, () => {
   const key = write("damaged.zkey", readFileSync(zkey));
   write("damaged.zkey.prepared", "damaged");
   const prove = `await zkp.groth16.fullProve({ x: 2, y: 5 }, ${text(product.wasm)}, ${text(key)});`;
-  const { status, stdout, stderr } = runScript(prove + prove, { env: { ZKP_PROGRAM: zkpProgram } });
+  const { status, stdout, stderr } = runScript(prove + prove, { env: { ZKP_PROGRAM: program } });
   assert.deepEqual([status, stdout], [0, ""]);
   assert.match(stderr, /^zkp-network: .*damaged\.zkey\.prepared is not used: .*\n$/);
 });

@@ -16,6 +16,7 @@ globalThis.nativeOfTest = native;
 const { configure, curves, groth16, wtns } = await load("node/index.ts", {
   "node/platform.ts": [
     ["  findNative,", "  findNative: async () => globalThis.nativeOfTest,"],
+    ["  findLibrary,", "  findLibrary: async () => globalThis.nativeOfTest,"],
     ["  findSnarkjs,", "  findSnarkjs: async () => undefined,"],
   ],
 });

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { createRequire } from "node:module";
 import { after, afterEach } from "node:test";
 
-import { ORDER, digestOf, product, toBytes } from "./product.mjs";
+import { digestOf, product, toBytes, toWtns } from "./product.mjs";
 import { openShare, publicBytesOf, sealAnswer } from "./receiver.mjs";
 import { startServer, task } from "./server.mjs";
 
@@ -12,13 +12,6 @@ export const snarkjs = createRequire(new URL("../../../test/interop/", import.me
 let curve;
 const loadCurve = () => (curve ??= snarkjs.curves.getCurveFromName("bn128"));
 const endProver = async () => (await loadCurve()).terminate();
-
-function toWtns(values) {
-  const numbers = (...list) => Buffer.from(Uint32Array.from(list).buffer);
-  const count = values.length / 32;
-  const header = [numbers(2, 2, 1, 40, 0, 32), toBytes(ORDER), numbers(count, 2, values.length, 0)];
-  return new Uint8Array(Buffer.concat([Buffer.from("wtns"), ...header, values]));
-}
 
 let proving = 0;
 async function proveWithoutBlinding(zkey, witness) {

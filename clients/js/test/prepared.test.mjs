@@ -4,7 +4,17 @@ import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, write
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 
-import { addonPath, interop, runScript, scratchFolder, testdata, verificationKey, withAddon, zkey } from "./native.mjs";
+import {
+  addonPath,
+  inProcess,
+  interop,
+  runScript,
+  scratchFolder,
+  testdata,
+  verificationKey,
+  withAddon,
+  zkey,
+} from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
@@ -199,7 +209,7 @@ test("one key at a time is prepared, until it is freed or asked for", withAddon,
   assert.equal(running.size, 0);
 });
 
-test("prepareKey() saves a cache, unless it is aborted", withAddon, () => {
+test("prepareKey() saves a cache, unless it is aborted", inProcess, () => {
   const key = copyOfKey();
   const script = `
     const controller = new AbortController();

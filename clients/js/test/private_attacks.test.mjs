@@ -1,5 +1,6 @@
 // Attacks on private proving. Each one tells an operator something about the witness if the client lacks one
-// countermeasure, which the test removes from its source, and tells nothing otherwise.
+// countermeasure, which the test removes from its source, and tells nothing otherwise. For the countermeasures in C++,
+// src/prover/systems/groth16/private_proving/attacks_test.cpp shows that the attacks work without them.
 //
 // ada is the attacker. She wants to know whether x and y are 1 and 4 or 2 and 1: both have the public signal 7.
 import assert from "node:assert/strict";
@@ -11,7 +12,7 @@ import * as ours from "../dist/node.js";
 import { answerTo, snarkjs, startOperators, useOperators } from "./operator.mjs";
 import { bytesOf, digestOf, modulo, numbersOf, product, toBytes, toNumber, witnessOf } from "./product.mjs";
 import { sealAnswer } from "./receiver.mjs";
-import { load } from "./source.mjs";
+import { load, loadShares } from "./source.mjs";
 
 const { operators, config } = await useOperators();
 const [ada, bob, eve] = operators;
@@ -71,8 +72,6 @@ test("a guess of the witness in A and C", async () => {
       return answer;
     };
   };
-  const client = await careless({ "private/combine.ts": [["!areOnLine(As) || !areOnLine(Bs)", "false"]] });
-  assert.deepEqual(await outcomes(client, attack), learns);
   assert.deepEqual(await outcomes(ours, attack), learnsNothing);
 });
 
@@ -115,7 +114,7 @@ test("gateways return a published proof as all three answers", async () => {
 });
 
 test("the lengths of messages", async () => {
-  const { split } = await load("private/shares.ts");
+  const { split } = await loadShares();
   const inputsKey = Buffer.from(bob.entry.inputs_key, "base64");
   // The same public signal as above, from large numbers.
   const { Fr } = bn254.fields;
@@ -129,7 +128,7 @@ test("the lengths of messages", async () => {
     const overhead = lengthOf(new Uint8Array());
     let learned = 0;
     for (let i = 0; i < 100; ++i) {
-      const [v1, v2] = split(bytesOf(witnesses[i % 2]));
+      const [v1, v2] = await split(witnesses[i % 2]);
       const length = lengthOf(v2);
       const possible = witnesses.filter((witness) => {
         const guess = numbersOf(v1).map((number, wire) => modulo(2n * number - witness[wire]));
@@ -140,10 +139,10 @@ test("the lengths of messages", async () => {
     }
     return learned;
   }
-  const asText = (share) => new BigUint64Array(share.buffer).join();
+  const asText = (share) => new BigUint64Array(share.slice().buffer).join();
   const client = await load("private/envelope.ts", {
     "private/envelope.ts": [
-      ["seal(inputsKey, share,", "seal(inputsKey, new TextEncoder().encode(new BigUint64Array(share.buffer).join()),"],
+      ["seal(inputsKey, share,", "seal(inputsKey, new TextEncoder().encode(new BigUint64Array(share.slice().buffer).join()),"],
     ],
   });
   const learned = await countLearned(client, asText);
@@ -181,44 +180,15 @@ function sectionOf(file, number) {
   }
 }
 
-test("blinding that depends on ada's share", async () => {
-  // From a published proof: A, if it was blinded with 1 / u.
-  const recognises = async (client, { inputs }, { witness }) => {
-    ada.reset();
-    const { proof } = await client.provePrivately(config, "product", inputs);
-    const u = numbersOf(ada.seen[0].share)[0];
-    const guess = await answerTo(bytesOf(witness), product.zkeyBytes);
-    return g1(proof.pi_a).multiply(u).toAffine().x === toNumber(guess.subarray(0, 32));
-  };
-  const client = await careless({
-    "private/shares.ts": [["return shares", "globalThis.share1 = shares[1]; return shares"]],
-    "private/combine.ts": [["= randomNumbers(2)", "= globalThis.share1"]],
-  });
-  assert.equal(await recognises(client, votes[0], votes[0]), true);
-  assert.equal(await recognises(client, votes[0], votes[1]), false);
-  assert.equal(await recognises(ours, votes[0], votes[0]), false);
-});
-
-test("shares of two attempts with the same random numbers", async () => {
-  const difference = async ({ provePrivately }) => {
-    ada.reset();
-    for (const { inputs } of votes) await provePrivately(config, "product", inputs);
-    const [one, other] = ada.seen.map(({ share }) => numbersOf(share));
-    return one.map((number, wire) => modulo(other[wire] - number));
-  };
-  const secret = votes[0].witness.map((number, wire) => modulo(votes[1].witness[wire] - number));
-  const client = await careless({ "private/shares.ts": [["const rho = ", "const rho = globalThis.rho ??= "]] });
-  assert.deepEqual(await difference(client), secret);
-  assert.ok((await difference(ours)).every((number, wire) => number !== secret[wire]));
+test("a published proof is not the unblinded one of a guessed witness", async () => {
+  const { proof } = await ours.provePrivately(config, "product", votes[0].inputs);
+  const guess = numbersOf(await answerTo(bytesOf(votes[0].witness), product.zkeyBytes)).map(String);
+  for (const [x] of [proof.pi_a, proof.pi_b[0], proof.pi_c]) assert.ok(!guess.includes(x));
 });
 
 test("a witness that does not satisfy the circuit", async () => {
   // As if the witness program had a bug: x is another number than in the other wires.
   const bug = { "witness.ts": [["return { prime, bytes", "values[2 * words] ^= 1; return { prime, bytes"]] };
-  const unchecked = { "private/r1cs.ts": [["% SCALAR_ORDER !== 0n", "% SCALAR_ORDER === undefined"]] };
-  // The client takes honest operators for cheats, and has given them shares.
-  assert.equal(await accepts(await careless({ ...bug, ...unchecked }), votes[0]), false);
-  operators.forEach((operator) => operator.reset());
   const { provePrivately } = await careless(bug);
   await assert.rejects(provePrivately(config, "product", votes[0].inputs), { code: "unsatisfied" });
   assert.ok(operators.every(({ requests }) => requests.length === 0));

@@ -4,13 +4,12 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { ORDER, bytesOf, modulo, numbersOf, product, toBytes, witnessOf } from "./product.mjs";
+import { ORDER, modulo, numbersOf, product, witnessOf } from "./product.mjs";
 import { openMessage, publicBytesOf } from "./receiver.mjs";
-import { load } from "./source.mjs";
+import { load, loadShares } from "./source.mjs";
 
 const { seal } = await load("private/hpke.ts");
-const { randomNumbers, split } = await load("private/shares.ts");
-const { checkedValues, readConstraints } = await load("private/r1cs.ts");
+const { split } = await loadShares();
 
 const hex = (bytes) => Buffer.from(bytes).toString("hex");
 const fromHex = (text) => new Uint8Array(Buffer.from(text, "hex"));
@@ -61,46 +60,32 @@ test("Node's own cryptography opens what HPKE has sealed, with a new key each ti
   assert.throws(() => seal(new Uint8Array(32), vector.plain, "test", vector.aad), "a key of small order");
 });
 
-test("shares are on a line through the witness, and below the order", () => {
+test("shares are on a new line through the witness, and below the order", async () => {
   const special = [0n, 1n, 2n ** 32n - 1n, 2n ** 224n, ORDER - 1n];
-  const witness = Array.from({ length: 5000 }, (_, i) => special[i % special.length]);
-  const shares = split(bytesOf(witness)).map(numbersOf);
-  const rho = witness.map((w, i) => modulo(shares[0][i] - w));
-  assert.equal(new Set(rho).size, witness.length);
-  shares.forEach((share, i) => {
-    const expected = witness.map((w, wire) => modulo(w + BigInt(i + 1) * rho[wire]));
-    assert.deepEqual(share, expected);
-  });
-});
-
-test("random numbers that are not below the order are drawn again", (t) => {
-  // Two bits of the highest byte do not count.
-  const drawn = [2n ** 256n - 1n, ORDER, ORDER - 1n, 2n ** 254n + 5n, 2n ** 254n - 1n, 0n];
-  t.mock.method(crypto, "getRandomValues", (array) => {
-    new Uint8Array(array.buffer).set(Buffer.concat(drawn.map(toBytes)));
-    return array;
-  });
-  assert.deepEqual(numbersOf(new Uint8Array(randomNumbers(3).buffer)), [ORDER - 1n, 5n, 0n]);
+  const slopes = [];
+  for (const witness of special.flatMap((x) => special.map((y) => witnessOf(x, y).map(modulo)))) {
+    const shares = (await split(witness)).map(numbersOf);
+    const rho = witness.map((w, wire) => modulo(shares[0][wire] - w));
+    const expected = [1n, 2n, 3n].map((x) => witness.map((w, wire) => modulo(w + x * rho[wire])));
+    assert.deepEqual(shares, expected);
+    slopes.push(...rho);
+  }
+  assert.equal(new Set(slopes).size, slopes.length);
 });
 
 test("the witness is checked against every constraint", async () => {
-  const system = await readConstraints(new Blob([readFileSync(product.r1cs)]));
-  assert.deepEqual([system.wires, system.publics, system.constraints], [5, 1, 2]);
-  const check = (wires) => checkedValues(system, { bytes: 32, values: bytesOf(wires) });
   const solution = witnessOf(5n, 7n);
-  assert.deepEqual(check(solution), solution);
-  solution.forEach((_, wire) => {
-    const wrong = solution.map((value, i) => (i === wire ? 9n : value));
-    assert.throws(() => check(wrong), { code: "unsatisfied" }, `wire ${wire}`);
-  });
-  const notReduced = solution.map((value, wire) => (wire === 2 ? value + ORDER : value));
-  assert.throws(() => check(notReduced), { code: "unsatisfied" });
-  assert.throws(() => check(solution.map(() => 0n)), { code: "unsatisfied" }, "the constant 1 is missing");
-  assert.throws(() => check(solution.slice(1)), /has 4 values, but .* has 5 wires/);
+  const changed = (wire, value) => solution.map((old, i) => (i === wire ? value : old));
+  for (let wire = 1; wire < solution.length; ++wire) {
+    await assert.rejects(split(changed(wire, 9n)), { code: "unsatisfied" }, `wire ${wire}`);
+  }
+  await assert.rejects(split(changed(0, 9n)), /value 0 is not 1/);
+  await assert.rejects(split(changed(2, 5n + ORDER)), /below/);
+  await assert.rejects(split(solution.slice(0, -1)), /has 4 values, the circuit has 5 wires/);
 });
 
 test("a damaged .r1cs file is refused", async () => {
-  const file = readFileSync(product.r1cs);
-  await assert.rejects(readConstraints(new Blob([readFileSync(product.wasm)])), /not a \.r1cs file/);
-  await assert.rejects(readConstraints(new Blob([file.subarray(0, 300)])), /shorter than its sections/);
+  for (const file of [readFileSync(product.wasm), readFileSync(product.r1cs).subarray(0, 300), new Uint8Array()]) {
+    await assert.rejects(split(witnessOf(5n, 7n), file), { code: "native", message: /r1cs/ });
+  }
 });

@@ -24,3 +24,11 @@ export const toNumber = (bytes) => BigInt(`0x${Buffer.from(bytes).reverse().toSt
 export const numbersOf = (bytes) =>
   Array.from({ length: bytes.length / 32 }, (_, i) => toNumber(bytes.subarray(32 * i, 32 * i + 32)));
 export const bytesOf = (numbers) => new Uint8Array(Buffer.concat(numbers.map(toBytes)));
+
+/** The .wtns file with these bytes as its values. */
+export function toWtns(values) {
+  const numbers = (...list) => Buffer.from(Uint32Array.from(list).buffer);
+  const count = values.length / 32;
+  const header = [numbers(2, 2, 1, 40, 0, 32), toBytes(ORDER), numbers(count, 2, values.length, 0)];
+  return new Uint8Array(Buffer.concat([Buffer.from("wtns"), ...header, values]));
+}

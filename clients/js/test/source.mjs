@@ -1,18 +1,20 @@
 import { strict as assert } from "node:assert";
 import { webcrypto } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, symlinkSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
+
+import { addonPath, scratchFolder } from "./native.mjs";
+import { bytesOf, product, toWtns } from "./product.mjs";
 
 globalThis.crypto ??= webcrypto; // for Node 18, as src/node/index.ts does
 
 const folder = fileURLToPath(new URL("../src", import.meta.url));
 
 /**
- * Loads a module of src/. `changes` replace text in its source: { "private/combine.ts": [["text", "other text"]] }.
+ * Loads a module of src/. `changes` replace text in its source: { "private/prove.ts": [["text", "other text"]] }.
  * With them, a test shows what happens without a part of the code.
  */
 export async function load(module, changes = {}) {
@@ -31,21 +33,17 @@ export async function load(module, changes = {}) {
         return { contents, loader: "ts" };
       }),
   };
-  const scratch = mkdtempSync(join(tmpdir(), "zkp-source-"));
-  try {
-    const outfile = join(scratch, "module.mjs");
-    const options = {
-      bundle: true,
-      external: ["snarkjs"],
-      format: "esm",
-      platform: "node",
-      plugins: [change],
-      outfile,
-    };
-    await build({ entryPoints: [resolve(folder, module)], ...options });
-    assert.deepEqual([...missing], [], "files that the module does not use");
-    return await import(outfile);
-  } finally {
-    rmSync(scratch, { recursive: true });
-  }
+  const scratch = scratchFolder();
+  symlinkSync(addonPath, join(scratch, "zkp.node")); // the module looks beside itself, as dist/node.js does
+  const outfile = join(scratch, "module.mjs");
+  const options = { bundle: true, external: ["snarkjs"], format: "esm", platform: "node", plugins: [change], outfile };
+  await build({ entryPoints: [resolve(folder, module)], ...options });
+  assert.deepEqual([...missing], [], "files that the module does not use");
+  return import(outfile);
+}
+
+/** split() of private proving, for the values of a witness of `product`. */
+export async function loadShares() {
+  const { split } = await load("node/index.ts", { "node/index.ts": [["../api.js", "../private/shares.js"]] });
+  return { split: (witness, r1cs = readFileSync(product.r1cs)) => split(r1cs, toWtns(bytesOf(witness))) };
 }

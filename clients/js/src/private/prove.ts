@@ -1,16 +1,14 @@
-import { blobOf, bytesOf, jsonOf } from "../artifact.js";
-import { verifyProof } from "../bn254.js";
+import { bytesOf, jsonOf } from "../artifact.js";
 import { Client } from "../client.js";
 import { ZkpError } from "../errors.js";
 import type { Connection } from "../network.js";
+import { Reader } from "../sections.js";
 import { titleOf } from "../systems.js";
 import type { CircuitInputs, ProofResult, VerificationKey } from "../types.js";
-import { calculateWitness } from "../witness.js";
-import { combine } from "./combine.js";
+import { calculateWitness, toWtns, type Witness } from "../witness.js";
 import { sealShare, type SealedShare } from "./envelope.js";
 import { readConfig, type Operator, type Operators } from "./operators.js";
-import { checkedValues, readConstraints } from "./r1cs.js";
-import { split } from "./shares.js";
+import { combine, split } from "./shares.js";
 
 export interface PrivateOptions {
   /** Cancels the tasks, and rejects with the signal's reason. */
@@ -26,6 +24,11 @@ export interface PrivateOptions {
 }
 
 const fromBase64 = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
+
+function publicSignalsOf({ bytes, values }: Witness, key: VerificationKey): string[] {
+  const reader = new Reader(values.slice(bytes, bytes * key.IC.length).buffer, "the witness");
+  return reader.list(key.IC.length - 1, () => String(reader.integer(bytes)));
+}
 
 /** Sends each operator its share, and returns their answers. If one fails, the tasks of the others are cancelled. */
 async function ask(
@@ -92,7 +95,7 @@ export async function provePrivately(
   const [operators, files] = await readConfig(config, circuit);
   const [program, constraints, key] = await Promise.all([
     bytesOf(files.wasm),
-    blobOf(files.r1cs).then(readConstraints),
+    bytesOf(files.r1cs),
     jsonOf<VerificationKey>(files.verification_key),
   ]);
   const system = titleOf(key.protocol) ?? "Groth16";
@@ -103,23 +106,21 @@ export async function provePrivately(
     );
   }
   const witness = await calculateWitness(inputs, program);
-  // Without this check, wrong inputs would look like wrong answers.
-  const w = checkedValues(constraints, witness);
-  const publicSignals = w.slice(1, 1 + constraints.publics).map(String);
+  const plainShares = await split(constraints, toWtns(witness));
 
   options.signal?.throwIfAborted();
   const seconds = options.deadlineSeconds ?? 600;
   const expires = Math.ceil(Date.now() / 1000) + seconds;
-  const shares = split(witness.values).map((share, i) =>
+  const shares = plainShares.map((share, i) =>
     sealShare(share, fromBase64(operators[i].inputs_key), files.zkey.slice("sha256:".length), expires),
   );
   const answers = await ask(operators, shares, files.zkey, seconds, options);
   try {
     const decrypted = answers.map((answer, i) => shares[i].open(fromBase64(answer!)));
-    const proof = combine(decrypted, key);
-    if (verifyProof(key, publicSignals, proof)) return { proof, publicSignals };
+    const publicSignals = publicSignalsOf(witness, key);
+    return { proof: await combine(decrypted, key, publicSignals), publicSignals };
   } catch {
     // Nobody may learn which check has failed.
+    throw new ZkpError("wrong_answers", "the operators' answers are wrong");
   }
-  throw new ZkpError("wrong_answers", "the operators' answers are wrong");
 }

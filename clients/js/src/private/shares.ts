@@ -1,64 +1,26 @@
-import { SCALAR_ORDER } from "../field.js";
+// Splitting a witness and combining the answers: src/prover/systems/groth16/private_proving/client.h does both.
+import { ZkpError } from "../errors.js";
+import { library } from "../platform.js";
+import type { Groth16Proof, VerificationKey } from "../types.js";
+import { usedPartOf } from "../verify.js";
 
-// Numbers below the order of the scalar field, each as 8 words of 32 bits, the lowest first.
-const WORDS = 8;
-const ORDER = Uint32Array.from({ length: WORDS }, (_, i) => Number((SCALAR_ORDER >> BigInt(32 * i)) & 0xffffffffn));
-
-function isBelowOrder(numbers: Uint32Array, at: number): boolean {
-  for (let i = WORDS - 1; i >= 0; --i) {
-    if (numbers[at + i] !== ORDER[i]) return numbers[at + i] < ORDER[i];
-  }
-  return false;
-}
-
-/** Uniformly random numbers, from the system's generator. */
-export function randomNumbers(count: number): Uint32Array {
-  const numbers = new Uint32Array(count * WORDS);
-  const random = new Uint32Array(65536 / 4); // as much as getRandomValues() gives at once
-  let next = random.length;
-  for (let at = 0; at < numbers.length;) {
-    if (next === random.length) {
-      crypto.getRandomValues(random);
-      next = 0;
-    }
-    random[next + WORDS - 1] &= 0x3fffffff; // the order has 254 bits
-    if (isBelowOrder(random, next)) {
-      numbers.set(random.subarray(next, next + WORDS), at);
-      at += WORDS;
-    }
-    next += WORDS;
-  }
-  return numbers;
-}
-
-/** a[i] + b[i] modulo the order. */
-function add(a: Uint32Array, b: Uint32Array): Uint32Array {
-  const sums = new Uint32Array(a.length);
-  for (let at = 0; at < a.length; at += WORDS) {
-    let carry = 0;
-    for (let i = at; i < at + WORDS; ++i) {
-      const sum = a[i] + b[i] + carry;
-      sums[i] = sum;
-      carry = sum > 0xffffffff ? 1 : 0;
-    }
-    if (isBelowOrder(sums, at)) continue;
-    let borrow = 0;
-    for (let i = 0; i < WORDS; ++i) {
-      const difference = sums[at + i] - ORDER[i] - borrow;
-      sums[at + i] = difference;
-      borrow = difference < 0 ? 1 : 0;
-    }
-  }
-  return sums;
-}
+const OPERATORS = 3;
 
 /**
- * Shamir's shares of a witness `w`: v_x = w + x * rho for x = 1, 2, 3. One share is uniformly random. Two reveal the
- * witness. `rho` is new in each call, and exists only here.
+ * New shares of a .wtns file, one for each operator. One share is uniformly random. Two reveal the witness.
+ * Fails with `unsatisfied` if the witness is no solution, since that would look like wrong answers later. The error does
+ * not name the constraint, because this depends on the inputs.
  */
-export function split(w: Uint8Array): Uint8Array[] {
-  const rho = randomNumbers(w.length / 4 / WORDS);
-  const shares = [new Uint32Array(w.buffer, w.byteOffset, w.length / 4)];
-  for (let x = 1; x <= 3; ++x) shares.push(add(shares[x - 1], rho));
-  return shares.slice(1).map((share) => new Uint8Array(share.buffer));
+export async function split(r1cs: Uint8Array, wtns: Uint8Array): Promise<Uint8Array[]> {
+  const all = await (await library()).call("zkp_js_split", [r1cs, wtns]);
+  if (all.length === 0) throw new ZkpError("unsatisfied", "the inputs do not satisfy the circuit's constraints");
+  const size = all.length / OPERATORS;
+  return Array.from({ length: OPERATORS }, (_, i) => all.subarray(i * size, (i + 1) * size));
+}
+
+/** Makes a valid proof of the decrypted answers of operators 1, 2 and 3, and blinds it. Fails if they are wrong. */
+export async function combine(answers: Uint8Array[], key: VerificationKey, signals: string[]): Promise<Groth16Proof> {
+  const texts = [usedPartOf(key, signals), signals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
+  const proof = await (await library()).call("zkp_js_combine", [...texts, ...answers]);
+  return JSON.parse(new TextDecoder().decode(proof));
 }
