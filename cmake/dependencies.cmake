@@ -1,5 +1,10 @@
 # Every library that the project uses, found once. scripts/setup installs them.
 
+if(EMSCRIPTEN)
+  include(${CMAKE_CURRENT_LIST_DIR}/wasm_dependencies.cmake)
+  return()
+endif()
+
 # Of the prover's libraries: scripts/setup library.
 find_package(Threads REQUIRED)
 find_package(fmt)
@@ -45,12 +50,3 @@ pkg_check_modules(RAFT REQUIRED raft>=0.22)
 find_library(ZKP_RAFT raft REQUIRED)
 find_library(ZKP_UV uv REQUIRED)
 find_library(ZKP_SECCOMP seccomp REQUIRED)
-
-find_program(ZKP_CCACHE ccache)
-if(ZKP_CCACHE)
-  set(CMAKE_C_COMPILER_LAUNCHER ${ZKP_CCACHE})
-  # As its manual wants it for precompiled headers. In its depend mode, a miss does not also run the preprocessor.
-  # The compiler is faster with large pages.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${ZKP_CCACHE})
-endif()

@@ -1,4 +1,27 @@
-# Compiler flags. Frame pointers in every build, so that a profile always has a stack.
+# Compiler flags.
+find_program(ZKP_CCACHE ccache)
+if(ZKP_CCACHE AND (ZKP_NETWORK OR EMSCRIPTEN))
+  set(CMAKE_C_COMPILER_LAUNCHER ${ZKP_CCACHE})
+  # As its manual wants it for precompiled headers. In its depend mode, a miss does not also run the preprocessor.
+  # The compiler is faster with large pages.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_COMPILERTYPE=clang GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${ZKP_CCACHE})
+endif()
+
+if(EMSCRIPTEN)
+  # All modules share the objects. Their atomic instructions also work in memory that is not shared.
+  add_compile_options(-pthread -msimd128 -fwasm-exceptions -fexperimental-library -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
+    -Wall -Wshorten-64-to-32 "SHELL:-Xclang -fno-pch-timestamp")
+  set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
+  set(ZKP_FAST -O3)
+  set(ZKP_QUICK -Oz)
+  # Each byte is downloaded. So the prover's modules get -Os, except for these.
+  set(ZKP_FASTEST_MODULES prover/backend prover/curve prover/field prover/poly prover/witness/machine)
+  set(ZKP_SMALLEST_MODULES prover prover/solidity prover/systems prover/witness/circom)
+  return()
+endif()
+
+# Frame pointers in every build, so that a profile always has a stack.
 add_compile_options(-fno-omit-frame-pointer -fstack-protector-strong -pthread)
 add_compile_definitions(_GLIBCXX_ASSERTIONS)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

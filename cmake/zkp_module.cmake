@@ -3,6 +3,7 @@
 # NAME is a folder below src/, such as prover/field, and becomes the static library zkp_prover_field.
 # Files of the folder are picked up by suffix:
 #   x.cpp        the library
+#   x_wasm.cpp   replaces x.cpp in WebAssembly
 #   x_test.cpp   one test program, prover_field_test
 #   x_bench.cpp  one benchmark program, prover_field_bench
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
@@ -40,7 +41,7 @@ endfunction()
 # zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
 # A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
 function(zkp_precompile target)
-  if(NOT ZKP_NETWORK)
+  if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
     return()
   endif()
   # What most files include, directly or not.
@@ -77,6 +78,20 @@ function(zkp_precompile target)
   target_precompile_headers(${target} REUSE_FROM ${shared})
 endfunction()
 
+# zkp_for_platform(LIST): removes the sources that are for another platform.
+function(zkp_for_platform list)
+  if(EMSCRIPTEN)
+    set(replaced ${${list}})
+    list(FILTER replaced INCLUDE REGEX "_wasm\\.cpp$")
+    list(TRANSFORM replaced REPLACE "_wasm\\.cpp$" ".cpp")
+    list(REMOVE_ITEM ${list} ${replaced} "")
+    list(FILTER ${list} EXCLUDE REGEX "_(avx2fma|avx512ifma|relaxed)\\.cpp$")  # wasm.cmake adds the last
+  else()
+    list(FILTER ${list} EXCLUDE REGEX "_(wasm|simd128|relaxed)\\.cpp$")
+  endif()
+  set(${list} ${${list}} PARENT_SCOPE)
+endfunction()
+
 function(zkp_module module)
   cmake_parse_arguments(ARG "" "" "DEPS;TEST_DEPS" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/src/${module})
@@ -88,6 +103,7 @@ function(zkp_module module)
   file(GLOB benchmarks CONFIGURE_DEPENDS ${folder}/*_bench.cpp)
   file(GLOB fuzzers CONFIGURE_DEPENDS ${folder}/*_fuzz.cpp)
   list(REMOVE_ITEM sources ${tests} ${benchmarks} ${fuzzers} "")
+  zkp_for_platform(sources)
   if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK))
     set(tests)
     set(benchmarks)
@@ -110,6 +126,11 @@ function(zkp_module module)
   if(module MATCHES "^prover(/|$)")
     set(test_level -O1)
     set(level ${ZKP_FAST})
+  endif()
+  if(EMSCRIPTEN AND module IN_LIST ZKP_SMALLEST_MODULES)
+    set(level ${ZKP_QUICK})
+  elseif(EMSCRIPTEN AND module MATCHES "^prover/" AND NOT module IN_LIST ZKP_FASTEST_MODULES)
+    set(level -Os)
   endif()
   if(sources)
     if(ZKP_FUZZ)

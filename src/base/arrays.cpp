@@ -38,8 +38,10 @@ Bytes ArrayWriter::to_bytes() && {
 ByteView ArrayReader::next(std::size_t element_bytes, std::size_t alignment) {
   failed_ = failed_ || rest_.size() < kArrayAlignment;
   if (failed_) return {};
-  const auto size = load_le<std::uint64_t>(rest_.data());
-  failed_ = size > rest_.size() || stored_bytes(size) > rest_.size() || size % element_bytes != 0 ||
+  const auto stored_size = load_le<std::uint64_t>(rest_.data());
+  const auto size = static_cast<std::size_t>(stored_size);
+  failed_ = stored_size > rest_.size() || stored_bytes(size) > rest_.size() ||
+            size % element_bytes != 0 ||
             reinterpret_cast<std::uintptr_t>(rest_.data()) % alignment != 0;
   if (failed_) return {};
   const ByteView array = rest_.subspan(kArrayAlignment, size);

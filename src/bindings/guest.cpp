@@ -18,8 +18,13 @@ base::Result<prover::engine::Options> default_options() {
   static base::Random& random = *new base::SystemRandom;
   if (!kernels.ok()) return base::Error{base::ErrorCode::invalid_argument, kernels.error().message};
   if (!base::SystemRandom::is_available()) {
-    return base::Error{base::ErrorCode::unavailable,
-                       "the system gives no random numbers: allow the call getrandom"};
+#if defined(__wasm__)
+    constexpr const char* kLack =
+        "the platform gives no random numbers: crypto.getRandomValues() is missing";
+#else
+    constexpr const char* kLack = "the system gives no random numbers: allow the call getrandom";
+#endif
+    return base::Error{base::ErrorCode::unavailable, kLack};
   }
   return prover::engine::Options{.kernels = **kernels, .random = random};
 }

@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <new>
+#include <stdexcept>
 #include <string>
 
 #include "bindings/key_cache.h"
@@ -19,6 +20,8 @@ base::Status without_exceptions(const Work& work) {
   try {
     return work();
   } catch (const std::bad_alloc&) {
+    return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
+  } catch (const std::length_error&) {  // more than a container can have, in WebAssembly 2 GiB
     return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
   } catch (const std::runtime_error&) {  // of tbb, if it cannot start a thread
     return base::Error{base::ErrorCode::resource_exhausted, "out of threads"};

@@ -167,10 +167,6 @@ base::Status decode(base::ByteView file, const Sink& sink) {
 
 }  // namespace
 
-bool is_compressed(Kind kind) {
-  return kind == Kind::gzip || kind == Kind::zstd || kind == Kind::xz || kind == Kind::bzip2;
-}
-
 base::Status decompress(base::ByteView file, const Sink& sink) {
   const Kind kind = kind_of(file);
   ZKP_ASSERT(is_compressed(kind));

@@ -5,8 +5,9 @@
 
 namespace zkp::files {
 
-// gzip, zstd, xz or bzip2.
-bool is_compressed(Kind kind);
+inline bool is_compressed(Kind kind) {
+  return kind == Kind::gzip || kind == Kind::zstd || kind == Kind::xz || kind == Kind::bzip2;
+}
 
 // Passes on the content of all streams in the file: parallel compressors write several.
 // invalid_argument if the file is damaged or incomplete. REQUIRES: is_compressed(kind_of(file)).

@@ -9,14 +9,14 @@
 
 namespace zkp::files {
 
-base::Result<std::span<std::uint8_t>> HeldFile::allocate(std::size_t size_bytes) {
+base::Result<std::span<std::uint8_t>> HeldFile::allocate(std::uint64_t size_bytes) {
   if (size_bytes == 0) return std::span<std::uint8_t>();
   if (size_bytes > base::usable_resources().memory_bytes) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "the file is larger than the memory of this process"};
   }
   ZKP_TRY(base::Pages pages, base::Pages::reserve(size_bytes, "the file"));
-  const std::span<std::uint8_t> room(pages.data(), size_bytes);
+  const std::span<std::uint8_t> room(pages.data(), pages.size_bytes());
   memory_ = std::move(pages);
   return room;
 }

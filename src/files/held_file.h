@@ -28,7 +28,7 @@ class HeldFile {
 
  private:
   HeldFile() = default;
-  base::Result<std::span<std::uint8_t>> allocate(std::size_t size_bytes);
+  base::Result<std::span<std::uint8_t>> allocate(std::uint64_t size_bytes);
   base::Status unpack_as(Kind wanted);
 
   std::variant<std::monostate, base::Pages, base::GrowingSecret<std::uint8_t>> memory_;

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 
 #include "base/os/file_calls.h"
+#include "base/size.h"
 
 namespace zkp::base {
 
@@ -68,7 +69,7 @@ Result<std::string> read_file(const std::filesystem::path& path, std::uint64_t m
     return Error{ErrorCode::too_large, fmt::format("{}: want at most {} bytes, got {}",
                                                    path.native(), most_bytes, file.size_bytes())};
   }
-  std::string content(file.size_bytes(), '\0');
+  std::string content(to_size(file.size_bytes()), '\0');
   ZKP_TRY(const std::size_t size,
           file.read(0, {reinterpret_cast<std::uint8_t*>(content.data()), content.size()}));
   content.resize(size);
@@ -83,9 +84,10 @@ Result<MappedFile> MappedFile::open(const std::filesystem::path& path) {
 Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_bytes,
                                    const std::filesystem::path& path) {
   if (size_bytes == 0) return MappedFile(ByteView{});  // mmap refuses an empty mapping
-  void* memory = ::mmap(nullptr, size_bytes, PROT_READ, MAP_PRIVATE, file.get(), 0);
+  if (size_bytes > SIZE_MAX) return file_error(path, "map", ENOMEM);
+  void* memory = ::mmap(nullptr, to_size(size_bytes), PROT_READ, MAP_PRIVATE, file.get(), 0);
   if (memory == MAP_FAILED) return file_error(path, "map", errno);
-  return MappedFile(ByteView{static_cast<const std::uint8_t*>(memory), size_bytes});
+  return MappedFile(ByteView{static_cast<const std::uint8_t*>(memory), to_size(size_bytes)});
 }
 
 MappedFile::MappedFile(MappedFile&& other) noexcept : bytes_(std::exchange(other.bytes_, {})) {}

@@ -2,12 +2,11 @@
 
 #include <cstdint>
 #include <new>
+#include <optional>
 #include <span>
 #include <type_traits>
 
-#include <sys/mman.h>
-
-#include "base/os/large_pages.h"
+#include "base/os/pages.h"
 
 namespace zkp::base {
 
@@ -20,14 +19,10 @@ class LargeArray {
  public:
   explicit LargeArray(std::size_t size) {
     if (size == 0) return;  // mmap refuses an empty mapping
-    void* const memory = ::mmap(nullptr, size * sizeof(T), PROT_READ | PROT_WRITE,
-                                MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (memory == MAP_FAILED) throw std::bad_alloc();
-    values_ = {static_cast<T*>(memory), size};
-    ask_for_large_pages(memory, values_.size_bytes());
-  }
-  ~LargeArray() {
-    if (!values_.empty()) ::munmap(values_.data(), values_.size_bytes());
+    auto pages = Pages::reserve(std::uint64_t{size} * sizeof(T), "an array");
+    if (!pages.ok()) throw std::bad_alloc();
+    values_ = {reinterpret_cast<T*>(pages->data()), size};
+    pages_ = *std::move(pages);
   }
   LargeArray(const LargeArray&) = delete;
   LargeArray& operator=(const LargeArray&) = delete;
@@ -35,6 +30,7 @@ class LargeArray {
   [[nodiscard]] std::span<T> values() const { return values_; }
 
  private:
+  std::optional<Pages> pages_;
   std::span<T> values_;
 };
 

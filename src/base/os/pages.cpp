@@ -3,17 +3,27 @@
 #include <fmt/format.h>
 #include <sys/mman.h>
 
+#include "base/assert.h"
+#include "base/os/large_pages.h"
+
 namespace zkp::base {
 
-Result<Pages> Pages::reserve(std::size_t size_bytes, std::string_view purpose) {
+Result<Pages> Pages::reserve(std::uint64_t size_bytes, std::string_view purpose) {
   void* const start = ::mmap(nullptr, size_bytes, PROT_READ | PROT_WRITE,
                              MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (start == MAP_FAILED) {
     return Error{ErrorCode::resource_exhausted, fmt::format("not enough memory for {}", purpose)};
   }
-  ::madvise(start, size_bytes, MADV_HUGEPAGE);  // fewer page faults, if the system has such pages
+  ask_for_large_pages(start, size_bytes);
   return Pages(static_cast<std::uint8_t*>(start), size_bytes);
 }
+
+Result<Pages> Pages::reserve(const Growth& growth, std::string_view purpose) {
+  return reserve(growth.most_bytes, purpose);
+}
+
+// NOLINTNEXTLINE(readability-make-member-function-const): see pages_wasm.cpp
+void Pages::grow(std::uint64_t size_bytes) { ZKP_ASSERT(size_bytes <= size_); }
 
 Pages::~Pages() {
   if (start_ != nullptr) ::munmap(start_, size_);

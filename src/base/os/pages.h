@@ -14,7 +14,16 @@ namespace zkp::base {
 class Pages {
  public:
   // resource_exhausted if this machine has not enough memory. `purpose` is for that error.
-  static Result<Pages> reserve(std::size_t size_bytes, std::string_view purpose);
+  static Result<Pages> reserve(std::uint64_t size_bytes, std::string_view purpose);
+
+  // The same for pages that grow() can extend.
+  struct Growth {
+    std::uint64_t first_bytes, most_bytes;
+  };
+  static Result<Pages> reserve(const Growth& growth, std::string_view purpose);
+  // Makes at least this many bytes usable. Only in WebAssembly, which cannot reserve addresses, this
+  // can change data(), or throw std::bad_alloc. REQUIRES: size_bytes <= most_bytes.
+  void grow(std::uint64_t size_bytes);
 
   Pages(Pages&& other) noexcept
       : start_(std::exchange(other.start_, nullptr)), size_(std::exchange(other.size_, 0)) {}

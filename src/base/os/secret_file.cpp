@@ -4,6 +4,7 @@
 
 #include "base/os/file.h"
 #include "base/os/new_file.h"
+#include "base/size.h"
 
 namespace zkp::base {
 namespace {
@@ -25,7 +26,7 @@ Result<SecretBytes> read_secret_file(const std::filesystem::path& path) {
                  fmt::format("{}: want at most {} bytes, got {}", path.native(), kMostSecretBytes,
                              file.size_bytes())};
   }
-  SecretBytes secret(file.size_bytes());
+  SecretBytes secret(to_size(file.size_bytes()));
   ZKP_TRY(const std::size_t size, file.read(0, secret.reveal_mutable()));
   if (size == secret.size()) return secret;
   return SecretBytes::copy_of(secret.reveal().first(size));  // it has become shorter meanwhile

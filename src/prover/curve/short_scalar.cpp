@@ -19,7 +19,7 @@ G1 multiple(const G1Affine& point, const ShortScalar& scalar) {
   for (std::size_t bit = 64; bit-- > 0;) {
     result = result.doubled();
     const std::uint64_t digit = (scalar.first >> bit & 1) | (scalar.second >> bit & 1) << 1;
-    if (digit != 0) result = result + addends.at(digit - 1);
+    if (digit != 0) result = result + addends.at(static_cast<std::size_t>(digit - 1));
   }
   return result;
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/os/pages.h"
+#include "base/size.h"
 #include "prover/parallel/threads.h"
 #include "prover/witness/unrolled/stored_steps.h"
 
@@ -55,7 +56,7 @@ std::shared_ptr<const witness::Steps> steps_of(const witness::Program& code,
   }
   if (signals.empty() && code.input_count() != 0) return nullptr;
   witness::UnrollLimits limits{.stop = stop};
-  limits.nodes = std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes);
+  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
   return code.unroll(signals, limits).ok() ? code.unrolled().steps : nullptr;
 }
 

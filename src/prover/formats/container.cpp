@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
+
 namespace zkp::prover::formats {
 namespace {
 
@@ -60,8 +62,8 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
                                          id, rest.size(), size, kIncomplete));
     }
     if (container.has(id)) return container.error(fmt::format("section {} comes twice", id));
-    container.sections_.push_back({id, rest.first(size)});
-    rest = rest.subspan(size);
+    container.sections_.push_back({id, rest.first(base::to_size(size))});
+    rest = rest.subspan(base::to_size(size));
   }
   return container;  // like snarkjs, ignores what follows the last section
 }

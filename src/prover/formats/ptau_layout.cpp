@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 
@@ -45,7 +46,8 @@ base::Result<PtauLayout> PtauLayout::parse_history(base::ByteView bytes) {
 base::Result<PtauLayout> PtauLayout::parse_powers(base::ByteView bytes) {
   ZKP_TRY(PtauLayout layout, parse_history(bytes));
   ZKP_CHECK(layout.find_powers());
-  ZKP_TRY(layout.tau_g2, layout.file.section(3, kPointBytes<G2Affine> << layout.power));
+  ZKP_TRY(layout.tau_g2,
+          layout.file.section(3, std::uint64_t{kPointBytes<G2Affine>} << layout.power));
   return layout;
 }
 
@@ -115,7 +117,7 @@ base::Status PtauLayout::require_largest_basis() {
         "section 12 has {} bytes, want {}: it is of an old kind, so run `zkp powersoftau convert`",
         lagrange_tau_g1.size(), size_bytes));
   }
-  lagrange_tau_g1 = lagrange_tau_g1.first(size_bytes);
+  lagrange_tau_g1 = lagrange_tau_g1.first(base::to_size(size_bytes));
   return {};
 }
 

@@ -6,10 +6,7 @@
 #include <cstddef>
 #include <functional>
 
-#include <tbb/enumerable_thread_specific.h>
-#include <tbb/parallel_for.h>
-#include <tbb/task_arena.h>
-
+#include "prover/parallel/runtime.h"
 #include "prover/parallel/scaling.h"
 
 // The parallel loops of a proof. They run on the threads of the calling tbb arena, and
@@ -22,7 +19,7 @@ void for_each(std::size_t count, const Function& function) {
   if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
     meter->run_tasks(count, function);
   } else {
-    tbb::parallel_for(std::size_t{0}, count, function);
+    runtime::run_loop(count, function);
   }
 }
 
@@ -42,25 +39,25 @@ void invoke(const Functions&... functions) {
   if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
     meter->run_tasks(tasks.size(), run);
   } else {
-    tbb::parallel_for(std::size_t{0}, tasks.size(), run, tbb::simple_partitioner());
+    runtime::run_each_apart(tasks.size(), run);
   }
 }
 
 // Runs `work`. While it waits for its own loops, the thread begins no task of another loop.
 template <class Work>
 void isolate(const Work& work) {
-  tbb::this_task_arena::isolate(work);
+  runtime::isolate(work);
 }
 
 // How many threads can work on a loop.
 inline std::size_t thread_count() {
   constexpr std::size_t kMany = 64;
   if (ScalingMeter::of_this_thread() != nullptr) return kMany;  // it predicts larger machines
-  return static_cast<std::size_t>(tbb::this_task_arena::max_concurrency());
+  return runtime::thread_count();
 }
 
 // One T for each thread that asks for local().
 template <class T>
-using PerThread = tbb::enumerable_thread_specific<T>;
+using PerThread = runtime::PerThread<T>;
 
 }  // namespace zkp::prover::parallel

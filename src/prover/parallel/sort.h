@@ -1,15 +1,22 @@
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
+#if !defined(__wasm__)
 #include <tbb/parallel_sort.h>
+#endif
 
 namespace zkp::prover::parallel {
 
 // std::sort on the threads of the calling tbb arena.
 template <class T, class Less>
 void sort(std::vector<T>& values, const Less& less) {
+#if defined(__wasm__)
+  std::sort(values.begin(), values.end(), less);
+#else
   tbb::parallel_sort(values, less);
+#endif
 }
 
 }  // namespace zkp::prover::parallel

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <optional>
 
-#include <tbb/task_arena.h>
+#include "prover/parallel/runtime.h"
 
 namespace zkp::prover::parallel {
 
@@ -22,8 +22,8 @@ class Threads {
   }
 
  private:
-  tbb::task_arena arena_;
-  bool shares_cores_ = false;
+  runtime::Arena arena_;
+  [[maybe_unused]] bool shares_cores_ = false;
 };
 
 // Runs `work` on up to this many threads.

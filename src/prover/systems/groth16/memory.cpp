@@ -3,6 +3,7 @@
 #include <functional>
 #include <numeric>
 
+#include "base/size.h"
 #include "prover/curve/msm.h"
 #include "prover/systems/groth16/unblinded.h"
 
@@ -24,14 +25,16 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
   const std::uint64_t witness = wires * sizeof(field::Limbs);
   const std::uint64_t transforms = 4 * domain * sizeof(Fr);  // a, b, c, twiddle factors
   const std::uint64_t msm_h =
-      domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(domain);
-  const std::uint64_t msm_g1 = curve::msm_memory_bytes<curve::G1Params>(wires);
-  std::array<std::uint64_t, 3> parts = {std::max({transforms, msm_h, msm_g1}),
-                                        curve::msm_memory_bytes<curve::G2Params>(wires), msm_g1};
+      domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(base::to_size(domain));
+  const std::uint64_t msm_g1 = curve::msm_memory_bytes<curve::G1Params>(base::to_size(wires));
+  std::array<std::uint64_t, 3> parts = {
+      std::max({transforms, msm_h, msm_g1}),
+      curve::msm_memory_bytes<curve::G2Params>(base::to_size(wires)), msm_g1};
   std::ranges::sort(parts, std::greater{});
   const std::size_t at_once = parts_overlap(domain, threads) ? std::min(threads, parts.size()) : 1;
   const std::uint64_t busy_threads = std::min<std::uint64_t>(threads, wires / kWiresPerThread + 1);
-  return kProgram + key + witness + busy_threads * (kThread + curve::msm_buffer_bytes(wires)) +
+  return kProgram + key + witness +
+         busy_threads * (kThread + curve::msm_buffer_bytes(base::to_size(wires))) +
          std::accumulate(parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(at_once),
                          std::uint64_t{0});
 }

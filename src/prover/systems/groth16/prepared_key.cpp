@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/size.h"
 #include "prover/curve/msm_scalars.h"
 
 namespace zkp::prover::groth16 {
@@ -28,21 +29,22 @@ base::Result<std::optional<PreparedSum<Params>>> read_sum(base::ArrayReader& in,
                                                           std::size_t value_count) {
   const auto window_bits = in.copy<std::uint64_t>();
   if (window_bits.empty()) return std::optional<PreparedSum<Params>>();
+  // Too many stay too many.
+  const auto bits = base::to_size(std::min<std::uint64_t>(window_bits[0], SIZE_MAX));
   PreparedSum<Params> sum;
   sum.table_numbers = in.copy<std::uint32_t>();
   sum.plain_numbers = in.copy<std::uint32_t>();
-  sum.table = {in.view<curve::AffinePoint<Params>>(), window_bits[0]};
+  sum.table = {in.view<curve::AffinePoint<Params>>(), bits};
   sum.plain = in.view<curve::AffinePoint<Params>>();
 
   const auto exist = [value_count](const std::vector<std::uint32_t>& numbers) {
     return std::ranges::all_of(numbers, [&](std::uint32_t number) { return number < value_count; });
   };
-  const bool has_table =
-      window_bits[0] >= curve::kLeastTableBits && window_bits[0] <= curve::kMostTableBits;
+  const bool has_table = bits >= curve::kLeastTableBits && bits <= curve::kMostTableBits;
   const bool table_fits =
       sum.table_numbers.empty() ||
-      (has_table &&
-       sum.table.points.size() == sum.table_numbers.size() * curve::table_rows(window_bits[0]));
+      (has_table && sum.table.points.size() ==
+                        std::uint64_t{sum.table_numbers.size()} * curve::table_rows(bits));
   if (!table_fits || sum.plain.size() != sum.plain_numbers.size() ||
       std::max(sum.table.points.size(), sum.plain.size()) >= curve::kNegative ||
       !exist(sum.table_numbers) || !exist(sum.plain_numbers)) {

@@ -102,7 +102,7 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
 
 template <class T>
 base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std::uint32_t section,
-                                             std::size_t count) {
+                                             std::uint64_t count) {
   ZKP_TRY(const base::ByteView bytes, file.section(section, count * sizeof(T)));
   return base::UnalignedSpan<T>::of_bytes(bytes);
 }
@@ -112,7 +112,8 @@ base::Status find_fixed(const Dialect& dialect, Key& key) {
   std::size_t index = 0;  // in its section
   for (const auto& [polynomial, section] : dialect.places) {
     const std::size_t count = dialect.polynomials_in(section);
-    ZKP_TRY(const Elements all, list_of<Fr>(key.file, section, count * each));
+    ZKP_TRY(const Elements all,
+            list_of<Fr>(key.file, section, std::uint64_t{count} * (1 + kExtension) * n));
     key.fixed[polynomial] = {all.subspan(index * each, n),
                              all.subspan(index * each + n, kExtension * n)};
     index = (index + 1) % count;

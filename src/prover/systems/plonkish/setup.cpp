@@ -58,7 +58,8 @@ base::Status write_wires(const Gates& gates, formats::ContainerStream& file) {
 base::Result<std::array<Polynomial, kFixedCount>> write_polynomials(
     const FixedValues& circuit, const Dialect& dialect, const Job& job,
     formats::ContainerStream& file) {
-  const std::size_t n = circuit.table.size(), each_bytes = (1 + kExtension) * n * sizeof(Fr);
+  const std::size_t n = circuit.table.size();
+  const std::uint64_t each_bytes = std::uint64_t{n} * (1 + kExtension) * sizeof(Fr);
   const std::size_t lagrange_count = std::max(1U, circuit.table.public_count);
   const poly::Domain rows(circuit.table.domain_log, job.kernels);
   const poly::Domain extended(circuit.table.domain_log + 2, job.kernels);

@@ -10,7 +10,7 @@ namespace {
 
 template <class T>
 std::optional<T> item_of_array(base::ByteView memory, std::uint32_t address, std::uint64_t index) {
-  const std::uint64_t at = address + static_cast<std::uint32_t>(index) * sizeof(T);
+  const std::uint64_t at = address + static_cast<std::uint32_t>(index) * std::uint64_t{sizeof(T)};
   if (at + sizeof(T) > memory.size()) return std::nullopt;
   return base::load_le<T>(memory.data() + at);
 }

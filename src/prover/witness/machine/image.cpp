@@ -1,5 +1,7 @@
 #include "prover/witness/machine/image.h"
 
+#include <algorithm>
+
 #include "prover/witness/wasm/translate.h"
 
 namespace zkp::prover::witness {
@@ -20,6 +22,15 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   image.most_memory_pages = module.most_memory_pages;
   image.locations = AssertionLocations(wasm);
   return image;
+}
+
+base::Result<base::Pages> reserve_memory(const Image& image) {
+  const auto bytes_of = [](std::uint32_t pages) {
+    return std::max(pages, 1U) * Module::kPageBytes;
+  };
+  return base::Pages::reserve({.first_bytes = bytes_of(image.memory_pages),
+                               .most_bytes = bytes_of(image.most_memory_pages)},
+                              "the circuit's program");
 }
 
 }  // namespace zkp::prover::witness

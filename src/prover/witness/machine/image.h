@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "base/os/pages.h"
 #include "base/result.h"
 #include "prover/witness/machine/failure.h"
 #include "prover/witness/machine/interface.h"
@@ -21,5 +22,8 @@ struct Image : Interface {
 
 // Errors: see read_module(), translate() and read_interface().
 base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits);
+
+// Zeros, as many as the program's memory has at first. They can grow with it.
+base::Result<base::Pages> reserve_memory(const Image& image);
 
 }  // namespace zkp::prover::witness

@@ -48,8 +48,7 @@ Machine::Machine(const Image& image, const MachineOptions& options, base::Pages 
 }
 
 base::Result<Machine> Machine::start(const Image& image, const MachineOptions& options) {
-  const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes, "the circuit's program"));
+  ZKP_TRY(base::Pages memory, reserve_memory(image));
   ZKP_TRY(base::Pages registers,
           base::Pages::reserve(kMostRegisters * sizeof(std::uint64_t), "the circuit's program"));
   return Machine(image, options, std::move(memory), std::move(registers));
@@ -88,7 +87,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   std::vector<Caller> callers;
   std::size_t depth = 0;  // how many of them wait
   std::int64_t budget = kInstructionsBetweenChecks;
-  std::uint8_t* const memory = memory_.data();
+  std::uint8_t* memory = memory_.data();
   std::uint64_t* r = registers;
   const std::uint64_t* const registers_end =
       reinterpret_cast<std::uint64_t*>(registers_.data()) + kMostRegisters;
@@ -168,7 +167,11 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
         const std::uint64_t wanted = pages + address(0);
         const bool fits = wanted <= image_->most_memory_pages;
-        if (fits) memory_bytes_ = wanted * Module::kPageBytes;
+        if (fits) {
+          memory_.grow(wanted * Module::kPageBytes);
+          memory = memory_.data();
+          memory_bytes_ = wanted * Module::kPageBytes;
+        }
         r[i.to] = fits ? pages : std::numeric_limits<std::uint32_t>::max();
         break;
       }
@@ -185,7 +188,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         const auto callee = static_cast<std::uint32_t>(i.offsets[2]);
         if (image_->lookups && Lookups::includes(callee) &&
             image_->lookups->run(callee, std::span<const std::uint64_t, 3>(r + i.to + 1, 3),
-                                 {memory, memory_bytes_})) {
+                                 {memory, static_cast<std::size_t>(memory_bytes_)})) {
           break;
         }
         if (!enter(callee, i.to)) return too_deep();
@@ -241,7 +244,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         if (address(0) + size > memory_bytes_ || address(1) + size > memory_bytes_) {
           return out_of_bounds();
         }
-        std::memmove(memory + address(0), memory + address(1), size);
+        std::memmove(memory + address(0), memory + address(1), static_cast<std::size_t>(size));
         budget -= address(2);
         break;
       }

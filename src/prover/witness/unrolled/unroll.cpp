@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/witness/machine/integer_operators.h"
 #include "prover/witness/unrolled/contents.h"
 
@@ -355,7 +356,7 @@ class Unroller {
       return read_element(static_cast<std::uint32_t>(address.value) + offset);
     }
     if (address.kind != Integer::Kind::choice) return unknown_index();
-    const Choice& choice = choices_[address.value];
+    const Choice& choice = choices_[base::to_size(address.value)];
     ZKP_TRY(const Operand a, read_element(choice.a, offset));
     ZKP_TRY(const Operand b, read_element(choice.b, offset));
     const NodeId condition = paths_.condition(choice.path, choice.within);
@@ -392,7 +393,7 @@ class Unroller {
   // a on `path`, otherwise b.
   Integer choose(PathId path, const Integer& a, const Integer& b) {
     const auto size_of = [&](const Integer& integer) {
-      if (integer.kind == Integer::Kind::choice) return choices_[integer.value].size;
+      if (integer.kind == Integer::Kind::choice) return choices_[base::to_size(integer.value)].size;
       return integer.kind == Integer::Kind::known ? 1 : kMostAlternatives;
     };
     const std::uint32_t size = size_of(a) + size_of(b);
@@ -581,6 +582,8 @@ class Unroller {
     const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
     if (pages + more > image_.most_memory_pages) return abandon();
     memory_bytes_ = (pages + more) * Module::kPageBytes;
+    memory_.grow(memory_bytes_);
+    marks_.grow(memory_bytes_);
     write_register(i.to, {.value = pages});
     return {};
   }
@@ -710,9 +713,8 @@ class Unroller {
 
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits) {
-  const std::uint64_t most_bytes = std::max(image.most_memory_pages, 1U) * Module::kPageBytes;
-  ZKP_TRY(base::Pages memory, base::Pages::reserve(most_bytes, "the circuit's program"));
-  ZKP_TRY(base::Pages marks, base::Pages::reserve(most_bytes, "the circuit's program"));
+  ZKP_TRY(base::Pages memory, reserve_memory(image));
+  ZKP_TRY(base::Pages marks, reserve_memory(image));
   Unroller unroller(image, limits, std::move(memory), std::move(marks));
   return unroller.run(inputs);
 }

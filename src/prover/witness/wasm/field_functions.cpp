@@ -79,7 +79,7 @@ std::vector<const FieldFunction*> find_field_functions(const Module& module) {
     return found;
   }
   for (std::size_t i = 0; i < module.names.size(); ++i) {
-    const auto* known = std::ranges::find(kFieldFunctions, module.names[i], &FieldFunction::name);
+    const auto known = std::ranges::find(kFieldFunctions, module.names[i], &FieldFunction::name);
     if (known != kFieldFunctions.end()) recognise(i, *known);
   }
   return found;

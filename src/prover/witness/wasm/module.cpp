@@ -202,7 +202,7 @@ class ModuleReader {
         ZKP_CHECK(read_memory(reader));
         continue;
       }
-      const auto* known = std::ranges::find(kImports, name, &ImportedFunction::name);
+      const auto known = std::ranges::find(kImports, name, &ImportedFunction::name);
       if (known == kImports.end() || kind != ExternalKind::function) {
         return invalid_module(
             fmt::format("it imports {}, which is not one of circom's functions", name));
@@ -373,10 +373,11 @@ base::Bytes initial_bytes(std::span<const DataSegment> data, std::uint32_t addre
   base::Bytes bytes(size);
   for (const DataSegment& segment : data) {
     const std::uint64_t begin = std::max(address, segment.address);
-    const std::uint64_t end = std::min<std::uint64_t>(std::uint64_t{address} + size,
-                                                      segment.address + segment.bytes.size());
+    const std::uint64_t end = std::min<std::uint64_t>(
+        std::uint64_t{address} + size, std::uint64_t{segment.address} + segment.bytes.size());
     if (begin >= end) continue;
-    std::copy_n(&segment.bytes[begin - segment.address], end - begin, &bytes[begin - address]);
+    std::copy_n(segment.bytes.data() + (begin - segment.address), end - begin,
+                bytes.data() + (begin - address));
   }
   return bytes;
 }

@@ -34,7 +34,9 @@ class Powers {
     high_.push_back(Fr::one());
     while (high_.size() * kLow < count) high_.push_back(high_.back() * step);
   }
-  [[nodiscard]] Fr operator()(std::uint64_t i) const { return low_[i % kLow] * high_[i / kLow]; }
+  [[nodiscard]] Fr operator()(std::uint64_t i) const {
+    return low_[i % kLow] * high_[static_cast<std::size_t>(i / kLow)];
+  }
 
  private:
   static constexpr std::size_t kLow = 1024;
@@ -168,11 +170,11 @@ class Checker {
   // Checks each entry of matrices A and B, and calls `visit` with it.
   template <class Visit>
   base::Status for_each_term(const Visit& visit) const {
-    constexpr std::uint64_t kAtOnce = kPieceBytes / kZkeyTermBytes;
-    for (std::uint64_t begin = 0; begin < zkey_.coefficient_count; begin += kAtOnce) {
+    constexpr std::size_t kAtOnce = kPieceBytes / kZkeyTermBytes;
+    for (std::size_t begin = 0; begin < zkey_.coefficient_count; begin += kAtOnce) {
       ZKP_CHECK(pause());
-      const std::uint64_t end = std::min<std::uint64_t>(begin + kAtOnce, zkey_.coefficient_count);
-      for (std::uint64_t i = begin; i < end; ++i) {
+      const std::size_t end = std::min<std::size_t>(begin + kAtOnce, zkey_.coefficient_count);
+      for (std::size_t i = begin; i < end; ++i) {
         const ZkeyTerm term = zkey_.term(i);
         ZKP_CHECK(zkey_.check_term(term, i));
         visit(term);

@@ -1,0 +1,11 @@
+#include "base/os/host.h"
+#include "base/os/resources.h"
+
+namespace zkp::base {
+
+const Resources& usable_resources() {
+  static const Resources kUsable = {.cores = zkp_host_cores(), .memory_bytes = SIZE_MAX};
+  return kUsable;
+}
+
+}  // namespace zkp::base

@@ -1,0 +1,39 @@
+// The system of the prover: one thread, no files and no environment. So it imports nothing of WASI.
+#include <wasi/api.h>
+
+#include "base/os/host.h"
+
+extern "C" {
+
+// Returns 0 if the platform has no secure generator.
+[[clang::import_module("host"), clang::import_name("random")]] int host_random(void* bytes,
+                                                                               std::size_t size);
+// As performance.now().
+[[clang::import_module("host"), clang::import_name("now")]] double host_now_ms();
+
+bool zkp_host_random(std::uint8_t* bytes, std::size_t size) {
+  return host_random(bytes, size) == 1;
+}
+unsigned zkp_host_cores() { return 1; }
+
+// NOLINTBEGIN(bugprone-reserved-identifier): the C library calls them
+__wasi_errno_t __wasi_clock_time_get(__wasi_clockid_t, __wasi_timestamp_t,
+                                     __wasi_timestamp_t* time_ns) {
+  *time_ns = static_cast<__wasi_timestamp_t>(host_now_ms() * 1e6);
+  return __WASI_ERRNO_SUCCESS;
+}
+
+// Only a failed assertion prints, and then it traps.
+__wasi_errno_t __wasi_fd_write(__wasi_fd_t, const __wasi_ciovec_t*, size_t, __wasi_size_t*) {
+  return __WASI_ERRNO_BADF;
+}
+__wasi_errno_t __wasi_fd_seek(__wasi_fd_t, __wasi_filedelta_t, __wasi_whence_t,
+                              __wasi_filesize_t*) {
+  return __WASI_ERRNO_BADF;
+}
+__wasi_errno_t __wasi_fd_close(__wasi_fd_t) { return __WASI_ERRNO_BADF; }
+// NOLINTEND(bugprone-reserved-identifier)
+
+char* getenv(const char*) { return nullptr; }
+void emscripten_notify_memory_growth(std::size_t) {}
+}

@@ -1,0 +1,56 @@
+#pragma once
+
+// What runs the loops of this module: oneTBB, or in WebAssembly the threads of pool.h.
+#if defined(__wasm__)
+#include "prover/parallel/pool.h"
+
+namespace zkp::prover::parallel::runtime {
+
+using pool::PerThread;
+using pool::thread_count;
+
+inline void run_loop(std::size_t count, const auto& task) {
+  pool::run_loop(count, std::cref(task));
+}
+inline void run_each_apart(std::size_t count, const auto& task) { run_loop(count, task); }
+inline void isolate(const auto& work) { work(); }
+
+class Arena {
+ public:
+  void initialize(unsigned most_threads) { most_threads_ = most_threads; }
+  void execute(const auto& work) const { pool::run_with(most_threads_, std::cref(work)); }
+
+ private:
+  unsigned most_threads_ = 0;
+};
+
+}  // namespace zkp::prover::parallel::runtime
+
+#else
+#include <cstddef>
+
+#include <tbb/enumerable_thread_specific.h>
+#include <tbb/parallel_for.h>
+#include <tbb/task_arena.h>
+
+namespace zkp::prover::parallel::runtime {
+
+template <class T>
+using PerThread = tbb::enumerable_thread_specific<T>;
+
+inline std::size_t thread_count() {
+  return static_cast<std::size_t>(tbb::this_task_arena::max_concurrency());
+}
+
+inline void run_loop(std::size_t count, const auto& task) {
+  tbb::parallel_for(std::size_t{0}, count, task);
+}
+inline void run_each_apart(std::size_t count, const auto& task) {
+  tbb::parallel_for(std::size_t{0}, count, task, tbb::simple_partitioner());
+}
+inline void isolate(const auto& work) { tbb::this_task_arena::isolate(work); }
+
+using Arena = tbb::task_arena;
+
+}  // namespace zkp::prover::parallel::runtime
+#endif

@@ -1,0 +1,9 @@
+#include "prover/parallel/threads.h"
+
+// There is one computation at a time, so there are no cores to share.
+namespace zkp::prover::parallel {
+
+Threads::Threads(unsigned most) { arena_.initialize(most); }
+Threads::~Threads() = default;
+
+}  // namespace zkp::prover::parallel
