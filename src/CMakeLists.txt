@@ -50,6 +50,7 @@ endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
 zkp_module(prover/curve DEPS prover/backend prover/parallel)
 zkp_module(prover/poly DEPS prover/curve)
+zkp_module(prover/team DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
 zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
@@ -63,7 +64,7 @@ zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/systems DEPS prover prover/formats prover/job)
-zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly)
+zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/team)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 prover/solidity
   TEST_DEPS prover/systems/groth16/ceremony)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
@@ -74,7 +75,7 @@ zkp_module(prover/systems/groth16/system
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 # What PLONK and FFLONK share. Its tests are for both.
-zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/solidity
+zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/solidity prover/team
   TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
 zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)

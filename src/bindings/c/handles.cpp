@@ -62,6 +62,14 @@ std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
   return buffer;
 }
 
+base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
+                     zkp_buffer** public_json) {
+  auto first = buffer_of(base::as_bytes(proof.proof_json));
+  *public_json = buffer_of(base::as_bytes(proof.public_signals_json)).release();
+  *proof_json = first.release();
+  return {};
+}
+
 base::Result<prover::engine::Options> options_of(const zkp_job* job) {
   ZKP_TRY(prover::engine::Options options, default_options());
   if (job == nullptr) return options;

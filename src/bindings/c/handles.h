@@ -68,6 +68,9 @@ base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, f
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 
+base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
+                     zkp_buffer** public_json);
+
 // `job` may be null. cancelled if it was.
 base::Result<prover::engine::Options> options_of(const zkp_job* job);
 

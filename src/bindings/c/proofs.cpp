@@ -19,14 +19,6 @@ void offer_cache(const zkp_key& key, const engine::Program& program) {
   if (const auto in_use = key.held.cache->in_use()) (*in_use)->cache.use_for(program);
 }
 
-base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
-                     zkp_buffer** public_json) {
-  auto first = buffer_of(base::as_bytes(proof.proof_json));
-  *public_json = buffer_of(base::as_bytes(proof.public_signals_json)).release();
-  *proof_json = first.release();
-  return {};
-}
-
 }  // namespace
 }  // namespace zkp::bindings
 

@@ -37,7 +37,9 @@ struct AdditionKernel {
               void (*invert)(std::uint64_t* element) noexcept);
 };
 
-extern const AdditionKernel<4> kAvx2FmaG1Addition, kAvx512IfmaG1Addition;
-extern const AdditionKernel<8> kAvx2FmaG2Addition, kAvx512IfmaG2Addition;
+extern const AdditionKernel<4> kAvx2FmaG1Addition, kAvx512IfmaG1Addition, kSimd128G1Addition,
+    kRelaxedG1Addition;
+extern const AdditionKernel<8> kAvx2FmaG2Addition, kAvx512IfmaG2Addition, kSimd128G2Addition,
+    kRelaxedG2Addition;
 
 }  // namespace zkp::prover::backend

@@ -361,7 +361,7 @@ struct Adder {
     FqFactor<kProduct> all = lanes;
     FqFactor<kProduct> partners = one();
     if constexpr (kLanes > 4) combine<4>(all, partners);
-    combine<2>(all, partners);
+    if constexpr (kLanes > 2) combine<2>(all, partners);
     const FqFactor<kProduct> rotated = backend::rotated<1>(all);
     partners = factor_of(product(partners, rotated));
     std::uint64_t element[kWords];

@@ -43,7 +43,9 @@ struct FieldKernels {
   void (*butterfly_dit)(Field* low, Field* high, const Field* twiddles, std::size_t count);
 };
 
-extern const FieldKernels<field::Fr> kPortableFr, kArm64Fr, kAdxFr, kAvx2FmaFr, kAvx512IfmaFr;
-extern const FieldKernels<field::Fq> kPortableFq, kArm64Fq, kAdxFq, kAvx2FmaFq, kAvx512IfmaFq;
+extern const FieldKernels<field::Fr> kPortableFr, kArm64Fr, kAdxFr, kAvx2FmaFr, kAvx512IfmaFr,
+    kSimd128Fr, kRelaxedFr;
+extern const FieldKernels<field::Fq> kPortableFq, kArm64Fq, kAdxFq, kAvx2FmaFq, kAvx512IfmaFq,
+    kSimd128Fq, kRelaxedFq;
 
 }  // namespace zkp::prover::backend

@@ -8,6 +8,10 @@
 
 #include <fmt/format.h>
 
+#if defined(__wasm_relaxed_simd__)
+#include <wasm_simd128.h>
+#endif
+
 namespace zkp::prover::backend {
 namespace {
 
@@ -54,6 +58,24 @@ constexpr std::array kCandidates = {
               [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
               "AVX-512 F, DQ, VBMI2 and IFMA",
               [](const CpuFeatures& cpu) { return cpu.fast_ifma; }},
+#elif defined(__wasm__)
+    Candidate{{.name = "simd128",
+               .fr = kSimd128Fr,
+               .fq = kSimd128Fq,
+               .g1_addition = &kSimd128G1Addition,
+               .g2_addition = &kSimd128G2Addition},
+              [](const CpuFeatures&) { return true; },
+              "nothing"},
+#endif
+#if defined(__wasm_relaxed_simd__)
+    Candidate{{.name = "relaxed",
+               .fr = kRelaxedFr,
+               .fq = kRelaxedFq,
+               .g1_addition = &kRelaxedG1Addition,
+               .g2_addition = &kRelaxedG2Addition,
+               .ntt = &kRelaxedNtt},
+              [](const CpuFeatures& cpu) { return cpu.fused; },
+              "FMA"},
 #endif
 };
 
@@ -90,6 +112,17 @@ bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
 }
 #endif
 
+#if defined(__wasm_relaxed_simd__)
+// (2^27 + 1)^2 = 2^54 + 2^28 + 1, and a double has no room for the 1. The standard lets an engine choose,
+// but not change its choice.
+bool is_fused() {
+  const volatile double factor = 0x1p27 + 1;  // so that the compiler does not decide
+  const v128_t rest = wasm_f64x2_relaxed_madd(wasm_f64x2_splat(factor), wasm_f64x2_splat(factor),
+                                              wasm_f64x2_splat(-0x1p54 - 0x1p28));
+  return wasm_i64x2_all_true(wasm_f64x2_eq(rest, wasm_f64x2_splat(1)));
+}
+#endif
+
 }  // namespace
 
 CpuFeatures detect_cpu() {
@@ -113,6 +146,8 @@ CpuFeatures detect_cpu() {
   return cpu;
 #elif defined(__aarch64__)
   return {.arm64 = true};
+#elif defined(__wasm_relaxed_simd__)
+  return {.fused = is_fused()};
 #else
   return {};
 #endif

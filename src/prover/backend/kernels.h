@@ -43,6 +43,7 @@ struct CpuFeatures {
   bool fast_fma = false;    // proofs are faster with AVX2 and FMA than without
   bool avx512ifma = false;  // and AVX-512 F, DQ and VBMI2
   bool fast_ifma = false;   // not emulated, which only builds for tests do
+  bool fused = false;       // the multiply-add of WebAssembly's relaxed SIMD rounds only once
 };
 // By CPUID, but fast_fma is measured, because CPUID does not say how wide the multipliers are. That
 // takes up to 0.2 ms.

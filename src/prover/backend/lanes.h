@@ -5,12 +5,14 @@
 
 #if defined(__AVX512IFMA__)
 #include "prover/backend/vectors_avx512ifma.h"
+#elif defined(__wasm__) && !defined(__wasm_relaxed_simd__)
+#include "prover/backend/products_simd128.h"
 #else
-#include "prover/backend/products_avx2fma.h"
+#include "prover/backend/products_fma.h"
 #endif
 
 // Arithmetic on several field elements at once, one element in each 64-bit lane of a vector.
-// Only files that are compiled for AVX-512 IFMA, or for AVX2 and FMA, may include this. Everything
+// Only files that are compiled for one instruction set with vectors may include this. Everything
 // here has internal linkage. An ArithmeticMode must exist while it is used.
 //
 // Representation: five limbs of 52 bits, in Montgomery form with the factor 2^260. Elements in

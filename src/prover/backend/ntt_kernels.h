@@ -77,6 +77,6 @@ struct NttKernel {
                             std::size_t count, ElementWords* out);
 };
 
-extern const NttKernel kAvx2FmaNtt, kAvx512IfmaNtt;
+extern const NttKernel kAvx2FmaNtt, kAvx512IfmaNtt, kRelaxedNtt;
 
 }  // namespace zkp::prover::backend

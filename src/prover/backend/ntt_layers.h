@@ -55,12 +55,13 @@ ZKP_LANES void first_two_layers(Value& x0, Value& x1, Value& x2, Value& x3, cons
 template <unsigned Bound>
 constexpr std::size_t kSteps =
     1 + (kMostBound - 2 * (Bound + kLaneProductBound)) / (2 * kProductBound);
-static_assert(kReducedBound + 3 * 2 * kProductBound <= kMostBound);
+static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // the steps for 2^14 values
+static_assert(kReducedBound + 4 * 2 * kProductBound <= kMostBound);
 static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMostGrowth);  // limbs below 2^64
 
 // Several NTTs at once, one in each lane. Radix 4, with one radix-2 layer if log2(size) is odd;
 // recursive, so that small blocks stay in the cache. Step number `steps` reduces the values. That
-// is enough for the three steps that can follow.
+// is enough for the four steps that can follow.
 struct LaneNtts {
   Value* values;
   const Twiddle* twiddles;

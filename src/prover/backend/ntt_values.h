@@ -17,9 +17,10 @@ struct Value {
 };
 
 // Upper bounds of results, as multiples of p.
-constexpr unsigned kReducedBound = 2;       // reduced(Value)
-constexpr unsigned kProductBound = 6;       // product(Value, Twiddle)
-constexpr unsigned kLaneProductBound = 11;  // product(Value, LaneTwiddle)
+constexpr unsigned kReducedBound = 2;  // reduced(Value)
+constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
+constexpr unsigned kLaneProductBound =
+    6 + (kLimbs * kMostLow + 1) / 2;  // product(Value, LaneTwiddle)
 
 constexpr Constant kNegativeP = minus(Constant{}, Fr::kValue);
 
@@ -98,7 +99,7 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
   }();
   propagate(value.limb);
   Vector t[kLimbs + 1];
-  for (std::size_t j = 0; j <= kLimbs; ++j) t[j] = broadcast(kExponents.column[j]);
+  for (std::size_t j = 0; j <= kLimbs; ++j) t[j] = broadcast_entry(kExponents.column[j]);
   FactorLimb limb[kLimbs];
   for (std::size_t i = 0; i < kLimbs; ++i) limb[i] = factor_limb(value.limb[i]);
   const auto add_columns = [&](std::size_t begin, std::size_t end) {
@@ -106,15 +107,15 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
     for (std::size_t i = 0; i < kLimbs; ++i) {
       ZKP_UNROLL
       for (std::size_t j = begin; j < end; ++j) {
-        add_product(t[j], t[j + 1], limb[i], restored(broadcast(factor.multiple[i][j])));
+        add_product(t[j], t[j + 1], limb[i], restored(broadcast_entry(factor.multiple[i][j])));
       }
     }
   };
   add_columns(0, kEarlyColumns);
-  const FactorLimb step = low_half(factor_limb(t[0]), broadcast_factor(Fr::kInverse));
+  const FactorLimb step = low_half(before_last_product(t[0]), broadcast_factor(Fr::kInverse));
   add_columns(kEarlyColumns, kLimbs);
   for (std::size_t j = 0; j < kLimbs; ++j) {
-    add_product(t[j], t[j + 1], step, broadcast_factor(Fr::kValue.limb[j]));
+    add_product(t[j], t[j + 1], step, constant_factor<Fr::kValue>(j));
   }
   t[1] = t[1] + carry_of(t[0]);
   Value result;
@@ -136,8 +137,8 @@ struct PartOfTwiddle {
 };
 
 // value * number - q * p, with q = value * quotient / 2^260 (Shoup). Only the upper five columns of
-// the product are computed for q. The carry that is missing makes q too small by at most 9, and the
-// rounding of `quotient` by 1 more.
+// the product are computed for q. The carry that is missing makes q too small by five lower halves and
+// at most 4, and the rounding of `quotient` by 1 more.
 ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
   static constexpr Exponents kUpperHalf = [] {
     Exponents exponents{};
@@ -151,7 +152,7 @@ ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
   FactorLimb a[kLimbs];
   for (std::size_t i = 0; i < kLimbs; ++i) a[i] = factor_limb(value.limb[i]);
   Vector q[kLimbs];
-  for (std::size_t i = 0; i < kLimbs; ++i) q[i] = broadcast(kUpperHalf.column[i]);
+  for (std::size_t i = 0; i < kLimbs; ++i) q[i] = broadcast_entry(kUpperHalf.column[i]);
   ZKP_UNROLL
   for (std::size_t i = 0; i < kLimbs; ++i) {
     add_high_half(q[0], a[i], twiddle.quotient(kLimbs - 1 - i));
@@ -162,13 +163,12 @@ ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
   }
   Value result;
   for (std::size_t i = 0; i < kLimbs; ++i) {
-    result.limb[i] = broadcast(kLowerHalf<2>.column[i]);
+    result.limb[i] = broadcast_entry(kLowerHalf<2>.column[i]);
   }
   add_lower_half(result.limb, a, [&](std::size_t j) { return twiddle.number(j); });
   propagate(q);
   for (std::size_t i = 0; i < kLimbs; ++i) a[i] = factor_limb(q[i]);
-  add_lower_half(result.limb, a,
-                 [](std::size_t j) { return broadcast_factor(kNegativeP.limb[j]); });
+  add_lower_half(result.limb, a, [](std::size_t j) { return constant_factor<kNegativeP>(j); });
   return result;
 }
 
@@ -185,12 +185,12 @@ ZKP_LANES Value reduced(Value value) {
   const FactorLimb top = factor_limb(shifted_right<40>(value.limb[kLimbs - 1]));
   const FactorLimb multiple = high_half(top, broadcast_factor(kReciprocal));
   for (std::size_t i = 0; i < kLimbs; ++i) {
-    value.limb[i] = value.limb[i] + broadcast(kExponents.column[i]);
+    value.limb[i] = value.limb[i] + broadcast_entry(kExponents.column[i]);
   }
   for (std::size_t i = 0; i + 1 < kLimbs; ++i) {
-    add_product(value.limb[i], value.limb[i + 1], multiple, broadcast_factor(kNegativeP.limb[i]));
+    add_product(value.limb[i], value.limb[i + 1], multiple, constant_factor<kNegativeP>(i));
   }
-  add_low_half(value.limb[kLimbs - 1], multiple, broadcast_factor(kNegativeP.limb[kLimbs - 1]));
+  add_low_half(value.limb[kLimbs - 1], multiple, constant_factor<kNegativeP>(kLimbs - 1));
   return value;
 }
 
@@ -206,7 +206,7 @@ ZKP_LANES Lanes<Fr, kReducedBound> carried(Value value) {
 // The limbs of a product are sums of at most 18 halves. Without signed carries, the loan must be
 // larger than those of two products, and cross() adds less than this to a limb.
 constexpr std::uint64_t kMostGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
-static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{1} << 52));
+static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMostLow} << 51));
 
 // (a, b) <- (a + b, a - b + Bound * p). REQUIRES: b is below Bound * p, and is the result of a
 // product, or the sum of two.

@@ -36,6 +36,7 @@ ZKP_LANES Vector zero() { return {_mm256_setzero_si256()}; }
 ZKP_LANES Vector broadcast(std::uint64_t value) {
   return {_mm256_set1_epi64x(static_cast<long long>(value))};
 }
+ZKP_LANES Vector broadcast_entry(const std::uint64_t& entry) { return broadcast(entry); }
 ZKP_LANES Vector operator+(Vector a, Vector b) { return {_mm256_add_epi64(a.lanes, b.lanes)}; }
 ZKP_LANES Vector operator-(Vector a, Vector b) { return {_mm256_sub_epi64(a.lanes, b.lanes)}; }
 ZKP_LANES Vector operator&(Vector a, Vector b) { return {_mm256_and_si256(a.lanes, b.lanes)}; }

@@ -33,6 +33,7 @@ ZKP_LANES Vector zero() { return {_mm512_setzero_si512()}; }
 ZKP_LANES Vector broadcast(std::uint64_t value) {
   return {_mm512_set1_epi64(static_cast<long long>(value))};
 }
+ZKP_LANES Vector broadcast_entry(const std::uint64_t& entry) { return broadcast(entry); }
 ZKP_LANES Vector operator+(Vector a, Vector b) { return {_mm512_add_epi64(a.lanes, b.lanes)}; }
 ZKP_LANES Vector operator-(Vector a, Vector b) { return {_mm512_sub_epi64(a.lanes, b.lanes)}; }
 ZKP_LANES Vector operator&(Vector a, Vector b) { return {_mm512_and_si512(a.lanes, b.lanes)}; }
@@ -105,6 +106,8 @@ ZKP_LANES FactorLimb broadcast_factor(std::uint64_t limb) { return broadcast(lim
 ZKP_LANES Vector stored(FactorLimb a) { return a; }
 ZKP_LANES FactorLimb restored(Vector a) { return a; }
 
+// A lower half is at most so many times 2^51.
+constexpr unsigned kMostLow = 2;
 // Adds a * b, or one half of it.
 ZKP_LANES void add_low_half(Vector& low, FactorLimb a, FactorLimb b) {
   low = low_product(low, a, b);
@@ -116,10 +119,10 @@ ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b
   add_low_half(low, a, b);
   add_high_half(high, a, b);
 }
-// An NTT reduces a product when all columns are complete; see products_avx2fma.h.
+// An NTT reduces a product when all columns are complete; see products_fma.h.
 constexpr std::size_t kEarlyColumns = kLimbs;
 
-// Integers have no exponents, unlike the doubles of products_avx2fma.h.
+// Integers have no exponents, unlike the doubles of products_fma.h.
 struct Exponents {
   std::uint64_t column[2 * kLimbs];
 
@@ -127,6 +130,11 @@ struct Exponents {
   constexpr void remove_high(std::size_t /*at*/) {}
   constexpr void remove(std::size_t /*low_column*/) {}
 };
+ZKP_LANES FactorLimb before_last_product(Vector column) { return column; }
+template <Constant Value>
+ZKP_LANES FactorLimb constant_factor(std::size_t limb) {
+  return broadcast(Value.limb[limb]);
+}
 ZKP_LANES FactorLimb low_half(FactorLimb a, FactorLimb b) { return low_product(zero(), a, b); }
 ZKP_LANES FactorLimb high_half(FactorLimb a, FactorLimb b) { return high_product(zero(), a, b); }
 

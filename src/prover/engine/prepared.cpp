@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "base/os/pages.h"
-#include "base/size.h"
 #include "prover/parallel/threads.h"
 #include "prover/witness/unrolled/stored_steps.h"
 
@@ -43,28 +42,11 @@ base::SharedBytes shared(base::Pages pages) {
   return {{kept->data(), kept->size_bytes()}, kept};
 }
 
-// Null if the program cannot be unrolled, or its steps have proved to be wrong.
-std::shared_ptr<const witness::Steps> steps_of(const witness::Program& code,
-                                               std::uint64_t memory_bytes,
-                                               const std::stop_token& stop) {
-  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
-  const auto [steps, trust] = code.unrolled();
-  if (steps || trust == witness::Program::Trust::refuted) return steps;
-  std::vector<witness::Signal> signals;
-  for (const statement::InputSignal& signal : code.image().inputs.signals()) {
-    signals.push_back({signal.name_hash, signal.value_count});
-  }
-  if (signals.empty() && code.input_count() != 0) return nullptr;
-  witness::UnrollLimits limits{.stop = stop};
-  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
-  return code.unroll(signals, limits).ok() ? code.unrolled().steps : nullptr;
-}
-
 base::Bytes part_of_program(const Preparation& preparation, const std::stop_token& stop) {
   if (preparation.program == nullptr || !preparation.program->code().image().inputs_are_wires) {
     return {};
   }
-  const auto steps = steps_of(preparation.program->code(), preparation.memory_bytes, stop);
+  const auto steps = preparation.program->unroll(preparation.memory_bytes, stop);
   if (!steps || 4 * steps->memory_bytes() > preparation.memory_bytes) return {};
   base::ArrayWriter arrays;
   witness::write_steps(*steps, arrays);

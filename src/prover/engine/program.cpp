@@ -1,7 +1,9 @@
 #include "prover/engine/program.h"
 
+#include <algorithm>
 #include <atomic>
 
+#include "base/size.h"
 #include "prover/parallel/threads.h"
 
 namespace zkp::prover::engine {
@@ -32,6 +34,21 @@ base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
       options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
   if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
   return values;
+}
+
+std::shared_ptr<const witness::Steps> Program::unroll(std::uint64_t memory_bytes,
+                                                      const std::stop_token& stop) const {
+  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
+  const auto [steps, trust] = code().unrolled();
+  if (steps || trust == witness::Program::Trust::refuted) return steps;
+  std::vector<witness::Signal> signals;
+  for (const statement::InputSignal& signal : code().image().inputs.signals()) {
+    signals.push_back({signal.name_hash, signal.value_count});
+  }
+  if (signals.empty() && code().input_count() != 0) return nullptr;
+  witness::UnrollLimits limits{.stop = stop};
+  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
+  return code().unroll(signals, limits).ok() ? code().unrolled().steps : nullptr;
 }
 
 void Program::unroll_later(const witness::Inputs& inputs) const {

@@ -31,6 +31,11 @@ class Program {
   base::Result<circuit::Witness> calculate(const witness::Inputs& inputs,
                                            const witness::CalculateOptions& options) const;
 
+  // On this thread, unless it was done. Null if the program cannot be unrolled in this memory, or its
+  // steps have proved to be wrong.
+  std::shared_ptr<const witness::Steps> unroll(std::uint64_t memory_bytes,
+                                               const std::stop_token& stop) const;
+
  private:
   struct State;
   explicit Program(std::shared_ptr<State> state) : state_(std::move(state)) {}

@@ -48,6 +48,12 @@ base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
                   wires, key.wire_count())};
 }
 
+base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
+  if (witness.size() == key.wire_count()) return {};
+  return Error{ErrorCode::conflict, fmt::format("the witness has {} values, the circuit {} wires",
+                                                witness.size(), key.wire_count())};
+}
+
 Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
   return parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); });
 }
@@ -60,10 +66,7 @@ Result<circuit::Witness> calculate_witness(const Program& program, const witness
 Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
                                const Options& options) {
   ZKP_CHECK(enter(Stage::proof, options));
-  if (witness.size() != key.wire_count()) {
-    return Error{ErrorCode::conflict, fmt::format("the witness has {} values, the circuit {} wires",
-                                                  witness.size(), key.wire_count())};
-  }
+  ZKP_CHECK(check_size(key, witness));
   return parallel::run_on(options.threads, [&] { return key.prove(witness, job_of(options)); });
 }
 

@@ -28,6 +28,7 @@ base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, uns
 
 // conflict if their circuits have different sizes.
 base::Status check_one_circuit(const LoadedKey& key, const Program& program);
+base::Status check_size(const LoadedKey& key, const circuit::Witness& witness);
 
 // Errors: see witness::calculate().
 base::Result<circuit::Witness> calculate_witness(const Program& program,

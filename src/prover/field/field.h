@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "prover/field/inverse.h"
 #include "prover/field/limbs.h"
+#include "prover/field/short_limbs.h"
 
 // The two prime fields of BN254 (also called bn128 and alt_bn128):
 //   Fr, the scalar field
@@ -46,12 +47,7 @@ struct PrimeField {
 
   static constexpr std::size_t kBytes = 32;
   static constexpr Limbs kModulus = Params::kModulus;
-  // -p^-1 mod 2^64, by Newton's iteration: each step doubles the correct bits.
-  static constexpr std::uint64_t kInverse = [] {
-    std::uint64_t inverse = 1;
-    for (int i = 0; i < 6; ++i) inverse *= 2 - kModulus[0] * inverse;
-    return ~inverse + 1;
-  }();
+  static constexpr std::uint64_t kInverse = negated_inverse(kModulus[0]);
 
   static constexpr Limbs kR = power_of_two(256, kModulus);
   static constexpr Limbs kRSquared = power_of_two(512, kModulus);
@@ -151,6 +147,9 @@ struct PrimeField {
   // REQUIRES: a < p. b is any 256-bit number.
   [[gnu::always_inline]] static constexpr Limbs montgomery_multiply(const Limbs& a,
                                                                     const Limbs& b) {
+#if defined(__wasm__)
+    if (!std::is_constant_evaluated()) return short_limbs::montgomery_multiply<Params>(a, b);
+#endif
     Limbs t{};
 #pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) {

@@ -113,6 +113,13 @@ constexpr bool less_than(const Limbs& a, const Limbs& b) {
   return reduced;
 }
 
+// -odd^-1 mod 2^64, by Newton's iteration: each step doubles the correct bits.
+constexpr std::uint64_t negated_inverse(std::uint64_t odd) {
+  std::uint64_t inverse = 1;
+  for (int i = 0; i < 6; ++i) inverse *= 2 - odd * inverse;
+  return ~inverse + 1;
+}
+
 // 2^exponent mod modulus. REQUIRES: modulus < 2^255.
 constexpr Limbs power_of_two(std::size_t exponent, const Limbs& modulus) {
   Limbs value{1, 0, 0, 0};

@@ -63,9 +63,10 @@ class Fflonk final : public plonkish::System {
  public:
   Fflonk() : System(kDialect) {}
 
-  base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                            const Job& job) const override {
-    return fflonk::prove(key, std::move(assignment), job);
+  std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key,
+                                           plonkish::Assignment assignment,
+                                           const Job& job) const override {
+    return fflonk::rounds(key, std::move(assignment), job);
   }
 
  private:

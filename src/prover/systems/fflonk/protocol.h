@@ -3,7 +3,7 @@
 #include <array>
 #include <span>
 
-#include "prover/systems/plonkish/assignment.h"
+#include "prover/systems/plonkish/rounds.h"
 
 // What FFLONK's prover and verifier share. PLONK's polynomials are interleaved into three:
 //   C0  the fixed ones               opened modulo Z0 = X^8 - xi
@@ -63,8 +63,8 @@ Opening opening_at_y(const Challenges& challenges);
 // The last value of a proof saves a contract its inversion.
 Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges);
 
-base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                          const Job& job);
+std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
+                                         const Job& job);
 bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
 
 }  // namespace zkp::prover::fflonk

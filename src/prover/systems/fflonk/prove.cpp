@@ -22,37 +22,47 @@ plonkish::Assignment blinded(plonkish::Assignment assignment, base::Random& rand
   return assignment;
 }
 
-class Rounds {
+class Rounds final : public plonkish::Rounds {
  public:
   Rounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
       : key_(key),
         kernels_(job.kernels),
         public_signals_(assignment.public_signals),
-        arguments_(std::in_place, key, blinded(std::move(assignment), job.random), job),
-        committer_(key.srs(), job, kCommittedPerRow * key.table().size()) {}
+        arguments_(std::in_place, key, blinded(std::move(assignment), job.random), job) {}
 
-  base::Result<Proof> run() {
+  [[nodiscard]] std::size_t committed_count() const override { return kCommittedPerRow * n(); }
+
+  base::Result<std::optional<Proof>> run(std::size_t round,
+                                         plonkish::Committer& committer) override {
     auto& sent = proof_.commitments;
-    ZKP_CHECK(make_c1());
-    ZKP_TRY(sent[kC1], committer_.commit(c1()));
-    challenges_.after_c1(key_.verifying, public_signals_, proof_);
-
-    ZKP_CHECK(make_c2());
-    ZKP_TRY(sent[kC2], committer_.commit(c2()));
-    challenges_.after_c2(key_.table(), proof_);
-
-    evaluate();
-    challenges_.after_values(proof_);
-
-    Polynomial f = sum_of_quotients();
-    ZKP_TRY(sent[kW1], committer_.commit(f));
-    challenges_.after_w1(proof_);
-
-    f = opening(std::move(f));
-    ZKP_TRY(sent[kW2], committer_.commit(f));
     const Table& table = key_.table();
-    proof_.values[kHint] = hint_of(table, table.at(challenges_.xi, public_signals_), challenges_);
-    return std::move(proof_);
+    switch (round) {
+      case 0:
+        ZKP_CHECK(make_c1());
+        ZKP_CHECK(committer.order(c1(), sent[kC1]));
+        return {std::nullopt};
+      case 1:
+        challenges_.after_c1(key_.verifying, public_signals_, proof_);
+        ZKP_CHECK(make_c2());
+        ZKP_CHECK(committer.order(c2(), sent[kC2]));
+        return {std::nullopt};
+      case 2:
+        challenges_.after_c2(table, proof_);
+        evaluate();
+        challenges_.after_values(proof_);
+        f_ = sum_of_quotients();
+        ZKP_CHECK(committer.order(f_, sent[kW1]));
+        return {std::nullopt};
+      case 3:
+        challenges_.after_w1(proof_);
+        f_ = opening(std::move(f_));
+        ZKP_CHECK(committer.order(f_, sent[kW2]));
+        return {std::nullopt};
+      default:
+        proof_.values[kHint] =
+            hint_of(table, table.at(challenges_.xi, public_signals_), challenges_);
+        return {std::move(proof_)};
+    }
   }
 
  private:
@@ -118,18 +128,17 @@ class Rounds {
   const backend::Kernels& kernels_;
   const std::vector<Fr> public_signals_;
   std::optional<plonkish::Arguments> arguments_;  // until the last quotient is made
-  plonkish::Committer committer_;
   plonkish::Columns<Polynomial> wires_;
-  Polynomial t0_, z_, t1_, t2_;
+  Polynomial t0_, z_, t1_, t2_, f_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), std::vector<Fr>(kValueCount)};
 };
 
 }  // namespace
 
-base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                          const Job& job) {
-  return Rounds(key, std::move(assignment), job).run();
+std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
+                                         const Job& job) {
+  return std::make_unique<Rounds>(key, std::move(assignment), job);
 }
 
 }  // namespace zkp::prover::fflonk

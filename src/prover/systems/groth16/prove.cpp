@@ -30,19 +30,21 @@ base::Status check_values(const ProvingKeyHeader& key, const circuit::Witness& w
   return {};
 }
 
+void assert_sizes(const ProvingKeyView& key) {
+  ZKP_ASSERT(key.wire_count > key.public_count);
+  ZKP_ASSERT(key.a.size() == key.wire_count && key.b1.size() == key.wire_count);
+  ZKP_ASSERT(key.b2.size() == key.wire_count && key.h.size() == key.domain_size());
+  ZKP_ASSERT(key.c.size() == key.wire_count - key.public_count - 1);
+}
+
+}  // namespace
+
 base::Status check_witness(const ProvingKeyHeader& key, const circuit::Witness& witness) {
   ZKP_CHECK(check_values(key, witness));
   if (witness.reveal()[0] != Limbs{1, 0, 0, 0}) {
     return Error{ErrorCode::invalid_argument, "witness: want the value 1 for wire 0"};
   }
   return {};
-}
-
-void assert_sizes(const ProvingKeyView& key) {
-  ZKP_ASSERT(key.wire_count > key.public_count);
-  ZKP_ASSERT(key.a.size() == key.wire_count && key.b1.size() == key.wire_count);
-  ZKP_ASSERT(key.b2.size() == key.wire_count && key.h.size() == key.domain_size());
-  ZKP_ASSERT(key.c.size() == key.wire_count - key.public_count - 1);
 }
 
 // rerandomize() would not hide an A that is infinity, and could hide that B is outside of G2. Only
@@ -63,8 +65,6 @@ base::Result<Proof> blinded(const Unblinded& proof, const ProvingKeyView& key,
           curve::msm(key.b1, witness.reveal(), options.kernels, {.stop = options.stop}));
   return blind(proof, b1 + key.beta1, key, blinding.reveal());
 }
-
-}  // namespace
 
 base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& witness,
                           const ProveOptions& options, ProveTimings* timings) {

@@ -35,6 +35,12 @@ struct ProveTimings {
 base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& witness,
                           const ProveOptions& options, ProveTimings* timings = nullptr);
 
+// The first and the last step of prove(), with its errors.
+base::Status check_witness(const ProvingKeyHeader& key, const circuit::Witness& witness);
+base::Result<Proof> blinded(const Unblinded& proof, const ProvingKeyView& key,
+                            const circuit::Witness& witness, const ProveOptions& options,
+                            ProveTimings& timings);
+
 // What prove() computes with both blinding factors zero, for any vector of values below r: a share
 // of a witness in private proving (docs/PRIVATE_PROVING.md). The result is no proof, and secret: it
 // depends on nothing but the key and the share. Ignores options.random and options.fixed_blinding.

@@ -3,10 +3,10 @@
 #include <cmath>
 #include <mutex>
 
-#include "base/os/large_vector.h"
 #include "prover/curve/msm_buffers.h"
 #include "prover/job/progress_meter.h"
 #include "prover/parallel/loops.h"
+#include "prover/systems/groth16/prepared_values.h"
 #include "prover/systems/groth16/quotient.h"
 #include "prover/systems/groth16/stopwatch.h"
 
@@ -14,48 +14,9 @@ namespace zkp::prover::groth16 {
 namespace {
 
 using base::Secret;
-using base::SecretVector;
 using curve::G1;
 using curve::G2;
 using field::Limbs;
-
-// Weights for the progress, relative to a point of an MSM in G1. Measured.
-constexpr double kG2Work = 3;
-constexpr double kNttWork = 0.5;
-
-// In the order of ValueNumbers.
-struct NumberedValues {
-  std::span<const Limbs> wires, quotient = {}, products = {};
-
-  [[nodiscard]] const Limbs& at(std::size_t number) const {
-    if (number < wires.size()) return wires[number];
-    number -= wires.size();
-    return number < quotient.size() ? quotient[number] : products[number - quotient.size()];
-  }
-
-  [[nodiscard]] SecretVector<Limbs> select(std::span<const std::uint32_t> numbers) const {
-    constexpr std::size_t kCopiedAtOnce = 16384;
-    SecretVector<Limbs> selected(base::large_vector<Limbs>(numbers.size()));
-    parallel::for_chunks(numbers.size(), kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
-      for (std::size_t i = begin; i < end; ++i) selected.reveal_mutable()[i] = at(numbers[i]);
-    });
-    return selected;
-  }
-};
-
-bool is_orthogonal(std::span<const Fr> check, std::span<const Limbs> values,
-                   const backend::Kernels& kernels) {
-  constexpr std::size_t kAtOnce = 512;
-  SecretVector<Fr> buffer(kAtOnce);
-  Secret<Fr> sum;
-  for (std::size_t first = 0; first < check.size(); first += kAtOnce) {
-    const auto products = buffer.reveal_mutable().first(std::min(kAtOnce, check.size() - first));
-    for (std::size_t i = 0; i < products.size(); ++i) products[i].limb = values[first + i];
-    kernels.fr.multiply(products.data(), products.data(), &check[first], products.size());
-    for (const Fr& product : products) sum.reveal_mutable() += product;
-  }
-  return sum.reveal().is_zero();
-}
 
 // Computes the parts of one proof. The first error stops the others.
 class Parts {
@@ -70,8 +31,7 @@ class Parts {
         buffers_(options.kernels),
         timings_(timings),
         forward_stop_(options.stop, [this] { stop_.request_stop(); }),
-        meter_(options.progress,
-               work_of_wires() * (2 + kG2Work) + work_of_rows() * (1 + kNttWork)) {}
+        meter_(options.progress, work_of_proof(key)) {}
 
   base::Result<Secret<Unblinded>> run() {
     Secret<Unblinded> proof;
@@ -168,28 +128,13 @@ class Parts {
     return of_key(points, values_.reveal(), out, phase);
   }
 
-  // Whether prepared_.c gives the right result for these values, and is not slower.
-  [[nodiscard]] bool prefers_prepared_c(const RowValues& rows) const {
-    if (!prepared_.c) return false;
-    switch (prepared_.quotient) {
-      case Quotient::coset:
-        return true;
-      case Quotient::domain:
-        return count_long(rows.products.reveal()) <= prepared_.most_long_products;
-      case Quotient::folded:
-        return kind_ == Values::witness &&
-               is_orthogonal(prepared_.linear_check, values_.reveal(), kernels_);
-    }
-    return false;
-  }
-
   base::Status of_c(G1& out) {
     RowValues rows;
     {
       const Stopwatch stopwatch(timings_.rows);
       ZKP_TRY(rows, evaluate_rows(key_, values_, kernels_, stop_.get_token()));
     }
-    const bool is_prepared = prefers_prepared_c(rows);
+    const bool is_prepared = prefers_prepared_c(prepared_, rows, values_.reveal(), kind_, kernels_);
     QuotientValues quotient;
     {
       const Stopwatch stopwatch(timings_.ntt);

@@ -10,6 +10,13 @@ enum class Values : std::uint8_t {
   share,    // any vector: the result is that of the key's own points
 };
 
+// Weights for the progress, relative to a point of an MSM in G1. Measured.
+inline constexpr double kG2Work = 3;
+inline constexpr double kNttWork = 0.5;
+inline double work_of_proof(const ProvingKeyHeader& key) {
+  return key.wire_count * (2 + kG2Work) + static_cast<double>(key.domain_size()) * (1 + kNttWork);
+}
+
 // Whether A, B and C are computed at the same time. Each is parallel in itself, and for a large key
 // that keeps a few threads busy. One after the other, they need less memory.
 constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {

@@ -50,9 +50,10 @@ class Plonk final : public plonkish::System {
  public:
   Plonk() : System(kDialect) {}
 
-  base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                            const Job& job) const override {
-    return plonk::prove(key, std::move(assignment), job);
+  std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key,
+                                           plonkish::Assignment assignment,
+                                           const Job& job) const override {
+    return plonk::rounds(key, std::move(assignment), job);
   }
 
  private:

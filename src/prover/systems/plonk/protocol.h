@@ -3,7 +3,7 @@
 #include <array>
 #include <span>
 
-#include "prover/systems/plonkish/assignment.h"
+#include "prover/systems/plonkish/rounds.h"
 
 // What PLONK's prover and verifier share.
 namespace zkp::prover::plonk {
@@ -45,8 +45,8 @@ struct Opening {
 Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, const Proof& proof,
                       const Challenges& challenges);
 
-base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                          const Job& job);
+std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
+                                         const Job& job);
 bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
 
 }  // namespace zkp::prover::plonk

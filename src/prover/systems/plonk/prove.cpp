@@ -26,46 +26,53 @@ Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
   return product;
 }
 
-class Rounds {
+class Rounds final : public plonkish::Rounds {
  public:
   Rounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
       : key_(key),
         job_(job),
         n_(key.table().size()),
         public_signals_(assignment.public_signals),
-        arguments_(std::in_place, key, std::move(assignment), job),
-        committer_(key.srs(), job, kCommitmentCount * n_) {}
+        arguments_(std::in_place, key, std::move(assignment), job) {}
 
-  base::Result<Proof> run() {
-    ZKP_TRY(auto wires, arguments_->wire_polynomials(kWireBlinding));
-    std::ranges::move(wires, &polynomials_[kA]);
-    ZKP_CHECK(commit({kA, kB, kC}));
-    challenges_.after_wires(key_.verifying, public_signals_, proof_);
+  [[nodiscard]] std::size_t committed_count() const override { return kCommitmentCount * n_; }
 
-    ZKP_TRY(polynomials_[kZ], arguments_->grand_product(challenges_.copies));
-    ZKP_CHECK(commit({kZ}));
-    challenges_.after_grand_product(proof_);
-
-    ZKP_CHECK(make_quotient());
-    ZKP_CHECK(commit({kT1, kT2, kT3}));
-    challenges_.after_quotient(proof_);
-
-    evaluate();
-    challenges_.after_values(proof_);
-
-    make_openings();
-    ZKP_CHECK(commit({kWxi, kWxiw}));
-    return std::move(proof_);
+  base::Result<std::optional<Proof>> run(std::size_t round,
+                                         plonkish::Committer& committer) override {
+    const auto commit =
+        [&](std::initializer_list<Commitment> parts) -> base::Result<std::optional<Proof>> {
+      for (const Commitment part : parts) {
+        ZKP_CHECK(committer.order(polynomials_[part], proof_.commitments[part]));
+      }
+      return {std::nullopt};
+    };
+    switch (round) {
+      case 0: {
+        ZKP_TRY(auto wires, arguments_->wire_polynomials(kWireBlinding));
+        std::ranges::move(wires, &polynomials_[kA]);
+        return commit({kA, kB, kC});
+      }
+      case 1: {
+        challenges_.after_wires(key_.verifying, public_signals_, proof_);
+        ZKP_TRY(polynomials_[kZ], arguments_->grand_product(challenges_.copies));
+        return commit({kZ});
+      }
+      case 2:
+        challenges_.after_grand_product(proof_);
+        ZKP_CHECK(make_quotient());
+        return commit({kT1, kT2, kT3});
+      case 3:
+        challenges_.after_quotient(proof_);
+        evaluate();
+        challenges_.after_values(proof_);
+        make_openings();
+        return commit({kWxi, kWxiw});
+      default:
+        return {std::move(proof_)};
+    }
   }
 
  private:
-  base::Status commit(std::initializer_list<Commitment> parts) {
-    for (const Commitment part : parts) {
-      ZKP_TRY(proof_.commitments[part], committer_.commit(polynomials_[part]));
-    }
-    return {};
-  }
-
   // Only alpha (z own - z(w X) permuted) reaches X^4n. With n >= 8, neither gamma nor beta X is among
   // the last coefficients of its factors.
   [[nodiscard]] Polynomial top_of_quotient() const {
@@ -140,7 +147,6 @@ class Rounds {
   const std::size_t n_;
   const std::vector<Fr> public_signals_;
   std::optional<plonkish::Arguments> arguments_;  // until the quotient is made
-  plonkish::Committer committer_;
   std::array<Polynomial, kCommitmentCount> polynomials_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};
@@ -148,9 +154,9 @@ class Rounds {
 
 }  // namespace
 
-base::Result<Proof> prove(const plonkish::Key& key, plonkish::Assignment assignment,
-                          const Job& job) {
-  return Rounds(key, std::move(assignment), job).run();
+std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
+                                         const Job& job) {
+  return std::make_unique<Rounds>(key, std::move(assignment), job);
 }
 
 }  // namespace zkp::prover::plonk

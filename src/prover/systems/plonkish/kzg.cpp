@@ -6,6 +6,22 @@
 #include "prover/curve/pairing.h"
 
 namespace zkp::prover::plonkish {
+namespace {
+
+// The coefficients in standard form. REQUIRES: `scalars` has size_of(parts) zeros.
+void write_scalars(Interleaved parts, std::span<field::Limbs> scalars) {
+  constexpr std::size_t kChunk = 4096;
+  parallel::for_chunks(scalars.size() / parts.size(), kChunk,
+                       [&](std::size_t begin, std::size_t end) {
+                         for (std::size_t part = 0; part < parts.size(); ++part) {
+                           for (std::size_t i = begin; i < std::min(end, parts[part].size()); ++i) {
+                             scalars[i * parts.size() + part] = parts[part][i].to_standard();
+                           }
+                         }
+                       });
+}
+
+}  // namespace
 
 // With a random x and s = the sum of x^i powers[i]: s without its first term is tau x times s
 // without its last one.
@@ -25,17 +41,9 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
 }
 
 base::Result<G1Affine> Committer::commit(Interleaved parts) {
-  constexpr std::size_t kChunk = 4096;
   const base::LargeArray<field::Limbs> memory(size_of(parts));
   const std::span<field::Limbs> scalars = memory.values();
-  parallel::for_chunks(scalars.size() / parts.size(), kChunk,
-                       [&](std::size_t begin, std::size_t end) {
-                         for (std::size_t part = 0; part < parts.size(); ++part) {
-                           for (std::size_t i = begin; i < std::min(end, parts[part].size()); ++i) {
-                             scalars[i * parts.size() + part] = parts[part][i].to_standard();
-                           }
-                         }
-                       });
+  write_scalars(parts, scalars);
   std::size_t left = scalars.size();
   const auto report = [&](std::size_t count) {
     left -= count;
@@ -46,6 +54,26 @@ base::Result<G1Affine> Committer::commit(Interleaved parts) {
                      {.stop = job_.stop, .buffers = &buffers_, .progress = report}));
   report(left);
   return sum.to_affine();
+}
+
+base::Status Committer::order(Interleaved parts, G1Affine& out) {
+  if (team_ == nullptr) {
+    ZKP_TRY(out, commit(parts));
+    return {};
+  }
+  const std::size_t size = size_of(parts);
+  Order& order = orders_.emplace_back(size, out);
+  write_scalars(parts, order.scalars.values());
+  team_->add(order.sum, srs_.powers.subspan(0, size), order.scalars.values(),
+             [this, size](double fraction) {
+               meter_.add(fraction * static_cast<double>(size), "commitments");
+             });
+  return {};
+}
+
+void Committer::collect() {
+  for (const Order& order : orders_) order.out = order.sum.to_affine();
+  orders_.clear();
 }
 
 G1Affine sum_of(std::span<const Multiple> multiples) {

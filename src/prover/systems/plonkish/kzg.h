@@ -1,11 +1,14 @@
 #pragma once
 
+#include <list>
 #include <span>
 
+#include "base/os/large_array.h"
 #include "prover/curve/msm.h"
 #include "prover/curve/msm_buffers.h"
 #include "prover/job/progress_meter.h"
 #include "prover/systems/plonkish/polynomial.h"
+#include "prover/team/team.h"
 
 // Polynomial commitments (Kate, Zaverucha, Goldberg 2010): the commitment to p is p(tau) G1.
 namespace zkp::prover::plonkish {
@@ -26,22 +29,42 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
 // Makes the commitments of a job, and reports them as its progress. One caller at a time.
 class Committer {
  public:
-  // `total` coefficients will be committed to. REQUIRES: `job` outlives this.
-  Committer(const ReferenceString& srs, const Job& job, std::size_t total)
+  // `total` coefficients will be committed to. REQUIRES: `job` and `team`, if any, outlive this.
+  Committer(const ReferenceString& srs, const Job& job, std::size_t total,
+            team::Team* team = nullptr)
       : job_(job),
         srs_(srs),
+        team_(team),
         meter_(job.progress, static_cast<double>(total)),
         buffers_(job.kernels) {}
 
-  // REQUIRES: there is a power for each coefficient. Error: cancelled.
+  // Without the team. REQUIRES: there is a power for each coefficient. Error: cancelled.
   base::Result<G1Affine> commit(Interleaved parts);
   base::Result<G1Affine> commit(Elements polynomial) { return commit(Interleaved(&polynomial, 1)); }
 
+  // The same with the team, if there is one. Then it must be started, and `out` is set by collect(),
+  // when it is idle again.
+  base::Status order(Interleaved parts, G1Affine& out);
+  base::Status order(Elements polynomial, G1Affine& out) {
+    return order(Interleaved(&polynomial, 1), out);
+  }
+  void collect();
+
  private:
+  struct Order {
+    Order(std::size_t size, G1Affine& its_out) : scalars(size), out(its_out) {}
+
+    base::LargeArray<field::Limbs> scalars;
+    curve::G1 sum = curve::G1::infinity();
+    G1Affine& out;
+  };
+
   const Job& job_;
   ReferenceString srs_;
+  team::Team* team_;
   ProgressMeter meter_;
   curve::MsmBuffers buffers_;
+  std::list<Order> orders_;
 };
 
 struct Multiple {

@@ -19,6 +19,47 @@ statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals
           .public_signals_json = formats::write_public_json(public_signals)};
 }
 
+class RoundByRound final : public Proving {
+ public:
+  RoundByRound(const System& system, const Key& key, const circuit::Witness& witness,
+               const Job& job, team::Team* team)
+      : system_(system), key_(key), witness_(witness), job_(job), team_(team) {}
+
+  // The witness has passed all gates, so only the key can be at fault for an invalid proof.
+  Result<std::optional<statement::Proof>> resume() override {
+    if (round_ == 0) ZKP_CHECK(begin());
+    committer_->collect();
+    ZKP_TRY(const std::optional<Proof> proof, rounds_->run(round_++, *committer_));
+    if (!proof) {
+      if (team_ != nullptr) team_->start();
+      return {std::nullopt};
+    }
+    if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
+      return Error{ErrorCode::data_loss, "zkey: the key is damaged: its parts do not fit together"};
+    }
+    return {texts_of(*proof, signals_, system_.dialect())};
+  }
+
+ private:
+  base::Status begin() {
+    ZKP_TRY(Assignment assignment, assign(key_, witness_, job_));
+    signals_ = assignment.public_signals;
+    rounds_ = system_.rounds(key_, std::move(assignment), job_);
+    committer_.emplace(key_.srs(), job_, rounds_->committed_count(), team_);
+    return {};
+  }
+
+  const System& system_;
+  const Key& key_;
+  const circuit::Witness& witness_;
+  const Job& job_;
+  team::Team* const team_;
+  std::vector<Fr> signals_;
+  std::unique_ptr<Rounds> rounds_;
+  std::optional<Committer> committer_;
+  std::size_t round_ = 0;
+};
+
 class PlonkishKey final : public LoadedKey {
  public:
   PlonkishKey(const System& system, Key key, base::ByteView file)
@@ -32,15 +73,9 @@ class PlonkishKey final : public LoadedKey {
     return write_verification_key_json(key_.verifying, system_.dialect());
   }
 
-  // The witness has passed all gates, so only the key can be at fault for an invalid proof.
-  Result<statement::Proof> prove(const circuit::Witness& witness, const Job& job) const override {
-    ZKP_TRY(Assignment assignment, assign(key_, witness, job));
-    const std::vector<Fr> signals = assignment.public_signals;
-    ZKP_TRY(const Proof proof, system_.prove(key_, std::move(assignment), job));
-    if (!system_.verify(key_.verifying, signals, proof).ok()) {
-      return Error{ErrorCode::data_loss, "zkey: the key is damaged: its parts do not fit together"};
-    }
-    return texts_of(proof, signals, system_.dialect());
+  std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
+                                       team::Team* team) const override {
+    return std::make_unique<RoundByRound>(system_, key_, witness, job, team);
   }
 
   base::Status prepare(std::optional<base::ByteView> /*constraints*/,

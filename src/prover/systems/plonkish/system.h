@@ -5,7 +5,7 @@
 
 #include "base/os/new_file.h"
 #include "prover/formats/container_stream.h"
-#include "prover/systems/plonkish/assignment.h"
+#include "prover/systems/plonkish/rounds.h"
 #include "prover/systems/proof_system.h"
 
 namespace zkp::prover::plonkish {
@@ -41,9 +41,9 @@ class System : public ProofSystem {
       std::string_view verification_key_json, const VerifierOptions& options) const final;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;
 
-  // Does not verify the result.
-  virtual base::Result<Proof> prove(const Key& key, Assignment assignment,
-                                    const Job& job) const = 0;
+  // REQUIRES: `key` and `job` outlive the result.
+  virtual std::unique_ptr<Rounds> rounds(const Key& key, Assignment assignment,
+                                         const Job& job) const = 0;
 
  private:
   // REQUIRES: the number of signals is the key's, and the points are on the curve.

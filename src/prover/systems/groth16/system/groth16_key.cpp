@@ -5,6 +5,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
+#include "prover/systems/groth16/team_proof.h"
 
 namespace zkp::prover::groth16 {
 namespace {
@@ -49,29 +50,56 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
 }
 
 // If a proof with the cache is invalid, only one without it shows whose fault that is.
-base::Result<statement::Proof> Groth16Key::prove(const circuit::Witness& witness,
-                                                 const Job& job) const {
-  const auto cache = cached();
-  auto proof = prove_and_verify(witness, options_of(job, cache ? &cache->prepared : nullptr));
-  if (!cache || proof.ok() || proof.error().code != base::ErrorCode::failed_precondition) {
-    return proof;
-  }
-  proof =
-      prove_and_verify(witness, {.kernels = job.kernels, .random = job.random, .stop = job.stop});
-  if (proof.ok()) refute(cache);
-  return proof;
-}
+class Groth16Key::Attempts final : public Proving {
+ public:
+  Attempts(const Groth16Key& key, const circuit::Witness& witness, const Job& job, team::Team* team)
+      : key_(key), witness_(witness), job_(job), team_(team), cache_(key.cached()) {}
 
-base::Result<statement::Proof> Groth16Key::prove_and_verify(const circuit::Witness& witness,
-                                                            const ProveOptions& options) const {
-  ZKP_TRY(const Proof proof, groth16::prove(key_, witness, options));
-  ZKP_TRY(const auto signals, public_signals_of(key_, witness));
-  if (!is_valid(signals, proof)) {
-    return base::Error{base::ErrorCode::failed_precondition,
-                       "the witness does not satisfy the circuit"};
+  base::Result<std::optional<statement::Proof>> resume() override {
+    ZKP_TRY(const std::optional<Proof> proof, resume_attempt());
+    if (!proof) return {std::nullopt};
+    ZKP_TRY(const auto signals, public_signals_of(key_.key_, witness_));
+    if (key_.is_valid(signals, *proof)) {
+      if (is_second_) key_.refute(cache_);
+      return {statement::Proof{.proof_json = write_proof_json(*proof),
+                               .public_signals_json = write_public_json(signals)}};
+    }
+    if (!cache_ || is_second_) {
+      return base::Error{base::ErrorCode::failed_precondition,
+                         "the witness does not satisfy the circuit"};
+    }
+    is_second_ = true;
+    with_team_.reset();
+    return {std::nullopt};
   }
-  return statement::Proof{.proof_json = write_proof_json(proof),
-                          .public_signals_json = write_public_json(signals)};
+
+ private:
+  base::Result<std::optional<Proof>> resume_attempt() {
+    const bool uses_cache = cache_ && !is_second_;
+    ProveOptions options = options_of(job_, uses_cache ? &cache_->prepared : nullptr);
+    if (is_second_) options.progress = nullptr;
+    if (team_ != nullptr && !with_team_) {
+      if (uses_cache) team_->use_tables_of(cache_);
+      ZKP_CHECK(with_team_.emplace(key_.key_, witness_, std::move(options), *team_).start());
+      return {std::nullopt};
+    }
+    ZKP_TRY(const Proof proof,
+            with_team_ ? with_team_->finish() : groth16::prove(key_.key_, witness_, options));
+    return {proof};
+  }
+
+  const Groth16Key& key_;
+  const circuit::Witness& witness_;
+  const Job& job_;
+  team::Team* const team_;
+  const std::shared_ptr<const Cached> cache_;
+  bool is_second_ = false;
+  std::optional<TeamProof> with_team_;
+};
+
+std::unique_ptr<Proving> Groth16Key::begin_proof(const circuit::Witness& witness, const Job& job,
+                                                 team::Team* team) const {
+  return std::make_unique<Attempts>(*this, witness, job, team);
 }
 
 base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,

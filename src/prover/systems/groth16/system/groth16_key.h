@@ -20,8 +20,8 @@ class Groth16Key final : public LoadedKey {
   [[nodiscard]] base::ByteView file() const override { return file_; }
   [[nodiscard]] std::uint64_t memory_bytes() const override;
   [[nodiscard]] std::string verification_key_json() const override;
-  base::Result<statement::Proof> prove(const circuit::Witness& witness,
-                                       const Job& job) const override;
+  std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
+                                       team::Team* team) const override;
   base::Result<base::SecretBytes> prove_share(base::ByteView share, const Job& job) const override;
   base::Status prepare(std::optional<base::ByteView> constraints, std::uint64_t memory_bytes,
                        const Job& job, base::ArrayWriter& out) const override;
@@ -29,14 +29,13 @@ class Groth16Key final : public LoadedKey {
   [[nodiscard]] CacheState cache_state() const override;
 
  private:
+  class Attempts;
   struct Cached {
     base::SharedBytes file;
     PreparedKey prepared;
   };
   [[nodiscard]] std::shared_ptr<const Cached> cached() const;
   void refute(const std::shared_ptr<const Cached>& wrong) const;
-  base::Result<statement::Proof> prove_and_verify(const circuit::Witness& witness,
-                                                  const ProveOptions& options) const;
   [[nodiscard]] bool is_valid(std::span<const Fr> public_signals, const Proof& proof) const;
 
   const ProvingKeyView key_;

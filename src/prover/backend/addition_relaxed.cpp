@@ -1,0 +1,14 @@
+// Batched affine additions with the FMA of WebAssembly's relaxed SIMD.
+
+#if defined(__wasm_relaxed_simd__)
+
+#include "prover/backend/addition_lanes.h"
+
+namespace zkp::prover::backend {
+
+const AdditionKernel<4> kRelaxedG1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<8> kRelaxedG2Addition = kAdditionKernel<G2Group>;
+
+}  // namespace zkp::prover::backend
+
+#endif

@@ -1,0 +1,14 @@
+// Batched affine additions with WebAssembly's SIMD.
+
+#if defined(__wasm_simd128__)
+
+#include "prover/backend/addition_lanes.h"
+
+namespace zkp::prover::backend {
+
+const AdditionKernel<4> kSimd128G1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<8> kSimd128G2Addition = kAdditionKernel<G2Group>;
+
+}  // namespace zkp::prover::backend
+
+#endif

@@ -1,0 +1,14 @@
+// FieldKernels with the FMA of WebAssembly's relaxed SIMD.
+
+#if defined(__wasm_relaxed_simd__)
+
+#include "prover/backend/field_lanes.h"
+
+namespace zkp::prover::backend {
+
+const FieldKernels<field::Fr> kRelaxedFr = Operations<field::Fr, FrPrime>::kTable;
+const FieldKernels<field::Fq> kRelaxedFq = Operations<field::Fq, FqPrime>::kTable;
+
+}  // namespace zkp::prover::backend
+
+#endif

@@ -1,0 +1,14 @@
+// FieldKernels with WebAssembly's SIMD.
+
+#if defined(__wasm_simd128__)
+
+#include "prover/backend/field_lanes.h"
+
+namespace zkp::prover::backend {
+
+const FieldKernels<field::Fr> kSimd128Fr = Operations<field::Fr, FrPrime>::kTable;
+const FieldKernels<field::Fq> kSimd128Fq = Operations<field::Fq, FqPrime>::kTable;
+
+}  // namespace zkp::prover::backend
+
+#endif

@@ -1,0 +1,13 @@
+// NTTs with the FMA of WebAssembly's relaxed SIMD.
+
+#if defined(__wasm_relaxed_simd__)
+
+#include "prover/backend/ntt_lanes.h"
+
+namespace zkp::prover::backend {
+
+const NttKernel kRelaxedNtt = kNttKernel;
+
+}  // namespace zkp::prover::backend
+
+#endif

@@ -1,0 +1,135 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <wasm_simd128.h>
+
+#include "prover/backend/lane_constants.h"
+
+// The vectors of lanes.h with WebAssembly's SIMD. Two lanes.
+namespace zkp::prover::backend {
+namespace {
+
+constexpr std::size_t kLanes = 2;
+
+// On x86-64, an arithmetic shift of 64-bit integers becomes several instructions. So limbs are
+// positive, as in vectors_avx2fma.h.
+constexpr bool kSignedCarries = false;
+constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
+                             (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,
+                             std::uint64_t{0} - 64}};
+
+// WebAssembly always rounds to the nearest number.
+struct [[maybe_unused]] ArithmeticMode {};
+
+// Two lanes of 64 bits.
+struct Vector {
+  v128_t lanes;
+};
+// All bits of a lane are equal.
+struct Mask {
+  v128_t lanes = {};
+
+  [[nodiscard]] ZKP_LANES bool any() const { return wasm_v128_any_true(lanes); }
+};
+
+// The same value. The compiler computes it here, and knows nothing about it.
+ZKP_LANES v128_t opaque(v128_t value) {
+  __asm__ volatile("" : "+r"(value));
+  return value;
+}
+
+ZKP_LANES Vector zero() { return {wasm_u64x2_splat(0)}; }
+// In assembly, so that it does not become v128.const. V8 builds that anew for each use, with three
+// instructions.
+ZKP_LANES Vector broadcast(std::uint64_t value) {
+  v128_t lanes;
+  __asm__("local.get %1\ni64x2.splat\nlocal.set %0" : "=r"(lanes) : "r"(value));
+  return {lanes};
+}
+// An entry of a table. It is loaded for each use, which is faster than to build or keep it.
+ZKP_LANES Vector broadcast_entry(const std::uint64_t& entry) {
+  const volatile std::uint64_t& unknown = entry;
+  return {wasm_u64x2_splat(unknown)};
+}
+ZKP_LANES Vector operator+(Vector a, Vector b) { return {wasm_i64x2_add(a.lanes, b.lanes)}; }
+ZKP_LANES Vector operator-(Vector a, Vector b) { return {wasm_i64x2_sub(a.lanes, b.lanes)}; }
+ZKP_LANES Vector operator&(Vector a, Vector b) { return {wasm_v128_and(a.lanes, b.lanes)}; }
+ZKP_LANES Vector operator|(Vector a, Vector b) { return {wasm_v128_or(a.lanes, b.lanes)}; }
+template <unsigned Bits>
+ZKP_LANES Vector shifted_left(Vector a) {
+  return {wasm_i64x2_shl(a.lanes, Bits)};
+}
+template <unsigned Bits>
+ZKP_LANES Vector shifted_right(Vector a) {
+  return {wasm_u64x2_shr(a.lanes, Bits)};
+}
+// The lower 64 bits of (high, low) >> Bits.
+template <unsigned Bits>
+ZKP_LANES Vector shifted_right(Vector low, Vector high) {
+  return shifted_right<Bits>(low) | shifted_left<64 - Bits>(high);
+}
+ZKP_LANES Vector carry_of(Vector column) { return shifted_right<52>(column); }
+
+ZKP_LANES Mask operator&(Mask a, Mask b) { return {wasm_v128_and(a.lanes, b.lanes)}; }
+ZKP_LANES Mask operator|(Mask a, Mask b) { return {wasm_v128_or(a.lanes, b.lanes)}; }
+ZKP_LANES Mask operator~(Mask a) { return {wasm_v128_not(a.lanes)}; }
+ZKP_LANES Mask equal(Vector a, Vector b) { return {wasm_i64x2_eq(a.lanes, b.lanes)}; }
+ZKP_LANES Mask is_negative(Vector a) { return {wasm_i64x2_lt(a.lanes, zero().lanes)}; }
+// The lanes i for which byte[i] has the bit `bit`.
+ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
+  const v128_t bytes = wasm_v128_load16_splat(byte);
+  const v128_t wanted = wasm_u64x2_make(bit, std::uint64_t{bit} << 8);
+  return {wasm_i64x2_eq(wasm_v128_and(bytes, wanted), wanted)};
+}
+ZKP_LANES Vector selected(Mask mask, Vector where_set, Vector elsewhere) {
+  return {wasm_v128_bitselect(where_set.lanes, elsewhere.lanes, mask.lanes)};
+}
+// `a` in the lanes of the mask, 0 in the others.
+ZKP_LANES Vector where(Mask mask, Vector a) { return {wasm_v128_and(mask.lanes, a.lanes)}; }
+ZKP_LANES std::uint64_t first_lane(Vector a) { return wasm_u64x2_extract_lane(a.lanes, 0); }
+ZKP_LANES Vector load(const std::uint64_t* from) { return {wasm_v128_load(from)}; }
+ZKP_LANES void store(Vector a, std::uint64_t* to) { wasm_v128_store(to, a.lanes); }
+
+// From consecutive words of two elements, to one vector per word; and back.
+template <std::size_t Count>
+ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second,
+                         Vector (&word)[Count]) {
+  for (std::size_t i = 0; i < Count; i += 2) {
+    const v128_t a = wasm_v128_load(first + i);
+    const v128_t b = wasm_v128_load(second + i);
+    word[i].lanes = wasm_i64x2_shuffle(a, b, 0, 2);
+    word[i + 1].lanes = wasm_i64x2_shuffle(a, b, 1, 3);
+  }
+}
+template <std::size_t Count>
+ZKP_LANES void store_rows(const Vector (&word)[Count], std::uint64_t* first,
+                          std::uint64_t* second) {
+  for (std::size_t i = 0; i < Count; i += 2) {
+    wasm_v128_store(first + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 0, 2));
+    wasm_v128_store(second + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 1, 3));
+  }
+}
+
+// Loads and stores two consecutive elements: word[i] has word i of each.
+ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
+  const auto* const from = static_cast<const std::uint64_t*>(elements);
+  load_rows(from, from + kWords, word);
+}
+ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
+  auto* const to = static_cast<std::uint64_t*>(elements);
+  store_rows(word, to, to + kWords);
+}
+
+// Eight words of each point, from the word `offset` on, to one vector per word; and back.
+template <class Point>
+ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
+  load_rows(points[0]->word + offset, points[1]->word + offset, word);
+}
+template <class Point>
+ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const* points) {
+  store_rows(word, points[0]->word + offset, points[1]->word + offset);
+}
+
+}  // namespace
+}  // namespace zkp::prover::backend

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <vector>
+
+#include "prover/job/progress_meter.h"
+#include "prover/systems/groth16/prepared_values.h"
+#include "prover/team/team.h"
+
+namespace zkp::prover::groth16 {
+
+// prove() in two steps, between which a team computes the MSMs. Both have its errors.
+class TeamProof {
+ public:
+  // REQUIRES: the key, the witness and the team outlive this.
+  TeamProof(const ProvingKeyView& key, const circuit::Witness& witness, ProveOptions options,
+            team::Team& team);
+
+  // Starts the MSMs of the wires, computes the quotient meanwhile, and starts its MSM.
+  base::Status start();
+  // REQUIRES: the team has become idle after start().
+  base::Result<Proof> finish();
+
+ private:
+  team::OnFinished reporter(double work);
+  template <class Params>
+  void add_prepared(curve::JacobianPoint<Params>& total, const PreparedSum<Params>& sum,
+                    const NumberedValues& values, double work);
+  template <class Params>
+  void add_wires(curve::JacobianPoint<Params>& total,
+                 base::UnalignedSpan<curve::AffinePoint<Params>> points,
+                 const std::optional<PreparedSum<Params>>& prepared, double work);
+  void add_wires_of_c();
+
+  const ProvingKeyView& key_;
+  const circuit::Witness& witness_;
+  const ProveOptions options_;
+  team::Team& team_;
+  ProgressMeter meter_;
+  base::Secret<Unblinded> sums_;
+  // Scalars that the team reads.
+  QuotientValues quotient_;
+  std::vector<base::SecretVector<field::Limbs>> selected_;
+};
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <variant>
+#include <vector>
+
+#include "base/result.h"
+#include "base/secret.h"
+#include "prover/backend/kernels.h"
+#include "prover/curve/point.h"
+
+namespace zkp::prover::team {
+
+// The other end of a Team: adds up pieces of MSMs. For one leader.
+class Helper {
+ public:
+  // REQUIRES: `kernels` outlives this.
+  explicit Helper(const backend::Kernels& kernels) : kernels_(kernels) {}
+
+  // Requests and answers are as secret as the witness. Error: internal, if the request is not the
+  // next one of the leader.
+  base::Result<base::SecretBytes> answer(base::ByteView request);
+
+ private:
+  template <class Params>
+  base::Result<curve::JacobianPoint<Params>> sum_of(base::ByteView request);
+
+  const backend::Kernels& kernels_;
+  std::vector<std::variant<std::vector<curve::G1Affine>, std::vector<curve::G2Affine>>> tables_;
+};
+
+}  // namespace zkp::prover::team

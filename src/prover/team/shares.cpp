@@ -1,0 +1,41 @@
+#include "prover/team/shares.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace zkp::prover::team {
+namespace {
+
+// A smaller share would hardly pay for its messages and its buckets.
+constexpr double kLeastShareCost = 10'000;
+
+}  // namespace
+
+double Terms::cost_of_first(std::size_t count) const {
+  const std::size_t longs = std::min(count, long_count);
+  return static_cast<double>(longs) * long_cost + static_cast<double>(count - longs) * unit_cost;
+}
+
+std::vector<Share> share_out(const Terms& terms, double level, std::span<double> loads) {
+  std::vector<Share> shares;
+  for (std::size_t begin = 0; begin < terms.count();) {
+    const auto load = std::ranges::min_element(loads);
+    const double before = terms.cost_of_first(begin);
+    const double most = before + std::max(level - *load, kLeastShareCost);
+    std::size_t end = terms.count();
+    if (most + kLeastShareCost < terms.cost()) {
+      end = *std::ranges::partition_point(std::views::iota(begin + 1, end), [&](std::size_t count) {
+        return terms.cost_of_first(count) < most;
+      });
+    }
+    *load += terms.cost_of_first(end) - before;
+    const auto helper = static_cast<std::size_t>(load - loads.begin());
+    for (std::size_t left = (end - begin - 1) / kMostShareTerms + 1; left > 0; --left) {
+      shares.push_back({helper, begin, begin + (end - begin) / left});
+      begin = shares.back().end;
+    }
+  }
+  return shares;
+}
+
+}  // namespace zkp::prover::team

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+// Who adds which terms of an MSM.
+namespace zkp::prover::team {
+
+// The terms of an MSM: first the long ones, then those with the scalar 1 or -1. Costs are in additions
+// of points of G1.
+struct Terms {
+  std::size_t long_count = 0, unit_count = 0;
+  double long_cost = 1, unit_cost = 1;  // of each
+
+  [[nodiscard]] std::size_t count() const { return long_count + unit_count; }
+  [[nodiscard]] double cost_of_first(std::size_t count) const;
+  [[nodiscard]] double cost() const { return cost_of_first(count()); }
+};
+
+struct Share {
+  std::size_t helper, begin, end;
+  friend bool operator==(const Share&, const Share&) = default;
+};
+
+// A helper needs about 400 bytes for each term of a share.
+inline constexpr std::size_t kMostShareTerms = std::size_t{1} << 18;
+
+// Fills the helper with the lowest load up to `level`, then the next one, and so on, and adds to their
+// loads. This makes few cuts, which matters: each half of an MSM takes 54 % of its time.
+// REQUIRES: there is a helper.
+std::vector<Share> share_out(const Terms& terms, double level, std::span<double> loads);
+
+}  // namespace zkp::prover::team
