@@ -150,6 +150,25 @@ TYPED_TEST(BothFields, ProductTakesAnySecondFactor) {
   }));
 }
 
+template <class Params>
+void expect_same_with_short_limbs(const PrimeField<Params>& a, const Limbs& b) {
+  EXPECT_EQ(short_limbs::montgomery_multiply<Params>(a.limb, b),
+            PrimeField<Params>::montgomery_multiply(a.limb, b));
+}
+
+TYPED_TEST(BothFields, ShortLimbsGiveTheSameProduct) {
+  using Field = TypeParam;
+  constexpr std::uint64_t kOnes = ~std::uint64_t{0};
+  std::vector<Field> values = edge_values<Field>();
+  values.push_back(Field{{kOnes, kOnes, kOnes, Field::kModulus[3] - 1}});
+  SeededRandom random(1);
+  for (int i = 0; i < 100; ++i) values.push_back(Field::random(random));
+  for (const Field& a : values) {
+    expect_same_with_short_limbs(a, {kOnes, kOnes, kOnes, kOnes});
+    for (const Field& b : values) expect_same_with_short_limbs(a, b.limb);
+  }
+}
+
 TYPED_TEST(BothFields, PowerAndInverse) {
   using Field = TypeParam;
   const Field a = Field::from_u64(7);

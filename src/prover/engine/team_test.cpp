@@ -1,0 +1,94 @@
+#include <gtest/gtest.h>
+
+#include "prover/engine/prepared.h"
+#include "prover/formats/test_files.h"
+#include "prover/formats/wtns.h"
+#include "prover/team/testing_team.h"
+
+namespace zkp::prover::engine {
+namespace {
+
+class ProofsOfATeam : public testing::Test {
+ protected:
+  void load(const char* name) {
+    zkey_ = formats::test_file(name);
+    key_ = load_key(zkey_).value();
+  }
+  // With the same random numbers each time.
+  base::Result<statement::Proof> prove_with(team::LocalTeam* local) {
+    base::SeededRandom random(1);
+    progress_ = 0;
+    const Job job{kernels_, random, {}, [this](double fraction, const char*) {
+                    EXPECT_GE(fraction, progress_);
+                    progress_ = fraction;
+                  }};
+    if (local == nullptr) return key_->prove(witness_, job);
+    const auto proving = key_->begin_proof(witness_, job, &local->team);
+    while (true) {
+      ZKP_TRY(auto proof, proving->resume());
+      if (proof) return *std::move(proof);
+      ZKP_CHECK(local->work_until_idle());
+    }
+  }
+  void expect_same_proof() {
+    const statement::Proof alone = prove_with(nullptr).value();
+    const std::size_t sent = local_.sent_bytes;
+    const auto together = prove_with(&local_);
+    ASSERT_TRUE(together.ok()) << together.error().message;
+    EXPECT_EQ(together->proof_json, alone.proof_json);
+    EXPECT_EQ(together->public_signals_json, alone.public_signals_json);
+    EXPECT_GT(local_.sent_bytes, sent);
+    EXPECT_GT(progress_, 0.9);
+  }
+  base::Bytes cache_of(std::optional<base::ByteView> constraints) {
+    base::SeededRandom random(2);
+    const auto made = prepare(*key_, {.constraints = constraints}, {kernels_, random}).value();
+    return {made.bytes.begin(), made.bytes.end()};
+  }
+  void use(base::Bytes cache) {
+    const auto kept = std::make_shared<base::Bytes>(std::move(cache));
+    ASSERT_TRUE(Cache::read({*kept, kept})->use_for(*key_).ok());
+  }
+
+  const backend::Kernels& kernels_ = **backend::choose_kernels();
+  team::LocalTeam local_{2, kernels_};
+  circuit::Witness witness_ = formats::read_wtns(formats::test_file("product.wtns")).value();
+  const base::Bytes r1cs_ = formats::test_file("product.r1cs");
+  base::Bytes zkey_;
+  std::unique_ptr<const LoadedKey> key_;
+  double progress_ = 0;
+};
+
+TEST_F(ProofsOfATeam, AreThoseOfOneProcessInEachSystem) {
+  for (const char* name : {"product.zkey", "product_plonk.zkey", "product_fflonk.zkey"}) {
+    SCOPED_TRACE(name);
+    load(name);
+    expect_same_proof();
+    witness_.reveal_mutable()[1][0] ^= 1;
+    EXPECT_EQ(prove_with(&local_).error().code, base::ErrorCode::failed_precondition);
+    witness_.reveal_mutable()[1][0] ^= 1;
+  }
+}
+
+TEST_F(ProofsOfATeam, UseTheCacheOfAKey) {
+  load("product.zkey");
+  for (const bool with_constraints : {false, true}) {
+    use(cache_of(with_constraints ? std::optional<base::ByteView>(r1cs_) : std::nullopt));
+    expect_same_proof();
+    expect_same_proof();
+    EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+  }
+}
+
+TEST_F(ProofsOfATeam, RefuteAForgedCache) {
+  load("product.zkey");
+  base::Bytes cache = cache_of(r1cs_);
+  std::rotate(cache.end() - 4096, cache.end() - 4096 + 64, cache.end() - 512);
+  base::store_le(&cache[16], digest_of(base::ByteView(cache).subspan(32)));
+  use(cache);
+  EXPECT_TRUE(prove_with(&local_).ok());
+  EXPECT_EQ(key_->cache_state(), CacheState::refuted);
+}
+
+}  // namespace
+}  // namespace zkp::prover::engine

@@ -1,0 +1,179 @@
+#include "prover/team/team.h"
+
+#include <numeric>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "prover/team/testing_team.h"
+
+namespace zkp::prover::team {
+namespace {
+
+using curve::G1;
+using curve::G1Params;
+using curve::G2;
+using curve::G2Params;
+using field::Fr;
+using field::Limbs;
+
+const backend::Kernels& kernels() { return **backend::choose_kernels(); }
+
+// Points with known logarithms, some of them infinity.
+template <class Params>
+struct Points {
+  using Affine = curve::AffinePoint<Params>;
+
+  Points(const Affine& its_generator, std::size_t count, base::Random& random)
+      : generator(its_generator), logarithms(count) {
+    for (Fr& value : logarithms) value = random.next_u64() % 9 == 0 ? Fr{} : Fr::random(random);
+    points = curve::multiply_fixed_base(generator, logarithms, kernels()).value();
+  }
+  [[nodiscard]] curve::JacobianPoint<Params> times(const std::vector<Limbs>& scalars) const {
+    Fr sum;
+    for (std::size_t i = 0; i < scalars.size(); ++i) {
+      sum += logarithms[i] * Fr::from_standard(scalars[i]);
+    }
+    return curve::JacobianPoint<Params>::from_affine(generator) * sum;
+  }
+  [[nodiscard]] std::vector<Affine> table(std::size_t window_bits) const {
+    std::vector<Affine> rows = points;
+    EXPECT_TRUE(curve::extend_to_table(rows, window_bits, {kernels()}).ok());
+    return rows;
+  }
+
+  Affine generator;
+  std::vector<Fr> logarithms;
+  std::vector<Affine> points;
+};
+
+// Like a witness: zeros, ones, small negative numbers, and long ones.
+std::vector<Limbs> mixed_scalars(std::size_t count, base::Random& random) {
+  std::vector<Limbs> scalars(count);
+  for (Limbs& scalar : scalars) {
+    const Fr values[] = {Fr{}, Fr::one(), -Fr::from_u64(5), Fr::random(random), Fr::random(random)};
+    scalar = values[random.next_u64() % std::size(values)].to_standard();
+  }
+  return scalars;
+}
+
+void ignore(double /*fraction*/) {}
+
+TEST(Team, AddsUpTheSameWithAnyNumberOfHelpers) {
+  base::SeededRandom random(1);
+  for (const std::size_t count : {0U, 1U, 70U, 6000U}) {
+    const Points<G1Params> g1(curve::g1_generator(), count, random);
+    const Points<G2Params> g2(curve::g2_generator(), count / 2, random);
+    const auto for_g1 = mixed_scalars(count, random), for_g2 = mixed_scalars(count / 2, random);
+    for (const std::size_t helper_count : {1U, 2U, 3U, 16U}) {
+      SCOPED_TRACE(testing::Message() << count << " points, " << helper_count << " helpers");
+      LocalTeam local(helper_count, kernels());
+      G1 first = G1::from_affine(curve::g1_generator());
+      G2 second = G2::infinity();
+      double finished = 0;
+      const auto note = [&finished](double fraction) { finished += fraction; };
+      local.team.add<G2Params>(second, g2.points, for_g2, note);
+      local.team.start(Team::Following::more);
+      local.team.add<G1Params>(first, g1.points, for_g1, note);
+      local.team.start();
+      ASSERT_TRUE(local.work_until_idle().ok());
+      EXPECT_EQ(first, g1.times(for_g1) + curve::g1_generator());
+      EXPECT_EQ(second, g2.times(for_g2));
+      EXPECT_NEAR(finished, 2, 1e-9);
+      if (count == 6000 && helper_count <= 3) {
+        EXPECT_THAT(local.request_counts, testing::Each(testing::Gt(0)));
+      }
+    }
+  }
+}
+
+class TeamWithTables : public testing::Test {
+ protected:
+  static constexpr std::size_t kCount = 2000, kBits = 10;
+
+  // Returns the bytes that it has sent.
+  std::size_t expect_right_sum(const Points<G1Params>& points,
+                               const std::shared_ptr<const void>& owner) {
+    const std::size_t before = local_.sent_bytes;
+    const auto scalars = mixed_scalars(kCount, random_);
+    G1 sum = G1::infinity();
+    local_.team.use_tables_of(owner);
+    local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+    local_.team.start();
+    EXPECT_TRUE(local_.work_until_idle().ok());
+    EXPECT_EQ(sum, points.times(scalars));
+    return local_.sent_bytes - before;
+  }
+
+  base::SeededRandom random_{2};
+  LocalTeam local_{3, kernels()};
+  const Points<G1Params> points_{curve::g1_generator(), kCount, random_};
+  std::vector<curve::G1Affine> table_ = points_.table(kBits);
+  std::shared_ptr<const void> owner_ = std::make_shared<int>();
+};
+
+TEST_F(TeamWithTables, SendsThemOnce) {
+  const std::size_t first = expect_right_sum(points_, owner_);
+  EXPECT_EQ(first - expect_right_sum(points_, owner_), table_.size() * sizeof(curve::G1Affine));
+  EXPECT_THAT(local_.request_counts, testing::Each(2));
+}
+
+TEST_F(TeamWithTables, NoticesOtherTablesAtTheSameAddress) {
+  expect_right_sum(points_, owner_);
+  const Points<G1Params> other(curve::g1_generator(), kCount, random_);
+  std::ranges::copy(other.table(kBits), table_.begin());
+  owner_.reset();
+  expect_right_sum(other, std::make_shared<int>());
+}
+
+TEST_F(TeamWithTables, SendsThemAgainIfTheyMayBeLost) {
+  const auto scalars = mixed_scalars(kCount, random_);
+  G1 sum = G1::infinity();
+  local_.team.use_tables_of(owner_);
+  local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  local_.team.start();
+  local_.team.abandon();
+  local_.under_way.clear();
+  expect_right_sum(points_, owner_);
+}
+
+TEST_F(TeamWithTables, RefusesMessagesThatDoNotFit) {
+  const base::Bytes point(sizeof(G1));
+  EXPECT_EQ(local_.team.take_answer(0, point).error().code, base::ErrorCode::internal);
+  expect_right_sum(points_, owner_);
+  const auto scalars = mixed_scalars(kCount, random_);
+  G1 sum = G1::infinity();
+  local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  local_.team.start();
+  EXPECT_FALSE(local_.team.take_answer(3, point).ok());
+  EXPECT_FALSE(local_.team.take_answer(0, base::Bytes(sizeof(G2))).ok());
+  const base::ByteView without_table = local_.under_way[0].second;
+  for (const std::size_t size : {without_table.size(), without_table.size() - 1, std::size_t{3}}) {
+    EXPECT_FALSE(Helper(kernels()).answer(without_table.first(size)).ok()) << size;
+  }
+}
+
+TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
+  base::SeededRandom random(3);
+  for (int i = 0; i < 2000; ++i) {
+    const auto up_to = [&random](std::uint64_t most) { return random.next_u64() % (most + 1); };
+    const Terms terms{.long_count = up_to(std::uint64_t{1} << up_to(22)),
+                      .unit_count = up_to(std::uint64_t{1} << up_to(22)),
+                      .long_cost = static_cast<double>(1 + up_to(60))};
+    std::vector<double> loads(1 + up_to(20));
+    const double level = terms.cost() / static_cast<double>(loads.size());
+    std::size_t covered = 0;
+    for (const Share& share : share_out(terms, level, loads)) {
+      ASSERT_EQ(share.begin, covered);
+      ASSERT_GT(share.end, share.begin);
+      ASSERT_LE(share.end - share.begin, kMostShareTerms);
+      covered = share.end;
+    }
+    ASSERT_EQ(covered, terms.count());
+    ASSERT_EQ(std::accumulate(loads.begin(), loads.end(), 0.0), terms.cost());
+    ASSERT_LE(std::ranges::max(loads), level + 20'100);
+  }
+}
+
+}  // namespace
+}  // namespace zkp::prover::team
