@@ -7,47 +7,40 @@
 // a proof uses several instances, each in a worker: a leader, which has the key, and its helpers
 // (prover/team). They must be started and ended together.
 
-// NOLINTBEGIN(bugprone-macro-parentheses): names
-#if defined(__wasm__)
-#define ZKP_EXPORT(name) __attribute__((export_name(#name))) name
-#define ZKP_IMPORT(name) __attribute__((import_module("host"), import_name(#name))) zkp_host_##name
-#else
-#define ZKP_EXPORT(name) name
-#define ZKP_IMPORT(name) zkp_host_##name
-#endif
-// NOLINTEND(bugprone-macro-parentheses)
-
 extern "C" {
 
 // Copies the request, and has this helper call zkp_wasm_help() with it.
-void ZKP_IMPORT(send)(unsigned helper, const void* request, std::size_t size);
-void ZKP_IMPORT(progress)(double fraction);
-void ZKP_IMPORT(log)(const char* line, std::size_t size);
+[[clang::import_module("host"), clang::import_name("send")]]
+void zkp_host_send(unsigned helper, const void* request, std::size_t size);
+[[clang::import_module("host"), clang::import_name("progress")]]
+void zkp_host_progress(double fraction);
+[[clang::import_module("host"), clang::import_name("log")]]
+void zkp_host_log(const char* line, std::size_t size);
 
 // Null if there is no memory.
-void* ZKP_EXPORT(zkp_wasm_allocate)(std::size_t size);
+void* zkp_wasm_allocate(std::size_t size);
 // For a key whose length is unknown: the last block grows in place. Null if there is no memory, and then
 // the block stays.
-void* ZKP_EXPORT(zkp_wasm_resize)(void* bytes, std::size_t size, std::size_t new_size);
+void* zkp_wasm_resize(void* bytes, std::size_t size, std::size_t new_size);
 // Overwrites the bytes.
-void ZKP_EXPORT(zkp_wasm_free)(void* bytes, std::size_t size);
+void zkp_wasm_free(void* bytes, std::size_t size);
 
 // A job whose callbacks are the host's progress() and log(). Null if there is no memory.
-zkp_job* ZKP_EXPORT(zkp_wasm_new_job)();
+zkp_job* zkp_wasm_new_job();
 // The name of the backend.
-const char* ZKP_EXPORT(zkp_wasm_kernels)();
+const char* zkp_wasm_kernels();
 // Does at once what zkp.h leaves to a thread of the lowest priority.
-void ZKP_EXPORT(zkp_wasm_translate)(const zkp_program* program);
+void zkp_wasm_translate(const zkp_program* program);
 
 // The leader's zkp_prove(), with so many helpers, or none. The outputs stay null until the proof is
 // complete; until then the key must stay. A new proof or an error ends the previous one, whose
 // answers must then be dropped.
-zkp_error* ZKP_EXPORT(zkp_wasm_begin_proof)(const zkp_key* key, const void* wtns, std::size_t size,
-                                            unsigned helpers, zkp_buffer** proof_json,
-                                            zkp_buffer** public_json);
-zkp_error* ZKP_EXPORT(zkp_wasm_take_answer)(unsigned helper, const void* answer, std::size_t size,
-                                            zkp_buffer** proof_json, zkp_buffer** public_json);
+zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,
+                                unsigned helpers, zkp_buffer** proof_json,
+                                zkp_buffer** public_json);
+zkp_error* zkp_wasm_take_answer(unsigned helper, const void* answer, std::size_t size,
+                                zkp_buffer** proof_json, zkp_buffer** public_json);
 
 // A helper's work. Frees the request, which is from zkp_wasm_allocate().
-zkp_error* ZKP_EXPORT(zkp_wasm_help)(void* request, std::size_t size, zkp_buffer** answer);
+zkp_error* zkp_wasm_help(void* request, std::size_t size, zkp_buffer** answer);
 }
