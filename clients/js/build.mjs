@@ -16,13 +16,16 @@ import { build } from "esbuild";
 
 const wasmFolder = process.env.ZKP_WASM_DIR || "../../build/wasm";
 const MODULES = { "zkp-wasm.js": "zkp.wasm", "zkp-wasm-relaxed.js": "zkp-relaxed.wasm" };
-const absent = Object.values(MODULES).find((name) => !existsSync(join(wasmFolder, name)));
+const COMMANDS = ["zkp-commands.cjs", "zkp-commands.wasm"];
+const isAbsent = (name) => !existsSync(join(wasmFolder, name));
+const absent = [...Object.values(MODULES), ...COMMANDS].find(isAbsent);
 if (absent && process.argv.includes("--release")) {
   console.error(`build.mjs: ${join(wasmFolder, absent)} is missing, and a release needs it: run scripts/wasm`);
   process.exit(1);
 }
 const cause = process.env.ZKP_WASM_PROBLEM || "scripts/wasm makes them";
-const whyMissing = absent && `this package was built without its WebAssembly modules (${cause})`;
+const lack = `this package was built without its WebAssembly modules (${cause})`;
+const whyMissing = Object.values(MODULES).some(isAbsent) ? lack : undefined;
 
 rmSync("dist", { recursive: true, force: true });
 execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "--outDir", "dist/cjs"], { stdio: "inherit" });
@@ -43,7 +46,7 @@ for (const [file, module] of Object.entries(MODULES)) {
   writeFileSync(`dist/${file}`, `export const packed = "${packed}";\n`);
   writeFileSync(`dist/cjs/${file}`, `exports.packed = "${packed}";\n`);
 }
-if (whyMissing) writeFileSync("dist/wasm.missing", `${whyMissing}\n`);
+if (absent) writeFileSync("dist/wasm.missing", `${lack}\n`);
 await build({ ...common, entryPoints: ["src/wasm/worker/main.ts"], minify: true, outfile: "dist/zkp-worker.js" });
 const built = { workerScript: readFileSync("dist/zkp-worker.js", "utf8"), whyMissing };
 const constants = Object.entries(built).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`);
@@ -63,6 +66,10 @@ await build({ ...cjs, outfile: "dist/cjs/node.js" });
 // Libraries look for cli.cjs beside require.resolve("snarkjs").
 await build({ ...cjs, entryPoints: ["src/command/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
 await build({ ...cjs, entryPoints: ["src/command/main.ts"], outfile: "dist/cjs/command.cjs" });
+if (!COMMANDS.some(isAbsent)) {
+  for (const name of COMMANDS) cpSync(join(wasmFolder, name), `dist/cjs/${name}`);
+  await build({ ...cjs, entryPoints: ["src/command/zkp.ts"], outfile: "dist/cjs/zkp.cjs" });
+}
 // Pages load ejs when they first render a contract.
 const forPages = { ...common, platform: "browser", minify: true };
 const banner = { js: "/*! EJS, by Matthew Eernisse, under the Apache License 2.0 */" };

@@ -4,7 +4,6 @@ import { megabytes, NO_RANDOMNESS } from "../messages.js";
 
 /** Of zkp_code. */
 export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY] = [1, 2, 5, 8];
-const MOST_RANDOM_BYTES = 2 ** 16; // in one call
 
 /** A part of the instance's memory. */
 export interface Block {
@@ -50,8 +49,7 @@ export class Instance {
       random: (pointer: number, size: number) => this.fillRandomly(this.view({ pointer, size })),
       now: () => performance.now(),
     };
-    const none = new Proxy({}, { get: () => () => 52 });
-    const { exports } = await WebAssembly.instantiate(module, { host, env: none, wasi_snapshot_preview1: none });
+    const { exports } = await WebAssembly.instantiate(module, { host });
     this.exports = exports as Instance["exports"];
     this.memory = exports.memory as WebAssembly.Memory;
     this.exports._initialize();
@@ -142,9 +140,7 @@ export class Instance {
 
   private fillRandomly(bytes: Uint8Array<ArrayBuffer>): boolean {
     try {
-      for (let at = 0; at < bytes.length; at += MOST_RANDOM_BYTES) {
-        crypto.getRandomValues(bytes.subarray(at, at + MOST_RANDOM_BYTES));
-      }
+      crypto.getRandomValues(bytes);
       return true;
     } catch {
       this.lacksRandomness = true;
