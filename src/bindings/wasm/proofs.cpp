@@ -1,4 +1,5 @@
 // exports.h: the leader and its helpers
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -62,8 +63,8 @@ class Leader {
   std::unique_ptr<prover::Proving> proving_;
 };
 
-template <class Step>
-zkp_error* lead(const Step& step, zkp_buffer** proof_json, zkp_buffer** public_json) {
+zkp_error* lead(const std::function<base::Status(Leader&)>& step, zkp_buffer** proof_json,
+                zkp_buffer** public_json) {
   static Leader& leader = *new Leader;
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(step(leader));

@@ -58,16 +58,7 @@ constexpr std::array kCandidates = {
               [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
               "AVX-512 F, DQ, VBMI2 and IFMA",
               [](const CpuFeatures& cpu) { return cpu.fast_ifma; }},
-#elif defined(__wasm__)
-    Candidate{{.name = "simd128",
-               .fr = kSimd128Fr,
-               .fq = kSimd128Fq,
-               .g1_addition = &kSimd128G1Addition,
-               .g2_addition = &kSimd128G2Addition},
-              [](const CpuFeatures&) { return true; },
-              "nothing"},
-#endif
-#if defined(__wasm_relaxed_simd__)
+#elif defined(__wasm_relaxed_simd__)
     Candidate{{.name = "relaxed",
                .fr = kRelaxedFr,
                .fq = kRelaxedFq,
@@ -76,6 +67,14 @@ constexpr std::array kCandidates = {
                .ntt = &kRelaxedNtt},
               [](const CpuFeatures& cpu) { return cpu.fused; },
               "FMA"},
+#elif defined(__wasm__)
+    Candidate{{.name = "simd128",
+               .fr = kSimd128Fr,
+               .fq = kSimd128Fq,
+               .g1_addition = &kSimd128G1Addition,
+               .g2_addition = &kSimd128G2Addition},
+              [](const CpuFeatures&) { return true; },
+              "nothing"},
 #endif
 };
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
+#include "prover/curve/array_arithmetic.h"
 #include "prover/curve/msm.h"
 #include "prover/parallel/loops.h"
 
@@ -34,6 +35,35 @@ const char* find_error(const Point& point, PointChecks checks) {
   return nullptr;
 }
 
+// True if find_error() finds nothing with PointChecks::curve. In WebAssembly, the kernels for arrays take
+// less than half of its time.
+template <class Params>
+bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
+  using Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>;
+  static const backend::Kernels& kernels = []() -> const backend::Kernels& {
+    const auto chosen = backend::choose_kernels();
+    return chosen.ok() ? **chosen : backend::portable_kernels();
+  }();
+  auto x = Arithmetic::make(points.size()), y = x, cube = x;
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    const curve::AffinePoint<Params> point = points[i];
+    if (point.is_infinity()) continue;
+    if (!is_reduced(point.x) || !is_reduced(point.y)) return false;
+    Arithmetic::set(x, count, point.x);
+    Arithmetic::set(y, count++, point.y);
+  }
+  Arithmetic arithmetic(kernels, count);
+  arithmetic.square(cube, x, count);
+  arithmetic.multiply(cube, cube, x, count);
+  arithmetic.square(y, y, count);
+  const auto b = Params::b();
+  for (std::size_t i = 0; i < count; ++i) {
+    if (Arithmetic::get(y, i) != Arithmetic::get(cube, i) + b) return false;
+  }
+  return true;
+}
+
 bool are_in_subgroup(std::span<const G2Affine> points, const backend::Kernels& kernels) {
   base::SystemRandom random;
   return curve::all_in_subgroup(points, random, kernels).value();
@@ -58,6 +88,7 @@ base::Status check_points(const Container& file, base::UnalignedSpan<Point> poin
                           PointChecks checks, std::string_view name, std::size_t first_index) {
   std::atomic<std::size_t> first_wrong = points.size();
   const auto check_range = [&](std::size_t begin, std::size_t end) {
+    if (checks == PointChecks::curve && are_on_curve(points.subspan(begin, end - begin))) return;
     for (std::size_t i = begin; i != end; ++i) {
       if (find_error(points[i], checks) == nullptr) continue;
       std::size_t known = first_wrong;
