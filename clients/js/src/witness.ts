@@ -39,10 +39,10 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
 /** Runs circom's witness program. Throws if the inputs do not fit or do not satisfy the circuit. */
 export async function calculateWitness(
   inputs: CircuitInputs,
-  code: Uint8Array,
+  code: Uint8Array | WebAssembly.Module,
   options: ProgramOptions = {},
 ): Promise<Witness> {
-  const module = await WebAssembly.compile(code as BufferSource);
+  const module = code instanceof WebAssembly.Module ? code : await WebAssembly.compile(code as BufferSource);
   const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
   const program = await (importsMemory ? startCircom05 : startCircom2)(module, options);
   const { prime, words, witnessSize } = program;

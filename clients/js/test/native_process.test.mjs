@@ -23,6 +23,7 @@ import { load } from "./source.mjs";
 const { Program } = await load("node/program.ts");
 const folder = scratchFolder();
 const text = JSON.stringify;
+const AT_ONCE = withAddon.skip ? 1 : 2; // WebAssembly calculates one witness at a time
 
 function write(path, content) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -56,7 +57,7 @@ for (const [when, x] of [
   ["calculates", 1],
   ["waits for its lines to be printed", 1e9],
 ]) {
-  const begin = () => `${endless(x)}; ${endless(x)}; await ${logged(2)};`;
+  const begin = () => `${endless(x)}; ${endless(x)}; await ${logged(AT_ONCE)};`;
   test(`a process exits while a witness ${when}`, inProcess, () => {
     assert.deepEqual(runScript(`${begin()} process.exit(3);`), ended(3));
     assert.deepEqual(runScript(`${endless(x)}; console.log = () => process.exit(4);`), ended(4));
@@ -137,7 +138,7 @@ test("files and verifications do not wait for proofs", inProcess, () => {
   const files = ["verification_key.json", "public.json", "proof.json"].map(testdata);
   const script = `
     for (let i = 0; i < 10; ++i) ${endless(1)};
-    await ${logged(2)};
+    await ${logged(AT_ONCE)};
     const read = async (path) => JSON.parse(await require("fs/promises").readFile(path, "utf8"));
     process.exit((await zkp.groth16.verify(...(await Promise.all(${text(files)}.map(read))))) ? 3 : 4);`;
   assert.deepEqual(runScript(script, { env: { UV_THREADPOOL_SIZE: "1" } }), ended(3));
