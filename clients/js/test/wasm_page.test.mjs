@@ -129,6 +129,9 @@ test("cacheKeys keeps a key and its cache for later pages, until the key changes
     "zkp-network keys: kept.zkey",
     "zkp-network prepared keys: kept.zkey",
   ]);
+  const seen = [];
+  await (await newPage({ cacheKeys: true })).prepareKey(key, { onProgress: (fraction) => seen.push(fraction) });
+  assert.deepEqual([seen, requestsFor(key)], [[1], ["HEAD"]], "it is not prepared again");
   assert.equal(warn.mock.callCount(), 0);
 
   new Uint8Array([...entries.values()][1][0]).fill(0, 100);

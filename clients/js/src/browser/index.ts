@@ -2,13 +2,12 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
 import { usePlatform, type Platform } from "../platform.js";
-import { whyNoModule } from "../wasm/module.js";
 import { WasmProver } from "../wasm/prover.js";
 import { memory } from "./memory.js";
-import { browserHost } from "./wasm.js";
+import { browserHost, whyNoWasm } from "./wasm.js";
 
 let wasm: WasmProver | undefined;
-const findWasm = () => (whyNoModule() ? undefined : (wasm ??= new WasmProver(browserHost())));
+const findWasm = () => (whyNoWasm() ? undefined : (wasm ??= new WasmProver(browserHost())));
 
 const browser: Platform = {
   setting: () => undefined,
@@ -31,7 +30,7 @@ const browser: Platform = {
   memory,
   findNative: async () => findWasm(),
   findLibrary: async () => findWasm()?.library,
-  whyNoWasm: whyNoModule,
+  whyNoWasm,
   runZkp: async () => undefined,
   verifyReceipt() {
     throw new Error("browsers cannot read certificates: verify receipts in Node, or with `zkp receipt verify`");

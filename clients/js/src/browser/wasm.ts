@@ -5,6 +5,7 @@ import { ZkpError } from "../errors.js";
 import { currentSettings } from "../place.js";
 import type { Host, StartWorker } from "../wasm/host.js";
 import { WorkerRefused } from "../wasm/library.js";
+import { whyNoModule } from "../wasm/module.js";
 import { download, keepCache, openCache, openKept } from "./downloads.js";
 
 /** Where the browser does not tell. */
@@ -53,6 +54,9 @@ function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
   for (let at = 0; at < bytes.length; ++at) bytes[at] = characters.charCodeAt(at);
   return bytes;
 }
+
+export const whyNoWasm = (): string | undefined =>
+  whyNoModule() ?? (typeof DecompressionStream === "function" ? undefined : "this engine has no DecompressionStream");
 
 export function browserHost(): Host {
   const device: Partial<{ hardwareConcurrency: number; deviceMemory: number }> = globalThis.navigator ?? {};

@@ -4,19 +4,25 @@ import { about, MOST_FILES, nameOf, warnOfCache, type FileKind } from "../in_pro
 import type { Log } from "../log.js";
 import type { NativeFile } from "../platform.js";
 import { sourceOf, type Host, type Source } from "./host.js";
-import { megabytes } from "./messages.js";
+import { megabytes, type Held } from "./messages.js";
 import type { Team } from "./team.js";
 import type { CallOptions, Thread } from "./thread.js";
-import type { HeldFile } from "./worker/operations.js";
 
 /** An instance has 4 GiB, and a proof needs memory beside its key. */
 const MOST_KEY_BYTES = 3 * 2 ** 30;
 
+const CALLS = {
+  key: { holds: "holdsKey", free: "freeKey" },
+  program: { holds: "holdsProgram", free: "freeProgram" },
+} as const;
+
 export interface LoadedFile extends Loaded {
   thread: Thread;
-  held: HeldFile;
-  /** Of a prepared key's cache, for warnings. */
+  held: Held;
+  /** The file from which a key has its cache. */
   cacheName?: string;
+  /** Its cache has given an invalid proof. */
+  isRefuted?: boolean;
 }
 
 /** Where to load a file, and who wants to know of it. */
@@ -50,8 +56,8 @@ async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>)
 export class Files {
   readonly cache: Cache<LoadedFile>;
   private readonly mostBytes: number;
-  /** Of the loaded programs that are still interpreted. */
-  private readonly witnesses = new Map<HeldFile, { thread: Thread; count: number }>();
+  /** Of the loaded programs that are not yet translated. */
+  private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
 
   constructor(
     private readonly host: Host,
@@ -71,7 +77,7 @@ export class Files {
   }
 
   async translate({ thread, held }: Pick<LoadedFile, "thread" | "held">, options?: CallOptions): Promise<void> {
-    if (this.witnesses.delete(held)) held.memoryBytes = await thread.run("translate", [held], options);
+    if (this.witnesses.delete(held)) held.memoryBytes = await thread.run("translate", [held.id], options);
   }
 
   /** For idle time. Not after the first witness: a page that needs only one would pay for nothing. */
@@ -87,7 +93,7 @@ export class Files {
     const load = () => this.load(request);
     if (typeof file === "string") return this.host.wanted(`${place} at ${file}`, file, load);
     const holds = ({ held }: LoadedFile) =>
-      thread.offer(sourceOf(file, nameOf(kind, file)), (remote) => thread.run("holds", [held, remote]));
+      thread.offer(sourceOf(file, nameOf(kind, file)), (remote) => thread.run(CALLS[kind].holds, [held.id, remote]));
     return {
       name: `${place} of ${file.length} bytes`,
       compare: async (loaded) => ((await holds(loaded)) ? "same" : "other"),
@@ -107,7 +113,7 @@ export class Files {
       if (sizeBytes > mostBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(mostBytes)}`);
       onSize?.(sizeBytes);
       const held = await thread.offer({ ...source, pieces: counted(source, onProgress) }, (remote) =>
-        thread.run("load", [kind, remote, mostBytes]),
+        kind === "key" ? thread.run("loadKey", [remote, mostBytes]) : thread.run("loadProgram", [remote]),
       );
       const loaded: LoadedFile = {
         thread,
@@ -115,7 +121,7 @@ export class Files {
         sizeBytes: () => held.memoryBytes,
         free: () => {
           this.witnesses.delete(held);
-          return thread.run("free", [held]).catch(() => {}); // the team has ended
+          return thread.run(CALLS[kind].free, [held.id]).catch(() => {}); // the team has ended
         },
       };
       if (kind === "program") this.witnesses.set(held, { thread, count: 0 });
@@ -133,7 +139,7 @@ export class Files {
     const { thread, held } = key;
     const source = await this.host.openCache(keyPath);
     if (!source) return;
-    const use = () => thread.offer(source, (remote) => thread.run("useCache", [held, remote]));
+    const use = () => thread.offer(source, (remote) => thread.run("useCache", [held.id, remote]));
     try {
       held.memoryBytes = await about(source.name, use);
       key.cacheName = source.name;

@@ -1,7 +1,7 @@
 import { Cache, type Loaded } from "../cache.js";
 import { ZkpError } from "../errors.js";
 import { about, MOST_VERIFIERS, sizeOfVerifier } from "../in_process.js";
-import type { Library } from "../platform.js";
+import type { Library, LibraryFunction } from "../platform.js";
 import { Queue } from "../queue.js";
 import type { Host } from "./host.js";
 import { transferOf } from "./messages.js";
@@ -38,10 +38,10 @@ export class WasmLibrary implements Library {
     );
   }
 
-  call(name: string, inputs: Uint8Array[]): Promise<Uint8Array> {
+  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array> {
     return this.run((thread) => {
       const copies = inputs.map((input) => new Uint8Array(input));
-      return thread.run("output", [name, copies], { transfer: copies.flatMap(transferOf) });
+      return thread.run("call", [name, copies], { transfer: copies.flatMap(transferOf) });
     });
   }
 

@@ -8,6 +8,14 @@ export interface RemoteFile {
   sizeBytes?: number;
 }
 
+/** A key or a witness program that a worker has loaded. */
+export interface Held {
+  id: number;
+  fileBytes: number;
+  /** Grows with a key's cache, and with a program's translation. */
+  memoryBytes: number;
+}
+
 /** A ZkpError, or with the code `crashed` anything after which the instance is of no use. */
 export interface Failure {
   code: string;

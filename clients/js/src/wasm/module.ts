@@ -4,16 +4,34 @@ import { whyMissing } from "#dist/built.js";
 import { ZkpError } from "../errors.js";
 import type { Host } from "./host.js";
 
-/** Whether the engine takes a function that applies this instruction to `operands` vectors. */
-function knows(instruction: number[], operands: number): boolean {
-  const [V128, LOCAL_GET, END] = [0x7b, 0x20, 0x0b];
-  const sized = (bytes: number[]) => [bytes.length, ...bytes];
-  const body = [0, ...Array.from({ length: operands }, () => [LOCAL_GET, 0]).flat(), ...instruction, END];
-  const sections = [1, ...sized([1, 0x60, 1, V128, 1, V128]), 3, ...sized([1, 0]), 10, ...sized([1, ...sized(body)])];
-  return WebAssembly.validate(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, ...sections));
+const MULTIPLY_ADD = [0xfd, 0x87, 0x02]; // f64x2.relaxed_madd
+const ADD_MULTIPLY = [0xfd, 0xf0, 0x01, 0xfd, 0xf2, 0x01]; // f64x2.add, f64x2.mul
+
+/** A module whose function f(a, b, c) applies the instructions to three vectors with these numbers. */
+function probe(instructions: number[]): Uint8Array<ArrayBuffer> {
+  const [F64, LOCAL_GET, SPLAT, FIRST_LANE, END] = [0x7c, 0x20, [0xfd, 0x14], [0xfd, 0x21, 0], 0x0b];
+  const sized = (...bytes: number[]) => [bytes.length, ...bytes];
+  const vectors = [0, 1, 2].flatMap((parameter) => [LOCAL_GET, parameter, ...SPLAT]);
+  return Uint8Array.of(
+    ...[0, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
+    ...[1, ...sized(1, 0x60, ...sized(F64, F64, F64), ...sized(F64))], // types
+    ...[3, ...sized(1, 0)], // functions
+    ...[7, ...sized(1, ...sized("f".charCodeAt(0)), 0, 0)], // exports
+    ...[10, ...sized(1, ...sized(0, ...vectors, ...instructions, ...FIRST_LANE, END))], // code
+  );
 }
-const hasSimd = (): boolean => knows([0xfd, 0xce, 0x01], 2); // i64x2.add
-const hasRelaxedSimd = (): boolean => knows([0xfd, 0x87, 0x02], 3); // f64x2.relaxed_madd
+
+const hasSimd = (): boolean => WebAssembly.validate(probe(ADD_MULTIPLY));
+
+/** An engine may round the product before it adds, which would lose the 1. */
+function hasFusedMultiplyAdd(): boolean {
+  try {
+    const f = new WebAssembly.Instance(new WebAssembly.Module(probe(MULTIPLY_ADD))).exports.f as CallableFunction;
+    return f(2 ** 27 + 1, 2 ** 27 + 1, -(2 ** 54) - 2 ** 28) === 1;
+  } catch {
+    return false;
+  }
+}
 
 /** Loads nothing. */
 export function whyNoModule(): string | undefined {
@@ -23,7 +41,7 @@ export function whyNoModule(): string | undefined {
 }
 
 async function load(host: Host): Promise<WebAssembly.Module> {
-  const file = hasRelaxedSimd() ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
+  const file = hasFusedMultiplyAdd() ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
   const { packed } = await file.catch((cause: Error) => {
     const remedy = "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src";
     throw new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });

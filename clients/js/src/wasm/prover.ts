@@ -12,7 +12,6 @@ import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
 import { Team } from "./team.js";
-import type { Thread } from "./thread.js";
 
 const MOST_HELPERS = 16;
 const DEVICE_BYTES_PER_HELPER = 2 ** 29;
@@ -94,33 +93,11 @@ export class WasmProver implements NativeProver {
   }
 
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
-    const { host } = this;
-    const { signal, onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
     const file = this.anchored(zkey);
     const [r1cs, wasm] = [this.anchored(preparation.r1cs), this.anchored(preparation.wasm)];
-    const saveTo = this.anchored(preparation.saveTo);
-    return this.inTurn(nameOf("key", file), signal, async ({ team, files, load }) => {
-      const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
-      const thread = team.leader();
-      const programIn = async (thread: Thread) => (wasm ? load({ kind: "program", file: wasm, thread }) : undefined);
-      const translate = async () => {
-        const program = wasm && (await programIn(team.makerOfWitnesses(this.helpers)));
-        if (program) await files.translate(program);
-      };
-      // Only the addon can take a translation from a cache.
-      const [key, program] = await both(load({ kind: "key", file, thread }), Promise.resolve(save && programIn(thread)));
-      const run = (constraints?: RemoteFile) =>
-        logging(onProgress, (onProgress) =>
-          about(nameOf("key", file), () =>
-            thread.run("prepare", [key.held, constraints, program?.held, memoryBytes], { onProgress }),
-          ),
-        );
-      const prepare = async () => (r1cs === undefined ? run() : thread.offer(await this.constraints(r1cs, team), run));
-      [key.held.memoryBytes] = await both(prepare(), translate());
-      key.cacheName = undefined;
-      const exportCache = () => thread.run("exportCache", [key.held]);
-      if (save) await about(saveTo!, async () => save(await exportCache()));
-      if (typeof file === "string") await host.keepCache?.(file, exportCache);
+    const anchored = { ...preparation, r1cs, wasm, saveTo: this.anchored(preparation.saveTo) };
+    return this.inTurn(nameOf("key", file), preparation.signal, async (turn) => {
+      await both(this.makeCache(turn, file, anchored), this.translate(turn, wasm));
     });
   }
 
@@ -132,16 +109,49 @@ export class WasmProver implements NativeProver {
     return typeof file === "string" ? this.host.anchored(file) : file;
   }
 
-  private async constraints(r1cs: NativeFile, team: Team): Promise<Source> {
-    if (typeof r1cs !== "string") return sourceOf(r1cs, "the .r1cs in memory");
-    return about(r1cs, () => this.host.open(r1cs, team.signal));
+  private async makeCache({ team, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<void> {
+    const { host } = this;
+    const { r1cs, wasm, saveTo, onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
+    const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
+    const thread = team.leader();
+    const key = await load({ kind: "key", file, thread });
+    // A page asks on each visit, since it cannot know what was kept.
+    if (host.keepCache && key.cacheName && !key.isRefuted) return onProgress(1);
+
+    const handleOf = async (file: NativeFile) => {
+      const { held } = await load({ kind: "program", file, thread });
+      return about(nameOf("program", file), () => thread.run("handleOfProgram", [held.id]));
+    };
+    const program = save && wasm ? await handleOf(wasm) : 0; // only the addon takes a translation from a cache
+    const prepare = (constraints?: RemoteFile) =>
+      logging(onProgress, (onProgress) =>
+        about(nameOf("key", file), () =>
+          thread.run("prepare", [key.held.id, constraints, program, memoryBytes], { onProgress }),
+        ),
+      );
+    const constraints =
+      typeof r1cs === "string"
+        ? await about(r1cs, () => host.open(r1cs, team.signal))
+        : r1cs && sourceOf(r1cs, "the .r1cs in memory");
+    key.held.memoryBytes = await (constraints ? thread.offer(constraints, prepare) : prepare());
+    key.cacheName = undefined;
+
+    const exportCache = () => thread.run("exportCache", [key.held.id]);
+    if (save) await about(saveTo!, async () => save(await exportCache()));
+    if (typeof file === "string") await host.keepCache?.(file, exportCache);
+  }
+
+  private async translate({ team, files, load }: Turn, file?: NativeFile): Promise<void> {
+    if (file === undefined) return;
+    const program = await load({ kind: "program", file, thread: team.makerOfWitnesses(this.helpers) });
+    await about(nameOf("program", file), () => files.translate(program));
   }
 
   private async witness(turn: Turn, helpers: number, inputs: string, file: NativeFile, log: Log): Promise<Uint8Array> {
     const program = await turn.load({ kind: "program", file, thread: turn.team.makerOfWitnesses(helpers) });
     turn.files.countWitness(program);
     return logging(log, (onLog) =>
-      about(nameOf("program", file), () => program.thread.run("calculateWitness", [program.held, inputs], { onLog })),
+      about(nameOf("program", file), () => program.thread.run("calculateWitness", [program.held.id, inputs], { onLog })),
     );
   }
 
@@ -167,8 +177,9 @@ export class WasmProver implements NativeProver {
         makeWitness(turn, helpers),
       );
       whileLoading(1);
-      const prove = (remote: RemoteFile) => thread.run("prove", [key.held, remote, helpers], { onProgress: whileProving });
+      const prove = (remote: RemoteFile) => thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await about(blamed, () => thread.offer(witness, prove));
+      key.isRefuted = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? "the cache in memory"}: ${cacheProblem}`);
       return proof;
     });
@@ -213,7 +224,7 @@ export class WasmProver implements NativeProver {
     const load = async (request: Request) => {
       const lease = await files.lease({ ...request, onSize });
       leases.push(lease);
-      onSize(lease.value.held.bytes.size);
+      onSize(lease.value.held.fileBytes);
       return lease.value;
     };
     const cancel = () => void team.end(new ZkpError("cancelled", "the call was cancelled"));

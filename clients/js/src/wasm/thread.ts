@@ -2,8 +2,7 @@ import { ZkpError } from "../errors.js";
 import type { Log } from "../log.js";
 import type { RunningWorker, Source, StartWorker } from "./host.js";
 import { transferOf, type Failure, type FromWorker, type RemoteFile } from "./messages.js";
-import type { Operations } from "./worker/operations.js";
-import { serve } from "./worker/serve.js";
+import { serve, type Calls } from "./worker/serve.js";
 
 /** The listeners must not throw. */
 export interface CallOptions {
@@ -25,12 +24,11 @@ export const inThisThread: StartWorker = (onMessage) => {
   return { post: (message) => queueMicrotask(() => receive(message)), terminate() {} };
 };
 
-/** A worker with an instance of the module. Its calls start in the order in which they were made. */
+/** A worker with an instance of the module. */
 export class Thread {
   private static count = 0;
   readonly id = ++Thread.count;
   private readonly worker: RunningWorker;
-  private readonly started: Promise<void>;
   private readonly calls = new Map<number, Pending>();
   private readonly files = new Map<number, AsyncIterator<Uint8Array>>();
   private lastId = 0;
@@ -42,24 +40,22 @@ export class Thread {
     private readonly life: AbortController,
   ) {
     const end = (reason: unknown) => life.abort(reason);
-    this.started = module.then((module) => this.worker.post({ type: "start", module })).catch(end);
+    module.then((module) => this.worker.post({ type: "start", module })).catch(end);
     this.worker = startWorker((message) => this.receive(message), end);
     this.worker.setBusy?.(false);
   }
 
-  async run<Name extends keyof Operations>(
+  async run<Name extends keyof Calls>(
     operation: Name,
-    args: Parameters<Operations[Name]>,
+    args: Parameters<Calls[Name]>,
     options: CallOptions = {},
-  ): Promise<Awaited<ReturnType<Operations[Name]>>> {
+  ): Promise<Awaited<ReturnType<Calls[Name]>>> {
     this.life.signal.throwIfAborted();
     const id = ++this.lastId;
+    this.worker.post({ type: "call", id, operation, args }, options.transfer);
     const result = new Promise((resolve, reject) => this.calls.set(id, { ...options, resolve, reject }));
     this.updateBusy();
-    this.started
-      .then(() => this.worker.post({ type: "call", id, operation, args }, options.transfer))
-      .catch((error: unknown) => this.life.abort(error));
-    return result as Promise<Awaited<ReturnType<Operations[Name]>>>;
+    return result as Promise<Awaited<ReturnType<Calls[Name]>>>;
   }
 
   /** The worker can pull the file while `use` runs. */

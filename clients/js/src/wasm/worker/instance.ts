@@ -1,6 +1,6 @@
 // One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
 import { ZkpError } from "../../errors.js";
-import { megabytes, NO_RANDOMNESS } from "../messages.js";
+import { megabytes, NO_RANDOMNESS, type Failure } from "../messages.js";
 
 /** Of zkp_code. */
 export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY] = [1, 2, 5, 8];
@@ -38,6 +38,8 @@ export function discard(array: Uint8Array): void {
 
 export class Instance {
   exports!: Record<string, (...args: (number | bigint)[]) => number>;
+  /** Its callbacks are the listeners. */
+  job = 0;
   private memory!: WebAssembly.Memory;
   private lacksRandomness = false;
 
@@ -53,6 +55,7 @@ export class Instance {
     this.exports = exports as Instance["exports"];
     this.memory = exports.memory as WebAssembly.Memory;
     this.exports._initialize();
+    this.job = this.exports.zkp_wasm_new_job();
   }
 
   /** Valid until the next call. Numbers from 2^31 on come out of the module as negative ones. */
@@ -107,8 +110,18 @@ export class Instance {
     return results;
   }
 
+  /** Calls a function whose last parameter is a place for a zkp_buffer. */
+  output(name: string, args: Argument[]): Uint8Array {
+    return this.moveOut(this.call(name, args, 1)[0]);
+  }
+
+  failureOf(error: unknown): Failure {
+    const { code, message } = error instanceof ZkpError ? error : this.explain(error);
+    return { code, message };
+  }
+
   /** What it means that the module has stopped in the middle of a call. */
-  explain(trap: unknown): ZkpError {
+  private explain(trap: unknown): ZkpError {
     if (this.lacksRandomness) return new ZkpError("crashed", NO_RANDOMNESS);
     if (trap instanceof RangeError && /alloc|memory/i.test(trap.message)) return this.outOfMemory();
     return new ZkpError("crashed", `the prover's WebAssembly has stopped: ${trap}`);
