@@ -168,7 +168,8 @@ test("a policy against workers is named, and leaves verification working", withW
 
 test("a policy against WebAssembly is named", withWasm, async (context) => {
   const page = await newPage();
-  const compile = context.mock.method(WebAssembly, "compile", () => Promise.reject(new WebAssembly.CompileError("no")));
+  const refuse = () => Promise.reject(new WebAssembly.CompileError("refused"));
+  const compile = context.mock.method(WebAssembly, "compileStreaming", refuse);
   await assert.rejects(page.prove(zkeyBytes), { code: "no_prover", message: /'wasm-unsafe-eval' in script-src/ });
   compile.mock.restore();
   assert.equal(await page.isValid(zkeyBytes), true);

@@ -55,6 +55,11 @@ function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
+function compile(packed: string): Promise<WebAssembly.Module> {
+  const bytes = new Response(bytesOfBase64(packed)).body!.pipeThrough(new DecompressionStream("gzip"));
+  return WebAssembly.compileStreaming(new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
+}
+
 export const whyNoWasm = (): string | undefined =>
   whyNoModule() ?? (typeof DecompressionStream === "function" ? undefined : "this engine has no DecompressionStream");
 
@@ -66,10 +71,7 @@ export function browserHost(): Host {
     memoryBytes,
     cacheBytes: memoryBytes / 4,
     startWorker: typeof Worker === "function" ? startWorker : undefined,
-    unpack(packed) {
-      const { body } = new Response(bytesOfBase64(packed));
-      return new Response(body!.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
-    },
+    compile,
     anchored(url) {
       try {
         return new URL(url, globalThis.document?.baseURI ?? globalThis.location?.href).href;

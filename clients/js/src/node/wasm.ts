@@ -33,6 +33,11 @@ const startWorker: StartWorker = (onMessage, onFailure) => {
   };
 };
 
+async function compile(packed: string): Promise<WebAssembly.Module> {
+  const bytes = await promisify(gunzip)(Buffer.from(packed, "base64"), { chunkSize: PIECE_BYTES });
+  return WebAssembly.compile(bytes as BufferSource);
+}
+
 async function* piecesOf(path: string): AsyncGenerator<Uint8Array> {
   const file = await open(path);
   try {
@@ -79,7 +84,7 @@ export const nodeHost = ({ cacheBytes }: Limits): Host => ({
   ...machine(),
   cacheBytes,
   startWorker,
-  unpack: (packed) => promisify(gunzip)(Buffer.from(packed, "base64")) as Promise<BufferSource>,
+  compile,
   anchored,
   wanted: wantedPath,
   open: openFile,

@@ -29,8 +29,8 @@ export interface Host {
   cacheBytes: number;
   /** None where there are no workers, as in a service worker. */
   startWorker?: StartWorker;
-  /** The bytes of a text in base64, after gunzip. */
-  unpack(packed: string): Promise<BufferSource>;
+  /** Takes a module that is compressed with gzip, in base64. */
+  compile(packed: string): Promise<WebAssembly.Module>;
 
   /** The same file after the working directory or the page's address has changed. */
   anchored(path: string): string;

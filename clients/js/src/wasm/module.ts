@@ -46,9 +46,8 @@ async function load(host: Host): Promise<WebAssembly.Module> {
     const remedy = "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src";
     throw new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });
   });
-  const bytes = await host.unpack(packed);
   try {
-    return await WebAssembly.compile(bytes);
+    return await host.compile(packed);
   } catch (cause) {
     const remedy = "A Content-Security-Policy needs 'wasm-unsafe-eval' in script-src";
     throw new ZkpError("no_prover", `The prover's WebAssembly does not compile. ${remedy}. ${cause}`, { cause });

@@ -1,6 +1,7 @@
 // One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
 import { ZkpError } from "../../errors.js";
 import { megabytes, NO_RANDOMNESS, type Failure } from "../messages.js";
+import { discard } from "./discard.js";
 
 /** Of zkp_code. */
 export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY] = [1, 2, 5, 8];
@@ -27,13 +28,6 @@ export class LibraryError extends ZkpError {
   ) {
     super("native", message);
   }
-}
-
-/** Overwrites the array, which may be secret, and frees it without waiting for the garbage collector. */
-export function discard(array: Uint8Array): void {
-  array.fill(0);
-  const buffer = array.buffer as ArrayBuffer & { transfer?(size: number): unknown };
-  if (array.length === buffer.byteLength) buffer.transfer?.(0);
 }
 
 export class Instance {

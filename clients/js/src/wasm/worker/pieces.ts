@@ -1,7 +1,8 @@
 // Files as they reach a worker: in pieces, which the reader discards.
 import { ZkpError } from "../../errors.js";
 import { megabytes, type RemoteFile } from "../messages.js";
-import { discard, type Block, type Instance } from "./instance.js";
+import { discard } from "./discard.js";
+import type { Block, Instance } from "./instance.js";
 
 /** A file of unknown size grows by so much of itself at a time. */
 const GROWTH = 1 / 8;

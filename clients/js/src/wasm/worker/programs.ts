@@ -2,15 +2,16 @@ import { SCALAR_ORDER } from "../../field.js";
 import type { Log } from "../../log.js";
 import { calculateWitness, toWtns } from "../../witness.js";
 import type { Held, RemoteFile } from "../messages.js";
-import { discard, type Instance } from "./instance.js";
+import { discard } from "./discard.js";
+import type { Instance } from "./instance.js";
 import { isSame, type Read } from "./pieces.js";
 
 interface Program {
   bytes: Uint8Array<ArrayBuffer>;
+  /** For the engine, until the program is translated. */
   compiled?: WebAssembly.Module;
   /** Of the library, once it has read the program. */
   handle?: number;
-  isTranslated?: boolean;
 }
 
 /**
@@ -55,9 +56,9 @@ export class Programs {
   /** Returns a .wtns file. */
   async calculateWitness(id: number, inputs: string): Promise<Uint8Array> {
     const program = this.programs.get(id)!;
-    const usesEngine = program.compiled && !program.isTranslated;
-    if (usesEngine) {
-      const witness = await calculateWitness(JSON.parse(inputs), program.bytes, { log: this.log }).catch(() => {});
+    const { compiled } = program;
+    if (compiled) {
+      const witness = await calculateWitness(JSON.parse(inputs), compiled, { log: this.log }).catch(() => {});
       if (witness?.prime === SCALAR_ORDER) {
         const file = toWtns(witness);
         discard(witness.values);
@@ -65,7 +66,7 @@ export class Programs {
       }
     }
     const instance = await this.started;
-    const job = usesEngine ? 0 : instance.job; // no line is logged twice
+    const job = compiled ? 0 : instance.job; // no line is logged twice
     return instance.output("zkp_calculate_witness", [await this.handleOf(program), inputs, job]);
   }
 
@@ -74,7 +75,7 @@ export class Programs {
     const program = this.programs.get(id)!;
     const [{ exports }, handle] = [await this.started, await this.handleOf(program)];
     exports.zkp_wasm_translate(handle);
-    Object.assign(program, { isTranslated: true, compiled: undefined });
+    program.compiled = undefined;
     return program.bytes.length + Number(exports.zkp_program_memory_bytes(handle));
   }
 
