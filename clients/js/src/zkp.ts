@@ -46,8 +46,8 @@ export async function zkp(
   });
   if (text === undefined) {
     const message =
-      `\`${name}\` needs Node and the program zkp. On Linux, install the package @zkp-network/linux-CPU, or put zkp on ` +
-      `the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
+      `\`${name}\` needs Node, and there the program zkp or this package's files for WebAssembly. On Linux, install the ` +
+      `package @zkp-network/linux-CPU, or put zkp on the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
     throw new ZkpError("no_prover", message);
   }
   for (const line of text.split(/\n(?!\t)/)) if (line) logger?.info?.(line); // a hash stays with its title

@@ -1,22 +1,30 @@
 // The functions that run the program zkp, and the readers beside them. test/interop compares their results with snarkjs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
 import { powersOfTau, provePrivately, r1cs, wtns, zKey } from "../dist/node.js";
-import { dist, runScript, scratchFolder, testdata, verificationKey, zkey } from "./native.mjs";
+import { dist, program, runScript, scratchFolder, testdata, verificationKey, withProgram, withWasm, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 
-const program = resolve(process.env.ZKP ?? join(dist, "../../../build/release/bin/zkp"));
-const withProgram = { skip: !existsSync(program) && "there is no program zkp: set ZKP" };
 const folder = scratchFolder();
 const temporary = join(folder, "tmp");
 mkdirSync(temporary);
 Object.assign(process.env, { ZKP_PROGRAM: program, TMPDIR: temporary });
 
 const mem = () => ({ type: "mem" });
+
+/** A test for the program zkp, and one for WebAssembly. */
+function testBoth(name, body) {
+  test(name, withProgram, body);
+  test(`${name}, in WebAssembly`, withWasm, async () => {
+    const before = process.env.ZKP_WASM;
+    process.env.ZKP_WASM = "true";
+    await body().finally(() => (process.env.ZKP_WASM = before ?? "false"));
+  });
+}
 
 /** Runs `body` with a program that notes what it gets, and then becomes zkp. */
 async function watched(body) {
@@ -61,7 +69,7 @@ test("a witness in memory is in no file", withProgram, async () => {
   assert.equal(files, "");
 });
 
-test("names may look like options, and relative paths survive a chdir()", withProgram, async () => {
+testBoth("names may look like options, and relative paths survive a chdir()", async () => {
   const before = process.cwd();
   process.chdir(folder);
   writeFileSync("-e=a 'b'.zkey", readFileSync(zkey));
@@ -71,14 +79,14 @@ test("names may look like options, and relative paths survive a chdir()", withPr
   assert.ok(readFileSync(join(folder, "-")).includes("--help"));
 });
 
-test("a file in memory can be the input and the output of a call", withProgram, async () => {
+testBoth("a file in memory can be the input and the output of a call", async () => {
   const key = { type: "mem", data: new Uint8Array(readFileSync(zkey)) };
   await zKey.contribute(key, key);
   assert.equal(key.data.constructor, Uint8Array);
   assert.notDeepEqual((await zKey.exportVerificationKey(key)).vk_delta_2, JSON.parse(verificationKey).vk_delta_2);
 });
 
-test("what is no verdict is an error that names the file, and leaves nothing", withProgram, async () => {
+testBoth("what is no verdict is an error that names the file, and leaves nothing", async () => {
   const [ptau, constraints, output] = [testdata("product.ptau"), testdata("product.r1cs"), mem()];
   for (const [call, message] of [
     [() => powersOfTau.verify(join(folder, "absent.ptau")), /absent\.ptau/],
@@ -97,7 +105,7 @@ test("what is no verdict is an error that names the file, and leaves nothing", w
   assert.deepEqual([output, readdirSync(temporary)], [mem(), []]);
 });
 
-test("the logger gets what zkp says, and its error ends the call", withProgram, async () => {
+testBoth("the logger gets what zkp says, and its error ends the call", async () => {
   const lines = [];
   const logger = { info: (line) => lines.push(line), warn: (line) => lines.push(`warn ${line}`) };
   const files = ["product.r1cs", "product.ptau", "product_0000.zkey"].map(testdata);
@@ -107,11 +115,14 @@ test("the logger gets what zkp says, and its error ends the call", withProgram, 
   await assert.rejects(zKey.verifyFromR1cs(...files, { warn: () => assert.fail("of the logger") }), /of the logger/);
 });
 
-test("without zkp, the error says what to install", () => {
+test("without zkp and WebAssembly, the error says what to install", () => {
+  const main = join(folder, "node.cjs");
+  cpSync(join(dist, "cjs/node.js"), main);
   const { stdout } = runScript(
     'await zkp.zKey.exportJson("a").catch((error) => console.log(error.code, error.message));',
+    { main },
   );
-  assert.match(stdout, /^no_prover `zkey export` needs Node and the program zkp.*@zkp-network/);
+  assert.match(stdout, /^no_prover `zkey export` needs Node, and there the program zkp.*@zkp-network/);
 });
 
 test("private proving refuses other proof systems before it sends anything", async () => {

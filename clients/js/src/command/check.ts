@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, normalize, relative } from "node:path";
 
 import { where, type Place } from "../node/index.js";
 import { findPackage, isOurs } from "../node/packages.js";
@@ -28,16 +28,17 @@ async function explain(place: Place): Promise<string> {
   const reason = notInProcess ? `. Not in the process of Node: ${notInProcess}` : "";
   if (place.place === "nowhere") return `nowhere. ${place.reason}${reason}`;
   if (place.place === "snarkjs") return `by the real snarkjs, because there is no server and no program zkp${reason}`;
+  if (place.place === "wasm") return `in WebAssembly, on ${place.threads} threads`;
   if ((await platform().findNative())?.inProcess) return "in the process of Node";
   return `by the program ${place.program}${reason}`;
 }
 
-// A link, or with pnpm a script that names the file.
+// A link, or with pnpm and on Windows a script that names the file.
 function ownerOfCommand({ root }: Project): Report["command"] {
   const path = join(root.folder, "node_modules/.bin/snarkjs");
   if (!existsSync(path)) return null;
   const file = "dist/cjs/cli.cjs";
-  return realpathSync(path).endsWith(file) || textOf(path).includes(file) ? "zkp-network" : "snarkjs";
+  return realpathSync(path).endsWith(normalize(file)) || textOf(path).includes(file) ? "zkp-network" : "snarkjs";
 }
 
 function stepsFor(project: Project, { importers }: Survey): string[] {

@@ -1,18 +1,21 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
 import { createInterface } from "node:readline";
 
+import { start } from "../node/command.js";
+
 const SIGNALS: NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
+// There, the console tells each process about Ctrl-C, and to send a signal is to kill.
+const isWindows = process.platform === "win32";
 
 /** An exit status, or the signal that has ended a process. */
 export type Ending = number | NodeJS.Signals;
 
 /** Runs a program with the streams and signals of this process. `onError` gets the lines of its standard error instead. */
 export async function run(program: string, args: string[], onError?: (line: string) => void): Promise<Ending> {
-  const pass = (signal: NodeJS.Signals): boolean => child.kill(signal);
+  const pass = (signal: NodeJS.Signals): boolean => !isWindows && child.kill(signal);
   for (const signal of SIGNALS) process.on(signal, pass);
-  const child = spawn(program, args, { stdio: ["inherit", "inherit", onError ? "pipe" : "inherit"] });
+  const child = start(program, args, { stdio: ["inherit", "inherit", onError ? "pipe" : "inherit"] });
   if (onError) createInterface({ input: child.stderr! }).on("line", onError);
   try {
     const [status, signal] = await once(child, "close");
@@ -25,6 +28,6 @@ export async function run(program: string, args: string[], onError?: (line: stri
 /** Ends this process in the same way. */
 export function endAs(ending: Ending): void {
   // Node survives some signals, such as SIGPIPE. Then it ends with the status that a shell would report.
-  process.exitCode = typeof ending === "number" ? ending : 128 + constants.signals[ending];
-  if (typeof ending === "string") process.kill(process.pid, ending);
+  process.exitCode = typeof ending === "number" ? ending : 128 + (constants.signals[ending] ?? 0);
+  if (typeof ending === "string" && !isWindows) process.kill(process.pid, ending);
 }

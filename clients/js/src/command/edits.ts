@@ -1,6 +1,6 @@
 // What has to change in the files of a project, so that its package manager installs this package as snarkjs.
 import { existsSync } from "node:fs";
-import { isAbsolute, join, relative, resolve } from "node:path";
+import { isAbsolute, join, relative, resolve, sep } from "node:path";
 
 import { DEPENDENCY_KINDS, findPackage, isOurs, type Manifest, type Package } from "../node/packages.js";
 import { LOCK_FILES, textOf, yamlBlock, type Project } from "./project.js";
@@ -100,10 +100,12 @@ function forgetSnarkjs(packages: Record<string, NpmLockEntry>, source: Source): 
   return stale.map((path) => `remove ${path}`);
 }
 
+const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
+
 function forNpm({ root, workspaces }: Project, source: Source): Edit[] {
   const lock = LOCK_FILES.npm.map((name) => join(root.folder, name)).find(existsSync)!;
   const specIn = ({ folder }: Package): string =>
-    source.spec.replace(/^file:(?![/~])(.*)/, (_, path) => `file:${relative(folder, resolve(root.folder, path))}`);
+    source.spec.replace(/^file:(?![/~])(.*)/, (_, path) => `file:${pathFrom(folder, resolve(root.folder, path))}`);
   return [
     // Only with a direct dependency does npm look for a relative path in the right place.
     editManifest(root, (manifest) => [

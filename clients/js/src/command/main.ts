@@ -3,16 +3,30 @@
 import { writeFileSync } from "node:fs";
 import { relative } from "node:path";
 
+import { findCommands } from "../node/command.js";
 import { check, describe, statusOf } from "./check.js";
+import { endAs, run, type Ending } from "./child.js";
 import { missingEdits } from "./edits.js";
 import { findProject, type Project } from "./project.js";
+
+const FILE_COMMANDS = ["groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file"];
 
 const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm or Yarn.
 
   zkp-network switch [--dry-run]   changes package.json and the overrides. Install afterwards
   zkp-network check [--json]       says where proofs are made, who gets which snarkjs, and what is left to do
 
-Exit status of check: 0 snarkjs is replaced, 1 it is not, 3 it is but for copies inside of other files. 2 is an error.`;
+Exit status of check: 0 snarkjs is replaced, 1 it is not, 3 it is but for copies inside of other files. 2 is an error.
+
+It also has the commands of zkp for files, on any system. zkp-network COMMAND --help explains them:
+
+  ${FILE_COMMANDS.join(", ")}`;
+
+async function runFileCommand(args: string[]): Promise<Ending> {
+  const zkp = await findCommands();
+  if (!zkp) throw new Error("the program zkp is not installed, and this package was built without WebAssembly");
+  return run(zkp, args);
+}
 
 function switchProject(project: Project, isDryRun: boolean): number {
   // With such an override, each later command of these versions would fail with "Invalid comparator".
@@ -30,7 +44,8 @@ function switchProject(project: Project, isDryRun: boolean): number {
   return 0;
 }
 
-async function main(args: string[]): Promise<number> {
+async function main(args: string[]): Promise<Ending> {
+  if (FILE_COMMANDS.includes(args[0])) return runFileCommand(args);
   if (args.includes("--help") || args.includes("-h")) {
     console.log(USAGE);
     return 0;
@@ -42,13 +57,10 @@ async function main(args: string[]): Promise<number> {
     console.log(args.length > 1 ? JSON.stringify(report, null, 2) : describe(report));
     return statusOf(report);
   }
-  throw new Error(`want switch or check, got ${line ? `'${line}'` : "nothing"}\n\n${USAGE}`);
+  throw new Error(`want switch, check or a command for files, got ${line ? `'${line}'` : "nothing"}\n\n${USAGE}`);
 }
 
-main(process.argv.slice(2)).then(
-  (status) => (process.exitCode = status),
-  (error: Error) => {
-    console.error(`zkp-network: ${error.message}`);
-    process.exitCode = 2;
-  },
-);
+main(process.argv.slice(2)).then(endAs, (error: Error) => {
+  console.error(`zkp-network: ${error.message}`);
+  endAs(2);
+});

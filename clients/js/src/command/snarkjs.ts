@@ -3,7 +3,7 @@
 import { join } from "node:path";
 
 import { ZKP_LACKS } from "../errors.js";
-import { findProgram } from "../node/command.js";
+import { findCommands } from "../node/command.js";
 import { findPackage, isOurs, type Package } from "../node/packages.js";
 import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
 import { endAs, run, type Ending } from "./child.js";
@@ -24,8 +24,8 @@ async function main(args: string[]): Promise<Ending> {
   const ofProject = findPackage("snarkjs", join(process.cwd(), "package.json"));
   if (ofProject && !isOurs(ofProject)) return runSnarkjs(ofProject, args);
 
-  let lack = "the program zkp is not installed";
-  const zkp = await findProgram();
+  let lack = "the program zkp is not installed, and this package was built without WebAssembly";
+  const zkp = await findCommands();
   if (zkp) {
     lack = "";
     const ending = await run(zkp, forZkp(args), (line) => {

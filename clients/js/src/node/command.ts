@@ -1,16 +1,16 @@
-// Finds the program zkp, and runs its commands.
-import { spawn } from "node:child_process";
+// Finds the program zkp, or its build for WebAssembly, and runs its commands.
+import { spawn, type ChildProcess, type SpawnOptions } from "node:child_process";
 import { createHash } from "node:crypto";
-import { access, constants, mkdtemp, open, readFile, rm, type FileHandle } from "node:fs/promises";
+import { access, constants, mkdtemp, open, readFile, rm, stat, writeFile, type FileHandle } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, join, sep } from "node:path";
 import { createInterface } from "node:readline";
 
 import { ZkpError } from "../errors.js";
 import type { Command, Word } from "../platform.js";
 import { anchored } from "./files.js";
-import { readLimits } from "./limits.js";
-import { optionalRequire } from "./packages.js";
+import { readLimits, wantsWasm } from "./limits.js";
+import { findPackage, isOurs, optionalRequire } from "./packages.js";
 import { Queue } from "./queue.js";
 
 const MOST_ERROR_LINES = 100;
@@ -18,8 +18,8 @@ const PROGRESS = /^[\w ]+ {2}\[[#-]{20}\] /;
 const WARNING = /^(?:warning: |zkp: (?=.*\.prepared is not used: ))(.*)/;
 
 async function isProgram(path: string): Promise<boolean> {
-  return access(path, constants.X_OK).then(
-    () => true,
+  return Promise.all([stat(path), access(path, constants.X_OK)]).then(
+    ([status]) => status.isFile(),
     () => false,
   );
 }
@@ -27,6 +27,7 @@ async function isProgram(path: string): Promise<boolean> {
 /** ZKP_PROGRAM, the one in the package for this platform, or one on the PATH. */
 export async function findProgram(): Promise<string | undefined> {
   if (process.env.ZKP_PROGRAM) return process.env.ZKP_PROGRAM;
+  if (process.platform !== "linux") return undefined; // there, a file of that name is something else
   const candidates = (process.env.PATH ?? "")
     .split(delimiter)
     .filter(Boolean)
@@ -42,6 +43,34 @@ export async function findProgram(): Promise<string | undefined> {
   return undefined;
 }
 
+const SCRIPT = "zkp.cjs";
+const isScript = (program: string): boolean => program.endsWith(SCRIPT);
+
+/** The script that runs the commands for files in WebAssembly. It stays in the package if this file is bundled. */
+function findScript(): string | undefined {
+  const packages = ["zkp-network", "snarkjs"].map((name) => findPackage(name)).filter((one) => one && isOurs(one));
+  for (const folder of [".", "./cjs", ...packages.map((one) => join(one!.folder, "dist/cjs"))]) {
+    try {
+      return optionalRequire().resolve(`${folder}/${SCRIPT}`);
+    } catch {
+      // the package may be built without WebAssembly
+    }
+  }
+  return undefined;
+}
+
+/** What runs the commands for files. */
+export async function findCommands(): Promise<string | undefined> {
+  return (wantsWasm() ? undefined : await findProgram()) ?? findScript();
+}
+
+/** Like spawn(), also for the script. */
+export function start(program: string, args: string[], options: SpawnOptions): ChildProcess {
+  if (!isScript(program)) return spawn(program, args, options);
+  const env = { ...(options.env ?? process.env), ELECTRON_RUN_AS_NODE: "1" };
+  return spawn(process.execPath, [program, ...args], { ...options, env });
+}
+
 // Everybody on the machine can read the arguments of a process, but not its environment. That holds only short texts.
 function environmentWith(entropy: Command["entropy"]): NodeJS.ProcessEnv {
   if (!entropy) return process.env;
@@ -53,7 +82,7 @@ function environmentWith(entropy: Command["entropy"]): NodeJS.ProcessEnv {
 async function run(program: string, args: string[], files: FileHandle[], command: Command): Promise<string> {
   const { secret, entropy, onProgress, onWarning, onOther } = command;
   const stdio = ["pipe" as const, "pipe" as const, "pipe" as const, ...files.map(({ fd }) => fd)];
-  const child = spawn(program, args, { stdio, env: environmentWith(entropy) });
+  const child = start(program, args, { stdio, env: environmentWith(entropy), windowsHide: true });
   const ended = new Promise<number | string>((resolve, reject) =>
     child.on("error", reject).on("close", (status, signal) => resolve(status ?? signal!)),
   );
@@ -97,14 +126,23 @@ async function unnamedFile(folder: string, bytes: Uint8Array): Promise<FileHandl
 
 /** Gives the files in memory paths, which are in `folder`. */
 async function runIn(folder: string, program: string, command: Command): Promise<string> {
-  const inputs: { file: FileHandle; name: string }[] = [];
+  const files: FileHandle[] = [];
+  const names = new Map<string, string>(); // of the inputs in memory, by their paths
+  const pathFor = async (bytes: Uint8Array): Promise<string> => {
+    if (!isScript(program)) return `/dev/fd/${2 + files.push(await unnamedFile(folder, bytes))}`;
+    // Windows passes no further files to a process. zkp writes its paths with slashes.
+    const path = join(folder, `input-${names.size}`).replaceAll(sep, "/");
+    await writeFile(path, bytes, { mode: 0o600 });
+    return path;
+  };
   const outputs = new Map<string, (bytes: Uint8Array) => unknown>();
   const argumentOf = async (word: Word): Promise<string> => {
     if (typeof word === "string") return word;
     if ("input" in word) {
       if (typeof word.input === "string") return word.input;
-      inputs.push({ file: await unnamedFile(folder, word.input), name: word.name ?? "the file in memory" });
-      return `/dev/fd/${2 + inputs.length}`;
+      const path = await pathFor(word.input);
+      names.set(path, word.name ?? "the file in memory");
+      return path;
     }
     if (typeof word.output === "string") return word.output;
     const path = join(folder, `output-${outputs.size}`);
@@ -114,12 +152,7 @@ async function runIn(folder: string, program: string, command: Command): Promise
   try {
     const args = [];
     for (const word of command.words) args.push(await argumentOf(word));
-    const printed = await run(
-      program,
-      args,
-      inputs.map(({ file }) => file),
-      command,
-    );
+    const printed = await run(program, args, files, command);
     for (const [path, take] of outputs) {
       const { buffer, byteOffset, length } = await readFile(path);
       await take(new Uint8Array(buffer, byteOffset, length)); // not a Buffer, whose slice() does not copy
@@ -127,12 +160,10 @@ async function runIn(folder: string, program: string, command: Command): Promise
     return printed;
   } catch (error) {
     if (!(error instanceof ZkpError)) throw error;
-    throw new ZkpError(
-      error.code,
-      error.message.replace(/\/dev\/fd\/(\d+)/g, (path, fd) => inputs[fd - 3]?.name ?? path),
-    );
+    const named = (message: string, [path, name]: [string, string]) => message.replaceAll(path, name);
+    throw new ZkpError(error.code, [...names].reduce(named, error.message));
   } finally {
-    await Promise.all(inputs.map(({ file }) => file.close()));
+    await Promise.all(files.map((file) => file.close()));
   }
 }
 
@@ -154,7 +185,7 @@ export async function execute(program: string, command: Command): Promise<string
 let commands: Queue | undefined;
 
 export function runZkp(given: Command): Promise<string | undefined> {
-  const [command, found] = [anchoredCommand(given), findProgram()];
+  const [command, found] = [anchoredCommand(given), findCommands()];
   commands ??= new Queue("commands", readLimits().verificationsAtOnce);
   return commands.run(async () => {
     const program = await found;

@@ -1,0 +1,114 @@
+// Files and standard streams, for src/cli/node/posix.cpp. What can wait for another process does not block this thread.
+import fs from "node:fs";
+import { promisify } from "node:util";
+
+import { failure, Handles, readerOf } from "./calls.js";
+import { fromDrive } from "./paths.js";
+
+const isWindows = process.platform === "win32";
+const local = (path: string): string => (isWindows ? fromDrive(path) : path);
+const [open, read, write] = [promisify(fs.open), promisify(fs.read), promisify(fs.write)];
+
+interface OpenFile {
+  fd: number;
+  users: number;
+  /** Node cannot seek. */
+  position?: number;
+}
+
+// Lower numbers are those that the process has inherited.
+const handles = new Handles<OpenFile>(2 ** 20);
+const fileOf = (handle: number): OpenFile => handles.get(handle) ?? { fd: handle, users: Infinity };
+
+const outputOf = (fd: number) => (fd === 1 ? process.stdout : fd === 2 ? process.stderr : undefined);
+let readInput: ReturnType<typeof readerOf> | undefined;
+
+function writeOutput(stream: NodeJS.WriteStream, bytes: Buffer): Promise<number> {
+  return new Promise((resolve, reject) => {
+    if (stream.listenerCount("error") === 0) stream.on("error", () => {}); // the callback gets it
+    stream.write(bytes, (error) => (error ? reject(error) : resolve(bytes.length)));
+  });
+}
+
+function store({ mode, size, dev, ino }: fs.BigIntStats, status: Buffer): void {
+  [mode, size, dev, ino].forEach((value, index) => status.writeBigUInt64LE(BigInt.asUintN(64, value), 8 * index));
+}
+
+// On Linux, the program zkp needs no names for these, so that nothing remains if it is killed.
+const unfinished = new Set<string>();
+
+export function removeUnfinishedFiles(): void {
+  for (const path of unfinished) fs.rmSync(local(path), { force: true });
+}
+
+export const files = {
+  async open(path: string, flagNames: string, mode: number): Promise<number> {
+    const names = flagNames.split(" ") as (keyof typeof fs.constants)[];
+    const flags = names.reduce((all, name) => all | (fs.constants[name] ?? 0), 0);
+    const isNew = names.includes("O_EXCL");
+    const fd = isNew ? fs.openSync(local(path), flags, mode) : await open(local(path), flags, mode);
+    if (isNew) unfinished.add(path);
+    return handles.add({ fd, users: 1 });
+  },
+
+  duplicate(handle: number): number {
+    const file = fileOf(handle);
+    ++file.users;
+    return handles.add(file);
+  },
+
+  close(handle: number): void {
+    const file = handles.take(handle);
+    if (file && --file.users === 0) fs.closeSync(file.fd);
+  },
+
+  async read(handle: number, room: Buffer, position?: number): Promise<number> {
+    const { fd } = fileOf(handle);
+    if (position !== undefined) return fs.readSync(fd, room, 0, room.length, position);
+    if (fd === 0) return (readInput ??= readerOf(process.stdin))(room);
+    return (await read(fd, room, 0, room.length, null)).bytesRead;
+  },
+
+  async write(handle: number, bytes: Buffer): Promise<number> {
+    const file = fileOf(handle);
+    const output = outputOf(file.fd);
+    if (output) return writeOutput(output, bytes);
+    if (file.position === undefined) return (await write(file.fd, bytes)).bytesWritten;
+    const size = fs.writeSync(file.fd, bytes, 0, bytes.length, file.position);
+    file.position += size;
+    return size;
+  },
+
+  seek: (handle: number, position: number) => void (fileOf(handle).position = position),
+  truncate: (handle: number, size: number) => fs.ftruncateSync(fileOf(handle).fd, size),
+
+  sync(handle: number): void {
+    const { fd } = fileOf(handle);
+    if (!isWindows || !fs.fstatSync(fd).isDirectory()) fs.fsyncSync(fd);
+  },
+
+  stat: (path: string, status: Buffer) => store(fs.statSync(local(path), { bigint: true }), status),
+  lstat: (path: string, status: Buffer) => store(fs.lstatSync(local(path), { bigint: true }), status),
+  fstat: (handle: number, status: Buffer) => store(fs.fstatSync(fileOf(handle).fd, { bigint: true }), status),
+
+  rename(from: string, to: string): void {
+    fs.renameSync(local(from), local(to));
+    unfinished.delete(from);
+  },
+
+  unlink(path: string): void {
+    fs.unlinkSync(local(path));
+    unfinished.delete(path);
+  },
+
+  readlink(path: string, room: Buffer): number {
+    const target = fs.readlinkSync(local(path));
+    return room.write(isWindows ? target.replaceAll("\\", "/") : target);
+  },
+
+  columns(handle: number): number {
+    const output = outputOf(fileOf(handle).fd);
+    if (!output?.isTTY) throw failure("ENOTTY");
+    return output.columns;
+  },
+};

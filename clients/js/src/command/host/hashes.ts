@@ -1,0 +1,23 @@
+// For src/base/crypto.
+import { createHash, type Hash } from "node:crypto";
+
+import { Handles } from "./calls.js";
+
+const running = new Handles<Hash>();
+
+export const hashes = {
+  beginBlake2b: (like?: number) => running.add(like === undefined ? createHash("blake2b512") : running.get(like)!.copy()),
+  updateBlake2b: (hash: number, bytes: Buffer) => void running.get(hash)!.update(bytes),
+  endBlake2b: (hash: number) => void running.take(hash),
+
+  finishBlake2b(hash: number, room: Buffer): void {
+    const digest = running.get(hash)!.digest();
+    room.set(digest);
+    digest.fill(0); // it may be the seed of a contribution
+  },
+
+  repeatedSha256(bytes: Buffer, times: number, room: Buffer): void {
+    for (let done = 0; done < times; ++done) bytes = createHash("sha256").update(bytes).digest();
+    room.set(bytes);
+  },
+};

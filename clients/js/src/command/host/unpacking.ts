@@ -1,0 +1,35 @@
+// For src/files/decompress_wasm.cpp.
+import type { Transform } from "node:stream";
+import zlib from "node:zlib";
+
+import { failure, Handles, readerOf } from "./calls.js";
+
+// zstd came with Node 22.15.
+const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
+const DECODERS: Record<string, (() => Transform) | undefined> = { gzip: zlib.createGunzip, zstd: createZstdDecompress };
+
+const streams = new Handles<{ decoder: Transform; read: ReturnType<typeof readerOf> }>();
+
+export const unpacking = {
+  beginUnpacking(compression: string, file: Buffer): number {
+    const decoder = DECODERS[compression]?.();
+    if (!decoder) throw failure("ENOSYS");
+    decoder.on("error", () => {}); // reading gets it
+    decoder.end(Buffer.from(file)); // a copy: the decoder reads on another thread, perhaps after the end
+    return streams.add({ decoder, read: readerOf(decoder) });
+  },
+
+  /** Fills `room`, unless the content ends. */
+  async unpack(stream: number, room: Buffer): Promise<number> {
+    const { read } = streams.get(stream)!;
+    let filled = 0;
+    try {
+      for (let size = -1; size !== 0 && filled < room.length; filled += size) size = await read(room.subarray(filled));
+    } catch (error) {
+      throw failure((error as NodeJS.ErrnoException).code === "Z_BUF_ERROR" ? "ENODATA" : "EINVAL");
+    }
+    return filled;
+  },
+
+  endUnpacking: (stream: number) => void streams.take(stream)!.decoder.destroy(),
+};
