@@ -78,7 +78,10 @@ export async function* unpacked(
     };
     if (!isPacked(Uint8Array.from(head), name)) return yield* whole();
     if (removed === MOST_WRAPPINGS) {
-      throw new ZkpError("invalid_argument", `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`);
+      throw new ZkpError(
+        "invalid_argument",
+        `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`,
+      );
     }
     yield* unpacked(gunzip(whole(), name), name, removed + 1);
   } finally {

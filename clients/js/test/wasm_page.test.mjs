@@ -41,7 +41,8 @@ let pages = 0;
 async function newPage(settings = {}) {
   const zkp = await import(`${pathToFileURL(join(dist, "browser.js"))}?page=${++pages}`);
   zkp.configure(settings);
-  const prove = (key, options) => zkp.groth16.fullProve({ x: 2, y: 5 }, "product.wasm", key, undefined, undefined, options);
+  const prove = (key, options) =>
+    zkp.groth16.fullProve({ x: 2, y: 5 }, "product.wasm", key, undefined, undefined, options);
   async function isValid(key) {
     const { proof, publicSignals } = await prove(key);
     return zkp.groth16.verify(verificationKey, publicSignals, proof);
@@ -53,7 +54,7 @@ async function newPage(settings = {}) {
 function useStorage(context, changes = {}) {
   const entries = new Map();
   const open = async (name) => ({
-    match: async (url) => entries.has(`${name} ${url}`) ? new Response(...entries.get(`${name} ${url}`)) : undefined,
+    match: async (url) => (entries.has(`${name} ${url}`) ? new Response(...entries.get(`${name} ${url}`)) : undefined),
     put: async (url, response) => void entries.set(`${name} ${url}`, [await response.arrayBuffer(), response]),
     delete: async (url) => entries.delete(`${name} ${url}`),
     ...changes,
@@ -120,15 +121,18 @@ test("cacheKeys keeps a key and its cache for later pages, until the key changes
   const entries = useStorage(context);
   const warn = context.mock.method(console, "warn", () => {});
   const key = serve("kept.zkey", zkeyBytes, { ETag: '"1"' });
-  const visit = async (settings = { cacheKeys: true }) => [await (await newPage(settings)).isValid(key), requestsFor(key)];
+  const visit = async (settings = { cacheKeys: true }) => [
+    await (await newPage(settings)).isValid(key),
+    requestsFor(key),
+  ];
   assert.deepEqual([await visit({}), entries.size], [[true, ["GET"]], 0]);
   assert.deepEqual(await visit(), [true, ["GET"]]);
   assert.equal(await (await newPage({ cacheKeys: true })).prepareKey(key), true);
   assert.deepEqual(await visit(), [true, ["HEAD", "HEAD"]]);
-  assert.deepEqual([...entries.keys()].map((name) => name.replace(/ http.*\//, ": ")), [
-    "zkp-network keys: kept.zkey",
-    "zkp-network prepared keys: kept.zkey",
-  ]);
+  assert.deepEqual(
+    [...entries.keys()].map((name) => name.replace(/ http.*\//, ": ")),
+    ["zkp-network keys: kept.zkey", "zkp-network prepared keys: kept.zkey"],
+  );
   const seen = [];
   await (await newPage({ cacheKeys: true })).prepareKey(key, { onProgress: (fraction) => seen.push(fraction) });
   assert.deepEqual([seen, requestsFor(key)], [[1], ["HEAD"]], "it is not prepared again");

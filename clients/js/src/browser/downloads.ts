@@ -1,4 +1,4 @@
-// Files as streams, and keys that outlast the page in the Cache API. Where the browser refuses to store, nothing is kept.
+// Files as streams, and keys that outlast the page in the Cache API, if the browser lets them.
 import { piecesOf } from "../unpack.js";
 import type { Source } from "../wasm/host.js";
 

@@ -3,8 +3,7 @@ import { workerScript } from "#dist/built.js";
 
 import { ZkpError } from "../errors.js";
 import { currentSettings } from "../place.js";
-import type { Host, StartWorker } from "../wasm/host.js";
-import { WorkerRefused } from "../wasm/library.js";
+import { WorkerRefused, type Host, type StartWorker } from "../wasm/host.js";
 import { whyNoModule } from "../wasm/module.js";
 import { download, keepCache, openCache, openKept } from "./downloads.js";
 
@@ -85,7 +84,10 @@ export function browserHost(): Host {
     openCache: async (url) => (currentSettings().cacheKeys ? openCache(url) : undefined),
     keepCache: async (url, exportCache) => (currentSettings().cacheKeys ? keepCache(url, exportCache) : undefined),
     async saverOf() {
-      throw new ZkpError("no_prover", "Browsers cannot write files: keep prepared keys with configure({cacheKeys: true})");
+      throw new ZkpError(
+        "no_prover",
+        "Browsers cannot write files: keep prepared keys with configure({cacheKeys: true})",
+      );
     },
   };
 }

@@ -5,7 +5,14 @@ import { Cache, type Lease } from "../cache.js";
 import { ZkpError } from "../errors.js";
 import { about, MOST_FILES, MOST_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
 import { logging, type Log } from "../log.js";
-import type { Library, LibraryFunction, NativeFile, NativePreparation, NativeProof, NativeProver } from "../platform.js";
+import type {
+  Library,
+  LibraryFunction,
+  NativeFile,
+  NativePreparation,
+  NativeProof,
+  NativeProver,
+} from "../platform.js";
 import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
 import type { ProverOptions } from "../types.js";

@@ -10,7 +10,7 @@ import { workerScript } from "#dist/built.js";
 
 import { ZkpError } from "../errors.js";
 import { unpacked } from "../unpack.js";
-import { PIECE_BYTES, type Host, type Source, type StartWorker } from "../wasm/host.js";
+import { PIECE_BYTES, WorkerRefused, type Host, type Source, type StartWorker } from "../wasm/host.js";
 import { anchored } from "./files.js";
 import { machine, type Limits } from "./limits.js";
 import { wantedPath } from "./loaded.js";
@@ -22,8 +22,13 @@ const KINDS: Record<string, string | undefined> = { zkey: ".zkey", r1cs: ".r1cs"
 
 const startWorker: StartWorker = (onMessage, onFailure) => {
   const fail = (what: unknown) => onFailure(new ZkpError("crashed", `a worker of the prover has ended: ${what}`));
-  // Without the application's options: its loaders would start again in each worker.
-  const worker = new Worker(AS_IN_BROWSERS + workerScript, { eval: true, execArgv: [], env: {} });
+  let worker: Worker;
+  try {
+    // Without the application's options: its loaders would start again in each worker.
+    worker = new Worker(AS_IN_BROWSERS + workerScript, { eval: true, execArgv: [], env: {} });
+  } catch (cause) {
+    throw new WorkerRefused("no_prover", `The prover's workers do not start: ${cause}`, { cause });
+  }
   worker.on("message", onMessage).on("messageerror", fail).on("error", fail);
   worker.on("exit", (status) => fail(`status ${status}`));
   return {

@@ -8,8 +8,8 @@ import { megabytes, type Held } from "./messages.js";
 import type { Team } from "./team.js";
 import type { CallOptions, Thread } from "./thread.js";
 
-/** An instance has 4 GiB, and a proof needs memory beside its key. */
-const MOST_KEY_BYTES = 3 * 2 ** 30;
+/** An instance has 4 GiB, and a proof needs memory beside its key and cache. */
+export const MOST_HELD_BYTES = 3 * 2 ** 30;
 
 const CALLS = {
   key: { holds: "holdsKey", free: "freeKey" },
@@ -64,7 +64,7 @@ export class Files {
     private readonly team: Team,
   ) {
     this.cache = new Cache({ entries: MOST_FILES, bytes: host.cacheBytes });
-    this.mostBytes = Math.min(MOST_KEY_BYTES, host.memoryBytes / 2);
+    this.mostBytes = Math.min(MOST_HELD_BYTES, host.memoryBytes / 2);
   }
 
   lease(request: Request): Promise<Lease<LoadedFile>> {

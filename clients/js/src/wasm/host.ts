@@ -1,4 +1,5 @@
 import type { Loaded, Wanted } from "../cache.js";
+import { ZkpError } from "../errors.js";
 import type { FromWorker, Post, ToWorker } from "./messages.js";
 
 /** A file that is read once. Its reader may transfer the pieces. */
@@ -17,8 +18,14 @@ export interface RunningWorker {
   terminate(): unknown;
 }
 
+/** A policy or the engine forbids workers. */
+export class WorkerRefused extends ZkpError {}
+
 /** `onFailure` says that the worker has not started, or has ended. */
-export type StartWorker = (onMessage: (message: FromWorker) => void, onFailure: (error: Error) => void) => RunningWorker;
+export type StartWorker = (
+  onMessage: (message: FromWorker) => void,
+  onFailure: (error: Error) => void,
+) => RunningWorker;
 
 /** What the module needs of Node or a browser. A path is a URL in browsers. */
 export interface Host {

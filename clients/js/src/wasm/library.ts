@@ -3,13 +3,10 @@ import { ZkpError } from "../errors.js";
 import { about, MOST_VERIFIERS, sizeOfVerifier } from "../in_process.js";
 import type { Library, LibraryFunction } from "../platform.js";
 import { Queue } from "../queue.js";
-import type { Host } from "./host.js";
+import { WorkerRefused, type Host } from "./host.js";
 import { transferOf } from "./messages.js";
 import { Team } from "./team.js";
 import { inThisThread, type Thread } from "./thread.js";
-
-/** The page's policy forbids the worker. */
-export class WorkerRefused extends ZkpError {}
 
 type Verifiers = Cache<Loaded & { handle: number }>;
 
@@ -51,7 +48,7 @@ export class WasmLibrary implements Library {
 
   private run<Result>(work: (thread: Thread, verifiers: Verifiers) => Promise<Result>): Promise<Result> {
     const attempt = async (replacement?: Team) => {
-      if (replacement || this.current?.team.signal.aborted !== false) {
+      if (replacement || !this.current?.team.isAlive) {
         this.current = { team: replacement ?? new Team(this.host), verifiers: new Cache(MOST_VERIFIERS) };
       }
       return work(this.current.team.leader(), this.current.verifiers);

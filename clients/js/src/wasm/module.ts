@@ -1,4 +1,4 @@
-// Chooses, loads and compiles the module. Each one is in a file of JavaScript, which bundlers handle without being told.
+// Chooses, loads and compiles the module. Each is in a file of JavaScript, for which bundlers need no settings.
 import { whyMissing } from "#dist/built.js";
 
 import { ZkpError } from "../errors.js";

@@ -7,7 +7,7 @@ import type { NativeFile, NativePreparation, NativeProof, NativeProver } from ".
 import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
 import type { ProverOptions } from "../types.js";
-import { Files, tooLarge, type LoadedFile, type Request } from "./files.js";
+import { Files, MOST_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
 import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
@@ -98,6 +98,9 @@ export class WasmProver implements NativeProver {
     const anchored = { ...preparation, r1cs, wasm, saveTo: this.anchored(preparation.saveTo) };
     return this.inTurn(nameOf("key", file), preparation.signal, async (turn) => {
       await both(this.makeCache(turn, file, anchored), this.translate(turn, wasm));
+    }).catch((error: ZkpError) => {
+      if (error?.code === "too_large") error.message += ". If only the preparation is too large, lower memoryBytes";
+      throw error;
     });
   }
 
@@ -123,10 +126,11 @@ export class WasmProver implements NativeProver {
       return about(nameOf("program", file), () => thread.run("handleOfProgram", [held.id]));
     };
     const program = save && wasm ? await handleOf(wasm) : 0; // only the addon takes a translation from a cache
+    const mostBytes = Math.min(memoryBytes, MOST_HELD_BYTES - key.held.fileBytes);
     const prepare = (constraints?: RemoteFile) =>
       logging(onProgress, (onProgress) =>
         about(nameOf("key", file), () =>
-          thread.run("prepare", [key.held.id, constraints, program, memoryBytes], { onProgress }),
+          thread.run("prepare", [key.held.id, constraints, program, mostBytes], { onProgress }),
         ),
       );
     const constraints =
@@ -151,7 +155,9 @@ export class WasmProver implements NativeProver {
     const program = await turn.load({ kind: "program", file, thread: turn.team.makerOfWitnesses(helpers) });
     turn.files.countWitness(program);
     return logging(log, (onLog) =>
-      about(nameOf("program", file), () => program.thread.run("calculateWitness", [program.held.id, inputs], { onLog })),
+      about(nameOf("program", file), () =>
+        program.thread.run("calculateWitness", [program.held.id, inputs], { onLog }),
+      ),
     );
   }
 
@@ -172,12 +178,13 @@ export class WasmProver implements NativeProver {
     return this.inTurn(nameOf("key", file), signal, async (turn) => {
       const thread = turn.team.leader();
       turn.team.connect(helpers);
-      const [key, witness] = await both(
-        turn.load({ kind: "key", file, thread, onProgress: whileLoading }),
-        makeWitness(turn, helpers),
-      );
+      const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading });
+      // The witness of such a key would take long, and much memory.
+      loading.catch((error: ZkpError) => error.code === "too_large" && turn.team.end(error));
+      const [key, witness] = await both(loading, makeWitness(turn, helpers));
       whileLoading(1);
-      const prove = (remote: RemoteFile) => thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
+      const prove = (remote: RemoteFile) =>
+        thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await about(blamed, () => thread.offer(witness, prove));
       key.isRefuted = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? "the cache in memory"}: ${cacheProblem}`);
@@ -196,7 +203,7 @@ export class WasmProver implements NativeProver {
     const onSize = (bytes: number) => (sizeBytes = Math.max(sizeBytes, bytes));
     const attempt = async (): Promise<Result> => {
       signal?.throwIfAborted();
-      const isFresh = this.current?.team.signal.aborted !== false;
+      const isFresh = !this.current?.team.isAlive;
       try {
         return await this.onTeam(signal, onSize, work);
       } catch (error) {
@@ -215,7 +222,7 @@ export class WasmProver implements NativeProver {
     work: (turn: Turn) => Promise<Result>,
   ): Promise<Result> {
     clearTimeout(this.idleTimer);
-    if (this.current?.team.signal.aborted !== false) {
+    if (!this.current?.team.isAlive) {
       const team = new Team(this.host);
       this.current = { team, files: new Files(this.host, team) };
     }
@@ -239,7 +246,7 @@ export class WasmProver implements NativeProver {
   }
 
   private whenIdle(): void {
-    if (!this.turns.isIdle || this.current?.team.signal.aborted !== false) return;
+    if (!this.turns.isIdle || !this.current?.team.isAlive) return;
     const { team, files } = this.current;
     // An instance never shrinks. Only its end gives back the memory of a key that is too large to stay.
     if (files.cache.freeBytes() < 0) return void team.end();

@@ -26,6 +26,10 @@ export class Team {
     return this.life.signal;
   }
 
+  get isAlive(): boolean {
+    return !this.signal.aborted;
+  }
+
   leader(): Thread {
     return this.thread("leader");
   }

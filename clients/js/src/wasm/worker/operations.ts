@@ -84,7 +84,8 @@ export class Operations {
   addHelper(port: MessagePort): void {
     const helper = this.helpers.push(port) - 1;
     // Others belong to a proof that has failed.
-    port.onmessage = ({ data }: MessageEvent<TeamMessage>) => data.proof === this.proofs && this.onAnswer?.(helper, data);
+    port.onmessage = ({ data }: MessageEvent<TeamMessage>) =>
+      data.proof === this.proofs && this.onAnswer?.(helper, data);
   }
 
   help(port: MessagePort): void {
@@ -104,9 +105,7 @@ export class Operations {
   async prove(key: number, witness: RemoteFile, helpers: number): Promise<Proved> {
     const { instance } = this;
     this.proofs += 1;
-    let made = await this.withFile(witness, (wtns) =>
-      instance.call("zkp_wasm_begin_proof", [key, wtns, helpers], 2),
-    );
+    let made = await this.withFile(witness, (wtns) => instance.call("zkp_wasm_begin_proof", [key, wtns, helpers], 2));
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));
     return { proof, publicSignals, cacheProblem: this.problemOfCache(key) };
