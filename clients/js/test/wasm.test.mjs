@@ -174,7 +174,7 @@ test("blinding comes from crypto.getRandomValues, and from nothing else", withWa
 });
 
 test("without crypto.getRandomValues there is no proof", withWasm, () => {
-  const remove = `require("crypto").webcrypto.getRandomValues = undefined;`;
+  const remove = `Object.defineProperty(globalThis, "crypto", { value: {} });`;
   const keys = [zkey, testdata("product_plonk.zkey"), testdata("product_fflonk.zkey")];
   for (const prologue of [remove, inEachWorker(remove)]) {
     const errors = inScript(`${prologue}

@@ -27,7 +27,10 @@ const server = createServer((request, response) => {
   (files.get(request.url) ?? (() => response.writeHead(404).end()))(response);
 });
 await once(server.listen(0, "127.0.0.1"), "listening");
-after(() => server.close().closeAllConnections());
+after(() => {
+  server.close();
+  server.closeAllConnections();
+});
 globalThis.location = { href: `http://127.0.0.1:${server.address().port}/app/index.html` };
 
 function serve(name, body, headers = {}) {

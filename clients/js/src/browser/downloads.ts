@@ -5,12 +5,12 @@ import type { Source } from "../wasm/host.js";
 const [KEYS, CACHES] = ["zkp-network keys", "zkp-network prepared keys"];
 
 /** Its last piece is followed by the end of `storing`. */
-function sourceOfResponse(name: string, { body, headers }: Response, storing?: Promise<unknown>): Source {
+function sourceOfResponse(name: string, response: Response, storing?: Promise<unknown>): Source {
   async function* pieces(): AsyncGenerator<Uint8Array> {
-    if (body) yield* piecesOf(body);
+    if (response.body) yield* piecesOf(response.body);
     await storing;
   }
-  return { name, sizeBytes: Number(headers.get("Content-Length")) || undefined, pieces: pieces() };
+  return { name, sizeBytes: Number(response.headers.get("Content-Length")) || undefined, pieces: pieces() };
 }
 
 async function get(url: string, init: RequestInit): Promise<Response> {
