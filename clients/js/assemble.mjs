@@ -1,8 +1,8 @@
-// Copies what build.mjs has written into the folder of a package, without the addon of this machine. Adds the files of
-// snarkjs that scripts name by their paths.
+// Copies what build.mjs has written into the folder of a package, without the addon of this machine. Adds the licences
+// of what that contains, and the files of snarkjs that scripts name by their paths.
 //
 //   node clients/js/assemble.mjs FOLDER
-import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -12,8 +12,12 @@ const folder = process.argv[2];
 
 rmSync(join(folder, "dist"), { recursive: true, force: true });
 cpSync(dist, join(folder, "dist"), { recursive: true, filter: (path) => !basename(path).startsWith("zkp.node") });
+cpSync(fileURLToPath(new URL("NOTICES.txt", import.meta.url)), join(folder, "dist/NOTICES.txt"));
 mkdirSync(join(folder, "build"), { recursive: true });
-for (const name of ["snarkjs.min.js", "ejs.js"]) cpSync(join(dist, name), join(folder, "build", name));
+// The script for pages loads the others from its own folder.
+for (const name of readdirSync(dist).filter((name) => /^(snarkjs\.min|ejs|zkp-wasm.*|zkp-worker)\.js$/.test(name))) {
+  cpSync(join(dist, name), join(folder, "build", name));
+}
 // Tools look for them in the package's folder, or beside the folder of require.resolve("snarkjs").
 for (const place of ["templates", "dist/templates"]) {
   cpSync(templates, join(folder, place), {

@@ -1,6 +1,7 @@
-// What npm runs when it installs this repository from a git URL. Builds the client and the addon, and makes the top
-// folder the package. Without the addon, the installation still succeeds, and dist/zkp.node.missing says why.
-import { execFileSync, spawnSync } from "node:child_process";
+// What npm runs when it installs this repository from a git URL. Builds WebAssembly, the client and the addon, and makes
+// the top folder the package. Without the first or the last, the installation still succeeds, and dist/wasm.missing or
+// dist/zkp.node.missing says why.
+import { execFileSync, execSync, spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
 import { join } from "node:path";
@@ -12,37 +13,50 @@ const BYTES_PER_COMPILER = 2 ** 31;
 const REMEDY = `On Debian and Ubuntu, run this and install the package again:
   apt install cmake make g++ libtbb-dev libfmt-dev nlohmann-json3-dev libboost-dev zlib1g-dev libzstd-dev liblzma-dev libbz2-dev libxxhash-dev`;
 
-/** @param {string} program @param {string[]} args */
-const run = (program, ...args) => execFileSync(program, args, { cwd: client, stdio: ["ignore", 2, 2] });
+const WASM_REMEDY = `Install the tarball that scripts/package --client makes, which has them. Or, on Debian and Ubuntu, run
+scripts/setup wasm in a clone, and install the package again.`;
+const jobs = Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / BYTES_PER_COMPILER)));
 
-/** @param {string[]} args @returns {string | undefined} what went wrong */
-function cmake(...args) {
-  const { error, status, stderr } = spawnSync("cmake", args, { cwd: top, stdio: ["ignore", 2, "pipe"], maxBuffer: 2 ** 28 });
-  if (error) return `cmake does not run: ${error.message}`;
-  return status === 0 ? undefined : `cmake ${args.join(" ")} failed:\n${String(stderr).trim().slice(-2000)}`;
+/** @type {{ cwd: string, stdio: import("node:child_process").StdioOptions }} */
+const inClient = { cwd: client, stdio: ["ignore", 2, 2] };
+
+/** @param {string} program @param {string[]} args @returns {string | undefined} what went wrong */
+function attempt(program, ...args) {
+  const env = { ...process.env, CMAKE_BUILD_PARALLEL_LEVEL: `${jobs}` };
+  const { error, status, stderr } = spawnSync(program, args, { cwd: top, env, stdio: ["ignore", 2, "pipe"], maxBuffer: 2 ** 28 });
+  if (error) return `${program} does not run: ${error.message}`;
+  return status === 0 ? undefined : `${[program, ...args].join(" ")} failed:\n${String(stderr).trim().slice(-2000)}`;
+}
+
+/** @returns {string | undefined} why there are no modules */
+function buildWasm() {
+  if (process.env.ZKP_WASM_DIR) return undefined;
+  const failure = process.platform === "win32" ? "Windows cannot build them" : attempt("bash", "scripts/wasm");
+  return failure && `${failure}\n${WASM_REMEDY}`;
 }
 
 /** @returns {string | undefined} why there is no addon */
 function buildAddon() {
   if (process.platform !== "linux") return "it needs Linux";
-  const jobs = Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / BYTES_PER_COMPILER)));
   // Its code is faster than that of GCC.
   const hasClang = !process.env.CXX && spawnSync("clang++-19", ["--version"]).status === 0;
   const compiler = hasClang ? ["-DCMAKE_CXX_COMPILER=clang++-19"] : [];
   const failure =
-    cmake("-S", ".", "-B", "build/node", ...compiler) ??
-    cmake("--build", "build/node", "--target", "zkp_node", "--parallel", `${jobs}`);
+    attempt("cmake", "-S", ".", "-B", "build/node", ...compiler) ??
+    attempt("cmake", "--build", "build/node", "--target", "zkp_node");
   if (failure) return `${failure}\n${REMEDY}`;
   copyFileSync(join(top, "build/node/lib/zkp.node"), join(top, "dist/zkp.node"));
   return undefined;
 }
 
-// npm runs this file twice.
+// npm runs this file twice. On Windows, only a shell finds npm.
 if (!existsSync(join(client, "node_modules/node-api-headers"))) {
-  run("npm", "ci", "--prefix", client, "--global=false", "--include=dev", "--include=optional", "--ignore-scripts");
+  execSync("npm ci --prefix . --global=false --include=dev --include=optional --ignore-scripts", inClient);
 }
-run(process.execPath, "build.mjs");
-run(process.execPath, "assemble.mjs", top);
+const whyNoWasm = buildWasm();
+if (whyNoWasm) console.warn(`zkp-network: The WebAssembly modules were not built: ${whyNoWasm}`);
+execFileSync(process.execPath, ["build.mjs"], { ...inClient, env: { ...process.env, ZKP_WASM_PROBLEM: whyNoWasm } });
+execFileSync(process.execPath, ["assemble.mjs", top], inClient);
 const reason = buildAddon();
 if (reason) {
   const text = `The addon was not built: ${reason}\n`;

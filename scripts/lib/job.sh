@@ -61,10 +61,23 @@ build_for_user() (
   cmake --build --preset release --target "$@"
 ) 9>build/release.lock
 
-# Builds the JavaScript client, unless it is newer than its sources. Gives it the addon of build/release, if there is one.
+# Builds the WebAssembly modules in build/wasm, unless ZKP_WASM_DIR names a folder that has them.
+build_wasm() {
+  if [[ -n ${ZKP_WASM_DIR:-} ]]; then return; fi
+  say "building WebAssembly"
+  quietly build-wasm scripts/wasm
+}
+
+# Builds the JavaScript client, unless it is newer than its sources. Gives it the WebAssembly modules and the addon of
+# build/release, if they are there.
 build_client() {
   local last=clients/js/dist/snarkjs.min.js addon=build/release/lib/zkp.node
-  if [[ ! -e $last || -n $(find clients/js/{src,*.json,build.mjs} -newer "$last") ]]; then
+  local inputs=(clients/js/{src,*.json,build.mjs}) module
+  for module in "${ZKP_WASM_DIR:-build/wasm}"/*.wasm; do
+    if [[ -e $module ]]; then inputs+=("$module"); fi
+  done
+  if [[ ! -e $last || -n $(find "${inputs[@]}" -newer "$last") ]] ||
+    [[ -e clients/js/dist/wasm.missing && -e $module ]]; then
     quietly client-build npm run --prefix clients/js build || return
   fi
   if [[ -e $addon ]]; then install --compare "$addon" clients/js/dist/; fi

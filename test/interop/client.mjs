@@ -1,5 +1,6 @@
 // The JavaScript client in place of snarkjs: the examples of snarkjs' README with one changed import, on a server, with
-// the program zkp, and with snarkjs itself. A process that is killed while its proof is made gets that proof later.
+// the program zkp, with WebAssembly, and with snarkjs itself. A process that is killed while its proof is made gets that
+// proof later.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -11,6 +12,7 @@ import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { checkLikeSnarkjs } from "./like_snarkjs.mjs";
+import { removeWasm, scriptsForPages } from "./like_snarkjs/places.mjs";
 import { startDev } from "./network.mjs";
 import { check, circuitPath, compileCircuit, file, here, skip, zkpOk, zkpProgram } from "./tools.mjs";
 
@@ -142,7 +144,7 @@ async function checkPages() {
   const names = ["circuit.wasm", "circuit_final.zkey", "verification_key.json"];
   const files = {
     ...Object.fromEntries(names.map((name) => [name, readFileSync(file(`app/${name}`))])),
-    "snarkjs.min.js": readFileSync(join(client, "dist/snarkjs.min.js")),
+    ...scriptsForPages(),
     "example.html": exampleOf("html") + click,
     "prove.html": prove,
   };
@@ -167,25 +169,28 @@ export async function checkClient() {
   makeProject();
   writeExamples();
   await checkFunctions();
-  await check("client: without anything that proves, the error names the ways", async () => {
-    const { status, stderr } = run("example.cjs");
-    assert.notEqual(status, 0);
-    assert.match(stderr, /ZKP_URL.*ZKP_PROGRAM.*install snarkjs/);
-  });
 
   const { child, url } = await startDev(file("client-data"));
-  const places = { server: { ZKP_URL: url }, native: { ZKP_PROGRAM: resolve(zkpProgram) }, snarkjs: {} };
+  const checkExample = (place, settings) =>
+    check(`client: snarkjs' example runs as ESM and CommonJS, with: ${place}`, async () => {
+      assert.equal(JSON.parse(run("where.mjs", settings).stdout).place, place);
+      for (const example of ["example.cjs", "example.mjs"]) {
+        const { stdout, stderr } = run(example, settings);
+        assert.match(stdout, /"pi_a"[^]*\nVerification OK\n$/, stderr);
+      }
+    });
   try {
-    for (const [place, settings] of Object.entries(places)) {
-      if (place === "snarkjs") symlinkSync(snarkjsFolder, file("app/node_modules/snarkjs"));
-      await check(`client: snarkjs' example runs as ESM and CommonJS, with: ${place}`, async () => {
-        assert.equal(JSON.parse(run("where.mjs", settings).stdout).place, place);
-        for (const example of ["example.cjs", "example.mjs"]) {
-          const { stdout, stderr } = run(example, settings);
-          assert.match(stdout, /"pi_a"[^]*\nVerification OK\n$/, stderr);
-        }
-      });
-    }
+    await checkExample("server", { ZKP_URL: url });
+    await checkExample("native", { ZKP_PROGRAM: resolve(zkpProgram) });
+    await checkExample("wasm");
+    removeWasm(file("app/node_modules/zkp-network"));
+    await check("client: without anything that proves, the error names the ways", async () => {
+      const { status, stderr } = run("example.cjs");
+      assert.notEqual(status, 0);
+      assert.match(stderr, /no modules.*ZKP_URL.*ZKP_PROGRAM.*install snarkjs/);
+    });
+    symlinkSync(snarkjsFolder, file("app/node_modules/snarkjs"));
+    await checkExample("snarkjs");
     await check("client: a process that was killed while it waited gets its proof, and not another one", async () => {
       writeFileSync(file("app/interrupted.mjs"), interrupted);
       const before = await tasksOf(url);

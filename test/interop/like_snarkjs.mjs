@@ -23,7 +23,8 @@ export async function checkLikeSnarkjs() {
     await alone.server.use((zkp) => checkRegistration(zkp, url));
     await checkFiles(provers);
     await checkLog(provers);
-    await checkVerdicts(alone);
+    const { nowhere, ...verifiers } = alone;
+    await checkVerdicts(verifiers, nowhere);
     await checkSystems(provers, alone, await checkFunctions(alone.program));
     await checkOtherCurve(alone, withSnarkjs);
     await checkCurve(alone, withSnarkjs);

@@ -11,11 +11,11 @@ import { setTimeout as wait } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
 import { provePrivately } from "../../clients/js/dist/node.js";
 import { hasBrowser, withWebsite } from "./browser.mjs";
+import { scriptsForPages } from "./like_snarkjs/places.mjs";
 import { startDev } from "./network.mjs";
 import { proveInPage, startOperators, toJson, writeConfiguration } from "./operators.mjs";
 import { check, circuitPath, compileCircuit, file, here, readJson, skip, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 
-const client = join(here, "../../clients/js");
 const findSecret = join(here, "../e2e/find_secret.py");
 const packages = dirname(createRequire(import.meta.url).resolve("circomlib/package.json"));
 
@@ -108,7 +108,7 @@ async function checkFaults(operators) {
 }
 
 export async function checkPrivateProving() {
-  const files = { "snarkjs.min.js": readFileSync(join(client, "dist/snarkjs.min.js")) };
+  const files = scriptsForPages();
   await withWebsite(files, ["none"], (_, visit, origin) => checkOperators(files, { visit, origin }));
 }
 

@@ -127,7 +127,7 @@ test("check finds who is not replaced, and copies", async (t) => {
   cpSync(project.path("node_modules/snarkjs/build"), project.path("public"), { recursive: true }); // ours is no copy
   assert.equal((await check(0)).proofs.place, "server");
   delete project.env.ZKP_URL;
-  assert.equal((await check(1)).proofs.place, "nowhere");
+  assert.equal((await check(0)).proofs.place, "wasm");
 
   project.write({ "package.json": { dependencies: { nests: "1" } } });
   assert.match((await check(1)).steps[0], /^add zkp-network/);

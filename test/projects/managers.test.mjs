@@ -87,9 +87,9 @@ async function withWorkspaces(t, manager) {
   });
   const commands = ["application.js snarkjs pinned outer peer", "parts/one/application.js snarkjs of-workspace"];
   const { exec, name } = project.manager;
-  const [copy, add, change, install, check] = project.steps();
+  const [copy, add, addOptional, change, install, check] = project.steps();
 
-  await project.run(`${copy}\n${add}`);
+  await project.run(`${copy}\n${add}\n${addOptional}`);
   const before = await project.check(1);
   assert.deepEqual(before.steps, [change, install]);
   assert.deepEqual(Object.fromEntries(before.importers.map((one) => [one.package, one.gets])), {

@@ -141,7 +141,7 @@ export class Project {
   #atRoot(commands) {
     const { add, atRoot } = this.manager;
     const hasWorkspaces = existsSync(this.path("pnpm-workspace.yaml")) || this.read("package.json").includes('"workspaces"');
-    return atRoot && hasWorkspaces ? commands.replace(add, `${add} ${atRoot}`) : commands;
+    return atRoot && hasWorkspaces ? commands.replaceAll(add, `${add} ${atRoot}`) : commands;
   }
 
   /** The lines of the guide: copy the packages, install them, switch, install, check. */

@@ -22,14 +22,19 @@ test("Semaphore's circuit, whose proof snarkjs accepts", async (t) => {
   await project.run(`npm install ${source} @zk-kit/semaphore-artifacts@4.13.0`);
   assert.equal((await project.check(0)).proofs.why, "in the process of Node");
   await assertSnarkjsAccepts(await project.node("application.mjs"), project.path(`${circuit}.json`));
+  project.env.ZKP_WASM = "true";
+  assert.equal((await project.check(0)).proofs.place, "wasm");
+  await assertSnarkjsAccepts(await project.node("application.mjs"), project.path(`${circuit}.json`));
 });
 
-test("a git URL under the name snarkjs, on a machine that cannot build the addon", { skip: !isGit }, async (t) => {
+test("a git URL under the name snarkjs, on a machine that can build neither the addon nor WebAssembly", { skip: !isGit }, async (t) => {
   const project = new Project(t, "npm-11");
+  project.env.ZKP_EMXX = "/absent/em++";
   project.write({ "package.json": {}, "../bin/cmake": "#!/bin/sh\necho 'no compiler' >&2; exit 1" });
   await project.run(`npm install snarkjs@${source}; npx zkp-network switch; npm install`);
   assert.match(project.read("node_modules/snarkjs/dist/zkp.node.missing"), /no compiler\n.*\n +apt install cmake /);
   const { steps, proofs } = await project.check(1);
   assert.deepEqual([steps, proofs.place], [[], "nowhere"]);
   assert.match(proofs.why, /apt install cmake /);
+  assert.match(proofs.why, /needs emscripten[^]*scripts\/package --client/);
 });

@@ -1,6 +1,6 @@
 // A copy of the client for each place where it can prove, and the circuits that the checks share.
 import { strict as assert } from "node:assert";
-import { cpSync, existsSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { mock } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -13,13 +13,31 @@ export const productJson = (name) => JSON.parse(readFileSync(productData(name), 
 /** z = x * y * x + 3 */
 export const product = { wasm: productData("product.wasm"), zkey: productData("product.zkey") };
 
-async function makePlace(folder, { addon, hasSnarkjs, env = {} }, expected) {
+/** The files of the client that a page without a bundler needs, by their names. */
+export function scriptsForPages() {
+  const dist = join(top, "clients/js/dist");
+  const names = readdirSync(dist).filter((name) => /^(snarkjs\.min|zkp-wasm.*)\.js$/.test(name));
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(dist, name))]));
+}
+
+/** Makes a copy of the client what it is if emscripten was missing when it was built. */
+export function removeWasm(installed) {
+  for (const name of readdirSync(join(installed, "dist"), { recursive: true })) {
+    if (/zkp-(wasm|commands)/.test(name)) rmSync(join(installed, "dist", name));
+  }
+  for (const path of ["node.js", "cjs/node.js"].map((name) => join(installed, "dist", name))) {
+    writeFileSync(path, readFileSync(path, "utf8").replace("whyMissing = void 0", 'whyMissing = "no modules"'));
+  }
+}
+
+async function makePlace(folder, { addon, hasWasm, hasSnarkjs, env = {} }, expected) {
   const installed = join(folder, "node_modules/zkp-network");
   for (const name of ["dist", "package.json"]) {
     cpSync(join(top, "clients/js", name), join(installed, name), { recursive: true });
   }
   rmSync(join(installed, "dist/zkp.node"), { force: true });
   if (addon) symlinkSync(addon, join(installed, "dist/zkp.node"));
+  if (!hasWasm) removeWasm(installed);
   for (const name of hasSnarkjs ? ["snarkjs", "ffjavascript"] : []) {
     symlinkSync(join(here, "node_modules", name), join(folder, "node_modules", name));
   }
@@ -47,7 +65,8 @@ export async function makePlaces(url, { hasSnarkjs }) {
   const wanted = {
     addon: [{ addon }, { place: "native", inProcess: true }],
     program: [{ env: { ZKP_PROGRAM: program } }, { program, inProcess: false, reason: "ZKP_PROGRAM is set" }],
-    server: [{ env: { ZKP_URL: url } }, { place: "server", url }],
+    wasm: [{ hasWasm: true }, { place: "wasm" }],
+    server: [{ hasWasm: true, env: { ZKP_URL: url } }, { place: "server", url }],
     [last]: [{}, { place: last }],
   };
   if (!existsSync(addon)) {

@@ -31,7 +31,7 @@ export async function checkSystems(provers, alone, keys) {
   }
 
   const { server, nowhere, ...verifiers } = alone;
-  await check("plonk and fflonk: the addon and the program have the same verdicts", () =>
+  await check("plonk and fflonk: the addon, the program and WebAssembly have the same verdicts", () =>
     inEach(verifiers, async (zkp) => {
       for (const [system, [key, signals, proof]] of Object.entries(statements)) {
         const { verify } = zkp[system];
@@ -50,7 +50,7 @@ export async function checkSystems(provers, alone, keys) {
       }
     }),
   );
-  await check("plonk: without zkp and snarkjs, the error says what to install", () =>
+  await check("plonk: without zkp, WebAssembly and snarkjs, the error says what to install", () =>
     nowhere.use(({ plonk }) =>
       assert.rejects(plonk.verify(...statements.plonk), { code: "no_prover", message: /@zkp-network/ }),
     ),

@@ -1,4 +1,5 @@
-// The native verifier and calculator give the results of those in JavaScript. ../spellings.mjs compares these with snarkjs.
+// The addon, the program and WebAssembly give the same verdicts, and the witnesses of the calculator in JavaScript.
+// ../spellings.mjs compares these with snarkjs.
 import { strict as assert } from "node:assert";
 import { Q, R } from "../spelled.mjs";
 import { check } from "../tools.mjs";
@@ -45,7 +46,8 @@ function statements() {
   ];
 }
 
-export async function checkVerdicts(places) {
+/** `nowhere` has only JavaScript. */
+export async function checkVerdicts(places, nowhere) {
   await check("groth16.verify has the same verdicts everywhere", () =>
     inEach(places, async ({ groth16 }) => {
       for (const [i, [expected, ...statement]] of statements().entries()) {
@@ -70,7 +72,7 @@ export async function checkVerdicts(places) {
       await printed("log", async () => results.push(await printed("warn", calculate)));
       return results;
     };
-    const expected = await places.nowhere.use(resultsOf);
+    const expected = await nowhere.use(resultsOf);
     assert.equal(expected.at(-1).length, 2, "warnings");
     await inEach(places, async (zkp) => assert.deepEqual(await resultsOf(zkp), expected));
   });
