@@ -10,7 +10,7 @@ export type Place =
   | { place: "server"; url: string }
   /** `reason` says why each proof starts a process. */
   | { place: "native"; program: string; inProcess: boolean; reason?: string }
-  | { place: "wasm"; threads: number; program?: undefined }
+  | { place: "wasm"; threads: number }
   | { place: "snarkjs" }
   | { place: "nowhere"; reason: string };
 

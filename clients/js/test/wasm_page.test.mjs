@@ -83,7 +83,10 @@ test("a key is downloaded once, in whichever way it is sent", withWasm, async ()
     "slow.zkey",
   ]) {
     assert.deepEqual([await page.isValid(key), await page.isValid(`/app/${key}`)], [true, true]);
-    await assert.rejects(page.groth16.fullProve({ x: 2 }, "product.wasm", key), /product\.wasm/);
+    await assert.rejects(
+      page.groth16.fullProve({ x: 2 }, "product.wasm", new URL(key, globalThis.location.href)),
+      /product\.wasm/,
+    );
     assert.deepEqual(requestsFor(key), ["GET"]);
   }
 });
