@@ -180,7 +180,7 @@ export class WasmProver implements NativeProver {
       turn.team.connect(helpers);
       const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading });
       // The witness of such a key would take long, and much memory.
-      loading.catch((error: ZkpError) => error.code === "too_large" && turn.team.end(error));
+      loading.catch((error: ZkpError) => (error.code === "too_large" ? turn.team.end(error) : undefined));
       const [key, witness] = await both(loading, makeWitness(turn, helpers));
       whileLoading(1);
       const prove = (remote: RemoteFile) =>
