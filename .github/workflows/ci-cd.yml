@@ -52,15 +52,17 @@ jobs:
       matrix:
         include:
           - name: release
-            groups: dashboard
-            run: scripts/ci unit release && scripts/ci clients && scripts/ci dashboard && scripts/ci guides
+            groups: dashboard projects wasm browsers
+            run: >-
+              scripts/ci unit release && scripts/ci clients && scripts/ci browsers &&
+              scripts/ci dashboard && scripts/ci guides
           - name: cluster
             groups: deployments operations
             run: >-
               scripts/ci circuits && scripts/ci operations && scripts/ci deployments &&
               scripts/ci monitoring && scripts/ci upgrade
           - name: library
-            groups: library projects
+            groups: library projects wasm
             run: >-
               scripts/ci library && scripts/ci library git &&
               for part in quick managers libraries git; do scripts/ci projects "$part"; done
@@ -71,7 +73,7 @@ jobs:
             groups: sanitizers quality
             run: scripts/ci unit tsan && scripts/ci gates
           - name: packages
-            groups: package deployments arm64
+            groups: package deployments arm64 wasm
             run: scripts/ci arm64 && scripts/ci release
     container:
       image: debian:bookworm

@@ -49,15 +49,16 @@ class _Renderer(RendererHTML):
         path = env["link"].meta["path"]
         return f" (<code>{html.escape(path)}</code>)" if path and path != tokens[index - 1].content else ""
 
-    # Comments are for the tests of the documentation. GitHub does not show them either.
+    # Comments stand for a part that only the site has, or are for the tests of the documentation. GitHub does not show them.
     def html_block(self, tokens, index, options, env):
         if not tokens[index].content.startswith("<!--"):
             raise ValueError(f"expected Markdown, got HTML: {tokens[index].content.strip()}")
-        return ""
+        return env["parts"].get(tokens[index].content.strip(), "")
 
     def html_inline(self, tokens, index, options, env):
         raise ValueError(f"expected Markdown, got HTML: {tokens[index].content}")
 
 
-def render(document):
-    return _Renderer().render(document.tokens, parser.options, {})
+def render(document, parts):
+    """`parts` has the HTML for some comments."""
+    return _Renderer().render(document.tokens, parser.options, {"parts": parts})

@@ -8,7 +8,10 @@ export default defineConfig(
   js.configs.recommended,
   { rules: { "no-control-regex": "off" } }, // the first bytes of binary files have such characters
   { files: ["**/*.{ts,mts,cts,tsx}"], extends: [typescript.configs.recommended] },
-  // The tests of the dashboard have functions that run in its pages.
-  { files: ["web/**", "docs/site/**", "test/dashboard/**"], languageOptions: { globals: globals.browser } },
+  // Tests in browsers have functions that run in their pages.
+  {
+    files: ["web/**", "docs/site/**", "test/{dashboard,browsers}/**", "test/perf/browser.mjs"],
+    languageOptions: { globals: globals.browser },
+  },
   { ignores: ["web/**", "docs/site/**"], languageOptions: { globals: globals.node } },
 );

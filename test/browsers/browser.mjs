@@ -1,9 +1,9 @@
 // A browser of the system, with one page and an empty profile. No debugger is attached, since that changes how WebAssembly
-// is compiled: the page includes driver.js, which asks this process what to do. The browser can resolve no name.
+// is compiled: the page includes driver.js, which asks this process what to do. Background networking is off.
 import { spawn, spawnSync } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { machine, tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 
@@ -31,25 +31,32 @@ const FIREFOX_SETTINGS = {
 const KINDS = {
   chromium: {
     program: "chromium",
-    options: (profile) => [
-      ...["--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", `--user-data-dir=${profile}`],
+    command: (program, profile) => [
+      ...[program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", `--user-data-dir=${profile}`],
       ...["--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-extensions"],
       ...["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
     ],
   },
   firefox: {
     program: "firefox-esr",
-    options(profile) {
+    command(program, profile) {
       const lines = Object.entries(FIREFOX_SETTINGS).map((pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});\n`);
       writeFileSync(join(profile, "user.js"), lines.join(""));
-      return ["--headless", "--no-remote", "--profile", profile];
+      return [program, "--headless", "--no-remote", "--profile", profile];
     },
+  },
+  // Safari's engine, from the packages webkit2gtk-driver, xvfb and xauth. It makes no requests of its own.
+  webkit: {
+    program: `/usr/lib/${machine()}-linux-gnu/webkit2gtk-4.1/MiniBrowser`,
+    command: (program) => ["xvfb-run", "--auto-servernum", program],
   },
 };
 
 /** The name and version, or nothing if it is not installed. Ubuntu's are snaps, which cannot use the scratch folder. */
 export function versionOf(kind) {
-  const said = spawnSync(KINDS[kind].program, ["--version"], { encoding: "utf8" }).stdout ?? "";
+  const { program, command } = KINDS[kind];
+  const [first, ...rest] = kind === "webkit" ? command(program) : [program]; // it wants a display even for this
+  const said = spawnSync(first, [...rest, "--version"], { encoding: "utf8" }).stdout ?? "";
   return said.includes("snap") ? undefined : said.match(/\w+ \d[\w.]+/)?.[0];
 }
 
@@ -61,7 +68,7 @@ export class Browser {
   #waiting; // the page's request for its next step
   #steps = 0;
 
-  /** `kind` is "chromium" or "firefox". The first open() starts it, with these further arguments. */
+  /** `kind` is "chromium", "firefox" or "webkit". The first open() starts it, with these further arguments. */
   static async create(kind, flags = []) {
     const browser = Object.assign(new Browser(), { kind, flags });
     browser.#driver = await Site.start({}, { "Access-Control-Allow-Origin": "*" });
@@ -92,9 +99,9 @@ export class Browser {
   /** Loads a page in the place of the current one. */
   async open(url) {
     if (this.#child) return void (await this.#step(`export const destination = ${JSON.stringify(url)};`));
-    const { program, options } = KINDS[this.kind];
+    const [program, ...options] = KINDS[this.kind].command(KINDS[this.kind].program, this.#profile);
     const env = { ...process.env, HOME: this.#profile, TMPDIR: this.#profile };
-    this.#child = spawn(program, [...options(this.#profile), ...this.flags, url], { env, stdio: "ignore", detached: true });
+    this.#child = spawn(program, [...options, ...this.flags, url], { env, stdio: "ignore", detached: true });
     this.#child.on("error", (error) => this.#events.emit("error", error));
     this.#child.on("exit", (status) => this.#events.emit("message", { error: `${program} has ended with ${status}` }));
     process.once("exit", this.#kill);

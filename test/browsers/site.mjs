@@ -18,6 +18,8 @@ const TYPES = {
 export class Site {
   /** By path: functions that answer in the place of a file. */
   handlers = new Map();
+  /** Such a function for the paths that are in no folder. */
+  otherwise;
   /** What was asked for, except from handlers: { path, status, bytes }. */
   requests = [];
   #server = createServer((request, response) => this.#answer(request, response));
@@ -53,9 +55,10 @@ export class Site {
     const type = TYPES[extname(path)] ?? "application/octet-stream";
     const headers = { "Content-Type": type, "Cache-Control": "no-cache", ...this.headers };
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
-    if (this.handlers.has(path)) return this.handlers.get(path)(request, response);
-
     const file = this.#fileOf(path);
+    const handler = this.handlers.get(path) ?? (!file && this.otherwise);
+    if (handler) return handler(request, response);
+
     const stat = file && statSync(file, { throwIfNoEntry: false });
     const tag = stat?.isFile() && `"${stat.size}-${stat.mtimeMs}"`;
     const status = !tag ? 404 : request.headers["if-none-match"] === tag ? 304 : 200;

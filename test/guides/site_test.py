@@ -28,7 +28,7 @@ class TroubleshootingTest(unittest.TestCase):
 class SiteTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        shutil.copytree(top / "docs/site", self.folder / "docs/site")
+        shutil.copytree(top / "docs/site", self.folder / "docs/site", ignore=shutil.ignore_patterns("prover"))
         (self.folder / "docs/site/pages.yaml").write_text(PAGES)
         (self.folder / "web").mkdir()
         for name in ("dashboard.css", "logo.svg"):
@@ -78,6 +78,17 @@ class SiteTest(unittest.TestCase):
         self.assertNotIn("secret", self.page("<!-- secret -->\n"))
         self.write("README.md", "# Start\n\n<script>alert(1)</script>\n")
         self.assertIn("expected Markdown, got HTML", self.build().stderr)
+
+    def test_the_example_proves_or_names_the_command_that_adds_the_prover(self):
+        page = self.page("<!-- example -->\n")
+        self.assertIn("docs/site/add-prover", page)
+        self.assertNotIn("<form", page)
+        (self.folder / "docs/site/prover").mkdir()
+        self.write("docs/site/prover/browser.js", "")
+        self.assertIn("<form", self.page("<!-- example -->\n"))
+        written = {file.name for file in (self.folder / "site").iterdir()}
+        self.assertEqual(set(self.build("--files").stdout.splitlines()), written)
+        self.assertLess({"browser.js", "example.js", "factors.zkey"}, written)
 
     def test_writes_the_files_that_it_lists(self):
         self.page("text")

@@ -11,7 +11,7 @@
 // folders with circuit.wasm, circuit.zkey, input.json and perhaps circuit.r1cs; --circuits can name any that are there.
 // Needs `scripts/ci browsers` to have run, Linux, and a machine that does nothing else.
 import assert from "node:assert/strict";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
@@ -89,10 +89,11 @@ async function measure(prover, circuit, isIsolated) {
     results.push(result);
     return times;
   }
-  async function proveAgain() {
-    const times = [];
+  async function proveAgain(name, used) {
+    const [times, before] = [[], used()];
     while (times.length < Number(options.later)) times.push((await proveOnce()).ms);
-    return median(times);
+    const { cpuMs, mib } = used();
+    return { [`${name}Ms`]: median(times), [`${name}CpuMs`]: (cpuMs - before.cpuMs) / times.length, [`${name}Mib`]: mib };
   }
   try {
     await browser.open(site.put("/page.html", `<!doctype html>${browser.tag}`));
@@ -101,10 +102,10 @@ async function measure(prover, circuit, isIsolated) {
     const used = watch(browser.processGroup);
     const figures = { ...(await proveOnce()), ...used() };
     figures.loadedMb = site.requests.reduce((sum, { bytes }) => sum + bytes / 1e6, 0);
-    if (Number(options.later) > 0) Object.assign(figures, { laterMs: await proveAgain(), laterMib: used().mib });
+    if (Number(options.later) > 0) Object.assign(figures, await proveAgain("later", used));
     if (Number(options.later) > 0 && prover === "zkp" && options.prepared.split(",").includes(circuit.name)) {
       figures.prepareMs = await browser.run(prepare, circuit.hasR1cs ? { r1cs: "/circuit.r1cs" } : {});
-      Object.assign(figures, { preparedMs: await proveAgain(), preparedMib: used().mib });
+      Object.assign(figures, await proveAgain("prepared", used));
     }
     return { figures, results };
   } finally {
@@ -122,10 +123,12 @@ const ROWS = [
   ["longest block of the page, ms", "blockedMs"],
   ["loaded, MB", "loadedMb"],
   ["later proofs, ms", "laterMs"],
+  ["their CPU time, ms", "laterCpuMs"],
   ["peak memory after them, MiB", "laterMib"],
   ["`prepareKey`, ms", "prepareMs"],
   ["prepared, against later proofs, ms", "preparedMs", "laterMs"],
   ["prepared, against the first proof, ms", "preparedMs", "ms"],
+  ["their CPU time, against later proofs, ms", "preparedCpuMs", "laterCpuMs"],
   ["peak memory after them, MiB", "preparedMib", "laterMib"],
 ];
 
@@ -167,10 +170,9 @@ async function compare(name, folder) {
 }
 
 console.log(`${versionOf(kind)}, ${availableParallelism()} cores of ${cpus()[0].model}, medians of ${options.rounds} rounds`);
-for (const name of provers.includes("zkp") ? readdirSync(options.client, { recursive: true }) : []) {
-  if (!/(^|\/)zkp(-relaxed)?\.wasm$/.test(name)) continue;
+for (const name of provers.includes("zkp") ? ["browser.js", "zkp-wasm.js", "zkp-wasm-relaxed.js"] : []) {
   const bytes = readFileSync(join(options.client, name));
-  console.log(`${name}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes, { level: 9 }).length / 1000)} kB with gzip`);
+  console.log(`${name}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB with gzip`);
 }
 const kept = options.folder ? resolve(options.folder) : mkdtempSync(join(tmpdir(), "zkp-browser-circuits-"));
 try {

@@ -1,4 +1,4 @@
-// Bundlers build an application for browsers and for Node, with and without snarkjs.
+// Bundlers build an application for browsers and for Node, with and without snarkjs. test/browsers proves with such builds.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -9,6 +9,9 @@ import { after, test } from "node:test";
 import { build as esbuild } from "esbuild";
 import webpack from "webpack";
 
+import { withWasm } from "./native.mjs";
+import { product } from "./product.mjs";
+
 const folder = mkdtempSync(join(tmpdir(), "zkp-bundlers-"));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -16,7 +19,14 @@ function write(name, text, options) {
   mkdirSync(dirname(join(folder, name)), { recursive: true });
   writeFileSync(join(folder, name), text, options);
 }
-write("application.js", 'import { where } from "zkp-network"; where().then(({ place }) => console.log(place));');
+write(
+  "application.js",
+  `import { groth16, where } from "zkp-network";
+  const [, , wasm, zkey] = process.argv;
+  if (wasm) groth16.fullProve({ x: 2, y: 5 }, wasm, zkey).then(({ publicSignals }) => console.log(publicSignals[0]));
+  else where().then(({ place }) => console.log(place));`,
+);
+write("without_wasm.cjs", "delete globalThis.WebAssembly;");
 write("package.json", "{}");
 const application = join(folder, "application.js");
 for (const name of ["package.json", "dist"]) {
@@ -60,17 +70,23 @@ const builds = {
   "esbuild for Node, as ESM": () => withEsbuild("node", "esm"),
   "esbuild for Node, as CommonJS": () => withEsbuild("node", "cjs"),
 };
-const placeIn = async (build) =>
-  execFileSync(process.execPath, [await build()], { encoding: "utf8", env: { PATH: "" } }).trim();
+const run = (args, env) => execFileSync(process.execPath, args, { encoding: "utf8", env: { PATH: "", ...env } }).trim();
+const withoutWasm = ["--require", join(folder, "without_wasm.cjs")];
 
 for (const [name, build] of Object.entries(builds)) {
   const inBrowser = name.endsWith("browsers");
   const skip = name.startsWith("vite") && !viteRuns && "Vite needs Node 20.19 or 22.12";
-  test(name, { skip }, async () => {
-    assert.equal(await placeIn(build), inBrowser ? "nowhere" : "native");
+  test(name, { skip }, async (t) => {
+    const bundle = await build();
+    assert.equal(run(inBrowser ? [...withoutWasm, bundle] : [bundle]), inBrowser ? "nowhere" : "native");
+    await t.test("has the WebAssembly", withWasm, () => {
+      const env = { ZKP_WASM: "true" };
+      assert.equal(run([bundle], env), "wasm");
+      if (!inBrowser) assert.equal(run([bundle, product.wasm, product.wasm.replace(/wasm$/, "zkey")], env), "23");
+    });
     write("node_modules/snarkjs/package.json", '{"type": "module", "exports": "./index.js"}');
     write("node_modules/snarkjs/index.js", "export const groth16 = {};");
-    assert.equal(await placeIn(build), inBrowser ? "snarkjs" : "native");
-    rmSync(join(folder, "node_modules/snarkjs"), { recursive: true });
+    t.after(() => rmSync(join(folder, "node_modules/snarkjs"), { recursive: true }));
+    assert.equal(run(inBrowser ? [...withoutWasm, await build()] : [await build()]), inBrowser ? "snarkjs" : "native");
   });
 }

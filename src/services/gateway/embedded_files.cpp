@@ -14,6 +14,8 @@ const char* content_type_of(std::string_view name) {
   if (name.ends_with(".json")) return "application/json";
   if (name.ends_with(".png")) return "image/png";
   if (name.ends_with(".svg")) return "image/svg+xml";
+  if (name.ends_with(".wasm")) return "application/wasm";
+  if (name.ends_with(".zkey")) return "application/octet-stream";
   return "text/plain; charset=utf-8";
 }
 
@@ -21,7 +23,8 @@ const char* content_type_of(std::string_view name) {
 
 base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile> files,
                                                     std::string_view name,
-                                                    const network::http::Request& request) {
+                                                    const network::http::Request& request,
+                                                    Scripts scripts) {
   const auto file = std::ranges::find(files, name, &EmbeddedFile::name);
   if (file == files.end()) {
     return base::Error{base::ErrorCode::not_found, "there is no such file"};
@@ -37,13 +40,16 @@ base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile
   } else {
     response.body = file->content;
   }
-  response.headers = {{"Cache-Control", "no-cache"},
-                      {"ETag", tag},
-                      {"Content-Security-Policy",
-                       "default-src 'none'; script-src 'self'; style-src 'self'; "
-                       "connect-src 'self'; img-src 'self' data:; base-uri 'none'; "
-                       "form-action 'none'; frame-ancestors 'none'"},
-                      {"Referrer-Policy", "no-referrer"}};
+  const std::string sources =
+      scripts == Scripts::with_webassembly ? "'self' 'wasm-unsafe-eval'" : "'self'";
+  response.headers = {
+      {"Cache-Control", "no-cache"},
+      {"ETag", tag},
+      {"Content-Security-Policy", "default-src 'none'; script-src " + sources +
+                                      "; style-src 'self'; "
+                                      "connect-src 'self'; img-src 'self' data:; base-uri 'none'; "
+                                      "form-action 'none'; frame-ancestors 'none'"},
+      {"Referrer-Policy", "no-referrer"}};
   return response;
 }
 

@@ -17,9 +17,13 @@ std::span<const EmbeddedFile> dashboard_files();
 // The documentation's site, which docs/site/build has written.
 std::span<const EmbeddedFile> documentation_files();
 
+// What the Content-Security-Policy lets a page or worker run, from our own origin.
+enum class Scripts { javascript, with_webassembly };
+
 // Responds with the file of this name, or with status 304 if the client has it. not_found if there is none.
 base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile> files,
                                                     std::string_view name,
-                                                    const network::http::Request& request);
+                                                    const network::http::Request& request,
+                                                    Scripts scripts);
 
 }  // namespace zkp::services::gateway

@@ -307,7 +307,7 @@ class HttpGateway final : public Gateway {
     const bool browser =
         request.header("Accept").value_or("").find("text/html") != std::string_view::npos;
     if (browser) {
-      auto page = embedded_file(dashboard_files(), "index.html", request);
+      auto page = embedded_file(dashboard_files(), "index.html", request, Scripts::javascript);
       page->headers.emplace_back("Vary", "Accept");
       co_return page;
     }
@@ -315,14 +315,15 @@ class HttpGateway final : public Gateway {
   }
 
   static http::Task<Reply> asset(const Request& request) {
-    co_return embedded_file(dashboard_files(), request.parameter("file"), request);
+    co_return embedded_file(dashboard_files(), request.parameter("file"), request,
+                            Scripts::javascript);
   }
 
   static http::Task<Reply> page(const Request& request) {
     const auto page = request.parameters.find("page");
     co_return embedded_file(documentation_files(),
-                            page == request.parameters.end() ? "index.html" : page->second,
-                            request);
+                            page == request.parameters.end() ? "index.html" : page->second, request,
+                            Scripts::with_webassembly);
   }
 
   const Options options_;

@@ -127,7 +127,8 @@ TEST_F(ServiceTest, ReturnsTheDashboardOnlyToBrowsers) {
             nlohmann::json({{"service", "zkp-api-gateway"}, {"version", "1.2.3"}}));
   const auto page = client.get("/", {{"Accept", "text/html,application/xhtml+xml"}});
   EXPECT_EQ(page.header("Content-Type"), "text/html; charset=utf-8");
-  EXPECT_THAT(page.header("Content-Security-Policy"), HasSubstr("default-src 'none'"));
+  EXPECT_THAT(page.header("Content-Security-Policy"),
+              HasSubstr("default-src 'none'; script-src 'self';"));
   // The content security policy forbids inline scripts, inline styles and other hosts.
   for (const char* refused : {"<script>", "<style", "style=", "onclick=", "http:", "https:"}) {
     EXPECT_THAT(page.body, Not(HasSubstr(refused)));
@@ -164,6 +165,9 @@ TEST_F(ServiceTest, ReturnsTheDocumentation) {
   const auto front = client.get("/docs/");
   EXPECT_EQ(front.status, 200U);
   EXPECT_EQ(front.header("Content-Type"), "text/html; charset=utf-8");
+  // Its example proves in the browser. The dashboard, which has API keys, runs no WebAssembly.
+  EXPECT_THAT(front.header("Content-Security-Policy"),
+              HasSubstr("script-src 'self' 'wasm-unsafe-eval';"));
   for (const EmbeddedFile& file : documentation_files()) {
     const auto page = client.get("/docs/" + std::string(file.name));
     EXPECT_EQ(page.status, 200U) << file.name;

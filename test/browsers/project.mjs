@@ -1,0 +1,87 @@
+// An application's folder, in which the packed client is installed, and the judge of its proofs.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { Site } from "./site.mjs";
+
+export const top = fileURLToPath(new URL("../..", import.meta.url));
+export const testdata = join(top, "src/prover/testdata");
+export const published = join(top, "test/browsers/node_modules/@zk-kit/semaphore-artifacts");
+const snarkjs = createRequire(join(top, "test/interop/package.json"))("snarkjs");
+
+const scratch = mkdtempSync(join(tmpdir(), "zkp browsers "));
+process.once("exit", () => rmSync(scratch, { recursive: true, force: true }));
+export const project = join(scratch, "project");
+export const installed = join(project, "node_modules/zkp-network");
+
+/** Writes files of the project, by their paths. */
+export function write(files) {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(project, name)), { recursive: true });
+    writeFileSync(join(project, name), text);
+  }
+}
+
+export function install() {
+  const run = (program, ...args) => execFileSync(program, args, { cwd: scratch, encoding: "utf8" }).trim();
+  run(process.execPath, join(top, "clients/js/assemble.mjs"), "client");
+  cpSync(join(top, "clients/js/package.json"), join(scratch, "client/package.json"));
+  mkdirSync(installed, { recursive: true });
+  run("tar", "-xzf", run("npm", "pack", "--silent", "--offline", "./client"), "--strip-components=1", "-C", installed);
+  write({ "package.json": '{"type": "module"}' });
+}
+
+/** A new origin, and so empty storage, for one test. It has the package's files, and the circuits. */
+export async function startSite(test, folders = {}, headers = {}) {
+  const site = await Site.start({ "/zkp/": join(installed, "dist"), "/data/": testdata, "/published/": published, ...folders }, headers);
+  test.after(() => site.close());
+  return site;
+}
+
+export const PRODUCT = { inputs: { x: 5, y: 7 }, wasm: "/data/product.wasm", zkey: "/data/product.zkey", key: join(testdata, "verification_key.json") };
+/** Large enough to be divided among workers. */
+export const SEMAPHORE = {
+  inputs: { secret: 1, merkleProofLength: 0, merkleProofIndex: 0, merkleProofSiblings: [0], message: 2, scope: 3 },
+  wasm: "/published/semaphore-1.wasm",
+  zkey: "/published/semaphore-1.zkey",
+  key: join(published, "semaphore-1.json"),
+};
+
+export async function assertSnarkjsAccepts({ proof, publicSignals }, keyFile) {
+  const key = JSON.parse(readFileSync(keyFile, "utf8"));
+  assert.equal(await snarkjs[key.protocol].verify(key, publicSignals, proof), true, "snarkjs refuses the proof");
+}
+
+/** Opens a page with a plain module script, in which `zkp` is the package. `before` runs there first. */
+export async function openPage(browser, site, before = () => {}) {
+  site.put("/before.js", `(${before})();`);
+  site.put("/main.js", 'import * as zkp from "/zkp/browser.js"; globalThis.zkp = zkp;');
+  const scripts = '<script src="/before.js"></script><script type="module" src="/main.js"></script>';
+  await browser.open(site.put("/page.html", `<!doctype html>${scripts}${browser.tag}`));
+}
+
+/** The result of fullProve in such a page, or the `code` and `message` of its error. */
+export const attempt = (browser, circuit) =>
+  browser.run(
+    ({ system = "groth16", inputs, wasm, zkey }) =>
+      globalThis.zkp[system].fullProve(inputs, wasm, zkey).catch(({ code, message }) => ({ code, message })),
+    circuit,
+  );
+
+export async function assertProves(browser, circuit) {
+  const result = await attempt(browser, circuit);
+  assert.equal(result.message, undefined);
+  await assertSnarkjsAccepts(result, circuit.key);
+  return result;
+}
+
+export const configure = (browser, settings) => browser.run((settings) => globalThis.zkp.configure(settings), settings);
+
+/** In each of the prover's workers, `before` runs first. */
+export const changeWorkers = (browser, site, before) =>
+  configure(browser, { workerUrl: site.put("/worker.js", `(${before})(); importScripts("/zkp/zkp-worker.js");`) });

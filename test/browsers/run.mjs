@@ -1,0 +1,33 @@
+// The prover in Chromium and Firefox. `scripts/ci browsers` builds what this needs.
+//
+//   node test/browsers/run.mjs [--all] [--browser chromium|firefox|webkit] [--only PATTERN]
+import { test } from "node:test";
+import { parseArgs } from "node:util";
+
+import { Browser, versionOf } from "./browser.mjs";
+import { testBundlers } from "./bundlers.mjs";
+import { testDocumentation } from "./documentation.mjs";
+import { install } from "./project.mjs";
+import { testProofs } from "./proofs.mjs";
+import { testRefusals } from "./refusals.mjs";
+import { testSemaphore } from "./semaphore.mjs";
+
+const { values: options } = parseArgs({ options: { all: { type: "boolean" }, browser: { type: "string" }, only: { type: "string" } } });
+const PATIENCE_MS = 300_000;
+const ALL = [testProofs, testRefusals, testSemaphore, testBundlers, testDocumentation];
+
+install();
+for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]) {
+  const version = versionOf(kind);
+  // The tests share a browser, since starting one takes longer than most of them.
+  const browser = await Browser.create(kind);
+  async function inBrowser(name, ...rest) {
+    if (!new RegExp(options.only ?? "").test(name)) return;
+    const [body, { skip } = {}] = rest.reverse();
+    await test(`${version ?? kind}: ${name}`, { timeout: PATIENCE_MS, skip: version ? skip : "it is not installed" }, body);
+  }
+  const groups = kind === "chromium" || options.all ? ALL : [testProofs, testSemaphore];
+  for (const group of groups) await group(inBrowser, browser);
+  await browser.close();
+}
+await globalThis.curve_bn128?.terminate();
