@@ -179,8 +179,10 @@ test("a policy against workers is named, and leaves verification working", withW
 test("a policy against WebAssembly is named", withWasm, async (context) => {
   const page = await newPage();
   const refuse = () => Promise.reject(new WebAssembly.CompileError("refused"));
-  const compile = context.mock.method(WebAssembly, "compileStreaming", refuse);
-  await assert.rejects(page.prove(zkeyBytes), { code: "no_prover", message: /'wasm-unsafe-eval' in script-src/ });
-  compile.mock.restore();
+  for (const step of ["compileStreaming", "instantiate"]) {
+    const refused = context.mock.method(WebAssembly, step, refuse);
+    await assert.rejects(page.prove(zkeyBytes), { code: "no_prover", message: /'wasm-unsafe-eval' in script-src/ });
+    refused.mock.restore();
+  }
   assert.equal(await page.isValid(zkeyBytes), true);
 });

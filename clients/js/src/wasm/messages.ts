@@ -16,7 +16,7 @@ export interface Held {
   memoryBytes: number;
 }
 
-/** A ZkpError, or with the code `crashed` anything after which the instance is of no use. */
+/** A ZkpError. Anything else has the code `crashed`. */
 export interface Failure {
   code: string;
   message: string;
@@ -51,3 +51,7 @@ export const transferOf = (value: unknown): Transferable[] =>
 export const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
 
 export const NO_RANDOMNESS = "A proof needs secure random numbers, and crypto.getRandomValues is missing or fails";
+
+/** Some engines refuse to compile the module, and others to instantiate it. */
+export const refusalOf = (cause: unknown): string =>
+  `The prover's WebAssembly does not run. A Content-Security-Policy needs 'wasm-unsafe-eval' in script-src. ${cause}`;

@@ -3,6 +3,7 @@ import { whyMissing } from "#dist/built.js";
 
 import { ZkpError } from "../errors.js";
 import type { Host } from "./host.js";
+import { refusalOf } from "./messages.js";
 
 const MULTIPLY_ADD = [0xfd, 0x87, 0x02]; // f64x2.relaxed_madd
 const ADD_MULTIPLY = [0xfd, 0xf0, 0x01, 0xfd, 0xf2, 0x01]; // f64x2.add, f64x2.mul
@@ -49,8 +50,7 @@ async function load(host: Host): Promise<WebAssembly.Module> {
   try {
     return await host.compile(packed);
   } catch (cause) {
-    const remedy = "A Content-Security-Policy needs 'wasm-unsafe-eval' in script-src";
-    throw new ZkpError("no_prover", `The prover's WebAssembly does not compile. ${remedy}. ${cause}`, { cause });
+    throw new ZkpError("no_prover", refusalOf(cause), { cause });
   }
 }
 

@@ -4,6 +4,9 @@ import type { RunningWorker, Source, StartWorker } from "./host.js";
 import { transferOf, type Failure, type FromWorker, type RemoteFile } from "./messages.js";
 import { serve, type Calls } from "./worker/serve.js";
 
+/** After these, an instance is of no use. Memory that has run out is never given back. */
+const FATAL = ["crashed", "out_of_memory", "no_prover"];
+
 /** The listeners must not throw. */
 export interface CallOptions {
   transfer?: Transferable[];
@@ -95,8 +98,7 @@ export class Thread {
 
   private settle(id: number, result: unknown, failure?: Failure): void {
     const error = failure && new ZkpError(failure.code, failure.message);
-    // Memory is never given back, and a call that has run out of it may have left anything behind.
-    if (error?.code === "crashed" || error?.code === "out_of_memory") return this.life.abort(error);
+    if (error && FATAL.includes(error.code)) return this.life.abort(error);
     const call = this.calls.get(id);
     this.calls.delete(id);
     this.updateBusy();

@@ -1,6 +1,6 @@
 // One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
 import { ZkpError } from "../../errors.js";
-import { megabytes, NO_RANDOMNESS, type Failure } from "../messages.js";
+import { megabytes, NO_RANDOMNESS, refusalOf, type Failure } from "../messages.js";
 import { discard } from "./discard.js";
 
 /** Of zkp_code. */
@@ -45,7 +45,9 @@ export class Instance {
       random: (pointer: number, size: number) => this.fillRandomly(this.view({ pointer, size })),
       now: () => performance.now(),
     };
-    const { exports } = await WebAssembly.instantiate(module, { host });
+    const { exports } = await WebAssembly.instantiate(module, { host }).catch((cause: unknown) => {
+      throw cause instanceof RangeError ? this.outOfMemory() : new ZkpError("no_prover", refusalOf(cause));
+    });
     this.exports = exports as Instance["exports"];
     this.memory = exports.memory as WebAssembly.Memory;
     this.exports._initialize();
@@ -116,7 +118,7 @@ export class Instance {
 
   /** What it means that the module has stopped in the middle of a call. */
   private explain(trap: unknown): ZkpError {
-    if (this.lacksRandomness) return new ZkpError("crashed", NO_RANDOMNESS);
+    if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);
     if (trap instanceof RangeError && /alloc|memory/i.test(trap.message)) return this.outOfMemory();
     return new ZkpError("crashed", `the prover's WebAssembly has stopped: ${trap}`);
   }
