@@ -55,7 +55,7 @@ jobs:
             groups: dashboard projects wasm browsers
             run: >-
               scripts/ci unit release && scripts/ci clients && scripts/ci browsers &&
-              scripts/ci dashboard && scripts/ci guides
+              scripts/ci clients systems && scripts/ci dashboard && scripts/ci guides
           - name: cluster
             groups: deployments operations
             run: >-
@@ -105,6 +105,9 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462  # v2.0.7
+        with: {init-shell: none}
+      - run: scripts/setup package wasm && docs/site/add-prover --only-files
       - run: scripts/ci images --save build/images.tar
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
         with:

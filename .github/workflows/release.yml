@@ -41,7 +41,9 @@ jobs:
         with: {name: packages, path: build/packages}
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020  # v4.4.0
         with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
-      - run: scripts/ci images
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462  # v2.0.7
+        with: {init-shell: none}
+      - run: scripts/setup package wasm && docs/site/add-prover --only-files && scripts/ci images
         if: vars.ZKP_REGISTRY != ''
       - run: scripts/ci publish "$GITHUB_REF_NAME"
         env:

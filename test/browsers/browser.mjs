@@ -60,6 +60,9 @@ export function versionOf(kind) {
   return said.includes("snap") ? undefined : said.match(/\w+ \d[\w.]+/)?.[0];
 }
 
+// Signals from the terminal do not reach a browser, which has a process group of its own.
+const exit = () => process.exit(1);
+
 export class Browser {
   #events = new EventEmitter();
   #profile = mkdtempSync(join(tmpdir(), "zkp-browser-"));
@@ -96,15 +99,20 @@ export class Browser {
     return this.#child.pid;
   }
 
-  /** Loads a page in the place of the current one. */
+  /** Loads a page in the place of the current one. If that hangs or has crashed, the browser starts again. */
   async open(url) {
-    if (this.#child) return void (await this.#step(`export const destination = ${JSON.stringify(url)};`));
+    if (this.#waiting) return void (await this.#step(`export const destination = ${JSON.stringify(url)};`));
+    await this.#stop();
     const [program, ...options] = KINDS[this.kind].command(KINDS[this.kind].program, this.#profile);
     const env = { ...process.env, HOME: this.#profile, TMPDIR: this.#profile };
     this.#child = spawn(program, [...options, ...this.flags, url], { env, stdio: "ignore", detached: true });
     this.#child.on("error", (error) => this.#events.emit("error", error));
-    this.#child.on("exit", (status) => this.#events.emit("message", { error: `${program} has ended with ${status}` }));
+    this.#child.on("exit", (status) => {
+      this.#child = this.#waiting = undefined;
+      this.#events.emit("message", { error: `it has ended with status ${status}` });
+    });
     process.once("exit", this.#kill);
+    for (const signal of ["SIGINT", "SIGTERM"]) process.off(signal, exit).on(signal, exit);
     await this.#answer();
   }
 
@@ -114,16 +122,21 @@ export class Browser {
   }
 
   async close() {
-    process.off("exit", this.#kill);
-    if (this.#kill()) await once(this.#child, "exit");
+    await this.#stop();
     this.#driver.close();
     rmSync(this.#profile, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  #kill = () => this.#child?.pid && this.#child.exitCode === null && !this.#child.signalCode && process.kill(-this.#child.pid, "SIGKILL");
+  #kill = () => this.#child?.pid && process.kill(-this.#child.pid, "SIGKILL");
+
+  async #stop() {
+    process.off("exit", this.#kill);
+    if (this.#kill()) await once(this.#child, "exit");
+  }
 
   #step(source) {
     this.#waiting.end(this.#driver.put(`/step-${this.#steps++}.js`, source));
+    this.#waiting = undefined;
     return this.#answer();
   }
 

@@ -35,7 +35,7 @@ function refuseImports() {
   WebAssembly.instantiate = WebAssembly.instantiateStreaming = undefined;
 }
 
-async function testSystems(test, browser) {
+export async function testSystems(test, browser) {
   for (const [name, headers] of Object.entries({ isolated: ISOLATION, "not isolated": {} })) {
     await test(`a page that is ${name} proves and verifies all three systems, and not on its own thread`, async (t) => {
       await openPage(browser, await startSite(t, {}, headers), refuseImports);
@@ -98,7 +98,7 @@ async function testLoading(test, browser) {
   });
 }
 
-async function testWorkers(test, browser) {
+export async function testWorkers(test, browser) {
   await test("a worker of the application proves", async (t) => {
     const site = await startSite(t);
     site.put("/own.js", `import { groth16 } from "/zkp/browser.js";
@@ -120,7 +120,7 @@ async function testWorkers(test, browser) {
       await changeWorkers(browser, site, () => {
         const send = MessagePort.prototype.postMessage;
         MessagePort.prototype.postMessage = function (message, transfer) {
-          postMessage({ hasSentBytes: message.bytes?.length > 0 });
+          postMessage({ hasSentBytes: message?.bytes?.length > 0 });
           send.call(this, message, transfer);
         };
       });

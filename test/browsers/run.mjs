@@ -8,7 +8,7 @@ import { Browser, versionOf } from "./browser.mjs";
 import { testBundlers } from "./bundlers.mjs";
 import { testDocumentation } from "./documentation.mjs";
 import { install } from "./project.mjs";
-import { testProofs } from "./proofs.mjs";
+import { testProofs, testSystems, testWorkers } from "./proofs.mjs";
 import { testRefusals } from "./refusals.mjs";
 import { testSemaphore } from "./semaphore.mjs";
 
@@ -26,7 +26,7 @@ for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]
     const [body, { skip } = {}] = rest.reverse();
     await test(`${version ?? kind}: ${name}`, { timeout: PATIENCE_MS, skip: version ? skip : "it is not installed" }, body);
   }
-  const groups = kind === "chromium" || options.all ? ALL : [testProofs, testSemaphore];
+  const groups = kind === "chromium" || options.all ? ALL : [testSystems, testWorkers, testSemaphore];
   for (const group of groups) await group(inBrowser, browser);
   await browser.close();
 }

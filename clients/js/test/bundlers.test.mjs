@@ -40,7 +40,8 @@ write(`${native}/bin/zkp`, "\x7fELF", { mode: 0o755 });
 async function withWebpack(target) {
   const output = { path: join(folder, `webpack-${target}`), filename: "out.cjs", asyncChunks: false };
   const stats = await new Promise((resolve, reject) => {
-    const options = { mode: "production", context: folder, entry: application, target, output };
+    const optimization = { minimize: false }; // takes most of the time
+    const options = { mode: "production", context: folder, entry: application, target, output, optimization };
     webpack(options, (error, stats) => (error ? reject(error) : resolve(stats)));
   });
   assert.equal(stats.toString("errors-only"), "");
