@@ -17,6 +17,6 @@ add_compile_definitions(FMT_HEADER_ONLY "FMT_STATIC_THOUSANDS_SEPARATOR=','" FMT
 
 # What has no such headers is replaced by the files x_wasm.cpp.
 foreach(library fmt::fmt nlohmann_json::nlohmann_json Boost::headers CLI11::CLI11
-    Threads::Threads TBB::tbb ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2)
+    Threads::Threads TBB::tbb ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 OpenSSL::Crypto spdlog::spdlog)
   add_library(${library} INTERFACE IMPORTED)
 endforeach()

@@ -1,4 +1,4 @@
-# zkp_module(NAME [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
+# zkp_module(NAME [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
 #
 # NAME is a folder below src/, such as prover/field, and becomes the static library zkp_prover_field.
 # Files of the folder are picked up by suffix:
@@ -7,6 +7,7 @@
 #   x_test.cpp   one test program, prover_field_test
 #   x_bench.cpp  one benchmark program, prover_field_bench
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
+# WASM: only the sources with these names are compiled to WebAssembly.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
 # in the prover, and with -O0 elsewhere.
@@ -54,7 +55,7 @@ function(zkp_precompile target)
   if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_simulation|zkp-(network|coord|worker|api))")
     list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
-  elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load)" AND NOT target MATCHES "cli_(sandbox|output_files)")
+  elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load|zkp-commands)" AND NOT target MATCHES "cli_(sandbox|output_files|node)")
     list(APPEND headers <CLI/CLI.hpp>)
     list(APPEND libraries CLI11::CLI11)
   endif()
@@ -93,7 +94,7 @@ function(zkp_for_platform list)
 endfunction()
 
 function(zkp_module module)
-  cmake_parse_arguments(ARG "" "" "DEPS;TEST_DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "WASM;DEPS;TEST_DEPS" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/src/${module})
   zkp_targets(library ${module})
   string(REPLACE "/" "_" name ${module})
@@ -104,6 +105,10 @@ function(zkp_module module)
   file(GLOB fuzzers CONFIGURE_DEPENDS ${folder}/*_fuzz.cpp)
   list(REMOVE_ITEM sources ${tests} ${benchmarks} ${fuzzers} "")
   zkp_for_platform(sources)
+  if(EMSCRIPTEN AND ARG_WASM)
+    list(JOIN ARG_WASM "|" names)
+    list(FILTER sources INCLUDE REGEX "/(${names})\\.cpp$")
+  endif()
   if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK))
     set(tests)
     set(benchmarks)
@@ -177,6 +182,7 @@ endfunction()
 function(zkp_program program)
   cmake_parse_arguments(ARG "" "" "DEPS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/apps/${program}/*.cpp)
+  zkp_for_platform(sources)
   zkp_targets(dependencies ${ARG_DEPS})
   if(NOT program MATCHES "^zkp")
     set(program zkp-${program})

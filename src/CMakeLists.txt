@@ -94,18 +94,41 @@ else()
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
 endif()
 
-if(NOT ZKP_NETWORK)
+if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
   return()
 endif()
 
-zkp_module(base/crypto DEPS base/os OpenSSL::Crypto)
-zkp_module(base/log DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
-zkp_module(base/reloaded DEPS base/log base/os)
+zkp_module(base/crypto WASM blake2b_wasm sha256_wasm DEPS base/os OpenSSL::Crypto)
+zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
 
-# The rest of the prover's wing: ceremonies, the circuits that come with the network, and what the services use.
+# The ceremonies of the prover's wing.
 zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
 zkp_module(prover/ceremony/powers DEPS prover/ceremony)
 zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
+
+# What the programs share.
+zkp_module(cli/output WASM answer progress_line table DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
+zkp_module(cli/program WASM command_line report_error signal_stop_wasm version
+  DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
+target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
+add_custom_target(revision
+  COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}/revision/revision.h
+    -P ${PROJECT_SOURCE_DIR}/cmake/revision.cmake
+  BYPRODUCTS ${PROJECT_BINARY_DIR}/revision/revision.h VERBATIM)
+add_dependencies(zkp_cli_program revision)
+# Alone, so that a new commit compiles nothing else.
+set_source_files_properties(cli/program/version.cpp PROPERTIES
+  SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/revision)
+zkp_module(cli/command DEPS cli/output_files cli/program)
+
+if(EMSCRIPTEN)  # cmake/wasm.cmake makes the programs
+  zkp_module(cli/node DEPS base/os)
+  return()
+endif()
+
+zkp_module(base/reloaded DEPS base/log base/os)
+
+# The rest of the prover's wing: the circuits that come with the network, and what the services use.
 zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
@@ -201,19 +224,8 @@ add_custom_command(
   COMMENT "Building the documentation" VERBATIM)
 zkp_files(services/gateway embedded_files.h documentation_files ${site})
 
-# What the programs share.
-zkp_module(cli/output DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
+# What else the programs share.
 zkp_module(cli/views DEPS cli/output)
-zkp_module(cli/program DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
-target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
-add_custom_target(revision
-  COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}/revision/revision.h
-    -P ${PROJECT_SOURCE_DIR}/cmake/revision.cmake
-  BYPRODUCTS ${PROJECT_BINARY_DIR}/revision/revision.h VERBATIM)
-add_dependencies(zkp_cli_program revision)
-# Alone, so that a new commit compiles nothing else.
-set_source_files_properties(cli/program/version.cpp PROPERTIES
-  SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/revision)
 zkp_module(cli/certificates DEPS cli/program network/certificates services/input_seal)
 zkp_module(cli/sandbox DEPS base/log base/os OpenSSL::Crypto TEST_DEPS escape)
 target_link_libraries(zkp_cli_sandbox PUBLIC ${ZKP_SECCOMP})
@@ -225,7 +237,6 @@ zkp_module(cli/private_proving
   DEPS cli/client prover/engine services/input_seal services/receipts
   TEST_DEPS network/http prover/systems/groth16/ceremony)
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
-zkp_module(cli/command DEPS cli/output_files cli/program)
 
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.

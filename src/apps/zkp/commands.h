@@ -16,6 +16,15 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_file_commands(CLI::App& app, Chosen& chosen);
+inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
+  add_proof_system_commands(app, chosen);
+  add_zkey_commands(app, chosen);
+  add_key_exchange_commands(*app.get_subcommand("zkey"), chosen);
+  add_wtns_commands(app, chosen);
+  add_powersoftau_commands(app, chosen);
+  add_r1cs_commands(app, chosen);
+  add_file_commands(app, chosen);
+}
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);  // of `zkp proof`
 void add_circuit_commands(CLI::App& app, Chosen& chosen);

@@ -34,13 +34,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
   add_certs_commands(app, chosen);
   add_section("Run a network");
 
-  add_proof_system_commands(app, chosen);
-  add_zkey_commands(app, chosen);
-  add_key_exchange_commands(*app.get_subcommand("zkey"), chosen);
-  add_wtns_commands(app, chosen);
-  add_powersoftau_commands(app, chosen);
-  add_r1cs_commands(app, chosen);
-  add_file_commands(app, chosen);
+  add_commands_for_files(app, chosen);
   add_section("Work with files, like snarkjs");
 
   add_bench_commands(app, chosen);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/os/resources.h"
+#include "base/size.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
@@ -77,7 +78,7 @@ base::Status PtauOutput::save(const std::function<base::Status(base::NewFile&)>&
   if (file_) return made.save();
   ZKP_TRY(const base::MappedFile mapped, made.map());
   return stream(made.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
-    std::ranges::copy(mapped.bytes().subspan(offset, piece.size()), piece.begin());
+    std::ranges::copy(mapped.bytes().subspan(base::to_size(offset), piece.size()), piece.begin());
     base::MappedFile::forget(mapped.bytes());
     return base::Status();
   });
@@ -87,7 +88,7 @@ base::Status PtauOutput::stream(std::uint64_t size_bytes, const Read& read) {
   return checked_.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
     base::Bytes piece(std::size_t{1} << 20);
     for (std::uint64_t offset = 0; offset < size_bytes; offset += piece.size()) {
-      piece.resize(std::min<std::uint64_t>(piece.size(), size_bytes - offset));
+      piece.resize(base::to_size(std::min<std::uint64_t>(piece.size(), size_bytes - offset)));
       ZKP_CHECK(read(offset, piece));
       ZKP_CHECK(append(piece));
     }

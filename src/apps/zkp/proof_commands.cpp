@@ -1,6 +1,7 @@
 // zkp proof status | wait | calldata | cancel | list: calls the HTTP API.
 #include <fmt/format.h>
 
+#include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"

@@ -1,6 +1,7 @@
 // zkp proof submit
 #include <fmt/format.h>
 
+#include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/network_names.h"

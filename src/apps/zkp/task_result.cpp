@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/calldata.h"
 #include "apps/zkp/files.h"
 #include "base/os/folder.h"
 #include "cli/output/progress_line.h"
@@ -101,19 +102,6 @@ base::Status save_proof(const Json& result, std::string_view verification_key,
   ZKP_CHECK(base::make_folder(folder));
   ZKP_TRY(auto out, OutputFiles::open(outputs, {}, {}));
   return out.save(contents);
-}
-
-base::Result<std::string> calldata_of(const Json& answer) {
-  const Json& inner = member_at(answer, "result");
-  const Json& result = inner.is_null() ? answer : inner;
-  const Json &proof = member_at(result, "proof"), &signals = member_at(result, "public_signals");
-  if (proof.is_null() || signals.is_null()) {
-    const std::string status = text_at(answer, "status");
-    return base::Error{base::ErrorCode::invalid_argument,
-                       "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
-  }
-  const statement::Proof texts{proof.dump(), signals.dump()};
-  return prover::engine::system_of_json(texts.proof_json).solidity_calldata(texts);
 }
 
 }  // namespace zkp::apps

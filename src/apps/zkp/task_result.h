@@ -40,8 +40,4 @@ struct ReceiptFile {
 base::Status save_proof(const Json& result, std::string_view verification_key,
                         const std::vector<ReceiptFile>& receipts, const std::string& folder);
 
-// The arguments of the Solidity verifier for a proof, as snarkjs prints them. `answer` is a task or its result:
-// an object with `proof` and `public_signals`. invalid_argument if it has none.
-base::Result<std::string> calldata_of(const Json& answer);
-
 }  // namespace zkp::apps

@@ -1,9 +1,9 @@
 // zkp zkey export ...: files for verifying proofs.
 #include <fmt/format.h>
 
+#include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
-#include "apps/zkp/task_result.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/json_values.h"
 #include "prover/solidity/contract.h"

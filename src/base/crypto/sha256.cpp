@@ -38,6 +38,20 @@ Sha256Digest sha256(ByteView bytes) {
   return stream.finish();
 }
 
+Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
+  // One context for all: to make one takes longer than to hash 32 bytes.
+  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
+                                                                        EVP_MD_CTX_free);
+  ZKP_ASSERT(context && EVP_DigestInit_ex2(context.get(), EVP_sha256(), nullptr) == 1);
+  Sha256Digest digest = sha256(bytes);
+  for (std::uint32_t i = 1; i < times; ++i) {
+    ZKP_ASSERT(EVP_DigestInit_ex2(context.get(), nullptr, nullptr) == 1);
+    ZKP_ASSERT(EVP_DigestUpdate(context.get(), digest.data(), digest.size()) == 1);
+    ZKP_ASSERT(EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1);
+  }
+  return digest;
+}
+
 std::string digest_name(const Sha256Digest& digest) { return "sha256:" + to_hex(digest); }
 
 Result<Sha256Digest> parse_digest_name(std::string_view name) {

@@ -14,6 +14,9 @@ using Sha256Digest = std::array<std::uint8_t, 32>;
 
 Sha256Digest sha256(ByteView bytes);
 
+// The hash of the hash of ... the bytes. REQUIRES: times > 0.
+Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times);
+
 // "sha256:" and 64 hexadecimal digits. This is the name of an artifact in the whole system.
 std::string digest_name(const Sha256Digest& digest);
 Result<Sha256Digest> parse_digest_name(std::string_view name);  // invalid_argument

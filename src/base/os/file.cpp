@@ -6,7 +6,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 
 #include "base/os/file_calls.h"
@@ -81,32 +80,11 @@ Result<MappedFile> MappedFile::open(const std::filesystem::path& path) {
   return map(file.descriptor_, file.size_bytes(), path);
 }
 
-Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_bytes,
-                                   const std::filesystem::path& path) {
-  if (size_bytes == 0) return MappedFile(ByteView{});  // mmap refuses an empty mapping
-  if (size_bytes > SIZE_MAX) return file_error(path, "map", ENOMEM);
-  void* memory = ::mmap(nullptr, to_size(size_bytes), PROT_READ, MAP_PRIVATE, file.get(), 0);
-  if (memory == MAP_FAILED) return file_error(path, "map", errno);
-  return MappedFile(ByteView{static_cast<const std::uint8_t*>(memory), to_size(size_bytes)});
-}
-
 MappedFile::MappedFile(MappedFile&& other) noexcept : bytes_(std::exchange(other.bytes_, {})) {}
 
 MappedFile& MappedFile::operator=(MappedFile&& other) noexcept {
   std::swap(bytes_, other.bytes_);
   return *this;
-}
-
-MappedFile::~MappedFile() {
-  if (!bytes_.empty()) ::munmap(const_cast<std::uint8_t*>(bytes_.data()), bytes_.size());
-}
-
-void MappedFile::forget(ByteView bytes) {
-  if (bytes.empty()) return;
-  const auto page = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
-  const std::uintptr_t before = reinterpret_cast<std::uintptr_t>(bytes.data()) % page;
-  auto* const from = const_cast<std::uint8_t*>(bytes.data() - before);
-  ::madvise(from, before + bytes.size(), MADV_DONTNEED);
 }
 
 }  // namespace zkp::base

@@ -4,7 +4,7 @@
 namespace zkp::base {
 
 const Resources& usable_resources() {
-  static const Resources kUsable = {.cores = zkp_host_cores(), .memory_bytes = SIZE_MAX};
+  static const Resources kUsable = {.cores = host::cores(), .memory_bytes = SIZE_MAX};
   return kUsable;
 }
 

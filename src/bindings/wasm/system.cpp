@@ -1,4 +1,6 @@
 // The system of the prover: one thread, no files and no environment. So it imports nothing of WASI.
+#include <cerrno>
+
 #include <wasi/api.h>
 
 #include "base/os/host.h"
@@ -11,12 +13,6 @@ extern "C" {
 // As performance.now().
 [[clang::import_module("host"), clang::import_name("now")]] double host_now_ms();
 
-bool zkp_host_random(std::uint8_t* bytes, std::size_t size) {
-  return host_random(bytes, size) == 1;
-}
-unsigned zkp_host_cores() { return 1; }
-
-// NOLINTBEGIN(bugprone-reserved-identifier): the C library calls them
 __wasi_errno_t __wasi_clock_time_get(__wasi_clockid_t, __wasi_timestamp_t,
                                      __wasi_timestamp_t* time_ns) {
   *time_ns = static_cast<__wasi_timestamp_t>(host_now_ms() * 1e6);
@@ -32,8 +28,20 @@ __wasi_errno_t __wasi_fd_seek(__wasi_fd_t, __wasi_filedelta_t, __wasi_whence_t,
   return __WASI_ERRNO_BADF;
 }
 __wasi_errno_t __wasi_fd_close(__wasi_fd_t) { return __WASI_ERRNO_BADF; }
-// NOLINTEND(bugprone-reserved-identifier)
 
 char* getenv(const char*) { return nullptr; }
 void emscripten_notify_memory_growth(std::size_t) {}
 }
+
+namespace zkp::base::host {
+
+bool fill_randomly(std::span<std::uint8_t> out) { return host_random(out.data(), out.size()) == 1; }
+
+unsigned cores() { return 1; }
+
+int call(const char* /*function*/, std::initializer_list<Argument> /*arguments*/) {
+  errno = ENOSYS;
+  return -1;
+}
+
+}  // namespace zkp::base::host

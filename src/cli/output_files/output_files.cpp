@@ -27,6 +27,7 @@ bool is_same_name(const fs::path& a, const fs::path& b) {
 
 base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output) {
   if (output.path == "-") return Target{.path = "standard output", .descriptor = STDOUT_FILENO};
+  if (output.path == "/dev/stdout") return Target{.path = output.path, .descriptor = STDOUT_FILENO};
   fs::path path = output.path;
   std::error_code error;
   // Fails for a circle of links, and for a link that the system forbids to follow.

@@ -1,13 +1,11 @@
 #include "cli/program/program.h"
 
 #include <algorithm>
-#include <atomic>
 #include <cctype>
 #include <cstdio>
 #include <cstdlib>
 #include <malloc.h>
 #include <string_view>
-#include <unistd.h>
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
@@ -16,55 +14,15 @@
 
 #include "base/log/log.h"
 #include "cli/output/compatibility.h"
-#include "cli/output/table.h"
 #include "cli/program/command_line.h"
 #include "cli/program/version.h"
 
 namespace zkp::apps {
 namespace {
 
-constexpr int kFailed = 1, kUsage = 2;
-
-// The system sends SIGBUS with BUS_ADRERR if a mapped file was truncated or its disk fails. Other
-// causes are bugs or broken memory, and end the process as if there were no handler.
-void explain_lost_file(int signal, siginfo_t* info, void* /*context*/) {
-  if (info->si_code != BUS_ADRERR) {
-    std::signal(signal, SIG_DFL);
-    std::raise(signal);  // takes effect when the handler returns
-    return;
-  }
-  constexpr std::string_view kMessage =
-      "a file cannot be read any more: it was truncated while it was in use, or its disk fails\n";
-  [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kMessage.data(), kMessage.size());
-  std::_Exit(kFailed);
-}
+constexpr int kUsage = 2;
 
 }  // namespace
-
-SignalStop::SignalStop() {
-  struct sigaction lost_file{};
-  lost_file.sa_sigaction = explain_lost_file;
-  lost_file.sa_flags = SA_SIGINFO;
-  sigaction(SIGBUS, &lost_file, nullptr);
-  sigemptyset(&signals_);
-  sigaddset(&signals_, SIGINT);
-  sigaddset(&signals_, SIGTERM);
-  sigaddset(&signals_, SIGUSR1);  // sent by the destructor to end the thread
-  pthread_sigmask(SIG_BLOCK, &signals_, nullptr);
-  thread_ = std::thread([this] {
-    int signal = 0;
-    sigwait(&signals_, &signal);
-    stop_.request_stop();
-    if (!over_) sigwait(&signals_, &signal);
-    if (!over_) std::_Exit(128 + signal);
-  });
-}
-
-SignalStop::~SignalStop() {
-  over_ = true;
-  pthread_kill(thread_.native_handle(), SIGUSR1);
-  thread_.join();
-}
 
 void serve_until(const std::stop_token& stop, ReadyNotification ready) {
   ready.send();
@@ -94,13 +52,6 @@ void begin_service(bool core_dumps) {
 void add_core_dumps_switch(CLI::App& app, bool& core_dumps) {
   add_switch(app, "core-dumps", core_dumps,
              "Allow core dumps and debuggers. They expose private inputs and keys");
-}
-
-int report_error(const std::string& program, const base::Error& error) {
-  std::vector<std::string> lines = base::lines_of(error);
-  for (std::string& line : lines) line = printable(line);  // a server may have written it
-  fmt::print(stderr, "{}: {}\n", program, fmt::join(lines, "\n"));
-  return kFailed;
 }
 
 std::string environment_name(const std::string& name) {

@@ -31,7 +31,7 @@ class SignalStop {
   void request_stop() { stop_.request_stop(); }
 
  private:
-  sigset_t signals_{};
+  [[maybe_unused]] sigset_t signals_{};
   std::stop_source stop_;
   std::atomic<bool> over_ = false;
   std::thread thread_;

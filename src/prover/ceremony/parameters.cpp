@@ -1,10 +1,8 @@
 #include "prover/ceremony/parameters.h"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
-#include <openssl/evp.h>
 
 #include "base/crypto/sha256.h"
 #include "base/secret.h"
@@ -154,21 +152,13 @@ void append_parameters(base::Bytes& out, const Parameters& parameters) {
 base::Result<ChaCha> generator_of(const Beacon& beacon, std::stop_token stop,
                                   const Progress& progress) {
   ZKP_CHECK(check_beacon(beacon));
-  base::Sha256Digest digest = base::sha256(beacon.value);
   const std::uint64_t iterations = std::uint64_t{1} << beacon.iterations_log;
-  // One context for all: to make one takes longer than to hash 32 bytes.
-  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
-                                                                        EVP_MD_CTX_free);
-  ZKP_ASSERT(context && EVP_DigestInit_ex2(context.get(), EVP_sha256(), nullptr) == 1);
-  constexpr std::uint64_t kPerStep = std::uint64_t{1} << 16;
-  for (std::uint64_t i = 1; i < iterations; ++i) {
-    if (i % kPerStep == 0) {
-      if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the beacon was cancelled"};
-      if (progress) progress(static_cast<double>(i) / static_cast<double>(iterations), "beacon");
-    }
-    ZKP_ASSERT(EVP_DigestInit_ex2(context.get(), nullptr, nullptr) == 1);
-    ZKP_ASSERT(EVP_DigestUpdate(context.get(), digest.data(), digest.size()) == 1);
-    ZKP_ASSERT(EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1);
+  const auto per_step = static_cast<std::uint32_t>(std::min<std::uint64_t>(iterations, 1 << 16));
+  base::Sha256Digest digest = base::repeated_sha256(beacon.value, per_step);
+  for (std::uint64_t done = per_step; done < iterations; done += per_step) {
+    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the beacon was cancelled"};
+    if (progress) progress(static_cast<double>(done) / static_cast<double>(iterations), "beacon");
+    digest = base::repeated_sha256(digest, per_step);
   }
   return ChaCha(digest);
 }

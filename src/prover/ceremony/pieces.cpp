@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/os/file.h"
+#include "base/size.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony {
@@ -15,7 +16,8 @@ MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
   const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
   threads =
       static_cast<unsigned>(std::min<std::uint64_t>(cores, free_bytes * 2 / 3 / kThreadBytes));
-  piece_bytes = (free_bytes - threads * kThreadBytes) / kArrays;
+  piece_bytes = base::to_size(
+      std::min<std::uint64_t>((free_bytes - threads * kThreadBytes) / kArrays, SIZE_MAX));
 }
 
 std::size_t PieceReader::piece_points(std::size_t point_bytes) const {

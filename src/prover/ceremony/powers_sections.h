@@ -22,9 +22,9 @@ struct PowersSection {
 
   std::uint32_t id;
   const char* name;  // as snarkjs calls it
-  std::uint64_t count;
+  std::size_t count;
 
-  [[nodiscard]] std::uint64_t size_bytes() const { return count * sizeof(Point); }
+  [[nodiscard]] std::uint64_t size_bytes() const { return std::uint64_t{count} * sizeof(Point); }
 
   // Its Lagrange bases are for the domains of 2^0 to 2^largest_log() points.
   [[nodiscard]] bool has_bases() const { return id != ptau_section::kBetaG2; }
@@ -46,7 +46,7 @@ template <class Visit>
 base::Status for_each_section(std::uint32_t power, const Visit& visit) {
   using InG1 = PowersSection<curve::G1Params>;
   using InG2 = PowersSection<curve::G2Params>;
-  const std::uint64_t n = std::uint64_t{1} << power;
+  const std::size_t n = std::size_t{1} << power;
   ZKP_CHECK(visit(InG1{ptau_section::kTauG1, "tauG1", 2 * n - 1}));
   ZKP_CHECK(visit(InG2{ptau_section::kTauG2, "tauG2", n}));
   ZKP_CHECK(visit(InG1{ptau_section::kAlphaTauG1, "alphaTauG1", n}));

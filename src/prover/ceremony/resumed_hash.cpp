@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "base/assert.h"
+#include "base/size.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -83,7 +84,7 @@ struct Saved {
 
   [[nodiscard]] SavedHash bytes() const {
     SavedHash saved{};
-    std::memcpy(saved.data(), block.data(), bytes_in_block);
+    std::memcpy(saved.data(), block.data(), base::to_size(bytes_in_block));
     std::memcpy(&saved[kBlockBytes], state.data(), sizeof(State));
     base::store_le(&saved[kBlockBytes + sizeof(State)], bytes_before);
     base::store_le(&saved[kBlockBytes + sizeof(State) + 8], bytes_in_block);
@@ -117,8 +118,9 @@ SavedHash continue_hash(std::span<const std::uint8_t, kSavedHashBytes> saved, ba
       hash.bytes_in_block = 0;
       compress(hash.state, hash.block, hash.bytes_before, false);
     }
-    const std::size_t count = std::min<std::size_t>(kBlockBytes - hash.bytes_in_block, more.size());
-    std::memcpy(&hash.block[hash.bytes_in_block], more.data(), count);
+    const std::size_t filled = base::to_size(hash.bytes_in_block);
+    const std::size_t count = std::min<std::size_t>(kBlockBytes - filled, more.size());
+    std::memcpy(&hash.block[filled], more.data(), count);
     hash.bytes_in_block += count;
     more = more.subspan(count);
   }

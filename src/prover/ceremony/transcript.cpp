@@ -1,10 +1,8 @@
 #include "prover/ceremony/transcript.h"
 
 #include <algorithm>
+#include <array>
 
-#include <openssl/evp.h>
-
-#include "base/assert.h"
 #include "prover/formats/prime.h"
 
 namespace zkp::prover::ceremony {
@@ -36,20 +34,6 @@ void append_uncompressed(base::Bytes& out, const AffinePoint<Params>& point) {
   append(out, point.y);
 }
 
-Transcript::Transcript() : context_(EVP_MD_CTX_new(), EVP_MD_CTX_free) {
-  ZKP_ASSERT(context_ != nullptr);
-  ZKP_ASSERT(EVP_DigestInit_ex(context_.get(), EVP_blake2b512(), nullptr) == 1);
-}
-
-Transcript::Transcript(const Transcript& other) : context_(EVP_MD_CTX_new(), EVP_MD_CTX_free) {
-  ZKP_ASSERT(context_ != nullptr);
-  ZKP_ASSERT(EVP_MD_CTX_copy_ex(context_.get(), other.context_.get()) == 1);
-}
-
-void Transcript::add(base::ByteView bytes) {
-  ZKP_ASSERT(EVP_DigestUpdate(context_.get(), bytes.data(), bytes.size()) == 1);
-}
-
 void Transcript::add_u32(std::uint32_t value) {
   const std::array bytes = {
       static_cast<std::uint8_t>(value >> 24), static_cast<std::uint8_t>(value >> 16),
@@ -68,12 +52,6 @@ void Transcript::add_points(std::span<const AffinePoint<Params>> points) {
     add(bytes);
     points = points.subspan(chunk.size());
   }
-}
-
-TranscriptHash Transcript::finish() {
-  TranscriptHash digest{};
-  ZKP_ASSERT(EVP_DigestFinal_ex(context_.get(), digest.data(), nullptr) == 1);
-  return digest;
 }
 
 template void append_uncompressed(base::Bytes&, const AffinePoint<G1Params>&);

@@ -1,33 +1,24 @@
 #pragma once
 
-#include <array>
-#include <memory>
 #include <span>
 #include <vector>
 
 #include "base/bytes.h"
+#include "base/crypto/blake2b.h"
 #include "prover/curve/point.h"
-
-struct evp_md_ctx_st;  // of OpenSSL
 
 namespace zkp::prover::ceremony {
 
-// A BLAKE2b-512 digest.
-using TranscriptHash = std::array<std::uint8_t, 64>;
+using TranscriptHash = base::Blake2bDigest;
 
 // Incremental BLAKE2b-512 hash with the encoding of snarkjs:
 //   - Points are uncompressed, in standard form and big-endian. The u part of an Fq2 comes first.
 //     Infinity is all zeros.
 //   - The length of a list comes before its points, as a big-endian u32.
+// A copy continues from the current state.
 class Transcript {
  public:
-  Transcript();
-  // The copy continues from the current state of `other`.
-  Transcript(const Transcript& other);
-  Transcript& operator=(const Transcript&) = delete;
-  ~Transcript() = default;
-
-  void add(base::ByteView bytes);
+  void add(base::ByteView bytes) { hash_.update(bytes); }
   void add_u32(std::uint32_t value);
   template <class Params>
   void add_points(std::span<const curve::AffinePoint<Params>> points);
@@ -41,10 +32,10 @@ class Transcript {
     add_points(std::span(points));
   }
   // Returns the hash. Must be the last call.
-  TranscriptHash finish();
+  TranscriptHash finish() { return hash_.finish(); }
 
  private:
-  std::unique_ptr<evp_md_ctx_st, void (*)(evp_md_ctx_st*)> context_;
+  base::Blake2bStream hash_;
 };
 
 // Appends a point in the encoding above.

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers_chain.h"
 #include "prover/ceremony/powers_sections.h"
@@ -101,7 +102,7 @@ class Verifier {
       return added;
     };
     for (std::size_t log = 0, first = 0; log <= section.largest_log(); ++log) {
-      const std::size_t end = std::min(std::uint64_t{1} << log, section.count);
+      const std::size_t end = std::min(std::size_t{1} << log, section.count);
       ZKP_CHECK(
           reader_.read_points<Point>({layout_.file, section.id, first, end - first}, add_piece));
       sums.push_back(sum);
@@ -115,9 +116,9 @@ class Verifier {
   base::Result<JacobianPoint<Params>> evaluate_with_basis(const PowersSection<Params>& section,
                                                           std::size_t log) {
     using Point = AffinePoint<Params>;
-    const std::uint64_t d = std::min(std::uint64_t{1} << log, section.count);
+    const std::uint64_t d = std::min(std::size_t{1} << log, section.count);
     auto sum = JacobianPoint<Params>::infinity();
-    std::size_t begin = section.basis_offset(log) / sizeof(Point);
+    std::size_t begin = base::to_size(section.basis_offset(log) / sizeof(Point));
     for (const Coset& coset : cosets_of_domain(log)) {
       const auto add_piece = [&](std::span<const Point> points, std::size_t first) {
         const auto values = values_on_coset(rho_, d, coset, first - begin, points.size());

@@ -8,10 +8,10 @@ import { createInterface } from "node:readline";
 
 import { ZkpError } from "../errors.js";
 import type { Command, Word } from "../platform.js";
+import { Queue } from "../queue.js";
 import { anchored } from "./files.js";
 import { readLimits, wantsWasm } from "./limits.js";
 import { findPackage, isOurs, optionalRequire } from "./packages.js";
-import { Queue } from "./queue.js";
 
 const MOST_ERROR_LINES = 100;
 const PROGRESS = /^[\w ]+ {2}\[[#-]{20}\] /;

@@ -1,9 +1,9 @@
 import { logging, warnOnce, type Log } from "../log.js";
 import type { Command, NativeFile, NativeProof, NativeProver, Word } from "../platform.js";
+import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
 import { anchoredCommand, execute } from "./command.js";
 import type { Limits } from "./limits.js";
-import { Queue } from "./queue.js";
 
 // The client has given the other warnings, about inputs, itself.
 function warnOfCache(warning: string): void {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/size.h"
 #include "prover/ceremony/powers/exchange.h"
 #include "prover/ceremony/powers/history.h"
 #include "prover/ceremony/powers/ptau_heads.h"
@@ -28,7 +29,7 @@ base::Status write_new(std::uint32_t power, const base::Append& out, const Job& 
   ZKP_CHECK(for_each_section(power, [&](const auto& section) -> base::Status {
     ZKP_CHECK(out(section_head(section.id, section.size_bytes())));
     const std::vector generators(kPointsAtOnce, generator_in(section));
-    for (std::uint64_t done = 0; done < section.count; done += kPointsAtOnce) {
+    for (std::size_t done = 0; done < section.count; done += kPointsAtOnce) {
       if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "interrupted"};
       const auto some = std::span(generators).first(std::min(kPointsAtOnce, section.count - done));
       ZKP_CHECK(out(formats::bytes_of(some)));
@@ -48,10 +49,11 @@ base::Status truncate(base::ByteView ptau, const formats::PtauLayout& layout, st
   ProgressMeter meter(job.progress, 3 * static_cast<double>(powers_bytes(power)));
   const auto copy = [&](std::uint32_t id, std::uint64_t size_bytes) -> base::Status {
     ZKP_CHECK(out(section_head(id, size_bytes)));
-    return reader.read_bytes(layout.file.section(id)->first(size_bytes), [&](base::ByteView piece) {
-      meter.add(static_cast<double>(piece.size()), "");
-      return out(piece);
-    });
+    return reader.read_bytes(layout.file.section(id)->first(base::to_size(size_bytes)),
+                             [&](base::ByteView piece) {
+                               meter.add(static_cast<double>(piece.size()), "");
+                               return out(piece);
+                             });
   };
   ZKP_CHECK(out(file_head({kSectionsWithBases, power, layout.ceremony_power})));
   ZKP_CHECK(for_each_section(

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/point_sign.h"
 #include "prover/ceremony/powers_sections.h"
@@ -144,7 +145,8 @@ base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power,
                                                  Form::uncompressed, {"response: proofsG1"}, job));
   ZKP_TRY(const auto g2, decode<curve::G2Params>(proofs.last(3 * sizeof(G2Affine)),
                                                  Form::uncompressed, {"response: proofsG2"}, job));
-  Response response{first_hash_of(file), file.subspan(kHashBytes, powers_bytes(power) / 2), {}};
+  Response response{
+      first_hash_of(file), file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), {}};
   for (std::size_t i = 0; i < g2.size(); ++i) {
     response.proofs[i] = {{g1[2 * i], g1[2 * i + 1]}, g2[i]};
   }

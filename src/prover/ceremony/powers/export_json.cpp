@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/size.h"
 #include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/ceremony/powers_sections.h"
@@ -109,12 +110,13 @@ base::Status export_json(base::ByteView ptau, const base::Append& out, const Job
   }));
   ZKP_CHECK(for_each_section(layout.power, [&](const auto& section) -> base::Status {
     if (!section.has_bases()) return {};
-    const std::size_t point_bytes = section.size_bytes() / section.count;
+    const std::size_t point_bytes = base::to_size(section.size_bytes() / section.count);
     const base::ByteView bases = *layout.file.section(section.bases_id());
     json.key(name_of_bases(section.name)).begin_list();
     for (std::size_t log = 0; log <= layout.power; ++log) {
       ZKP_CHECK(
-          add_points(bases.subspan(section.basis_offset(log), point_bytes << log), point_bytes));
+          add_points(bases.subspan(base::to_size(section.basis_offset(log)), point_bytes << log),
+                     point_bytes));
     }
     json.end_list();
     return {};

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "base/size.h"
 #include "prover/curve/affine_adder.h"
 #include "prover/parallel/loops.h"
 #include "prover/poly/point_ntt.h"
@@ -61,7 +62,8 @@ struct Matrix {
 
  private:
   base::Status read_run(std::uint64_t index, std::span<Point> run) const {
-    const std::size_t there = std::min(run.size(), stored - std::min(stored, index));
+    const std::size_t there =
+        base::to_size(std::min<std::uint64_t>(run.size(), stored - std::min(stored, index)));
     std::ranges::fill(run.subspan(there), Point::infinity());
     return file.read(offset + index * sizeof(Point), writable_bytes(run.first(there)));
   }
@@ -84,7 +86,7 @@ double butterflies_per_point(std::size_t length) { return std::countr_zero(lengt
 
 double Basis::work(std::size_t point_bytes) const {
   const std::size_t size = std::size_t{1} << cosets[0].log;
-  return static_cast<double>(cosets.size() * size * point_bytes) *
+  return static_cast<double>(std::uint64_t{size} * cosets.size() * point_bytes) *
          (butterflies_per_point(size) + 1);
 }
 
@@ -126,7 +128,8 @@ class BasisMaker::Transform {
                         seals,
                         butterflies_per_point(height) + 1};
     const Pass second = {
-        {files.points, basis_.offset + coset_ * size_ * sizeof(Point), height, width, true},
+        {files.points, basis_.offset + std::uint64_t{coset_} * size_ * sizeof(Point), height, width,
+         true},
         seals + width * sizeof(Seal),
         butterflies_per_point(width)};
     ZKP_TRY(const std::vector<Lines> of_second, find_missing(second));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/size.h"
 #include "prover/ceremony/powers/exchange.h"
 #include "prover/ceremony/powers/ptau_heads.h"
 #include "prover/job/progress_meter.h"
@@ -66,7 +67,8 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
   base::ByteView rest = written.bytes().subspan(file_head({0, 0}).size());
   const auto add_section = [&]<class Params>(const PowersSection<Params>& section) {
     using Point = curve::AffinePoint<Params>;
-    const base::ByteView points = rest.subspan(section_head(0, 0).size(), section.size_bytes());
+    const base::ByteView points =
+        rest.subspan(section_head(0, 0).size(), base::to_size(section.size_bytes()));
     rest = {points.end(), rest.end()};
     const auto add_piece = [&](base::ByteView piece, std::size_t) {
       hash.add_points<Params>(base::UnalignedSpan<Point>::of_bytes(piece).copy());

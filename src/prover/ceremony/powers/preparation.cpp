@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/size.h"
 #include "prover/ceremony/powers/ptau_heads.h"
 #include "prover/ceremony/powers_contributions.h"
 
@@ -31,7 +32,7 @@ void Preparation::lay_out(Bases bases) {
   (void)for_each_section(layout_.power, [&](const auto& section) -> base::Status {
     if (!section.has_bases()) return {};
     const std::uint64_t powers = std::ranges::find(parts_, section.id, &Part::id)->offset;
-    const std::size_t point_bytes = section.size_bytes() / section.count;
+    const std::size_t point_bytes = base::to_size(section.size_bytes() / section.count);
     const bool keeps = bases == Bases::largest;
     Part& part = add_part(section.bases_id(),
                           keeps ? *layout_.file.section(section.bases_id()) : base::ByteView());

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
+
 namespace zkp::prover::ceremony {
 namespace {
 
@@ -35,7 +37,9 @@ class BellmanReader {
   [[nodiscard]] std::size_t left_bytes() const { return rest_.size(); }
 
   base::Result<ByteView> take(std::uint64_t size, std::string_view name) {
-    if (size <= rest_.size()) return std::exchange(rest_, rest_.subspan(size)).first(size);
+    if (size <= rest_.size()) {
+      return std::exchange(rest_, rest_.subspan(base::to_size(size))).first(base::to_size(size));
+    }
     return invalid_parameters(fmt::format(
         "file has {} bytes left for {}, want {}: it is incomplete, or not in the format of bellman",
         rest_.size(), name, size));

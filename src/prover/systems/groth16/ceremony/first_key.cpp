@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/formats/container_stream.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
@@ -334,7 +335,8 @@ SetupPieces SetupPieces::within(std::uint64_t memory_bytes) {
   constexpr std::uint64_t kOtherBytes = std::uint64_t{32} << 20;
   // With more, the terms of a column meet hardly more often, and the caches are too small.
   constexpr std::size_t kMostTerms = std::size_t{1} << 15;
-  const std::size_t half = (memory_bytes - kOtherBytes) / 2;
+  const std::size_t half =
+      base::to_size(std::min<std::uint64_t>(memory_bytes - kOtherBytes, SIZE_MAX) / 2);
   const std::size_t terms =
       std::min(kMostTerms, (half - SumTasks::kFixedBytes) / SumTasks::kTermBytes);
   const std::size_t task_bytes = SumTasks::kFixedBytes + terms * SumTasks::kTermBytes;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/size.h"
 #include "prover/ceremony/combination.h"
 #include "prover/formats/points.h"
 #include "prover/formats/ptau_layout.h"
@@ -36,7 +37,7 @@ base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, B
   }
   base::Bytes key;
   const base::Append append = [&](ByteView bytes) -> base::Status {
-    key.reserve(groth16::zkey_bytes(sizes));
+    key.reserve(base::to_size(std::min<std::uint64_t>(groth16::zkey_bytes(sizes), SIZE_MAX)));
     key.insert(key.end(), bytes.begin(), bytes.end());
     return {};
   };

@@ -77,11 +77,12 @@ base::Bytes write_zkey(const ProvingKey& key) {
 
 std::uint64_t zkey_bytes(const KeySizes& sizes) {
   constexpr std::size_t kG1 = formats::kPointBytes<G1Affine>, kG2 = formats::kPointBytes<G2Affine>;
-  const std::size_t wires = sizes.wire_count, publics = sizes.public_count + 1;
-  return formats::ContainerWriter::file_size(std::array<std::size_t, zkey_section::kCount>{
-      4, kZkeyHeaderBytes, publics * kG1, 4 + sizes.coefficient_count * kZkeyTermBytes, wires * kG1,
-      wires * kG1, wires * kG2, (wires - publics) * kG1, sizes.domain_size * kG1,
-      kCircuitHashBytes + 4});
+  const std::uint64_t wires = sizes.wire_count;
+  const std::uint64_t heads =
+      formats::ContainerWriter::file_size(std::array<std::size_t, zkey_section::kCount>{});
+  // IC and C together have a point for each wire, as have A and B.
+  return heads + 4 + kZkeyHeaderBytes + 4 + sizes.coefficient_count * kZkeyTermBytes +
+         wires * (3 * kG1 + kG2) + sizes.domain_size * kG1 + kCircuitHashBytes + 4;
 }
 
 }  // namespace zkp::prover::groth16

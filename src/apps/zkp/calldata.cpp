@@ -1,0 +1,20 @@
+#include "apps/zkp/calldata.h"
+
+#include "prover/engine/systems.h"
+
+namespace zkp::apps {
+
+base::Result<std::string> calldata_of(const Json& answer) {
+  const Json& inner = member_at(answer, "result");
+  const Json& result = inner.is_null() ? answer : inner;
+  const Json &proof = member_at(result, "proof"), &signals = member_at(result, "public_signals");
+  if (proof.is_null() || signals.is_null()) {
+    const std::string status = text_at(answer, "status");
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
+  }
+  const statement::Proof texts{proof.dump(), signals.dump()};
+  return prover::engine::system_of_json(texts.proof_json).solidity_calldata(texts);
+}
+
+}  // namespace zkp::apps

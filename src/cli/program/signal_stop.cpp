@@ -1,0 +1,51 @@
+#include <cstdlib>
+#include <string_view>
+#include <unistd.h>
+
+#include "cli/program/program.h"
+
+namespace zkp::apps {
+namespace {
+
+// The system sends SIGBUS with BUS_ADRERR if a mapped file was truncated or its disk fails. Other
+// causes are bugs or broken memory, and end the process as if there were no handler.
+void explain_lost_file(int signal, siginfo_t* info, void* /*context*/) {
+  if (info->si_code != BUS_ADRERR) {
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);  // takes effect when the handler returns
+    return;
+  }
+  constexpr std::string_view kMessage =
+      "a file cannot be read any more: it was truncated while it was in use, or its disk fails\n";
+  [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kMessage.data(), kMessage.size());
+  std::_Exit(EXIT_FAILURE);
+}
+
+}  // namespace
+
+SignalStop::SignalStop() {
+  struct sigaction lost_file{};
+  lost_file.sa_sigaction = explain_lost_file;
+  lost_file.sa_flags = SA_SIGINFO;
+  sigaction(SIGBUS, &lost_file, nullptr);
+  sigemptyset(&signals_);
+  sigaddset(&signals_, SIGINT);
+  sigaddset(&signals_, SIGTERM);
+  sigaddset(&signals_, SIGUSR1);  // sent by the destructor to end the thread
+  pthread_sigmask(SIG_BLOCK, &signals_, nullptr);
+  thread_ = std::thread([this] {
+    int signal = 0;
+    sigwait(&signals_, &signal);
+    stop_.request_stop();
+    if (!over_) sigwait(&signals_, &signal);
+    if (!over_) std::_Exit(128 + signal);
+  });
+}
+
+SignalStop::~SignalStop() {
+  over_ = true;
+  pthread_kill(thread_.native_handle(), SIGUSR1);
+  thread_.join();
+}
+
+}  // namespace zkp::apps

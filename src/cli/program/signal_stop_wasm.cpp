@@ -1,0 +1,22 @@
+#include "base/os/host.h"
+#include "cli/program/program.h"
+
+namespace zkp::apps {
+namespace {
+
+std::stop_source& stop_of_process() {
+  static auto& stop = *new std::stop_source;  // a signal may come at any time
+  return stop;
+}
+
+}  // namespace
+
+// JavaScript calls it for the first signal, on a thread of its own.
+extern "C" [[clang::export_name("zkp_request_stop")]] void zkp_request_stop() {
+  stop_of_process().request_stop();
+}
+
+SignalStop::SignalStop() : stop_(stop_of_process()) { base::host::call("catchSignals"); }
+SignalStop::~SignalStop() = default;
+
+}  // namespace zkp::apps
