@@ -1,11 +1,12 @@
 // What the first sections of a .zkey say.
 import { rangesOf, forSnarkjs } from "./artifact.js";
+import type { ZkpError } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
 import { offerCurve } from "./global_curve.js";
 import { F1, Fr } from "./montgomery.js";
 import { platform } from "./platform.js";
 import { Sections, type Reader } from "./sections.js";
-import { loadSnarkjs } from "./snarkjs.js";
+import { findSnarkjs, loadSnarkjs } from "./snarkjs.js";
 import type { System } from "./systems.js";
 import type { InputFile, Logger, Untyped } from "./types.js";
 import { input, jsonFrom } from "./zkp.js";
@@ -48,10 +49,19 @@ export async function kindOf(zkey: Blob): Promise<KeyKind> {
   }
 }
 
-/** e(alpha, beta), from the addon or the WebAssembly module, or else from the program. */
+/** For a client that has neither the addon nor WebAssembly: the program's result, or else that of snarkjs. */
+function exportElsewhere(zkey: InputFile): Promise<Untyped> {
+  return jsonFrom(["zkey", "export", "verificationkey", input(zkey)]).catch(async (error: ZkpError) => {
+    const snarkjs = error.code === "no_prover" && (await findSnarkjs());
+    if (!snarkjs) throw error;
+    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey));
+  });
+}
+
+/** e(alpha, beta) of this key. */
 async function pair(alpha: string[], beta: string[][], zkey: InputFile): Promise<unknown> {
   const library = await platform().findLibrary();
-  if (!library) return (await jsonFrom(["zkey", "export", "verificationkey", input(zkey)])).vk_alphabeta_12;
+  if (!library) return (await exportElsewhere(zkey)).vk_alphabeta_12;
   const key = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
   const completed = await library.call("zkp_js_complete_key", [new TextEncoder().encode(key)]);
   return JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;

@@ -41,6 +41,12 @@ test("makes a proof that snarkjs accepts, from shares on a line", async () => {
   }
 });
 
+test("a receipt may follow the points of an answer", async () => {
+  bob.change = (answer) => Buffer.concat([answer, Buffer.from("a.b.c")]);
+  const { proof, publicSignals } = await prove();
+  assert.ok(await snarkjs.groth16.verify(key, publicSignals, proof));
+});
+
 test("every proof of the same inputs is another one", async () => {
   const [one, other] = [await prove(), await prove()];
   for (const point of ["pi_a", "pi_b", "pi_c"]) assert.notDeepEqual(one.proof[point], other.proof[point]);

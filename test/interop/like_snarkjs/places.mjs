@@ -23,7 +23,7 @@ export function scriptsForPages() {
 /** Makes a copy of the client what it is if emscripten was missing when it was built. */
 export function removeWasm(installed) {
   for (const name of readdirSync(join(installed, "dist"), { recursive: true })) {
-    if (/zkp-(wasm|commands)/.test(name)) rmSync(join(installed, "dist", name));
+    if (/zkp(-wasm|-commands|\.cjs)/.test(name)) rmSync(join(installed, "dist", name));
   }
   for (const path of ["node.js", "cjs/node.js"].map((name) => join(installed, "dist", name))) {
     writeFileSync(path, readFileSync(path, "utf8").replace("whyMissing = void 0", 'whyMissing = "no modules"'));

@@ -5,6 +5,7 @@ import type { Groth16Proof, VerificationKey } from "../types.js";
 import { usedPartOf } from "../verify.js";
 
 const OPERATORS = 3;
+const POINTS_BYTES = 256; // of an answer. A receipt may follow them.
 
 /**
  * New shares of a .wtns file, one for each operator. One share is uniformly random. Two reveal the witness.
@@ -21,6 +22,7 @@ export async function split(r1cs: Uint8Array, wtns: Uint8Array): Promise<Uint8Ar
 /** Makes a valid proof of the decrypted answers of operators 1, 2 and 3, and blinds it. Fails if they are wrong. */
 export async function combine(answers: Uint8Array[], key: VerificationKey, signals: string[]): Promise<Groth16Proof> {
   const texts = [usedPartOf(key, signals), signals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
-  const proof = await (await library()).call("zkp_js_combine", [...texts, ...answers]);
+  const points = answers.map((answer) => answer.subarray(0, POINTS_BYTES));
+  const proof = await (await library()).call("zkp_js_combine", [...texts, ...points]);
   return JSON.parse(new TextDecoder().decode(proof));
 }
