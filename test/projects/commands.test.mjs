@@ -74,6 +74,7 @@ test("the command snarkjs passes on arguments, input, the exit status and signal
     if (process.argv[2] === "wait") setInterval(() => console.log(process.pid), 20);
     else console.log(process.argv.slice(2).join("|"), require("fs").readFileSync(0, "utf8")), (process.exitCode = 99);`;
   const project = projectWith(t, ["snarkjs"], standIn("snarkjs-original", script));
+  rmSync(project.path("node_modules/snarkjs/dist/cjs/zkp.cjs")); // without WebAssembly, it gets all commands
   assert.equal((await project.run(`printf text | ${snarkjs} plonk "a b" -e=c`, 99)).stdout, "plonk|a b|-e=c text\n");
 
   const child = spawn(process.execPath, [snarkjs.split(" ")[1], "wait"], { cwd: project.folder, env: project.env });
@@ -132,7 +133,7 @@ test("check finds who is not replaced, and copies", async (t) => {
   project.write({ "package.json": { dependencies: { nests: "1" } } });
   assert.match((await check(1)).steps[0], /^add zkp-network/);
   project.write({ "package.json": { dependencies: { "zkp-network": SPEC } } });
-  assert.deepEqual((await check(1)).steps, [], "nothing uses snarkjs");
+  assert.deepEqual((await check(0)).steps, [], "nothing uses snarkjs");
 });
 
 test("switch replaces other rules for snarkjs, and keeps the rest of a file", async (t) => {
