@@ -827,6 +827,12 @@ paths:
               schema: {type: string}
             image/png:
               schema: {type: string, format: binary}
+            application/json:
+              schema: {type: object}
+            application/wasm:
+              schema: {type: string, format: binary}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         "304": {$ref: "#/components/responses/NotModified"}
         "404": {$ref: "#/components/responses/Problem"}
 components:
