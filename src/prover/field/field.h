@@ -90,17 +90,20 @@ struct PrimeField {
   friend constexpr PrimeField operator+(const PrimeField& a, const PrimeField& b) {
     Limbs sum{};
     std::uint64_t carry = 0;
+#pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) sum[i] = add_carry(a.limb[i], b.limb[i], carry);
     return PrimeField{reduce_once(sum, kModulus)};  // p < 2^254: no carry leaves limb 3
   }
   friend constexpr PrimeField operator-(const PrimeField& a, const PrimeField& b) {
     Limbs difference{};
     std::uint64_t borrow = 0;
+#pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) {
       difference[i] = subtract_borrow(a.limb[i], b.limb[i], borrow);
     }
     const std::uint64_t mask = std::uint64_t{0} - borrow;
     std::uint64_t carry = 0;
+#pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) {
       difference[i] = add_carry(difference[i], kModulus[i] & mask, carry);
     }

@@ -60,6 +60,7 @@ struct Row {
 
 constexpr bool less_than(const Limbs& a, const Limbs& b) {
   std::uint64_t borrow = 0;
+#pragma GCC unroll 4
   for (std::size_t i = 0; i < 4; ++i) subtract_borrow(a[i], b[i], borrow);
   return borrow != 0;
 }
@@ -107,8 +108,10 @@ constexpr bool less_than(const Limbs& a, const Limbs& b) {
   }
 #endif
   std::uint64_t borrow = 0;
+#pragma GCC unroll 4
   for (std::size_t i = 0; i < 4; ++i) reduced[i] = subtract_borrow(value[i], modulus[i], borrow);
   const std::uint64_t keep = std::uint64_t{0} - borrow;
+#pragma GCC unroll 4
   for (std::size_t i = 0; i < 4; ++i) reduced[i] ^= (reduced[i] ^ value[i]) & keep;
   return reduced;
 }
