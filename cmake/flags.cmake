@@ -13,11 +13,14 @@ if(EMSCRIPTEN)
   add_compile_options(-pthread -msimd128 -fwasm-exceptions -fexperimental-library -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
     -Wall -Wshorten-64-to-32 "SHELL:-Xclang -fno-pch-timestamp")
   set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
-  set(ZKP_FAST -O3)
+  # Each byte is downloaded. These options leave out what is never called, also virtual functions: a fifth of the prover.
+  add_compile_options(-fno-rtti -fvisibility=hidden -flto -fwhole-program-vtables -fvirtual-function-elimination)
   set(ZKP_QUICK -Oz)
-  # Each byte is downloaded. So the prover's modules get -Os, except for these.
-  set(ZKP_FASTEST_MODULES prover/backend prover/curve prover/field prover/poly prover/witness/machine)
-  set(ZKP_SMALLEST_MODULES prover prover/solidity prover/systems prover/witness/circom)
+  set(ZKP_FAST -Os)
+  set(ZKP_FAST_MODULES prover/backend prover/curve prover/field prover/poly prover/systems/groth16 prover/systems/plonkish
+    prover/witness/machine prover/witness/unrolled)
+  # The same code in the prover and in its tests.
+  set(ZKP_KERNEL_OPTIONS -O3 -fno-lto -fno-whole-program-vtables -fno-virtual-function-elimination)
   return()
 endif()
 

@@ -18,32 +18,59 @@ endforeach()
 list(FILTER exports EXCLUDE REGEX "char\\* path")
 list(TRANSFORM exports REPLACE "^([a-z0-9_]+).*" "LINKER:--export-if-defined=\\1")
 
-# zkp_prover(NAME sources ...): NAME.wasm. What the sources define is not taken from the modules.
-function(zkp_prover name)
+# zkp_reactor(NAME BACKEND sources ...): NAME.wasm, which has no main() and needs no JavaScript of emscripten.
+function(zkp_reactor name backend)
   add_executable(${name}.wasm ${ARGN})
-  set_target_properties(${name}.wasm PROPERTIES SUFFIX "" RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} UNITY_BUILD OFF)
-  target_compile_options(${name}.wasm PRIVATE ${ZKP_FAST})
-  target_link_libraries(${name}.wasm PRIVATE zkp_bindings_wasm)
+  set_target_properties(${name}.wasm PROPERTIES SUFFIX "" RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+  target_link_libraries(${name}.wasm PRIVATE zkp_${backend} zkp_bindings_wasm)
   target_link_options(${name}.wasm PRIVATE --no-entry -sSTANDALONE_WASM -sFILESYSTEM=0 -sINITIAL_HEAP=1MB -Wl,--stack-first
-    -Wl,--whole-archive,$<TARGET_FILE:zkp_bindings_wasm>,$<TARGET_FILE:zkp_bindings_c>,--no-whole-archive ${exports})
+    LINKER:--undefined=zkp_host_random)  # system.cpp, before the C library has its say
 endfunction()
 
-zkp_prover(zkp src/prover/backend/kernels.cpp)
-file(GLOB relaxed CONFIGURE_DEPENDS src/prover/backend/*_relaxed.cpp)
-zkp_prover(zkp-relaxed src/prover/backend/kernels.cpp ${relaxed})
-target_compile_options(zkp-relaxed.wasm PRIVATE -mrelaxed-simd)
+# Each program has one backend with vectors, and a list of backends that names it.
+foreach(backend simd128 relaxed)
+  file(GLOB sources CONFIGURE_DEPENDS src/prover/backend/*_${backend}.cpp)
+  add_library(zkp_${backend} OBJECT src/prover/backend/kernels.cpp ${sources})
+  set_target_properties(zkp_${backend} PROPERTIES UNITY_BUILD OFF)
+  target_include_directories(zkp_${backend} PRIVATE src)
+  target_compile_options(zkp_${backend} PRIVATE ${ZKP_KERNEL_OPTIONS})
+endforeach()
+target_compile_options(zkp_relaxed PRIVATE -mrelaxed-simd)
+
+zkp_reactor(zkp simd128)
+zkp_reactor(zkp-relaxed relaxed)
+foreach(prover zkp.wasm zkp-relaxed.wasm)
+  target_link_options(${prover} PRIVATE ${exports}
+    -Wl,--whole-archive,$<TARGET_FILE:zkp_bindings_wasm>,$<TARGET_FILE:zkp_bindings_c>,--no-whole-archive)
+endforeach()
+
+# For test/browsers/kernels.mjs: the fuzz targets that compare backends.
+add_custom_target(comparisons)
+foreach(source backend/kernels_fuzz curve/batch_adder_fuzz poly/domain_fuzz)
+  get_filename_component(name ${source} NAME)
+  add_library(zkp_${name} OBJECT EXCLUDE_FROM_ALL src/prover/${source}.cpp)
+  target_include_directories(zkp_${name} PRIVATE src)
+  target_compile_options(zkp_${name} PRIVATE ${ZKP_FAST})
+  zkp_precompile(zkp_${name})
+  foreach(backend simd128 relaxed)
+    zkp_reactor(${name}-${backend} ${backend} $<TARGET_OBJECTS:zkp_${name}>)
+    set_target_properties(${name}-${backend}.wasm PROPERTIES EXCLUDE_FROM_ALL ON)
+    target_link_options(${name}-${backend}.wasm PRIVATE
+      LINKER:--export=LLVMFuzzerTestOneInput,--export=zkp_wasm_allocate,--export=zkp_wasm_kernels)
+    add_dependencies(comparisons ${name}-${backend}.wasm)
+  endforeach()
+endforeach()
 
 # The commands for Node: zkp-commands.wasm, and emscripten's code for its threads in zkp-commands.cjs.
 file(GLOB sources CONFIGURE_DEPENDS src/apps/zkp/*.cpp)
 list(FILTER sources INCLUDE REGEX "/(main_wasm|calldata|ceremony_|file_|groth16_|key_|plonkish_|powersoftau_|prepare_|\
 proof_system_|r1cs_|streamed_|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
-add_executable(zkp-commands ${sources} src/prover/backend/kernels.cpp)
-set_source_files_properties(src/prover/backend/kernels.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
 zkp_targets(modules cli/command cli/node prover/ceremony/powers prover/engine prover/systems/groth16/ceremony)
-target_link_libraries(zkp-commands PRIVATE ${modules})
+target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive
   -pthread -Wno-pthreads-mem-growth -sPROXY_TO_PTHREAD -sENVIRONMENT=node -sMIN_NODE_VERSION=180000 -sMODULARIZE -sFILESYSTEM=0
   -sEXPORTED_RUNTIME_METHODS=wasmMemory)

@@ -14,12 +14,7 @@ zkp_module(prover DEPS base/os statement)  # the interfaces that the services us
 zkp_module(prover/field DEPS base/os)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
 zkp_module(prover/backend DEPS prover/field)
-if(EMSCRIPTEN)
-  # Each program compiles kernels.cpp with its own flags: see cmake/wasm.cmake.
-  set_source_files_properties(prover/backend/kernels.cpp PROPERTIES HEADER_FILE_ONLY ON)
-  file(GLOB simd128 CONFIGURE_DEPENDS prover/backend/*_simd128.cpp)
-  set_source_files_properties(${simd128} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
-elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(prover/backend/adx.cpp PROPERTIES
     COMPILE_OPTIONS "-mbmi2;-madx" SKIP_PRECOMPILE_HEADERS ON)
   file(GLOB avx2fma CONFIGURE_DEPENDS prover/backend/*_avx2fma.cpp)

@@ -19,7 +19,12 @@ using backend::Twiddle;
 
 static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Limbs) == sizeof(ElementWords));
 
+#if defined(__wasm__)
+// For fewer values, an engine needs more time to compile NttKernel than that saves in several proofs.
+constexpr std::size_t kLeastLog = 15;
+#else
 constexpr std::size_t kLeastLog = 6;  // 8 rows and 8 columns
+#endif
 constexpr std::align_val_t kAlignment{64};
 
 // Frees the scratch memory. Wipes it first, because the values may be secret.
