@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 
 import { Site } from "./site.mjs";
 
-const folder = process.env.ZKP_WASM_DIR ?? fileURLToPath(new URL("../../build/wasm", import.meta.url));
+const folder = fileURLToPath(new URL("../../build/wasm", import.meta.url));
 // The first byte of an input for domain_fuzz.cpp chooses the shape. From 250 on it has 2^14 values.
 const TARGETS = { kernels: { runs: 2000 }, batch_adder: { runs: 500 }, domain: { runs: 40, firstBytes: [250, 251] } };
 

@@ -7,6 +7,7 @@ import { parseArgs } from "node:util";
 import { Browser, versionOf } from "./browser.mjs";
 import { testBundlers } from "./bundlers.mjs";
 import { testDocumentation } from "./documentation.mjs";
+import { testKernels } from "./kernels.mjs";
 import { install } from "./project.mjs";
 import { testProofs, testSystems, testWorkers } from "./proofs.mjs";
 import { testRefusals } from "./refusals.mjs";
@@ -14,7 +15,7 @@ import { testSemaphore } from "./semaphore.mjs";
 
 const { values: options } = parseArgs({ options: { all: { type: "boolean" }, browser: { type: "string" }, only: { type: "string" } } });
 const PATIENCE_MS = 300_000;
-const ALL = [testProofs, testRefusals, testSemaphore, testBundlers, testDocumentation];
+const ALL = [testKernels, testProofs, testRefusals, testSemaphore, testBundlers, testDocumentation];
 
 install();
 for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]) {
@@ -26,7 +27,7 @@ for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]
     const [body, { skip } = {}] = rest.reverse();
     await test(`${version ?? kind}: ${name}`, { timeout: PATIENCE_MS, skip: version ? skip : "it is not installed" }, body);
   }
-  const groups = kind === "chromium" || options.all ? ALL : [testSystems, testWorkers, testSemaphore];
+  const groups = kind === "chromium" || options.all ? ALL : [testKernels, testSystems, testWorkers, testSemaphore];
   for (const group of groups) await group(inBrowser, browser);
   await browser.close();
 }

@@ -16,7 +16,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Grows when the functions change, because the addon and its client are in two packages.
-constexpr std::uint32_t kInterfaceVersion = 2;
+constexpr std::uint32_t kInterfaceVersion = 3;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;

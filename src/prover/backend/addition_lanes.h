@@ -23,6 +23,12 @@ ZKP_LANES void set_half(const FqLanes<1>& value, std::size_t half, Vector (&word
 constexpr unsigned kProduct = kReduced<9>;
 constexpr unsigned kSlope = kProduct + 1;
 
+// A call, where that takes less time than it takes a WebAssembly engine to compile another copy.
+[[gnu::noinline]] FqFactor<kProduct> rare_product(const FqFactor<kProduct>& a,
+                                                  const FqFactor<kProduct>& b) {
+  return factor_of(product(a, b));
+}
+
 // The arithmetic of the coordinates of G1 (in Fq) and G2 (in Fq2).
 // rise / run = quotient(rise, run, 1 / divisor(run)), where the divisor is in Fq. Operand is the
 // form in which coordinates are multiplied.
@@ -298,7 +304,8 @@ struct Adder {
     return Coordinate<kSlope>(canonical(sum(carried(sum(squared, squared)), squared)));
   }
 
-  ZKP_LANES static void set_tangents(const Additions<Point>& at, Mask doubled, Work<Group>& work) {
+  [[gnu::noinline]] static void set_tangents(const Additions<Point>& at, Mask doubled,
+                                             Work<Group>& work) {
     work.rise = selected(doubled, tangent_rise(work.x_a), work.rise);
     const Coordinate<1> y = signed_y(at.a, at.negate, kNegateA);
     work.run = selected(doubled, factor_of(sum(y, y)), work.run);
@@ -356,26 +363,26 @@ struct Adder {
 
   // 1/4 of the inverse of each lane, with one scalar inversion: all lanes are multiplied to one
   // product P. The inverse of a lane is 1 / P times the product of the other lanes.
-  [[gnu::noinline]] static FqFactor<kProduct> quarter_of_inverse(const FqFactor<kProduct>& lanes,
+  ZKP_LANES static FqFactor<kProduct> quarter_of_inverse(const FqFactor<kProduct>& lanes,
                                                          void (*invert)(std::uint64_t*) noexcept) {
     FqFactor<kProduct> all = lanes;
     FqFactor<kProduct> partners = one();
     if constexpr (kLanes > 4) combine<4>(all, partners);
     if constexpr (kLanes > 2) combine<2>(all, partners);
     const FqFactor<kProduct> rotated = backend::rotated<1>(all);
-    partners = factor_of(product(partners, rotated));
+    partners = rare_product(partners, rotated);
     std::uint64_t element[kWords];
     first_lane(canonical(product(all, rotated)), element);
     invert(element);  // the input 2^260 P = 2^256 (16 P) becomes 2^256 / (16 P) = 2^252 / P
     const FqFactor<kProduct> inverse =
-        factor_of(product(broadcast_words<Fq>(element), power_of_two<266>()));  // 2^258 / P
-    return factor_of(product(inverse, partners));
+        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // 2^258 / P
+    return rare_product(inverse, partners);
   }
   template <int Places>
   ZKP_LANES static void combine(FqFactor<kProduct>& all, FqFactor<kProduct>& partners) {
     const FqFactor<kProduct> rotated = backend::rotated<Places>(all);
-    partners = factor_of(product(partners, rotated));
-    all = factor_of(product(all, rotated));
+    partners = rare_product(partners, rotated);
+    all = rare_product(all, rotated);
   }
 };
 

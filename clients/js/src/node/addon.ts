@@ -5,7 +5,7 @@ import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 2;
+const INTERFACE_VERSION = 3;
 
 /** Stands for something in the memory of the addon. */
 export interface Handle<Kind extends string = string> {

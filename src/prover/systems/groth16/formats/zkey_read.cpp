@@ -62,7 +62,8 @@ base::Result<VerifyingKey> read_verifying_key(const ZkeyLayout& layout, const He
 }
 
 // Sets key.terms. They are in the order of rows in files of snarkjs. Others are sorted in memory.
-base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
+// Not inlined: for this loop, a WebAssembly engine would optimise all of its caller.
+[[gnu::noinline]] base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
   std::uint32_t last_row = 0;
   bool is_sorted = true;
   for (std::uint32_t i = 0; i < layout.coefficient_count; ++i) {
