@@ -122,6 +122,13 @@ test("a signal ends a command, which leaves nothing", onUnix, async () => {
   }
 });
 
+test("a command ends silently if nobody reads its output", onUnix, async () => {
+  const child = spawn(process.execPath, [script, "zkey", "export", "json", zkey, "-"]);
+  child.stdout.destroy();
+  const [errors, [status]] = await Promise.all([child.stderr.toArray(), once(child, "close")]);
+  assert.deepEqual([status, errors.join("")], [141, ""]);
+});
+
 // Here, C: is a folder.
 test("on Windows, paths have backslashes and drives", onUnix, () => {
   const pretend = 'data:text/javascript,Object.defineProperty(process, "platform", { value: "win32" })';

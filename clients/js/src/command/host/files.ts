@@ -23,9 +23,11 @@ const fileOf = (handle: number): OpenFile => handles.get(handle) ?? { fd: handle
 const outputOf = (fd: number) => (fd === 1 ? process.stdout : fd === 2 ? process.stderr : undefined);
 let readInput: ReturnType<typeof readerOf> | undefined;
 
+const leaveToCallback = (): void => {};
+
 function writeOutput(stream: NodeJS.WriteStream, bytes: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
-    if (stream.listenerCount("error") === 0) stream.on("error", () => {}); // the callback gets it
+    if (!stream.listeners("error").includes(leaveToCallback)) stream.on("error", leaveToCallback);
     stream.write(bytes, (error) => (error ? reject(error) : resolve(bytes.length)));
   });
 }
