@@ -51,11 +51,11 @@ await build({ ...common, entryPoints: ["src/wasm/worker/main.ts"], minify: true,
 const built = { workerScript: readFileSync("dist/zkp-worker.js", "utf8"), whyMissing };
 const constants = Object.entries(built).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`);
 writeFileSync("dist/built.js", constants.join(""));
-const modules = {
+const leftBeside = (filter) => ({
   name: "modules",
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /^#dist\/zkp-wasm/ }, ({ path }) => ({ path: path.replace("#dist", "."), external: true })),
-};
+  setup: ({ onResolve }) => onResolve({ filter }, ({ path }) => ({ path: path.replace("#dist", "."), external: true })),
+});
+const modules = leftBeside(/^#dist\/zkp-wasm/);
 
 const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node", plugins: [modules] };
 await build({ ...node, format: "esm", outfile: "dist/node.js" });
@@ -81,7 +81,9 @@ const ejs = {
 };
 const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [ejs, modules] };
 await build({ ...browser, format: "esm", outfile: "dist/browser.js" });
-await build({ ...browser, format: "iife", globalName: "snarkjs", outfile: "dist/snarkjs.min.js" });
+// Sites copy this file alone. So it contains the module that runs everywhere.
+const plugins = [ejs, leftBeside(/^#dist\/zkp-wasm-relaxed/)];
+await build({ ...browser, plugins, format: "iife", globalName: "snarkjs", outfile: "dist/snarkjs.min.js" });
 // In a plain script from another origin, import() knows no relative paths.
 const script = readFileSync("dist/snarkjs.min.js", "utf8")
   .replace("(()=>{", "$&const zkpScriptUrl=globalThis.document?.currentScript?.src;")

@@ -87,6 +87,14 @@ async function testLoading(test, browser) {
     await assertProves(browser, PRODUCT);
   });
 
+  await test("a copy of snarkjs.min.js proves without the package's other files", async (t) => {
+    const site = await startSite(t);
+    site.put("/alone/snarkjs.min.js", readFileSync(join(installed, "build/snarkjs.min.js")));
+    await browser.open(site.put("/page.html", `<!doctype html><script src="/alone/snarkjs.min.js"></script>${browser.tag}`));
+    await browser.run(() => void (globalThis.zkp = globalThis.snarkjs));
+    await assertProves(browser, PRODUCT);
+  });
+
   await test("a key may be compressed, by the server or as a file, and be of unknown length", async (t) => {
     const site = await startSite(t);
     const key = readFileSync(join(published, "semaphore-1.zkey"));

@@ -363,8 +363,8 @@ struct Adder {
 
   // 1/4 of the inverse of each lane, with one scalar inversion: all lanes are multiplied to one
   // product P. The inverse of a lane is 1 / P times the product of the other lanes.
-  ZKP_LANES static FqFactor<kProduct> quarter_of_inverse(const FqFactor<kProduct>& lanes,
-                                                         void (*invert)(std::uint64_t*) noexcept) {
+  [[gnu::noinline]] static FqFactor<kProduct> quarter_of_inverse(
+      const FqFactor<kProduct>& lanes, void (*invert)(std::uint64_t*) noexcept) {
     FqFactor<kProduct> all = lanes;
     FqFactor<kProduct> partners = one();
     if constexpr (kLanes > 4) combine<4>(all, partners);

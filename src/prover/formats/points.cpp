@@ -1,6 +1,7 @@
 #include "prover/formats/points.h"
 
 #include <atomic>
+#include <optional>
 
 #include <fmt/format.h>
 
@@ -35,31 +36,44 @@ const char* find_error(const Point& point, PointChecks checks) {
   return nullptr;
 }
 
-// True if find_error() finds nothing with PointChecks::curve. In WebAssembly, the kernels for arrays take
-// less than half of its time.
-template <class Params>
-bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
-  using Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>;
-  static const backend::Kernels& kernels = []() -> const backend::Kernels& {
-    const auto chosen = backend::choose_kernels();
-    return chosen.ok() ? **chosen : backend::portable_kernels();
-  }();
-  auto x = Arithmetic::make(points.size()), y = x, cube = x;
+// The coordinates of the points that are not infinity, and their number. Nothing if one is not reduced.
+// Not inlined: for this loop, a WebAssembly engine would optimise all of its caller.
+template <class Params, class Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>>
+[[gnu::noinline]] std::optional<std::size_t> copy_finite(
+    base::UnalignedSpan<curve::AffinePoint<Params>> points, typename Arithmetic::Array& x,
+    typename Arithmetic::Array& y) {
   std::size_t count = 0;
   for (std::size_t i = 0; i < points.size(); ++i) {
     const curve::AffinePoint<Params> point = points[i];
     if (point.is_infinity()) continue;
-    if (!is_reduced(point.x) || !is_reduced(point.y)) return false;
+    if (!is_reduced(point.x) || !is_reduced(point.y)) return std::nullopt;
     Arithmetic::set(x, count, point.x);
     Arithmetic::set(y, count++, point.y);
   }
-  Arithmetic arithmetic(kernels, count);
-  arithmetic.square(cube, x, count);
-  arithmetic.multiply(cube, cube, x, count);
-  arithmetic.square(y, y, count);
+  return count;
+}
+
+const backend::Kernels& kernels_for_checks() {
+  static const auto& chosen = *new auto(backend::choose_kernels());  // threads may outlive main()
+  return chosen.ok() ? **chosen : backend::portable_kernels();
+}
+
+// True if find_error() finds nothing with PointChecks::curve. In WebAssembly, the kernels for arrays
+// take less than half of its time.
+template <class Params>
+bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
+  using Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>;
+  auto x = Arithmetic::make(points.size()), y = x, cube = x;
+  const std::optional<std::size_t> count = copy_finite(points, x, y);
+  if (!count) return false;
+  Arithmetic arithmetic(kernels_for_checks(), *count);
+  arithmetic.square(cube, x, *count);
+  arithmetic.multiply(cube, cube, x, *count);
+  arithmetic.square(y, y, *count);
+  arithmetic.subtract(y, y, cube, *count);
   const auto b = Params::b();
-  for (std::size_t i = 0; i < count; ++i) {
-    if (Arithmetic::get(y, i) != Arithmetic::get(cube, i) + b) return false;
+  for (std::size_t i = 0; i < *count; ++i) {
+    if (Arithmetic::get(y, i) != b) return false;
   }
   return true;
 }

@@ -42,7 +42,8 @@ export function whyNoModule(): string | undefined {
 }
 
 async function load(host: Host): Promise<WebAssembly.Module> {
-  const file = hasFusedMultiplyAdd() ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
+  const plain = () => import("#dist/zkp-wasm.js"); // snarkjs.min.js contains this one
+  const file = hasFusedMultiplyAdd() ? import("#dist/zkp-wasm-relaxed.js").catch(plain) : plain();
   const { packed } = await file.catch((cause: Error) => {
     const remedy = "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src";
     throw new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });

@@ -43,8 +43,9 @@ export class Thread {
     private readonly life: AbortController,
   ) {
     const end = (reason: unknown) => life.abort(reason);
-    module.then((module) => this.worker.post({ type: "start", module })).catch(end);
+    module.catch(() => {}); // nobody waits for it if the worker is refused at once
     this.worker = startWorker((message) => this.receive(message), end);
+    module.then((module) => this.worker.post({ type: "start", module })).catch(end);
     this.worker.setBusy?.(false);
   }
 
