@@ -21,11 +21,6 @@ class BackgroundThread {
 
   void add(Job job);
 
-#if defined(__wasm__)
-  // In WebAssembly there is no such thread: the jobs of all objects wait for this call. One thread.
-  static void run_waiting_jobs();
-#endif
-
  private:
   struct State;
   std::unique_ptr<State> state_;

@@ -95,7 +95,7 @@ ZKP_LANES void store(Vector a, std::uint64_t* to) { wasm_v128_store(to, a.lanes)
 template <std::size_t Count>
 ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second,
                          Vector (&word)[Count]) {
-  for (std::size_t i = 0; i < Count; i += 2) {
+  for (std::size_t i = 0; i != Count; i += 2) {
     const v128_t a = wasm_v128_load(first + i);
     const v128_t b = wasm_v128_load(second + i);
     word[i].lanes = wasm_i64x2_shuffle(a, b, 0, 2);
@@ -105,7 +105,7 @@ ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second
 template <std::size_t Count>
 ZKP_LANES void store_rows(const Vector (&word)[Count], std::uint64_t* first,
                           std::uint64_t* second) {
-  for (std::size_t i = 0; i < Count; i += 2) {
+  for (std::size_t i = 0; i != Count; i += 2) {
     wasm_v128_store(first + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 0, 2));
     wasm_v128_store(second + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 1, 3));
   }

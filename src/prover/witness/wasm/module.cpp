@@ -371,10 +371,12 @@ class ModuleReader {
 base::Bytes initial_bytes(std::span<const DataSegment> data, std::uint32_t address,
                           std::uint32_t size) {
   base::Bytes bytes(size);
+  const std::uint64_t wanted_end = std::uint64_t{address} + size;
   for (const DataSegment& segment : data) {
     const std::uint64_t begin = std::max(address, segment.address);
-    const std::uint64_t end = std::min<std::uint64_t>(
-        std::uint64_t{address} + size, std::uint64_t{segment.address} + segment.bytes.size());
+    const std::uint64_t segment_begin = segment.address;
+    const std::uint64_t segment_end = segment_begin + segment.bytes.size();
+    const std::uint64_t end = std::min(wanted_end, segment_end);
     if (begin >= end) continue;
     std::copy_n(segment.bytes.data() + (begin - segment.address), end - begin,
                 bytes.data() + (begin - address));
