@@ -6,6 +6,7 @@
 //
 // Toward zero, the double 2^104 + a * b is 2^104 + high * 2^52, where high is the upper half of the
 // product of two 52-bit integers. A second FMA subtracts it from a * b, which leaves the lower half.
+// test/bounds/halves.gappa proves this for all limbs.
 namespace zkp::prover::backend {
 namespace {
 

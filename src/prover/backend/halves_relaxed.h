@@ -7,6 +7,7 @@
 //
 // Rounding is to the nearest number. The double 2^104 + a * b is 2^104 + h * 2^52, and the rest
 // l = a * b - h * 2^52 is between -2^51 and 2^51. The halves are h - 1 and l + 2^52.
+// test/bounds/halves.gappa proves this for all limbs.
 namespace zkp::prover::backend {
 namespace {
 

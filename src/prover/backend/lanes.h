@@ -20,7 +20,8 @@
 // element. Homogeneous formulas give the right result anyway; others multiply by a power of two.
 //
 // Every value in a Lanes<Modulus, N> is less than N * p. The bound is part of the type, so a
-// formula that could overflow does not compile.
+// formula that could overflow does not compile. test/bounds proves that the functions here keep
+// these bounds, and states how long the limbs of their arguments and results can be.
 namespace zkp::prover::backend {
 namespace {
 
@@ -126,7 +127,8 @@ ZKP_LANES Uncarried<Modulus, (A + B) << Shift> difference(const FormA<Modulus, A
   return result;
 }
 
-// p - value in the lanes of the mask, `value` in the others.
+// p - value in the lanes of the mask, `value` in the others. For 0 this is p, which is not less
+// than the type's bound: callers must not need that result to be canonical.
 template <class Modulus>
 ZKP_LANES Uncarried<Modulus, 1> negated_where(Mask mask, const Lanes<Modulus, 1>& value) {
   constexpr Constant kValue = limbwise_sum(Modulus::kValue, kLoan);

@@ -4,7 +4,7 @@
 #include "prover/backend/ntt_kernels.h"
 
 // The values and twiddle factors of an NTT on the lanes of lanes.h, with the same restriction on who
-// may include it.
+// may include it. test/bounds proves the bounds of the products, of reduced() and of cross().
 namespace zkp::prover::backend {
 namespace {
 

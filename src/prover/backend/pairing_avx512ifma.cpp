@@ -11,6 +11,9 @@ namespace {
 
 static_assert(kLanes == kPairingLanes);
 
+// test/bounds proves lowered() for values below this many p.
+constexpr unsigned kMaxLoweredBound = 19;
+
 // Subtracts a multiple of p that depends only on the bits of weight 2^254 and above. The result is
 // less than 2.3 p. This costs less than canonical(), and the cost does not depend on the bound.
 // The carries that are not yet propagated change these bits by at most 1. That is harmless: except
@@ -18,7 +21,7 @@ static_assert(kLanes == kPairingLanes);
 // value is not negative.
 template <class Modulus, unsigned Bound, template <class, unsigned> class Form>
 ZKP_LANES Lanes<Modulus, 3> lowered(const Form<Modulus, Bound>& value) {
-  static_assert(Bound <= 19);
+  static_assert(Bound <= kMaxLoweredBound);
   const Vector index = shifted_right<46>(value.limb[kLimbs - 1]);
   Uncarried<Modulus, 3> result;
   for (std::size_t i = 0; i < kLimbs; ++i) {

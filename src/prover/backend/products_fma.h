@@ -12,6 +12,7 @@
 // These instruction sets have no multiplication of 52-bit integers, but FMA multiplies doubles, whose
 // significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product of two limbs into
 // high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52.
+// test/bounds proves that no column overflows, and that the reductions are right.
 namespace zkp::prover::backend {
 namespace {
 

@@ -7,6 +7,7 @@
 //
 // A limb has two halves of 26 bits. By Karatsuba's method, the product of two limbs takes three
 // multiplications, and the subtractions are done once for a whole column.
+// test/bounds proves that no column overflows, and that the reduction is right.
 namespace zkp::prover::backend {
 namespace {
 

@@ -7,6 +7,7 @@
 #include "prover/backend/lane_constants.h"
 
 // The vectors of lanes.h with AVX-512 IFMA, which multiplies 52-bit integers. Eight lanes.
+// test/bounds proves that no column overflows, and that the reduction is right.
 namespace zkp::prover::backend {
 namespace {
 
