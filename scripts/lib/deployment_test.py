@@ -57,6 +57,10 @@ class FakeCluster:
                              if node.startswith(kind) and node not in self.stopped)
                 for kind in KINDS}
 
+    def address(self, node):
+        """Nothing listens there."""
+        return f"{node}:80"
+
     def add(self, kind, folder, *_):
         """Its name is new."""
         node = f"{kind}-{next(self.numbers)}"

@@ -93,21 +93,28 @@ node_test_counts() { grep -E '^(#|ℹ) (pass|fail|skipped) ' "$logs/$1.log" | cu
 
 sources() { git ls-files --cached --others --exclude-standard "$@"; }
 
-# on_cluster LOG COMMAND...: with a cluster of processes of its own; the last line of the log is the outcome.
-# PostgreSQL's own user must be able to reach the folder, and a socket's path is short.
-on_cluster() {
-  local log=$1 status=0
-  shift
-  ZKP_CLUSTER_DIR=$(mktemp -d /var/tmp/zkp-cluster.XXXXXX)
-  chmod 755 "$ZKP_CLUSTER_DIR"
-  export ZKP_CLUSTER_DIR ZKP_BIN_DIR=$top/build/release/bin
-  quietly "$log" "$@" || status=$?
-  if [[ $status != 0 ]]; then cp -r "$ZKP_CLUSTER_DIR/logs" "$logs/$log-logs-$$"; fi
-  scripts/cluster down >"$logs/$log-down.log"
-  rm -rf "$ZKP_CLUSTER_DIR"
-  [[ $status == 0 ]] || return 1
-  say "$log: $(tail -n 1 "$logs/$log.log")"
+# run_pytest NAME ARGUMENT ...: pytest with these arguments. `-n 3` runs three tests at a time, which pays if they mostly wait.
+run_pytest() {
+  local name=$1 status=0
+  quietly "$name" /usr/bin/python3 -B -m pytest "${@:2}" || status=$?
+  grep '^SKIPPED: ' "$logs/$name.log" || true
+  say "$name: $(grep -E '^[0-9]+ tests ran' "$logs/$name.log")"
+  return "$status"
 }
+
+source scripts/lib/temporary_cluster.sh
+
+# on_cluster LOG COMMAND...: the command gets a folder and free ports for scripts/cluster. The last line of its log is the outcome.
+on_cluster() (
+  local log=$1
+  shift
+  reserve_free_ports && temporary_cluster || exit
+  if ! (ZKP_BIN_DIR=$top/build/release/bin quietly "$log" "$@"); then
+    cp -r "$ZKP_CLUSTER_DIR/logs" "$logs/$log-logs-$$"
+    exit 1
+  fi
+  say "$log: $(tail -n 1 "$logs/$log.log")"
+)
 
 # run_tests LOG --processes|--docker JOB...: jobs of test/e2e/run-tests.sh on a cluster of its own.
 run_tests() {

@@ -45,7 +45,7 @@ want_standby() { [[ $1 == postgres* && $1 != "$(primary)" ]] || fail "expected t
 
 standby() {
   want_plain_database
-  mkdir -p "$dir"
+  make_folder
   printf '%s\n' postgres postgres-2 "${nodes[@]:1}" | save_nodes
 }
 

@@ -8,7 +8,6 @@ import time
 
 from deployment import KINDS, TOP, Failed, run, smoke_test
 
-TEST_ADDRESS = "127.0.0.1:8081"
 # A tree with 64 leaves. Attempts that fail on a new worker must not use up all those of the task.
 TASK = json.dumps({"circuit_type": "merkle_tree", "public_inputs": [str(i) for i in range(63)],
                    "private_inputs": ["deployment"], "options": {"max_attempts": 10}})
@@ -84,7 +83,7 @@ class Processes:
         for worker, folder in self._nodes("worker").items():
             self._wait_for_worker(worker, version_of(folder))
         self._check(node for kind in KINDS for node in self._nodes(kind))
-        self.test("127.0.0.1:8080")
+        self.test(self._address("api-gateway"))
 
     def watch(self, folder, percent, seconds, most_failures):
         """Adds new workers, some percent of the old ones, and a new gateway. Raises if they fail
@@ -131,6 +130,9 @@ class Processes:
         """{node: folder of its programs}"""
         nodes = dict(line.split() for line in self.cluster("nodes").splitlines())
         return {node: nodes[node] for node in nodes if node.rstrip("-0123456789") == kind}
+
+    def _address(self, node):
+        return self.cluster("address", node).strip()
 
     def _ask(self, node, path, *options):
         try:
@@ -229,6 +231,7 @@ class Processes:
     def _test_gateway(self, folder):
         """Tests a gateway on an address that clients do not use."""
         self.steps.begin(f"smoke test of a gateway of {version_of(folder)}")
-        node = self.cluster("add", "api-gateway", folder, "--listen", TEST_ADDRESS).strip()
-        self.test(TEST_ADDRESS)
+        address = self._address("spare-1")
+        node = self.cluster("add", "api-gateway", folder, "--listen", address).strip()
+        self.test(address)
         self.cluster("remove", node)

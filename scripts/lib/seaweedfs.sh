@@ -1,6 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # scripts/cluster sources this, and sets the variables
-# The node s3: SeaweedFS with the bucket zkp. It listens on the ports 8333-8336, and on four between 20000 and 32000.
-s3_url=http://127.0.0.1:8333/zkp
+# The node s3: SeaweedFS with the bucket zkp.
 
 # Puts weed and rclone on the PATH. If they are missing, micromamba installs them from conda-forge in ~/.cache/zkp-network.
 find_storage_programs() {
@@ -15,6 +14,7 @@ storage() {
   local secret
   if is_node s3; then fail "there is a node s3 already"; fi
   find_storage_programs || fail "SeaweedFS needs weed and rclone, or micromamba, on the PATH"
+  make_folder
   mkdir -p "$dir/s3"
   secret=$(head -c 30 /dev/urandom | base64)
   (
@@ -29,7 +29,7 @@ storage() {
 # The settings of a node, or of an operator. Workers get no credentials.
 use_storage() { # [NODE]
   if ! is_node s3; then return; fi
-  export ZKP_S3_URL=${ZKP_CLUSTER_S3_URL-$s3_url} ZKP_S3_CREDENTIALS=$dir/s3-credentials
+  export ZKP_S3_URL=${ZKP_CLUSTER_S3_URL-http://$(address s3)/zkp} ZKP_S3_CREDENTIALS=$dir/s3-credentials
   if [[ ${1:-} == worker-* ]]; then unset ZKP_S3_CREDENTIALS; fi
 }
 
@@ -37,20 +37,26 @@ use_storage() { # [NODE]
 with_rclone() {
   find_storage_programs || fail "there is no rclone"
   env -u AWS_CA_BUNDLE RCLONE_CONFIG=/dev/null RCLONE_CONFIG_S3_TYPE=s3 RCLONE_CONFIG_S3_PROVIDER=SeaweedFS \
-    RCLONE_CONFIG_S3_ENDPOINT="${s3_url%/*}" RCLONE_CONFIG_S3_ACCESS_KEY_ID=zkp \
+    RCLONE_CONFIG_S3_ENDPOINT="http://$(address s3)" RCLONE_CONFIG_S3_ACCESS_KEY_ID=zkp \
     RCLONE_CONFIG_S3_SECRET_ACCESS_KEY="$(sed -n 's/^aws_secret_access_key = //p' "$dir/s3-credentials")" rclone "$@"
 }
 
+# If SeaweedFS is killed, its sockets stay in /tmp, where the next user of these ports could not replace them.
+remove_sockets_of_s3() {
+  local port
+  for port in $(ports_of s3); do rm -f /tmp/seaweedfs-*-grpc-"$port".sock; done
+}
+
 start_s3() {
-  # SeaweedFS names sockets in /tmp after its gRPC ports. With equal ports, clusters in two network namespaces would mix.
-  local name grpc=$((20000 + $(cksum <<<"$dir" | cut -d' ' -f1) % 3000 * 4))
+  local name http grpc
+  http=$(port_of s3) grpc=$(port_of s3 grpc)
   find_storage_programs || fail "SeaweedFS needs weed and rclone, or micromamba, on the PATH"
   spawn s3 weed -logtostderr server -dir="$dir/s3" -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false \
-    -master.port=8334 -master.volumeSizeLimitMB=8000 -volume.port=8335 -volume.max=32 \
-    -volume.preStopSeconds=0 -filer.port=8336 -filer.localSocket="$dir/s3/filer.sock" \
-    -master.port.grpc=$grpc -volume.port.grpc=$((grpc + 1)) -filer.port.grpc=$((grpc + 2)) -s3.port.grpc=$((grpc + 3)) \
-    -s3 -s3.port=8333 -s3.port.iceberg=0 -s3.localSocket="$dir/s3/s3.sock" -s3.config="$dir/s3/identities.json"
-  wait_until 60 SeaweedFS curl --silent --noproxy '*' "${s3_url%/*}"
+    -master.port=$((http + 1)) -master.volumeSizeLimitMB=8000 -volume.port=$((http + 2)) -volume.max=32 \
+    -volume.preStopSeconds=0 -filer.port=$((http + 3)) -filer.localSocket="$dir/s3/filer.sock" \
+    -master.port.grpc="$grpc" -volume.port.grpc=$((grpc + 1)) -filer.port.grpc=$((grpc + 2)) -s3.port.grpc=$((grpc + 3)) \
+    -s3 -s3.port="$http" -s3.port.iceberg=0 -s3.localSocket="$dir/s3/s3.sock" -s3.config="$dir/s3/identities.json"
+  wait_until 60 SeaweedFS curl --silent --noproxy '*' "http://$(address s3)"
   wait_until 60 "the bucket" with_rclone mkdir s3:zkp
   if [[ -d $dir/s3-first ]]; then return; fi
   # While SeaweedFS makes the bucket's volumes, writes can take over ten seconds. So these are the first ones.

@@ -138,7 +138,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("record")
     parser.add_argument("--database", help="connection string for psql")
-    parser.add_argument("--api", default=cluster.API, help="gateway that verifies every proof; empty: none does")
+    parser.add_argument("--api", default=cluster.url(), help="gateway that verifies every proof; empty: none does")
     parser.add_argument("--snarkjs-most", type=int, default=1000, help="proofs that snarkjs verifies; 0: none")
     arguments = parser.parse_args()
     with open(arguments.record, encoding="utf-8") as lines:

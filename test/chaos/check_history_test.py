@@ -4,14 +4,11 @@
 """
 
 import copy
-import os
-import sys
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import check_history  # pylint: disable=wrong-import-position
-import history  # pylint: disable=wrong-import-position
-import proofs  # pylint: disable=wrong-import-position
+import check_history
+import history
+import proofs
 
 
 def attempt(number, outcome, term=1, ended=True, assigned_ms=1000):

@@ -1,16 +1,18 @@
 """The cluster of scripts/cluster: what a fault does to a node, who leads, whether all is well."""
 
+import functools
 import json
 import os
 import subprocess
+import sys
 import time
 import urllib.request
 
-TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-COORDINATORS = ("coordinator-1", "coordinator-2", "coordinator-3")
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from harness import COORDINATORS, TOP, wait_until
+
 WORKERS = ("worker-1", "worker-2")
-NODES = ("postgres",) + COORDINATORS + WORKERS + ("api-gateway",)
-API = "http://127.0.0.1:8080"
+NODES = ("postgres", *COORDINATORS, *WORKERS, "api-gateway")
 
 
 class ClusterError(Exception):
@@ -26,6 +28,17 @@ def command(*words):
     return done.stdout
 
 
+@functools.cache
+def address(node, kind="http"):
+    """HOST:PORT"""
+    return command("address", node, kind).strip()
+
+
+def url(node="api-gateway"):
+    """Of a node's HTTP server."""
+    return f"http://{address(node)}"
+
+
 def start(node):
     """Starts a node on its data. PostgreSQL killed a moment ago may need a second try: the last of its
     processes still hold its shared memory."""
@@ -38,20 +51,20 @@ def start(node):
                 raise
 
 
-def wait_until(seconds, what, condition):
+def seconds_until(seconds, what, condition):
     """Asks the condition until it holds; how long it took, in seconds."""
     begin = time.monotonic()
-    while not condition():
-        if time.monotonic() - begin > seconds:
-            raise ClusterError(f"not within {seconds} s: {what}")
-        time.sleep(0.02)
+    try:
+        wait_until(what, condition, seconds, pause_s=0.02)
+    except AssertionError as error:
+        raise ClusterError(error) from error
     return time.monotonic() - begin
 
 
-def get_json(url, seconds=2):
+def get_json(page, seconds=2):
     """The JSON at an address; None if nobody answers with one."""
     try:
-        with urllib.request.urlopen(url, timeout=seconds) as answer:
+        with urllib.request.urlopen(page, timeout=seconds) as answer:
             return json.load(answer)
     except (OSError, ValueError):
         return None
@@ -60,8 +73,8 @@ def get_json(url, seconds=2):
 def leader(but=None):
     """The coordinator that says that it leads, in the latest term of those who say so; `but` is not asked."""
     found = None
-    for index, node in enumerate(COORDINATORS):
-        health = None if node == but else get_json(f"http://127.0.0.1:{8090 + index}/health", 0.5)
+    for node in COORDINATORS:
+        health = None if node == but else get_json(f"{url(node)}/health", 0.5)
         if health and health["raft"]["is_leader"]:
             found = max(found or (0, ""), (health["raft"]["term"], node))
     return found[1] if found else None
@@ -93,7 +106,7 @@ def new_record():
 
 def is_ready():
     """One leader, two followers, every worker active, and a gateway that can say so."""
-    state = get_json(f"{API}/api/v1/cluster")
+    state = get_json(f"{url()}/api/v1/cluster")
     if not state or not state.get("leader_id"):
         return False
     roles = sorted(node["role"] for node in state["coordinators"])

@@ -64,7 +64,7 @@ def cure(kind, node):
         isolated.partition(node, "del")
     elif kind == "fill":
         isolated.set_disk(node, is_full=False)
-        cluster.wait_until(60, f"{node} runs", lambda: not cluster.start(node) and cluster.is_ready())  # it may have ended
+        cluster.seconds_until(60, f"{node} runs", lambda: not cluster.start(node) and cluster.is_ready())  # it may have ended
     elif kind == "freeze":
         cluster.command("kill", node, "CONT")
     else:
@@ -85,7 +85,7 @@ def carry_out(fault):
     strike(fault.kind, node)
     try:
         if node == led and fault.kind != "fill":
-            taken = cluster.wait_until(10, f"another coordinator than {node} assigns tasks", lambda: cluster.number(
+            taken = cluster.seconds_until(10, f"another coordinator than {node} assigns tasks", lambda: cluster.number(
                 f"SELECT count(*) FROM attempts WHERE term > {term}"))
             words.append(f"another one assigns after {taken:.2f} s")
         time.sleep(max(0, fault.seconds - (time.monotonic() - begin)))  # the fault's length
@@ -93,5 +93,5 @@ def carry_out(fault):
         away = time.monotonic() - begin
         cure(fault.kind, node)
     words.append(f"away {away:.1f} s")
-    words.append(f"well after {cluster.wait_until(60, 'the cluster is well', cluster.is_ready):.1f} s")
+    words.append(f"well after {cluster.seconds_until(60, 'the cluster is well', cluster.is_ready):.1f} s")
     return ", ".join(words)

@@ -11,9 +11,9 @@ AVAILABLE = "CHAOS_DISK_SIZE" in os.environ
 
 def partition(coordinator, action):
     """Nobody reaches the coordinator, but it still reaches the others. `action`: add or del."""
-    index = cluster.COORDINATORS.index(coordinator)
-    for port in (7000 + index, 9090 + index):
-        subprocess.run(["ip", "rule", action, "priority", "1", "dport", str(port), "blackhole"], check=True)
+    for kind in ("raft", "grpc"):
+        port = cluster.address(coordinator, kind).rpartition(":")[2]
+        subprocess.run(["ip", "rule", action, "priority", "1", "dport", port, "blackhole"], check=True)
 
 
 def set_disk(node, is_full):
@@ -23,4 +23,4 @@ def set_disk(node, is_full):
         size = max(shutil.disk_usage(folder).used, 1) if is_full else os.environ["CHAOS_DISK_SIZE"]
         return subprocess.run(["mount", "-o", f"remount,size={size}", folder], capture_output=True, check=False).returncode == 0
 
-    cluster.wait_until(10, f"the disk of {node} has its size", resize)
+    cluster.seconds_until(10, f"the disk of {node} has its size", resize)

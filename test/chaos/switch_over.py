@@ -20,11 +20,11 @@ def carry_out(kind, seconds):
         cluster.command("promote", new)
         promoted = f"to_timestamp({time.time()})"
         flowing = f"SELECT count(*) FROM tasks WHERE status = 'completed' AND finished_at > {promoted} AND created_at > {promoted}"
-        taken = cluster.wait_until(60, "a new task completes", lambda: cluster.number(flowing))
+        taken = cluster.seconds_until(60, "a new task completes", lambda: cluster.number(flowing))
     finally:
         if kind == "frozen":
             cluster.command("kill", old, "CONT")
     time.sleep(seconds)
     cluster.command("follow", old)
-    cluster.wait_until(60, "the cluster is well", cluster.is_ready)
+    cluster.seconds_until(60, "the cluster is well", cluster.is_ready)
     return f"{new} takes over from a {kind} primary, a new task completes after {taken:.2f} s"

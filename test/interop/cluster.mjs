@@ -16,13 +16,14 @@ import { writeChain, writeChainProgram } from "./chain.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
 import { check, circuitPath, compileCircuit, file, runChecks, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
-const api = "http://127.0.0.1:8080";
+const urlOf = (node) => `http://${cluster("address", node).trim()}`;
+const api = urlOf("api-gateway");
 const authorization = { Authorization: `Bearer ${process.env.ZKP_API_KEY}` };
 const taskCount = Number(process.argv[2] ?? 300);
 const constraintCount = Number(process.argv[3] ?? 60000);
 const witnessCount = Number(process.argv[4] ?? 12);
 const witnessMib = Number(process.argv[5] ?? 2);
-const workers = { "worker-1": 8101, "worker-2": 8102 };
+const workers = ["worker-1", "worker-2"];
 
 async function call(method, path, body) {
   // A connection for each call: while a program runs, Node does not see that the server closes an idle one.
@@ -65,7 +66,7 @@ function memoryOf(pid, which) {
   return Number(new RegExp(`${which}:\\s+(\\d+)`).exec(readFileSync(`/proc/${pid}/status`, "utf8"))[1]) / 1024;
 }
 async function loadsOf(worker) {
-  const text = await (await fetch(`http://127.0.0.1:${workers[worker]}/metrics`)).text();
+  const text = await (await fetch(`${urlOf(worker)}/metrics`)).text();
   return Number(/zkp_worker_loads_total{file="key"} (\d+)/.exec(text)[1]);
 }
 
@@ -152,7 +153,7 @@ async function mix() {
       `SELECT count(*) FROM (SELECT task_id FROM attempts WHERE outcome = 'completed' AND task_id IN (${list})
        GROUP BY task_id HAVING count(*) > 1) t`);
     assert.equal(twice.trim(), "0");
-    for (const worker of Object.keys(workers)) {
+    for (const worker of workers) {
       const loads = await loadsOf(worker);
       assert.ok(loads <= names.length, `${worker} loaded ${loads} keys of ${names.length}`);
       console.log(`${worker}: ${loads} keys loaded`);
@@ -227,10 +228,10 @@ async function largeWitnesses() {
       assert.equal(result.status, 0, result.stderr);
       return JSON.parse(result.stdout).task_id;
     };
-    for (const worker of Object.keys(workers)) cluster("stop", worker);
+    for (const worker of workers) cluster("stop", worker);
     const ids = [];
     for (let i = 0; i < witnessCount; i += 1) ids.push(await submitWide(`wide-${i}`));
-    for (const worker of Object.keys(workers)) cluster("start", worker);
+    for (const worker of workers) cluster("start", worker);
     await until(async () => (await call("GET", `/api/v1/proof/${ids[0]}`)).json.status !== "pending", "the first one starts");
     const urgent = await submit("mimc", await inputsOf("mimc"), { priority: 9 });
     for (const id of [urgent, ...ids]) assert.equal((await ended(id)).status, "completed");
@@ -297,7 +298,7 @@ component main = Main();
 }
 
 function restartWorkers(settings) {
-  for (const worker of Object.keys(workers)) {
+  for (const worker of workers) {
     cluster("stop", worker);
     cluster.settings = settings;
     cluster("start", worker);
@@ -331,7 +332,7 @@ component main = Main();
       zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
       const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`${name}.${kind}`)]);
       zkpOk("circuit", "add", name, ...files, "--wasm", file(`${name}_js/${name}.wasm`), "--url", api);
-      const pids = Object.keys(workers).map(pidOf);
+      const pids = workers.map(pidOf);
       const begin = Date.now();
       const task = await ended(await submit(name, { x: "3" }));
       assert.equal(task.error?.code, "witness_error", JSON.stringify(task));
@@ -339,7 +340,7 @@ component main = Main();
       assert.ok(Date.now() - begin < (seconds + 10) * 1000);
       assert.equal(task.attempts, 1);
       await allWorkersServe();
-      assert.deepEqual(Object.keys(workers).map(pidOf), pids);
+      assert.deepEqual(workers.map(pidOf), pids);
       for (const pid of pids) assert.ok(existsSync(`/proc/${pid}`));
     });
   }

@@ -1,24 +1,15 @@
 """A Prometheus with the files of deployments/monitoring, which watches the cluster of scripts/cluster."""
 
-import json
-import pathlib
 import re
-import subprocess
-import time
-import urllib.error
 import urllib.parse
-import urllib.request
 
 import yaml
+from harness import COORDINATORS, TOP, Service, wait_until
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
 FILES = TOP / "deployments/monitoring"
-ADDRESS = "127.0.0.1:9190"  # 9090 is a coordinator's
 FASTER = 30  # how many times shorter than in production the rules' durations are
 SCRAPE_SECONDS = 2
-TARGETS = {"zkp-gateway": ["127.0.0.1:8080"],
-           "zkp-coordinator": ["127.0.0.1:8090", "127.0.0.1:8091", "127.0.0.1:8092"],
-           "zkp-worker": ["127.0.0.1:8101", "127.0.0.1:8102"]}
+TARGETS = {"zkp-gateway": ["api-gateway"], "zkp-coordinator": COORDINATORS, "zkp-worker": ["worker-1", "worker-2"]}
 
 
 def faster(rules):
@@ -27,67 +18,44 @@ def faster(rules):
     return rules.replace("* 60", f"* {60 // FASTER}")
 
 
-def adapted(config, key_file):
+def adapted(config, cluster, key_file):
     """The configuration for this cluster: other addresses, no TLS, and no Alertmanager."""
     del config["alerting"]
     config["global"].update(scrape_interval=f"{SCRAPE_SECONDS}s", evaluation_interval="1s")
     assert {job["job_name"] for job in config["scrape_configs"]} == set(TARGETS)
     for job in config["scrape_configs"]:
-        job["static_configs"] = [{"targets": TARGETS[job["job_name"]]}]
+        job["static_configs"] = [{"targets": [cluster.address(node) for node in TARGETS[job["job_name"]]]}]
         if job.pop("scheme", "") == "https":
             del job["tls_config"]
             job["authorization"]["credentials_file"] = str(key_file)
     return config
 
 
-class Prometheus:
-    """Runs until the end of the `with` statement."""
-
-    def __init__(self, folder, api_key):
-        self._folder = folder
-        (folder / "api-key").write_text(api_key)
+class Prometheus(Service):
+    def __init__(self, cluster):
+        folder = cluster.scratch
+        (folder / "api-key").write_text(cluster.api().key)
         (folder / "alerts.yaml").write_text(faster((FILES / "alerts.yaml").read_text()))
-        config = adapted(yaml.safe_load((FILES / "prometheus.yml").read_text()), folder / "api-key")
+        config = adapted(yaml.safe_load((FILES / "prometheus.yml").read_text()), cluster, folder / "api-key")
         (folder / "prometheus.yml").write_text(yaml.safe_dump(config))
-
-    def __enter__(self):
-        log = (self._folder / "prometheus.log").open("w")
-        self._process = subprocess.Popen(
-            ["prometheus", f"--config.file={self._folder}/prometheus.yml", f"--storage.tsdb.path={self._folder}/data",
-             f"--web.listen-address={ADDRESS}"], stdout=log, stderr=log)
-        return self
-
-    def __exit__(self, *_):
-        self._process.terminate()
-        self._process.wait()
-
-    def _get(self, path, **parameters):
-        url = f"http://{ADDRESS}/api/v1/{path}?{urllib.parse.urlencode(parameters)}"
-        try:
-            with urllib.request.urlopen(url, timeout=10) as response:
-                return json.load(response)["data"]
-        except OSError as error:
-            if isinstance(error, urllib.error.HTTPError) and error.code != 503:
-                raise RuntimeError(f"{parameters}: {error.read().decode()}") from error
-            if self._process.poll() is not None:  # else it starts
-                raise RuntimeError((self._folder / "prometheus.log").read_text()) from None
-            return {}
+        super().__init__(
+            folder / "prometheus.log", "prometheus", f"--config.file={folder}/prometheus.yml",
+            f"--storage.tsdb.path={folder}/data", f"--web.listen-address={cluster.address('spare-1')}",
+        )  # fmt: skip
+        assert self.says("Server is ready"), self.log.read_text()
+        self._api = cluster.api("spare-1")
 
     def query(self, expression):
         """The values of an expression now."""
-        return self._get("query", query=expression).get("result", [])
+        return self._api.get(f"/api/v1/query?query={urllib.parse.quote(expression, safe='')}")["data"]["result"]
 
     def firing(self):
-        """The alerts that fire, by their names, with their annotations."""
-        return {alert["labels"]["alertname"]: alert["annotations"]
-                for alert in self._get("alerts").get("alerts", []) if alert["state"] == "firing"}
+        """The names of the alerts that fire."""
+        return {alert["labels"]["alertname"] for alert in self._api.get("/api/v1/alerts")["data"]["alerts"] if alert["state"] == "firing"}
 
-
-def wait_until(what, condition, seconds=180):
-    """Repeats the condition until it returns something true, and returns that."""
-    end = time.monotonic() + seconds
-    while not (value := condition()):
-        if time.monotonic() > end:
-            raise TimeoutError(f"not within {seconds} s: {what()}")
-        time.sleep(0.5)
-    return value
+    def wait_for_alerts(self, names):
+        try:
+            wait_until(f"exactly {sorted(names)} fire", lambda: self.firing() == names, timeout_s=180)
+        except AssertionError as error:
+            error.add_note(f"these fire: {sorted(self.firing())}")
+            raise

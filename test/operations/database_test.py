@@ -2,8 +2,8 @@
 
 import shutil
 
-from networks import COORDINATORS, TOP, Service, attempt, wait_until
-from operated import AS_POSTGRES, TINY, ZKP, Operated, vote
+from harness import COORDINATORS, TOP, Service, attempt, wait_until
+from harness.operated import AS_POSTGRES, TINY, ZKP, Operated, vote
 
 # Tasks from an hour ago, the finished ones first.
 FILL = """
@@ -118,11 +118,12 @@ class Connections(Operated):
         data = self.cluster.folder / "postgres/data"
         shutil.chown(key, data.owner())
         server = (data / "postmaster.opts").read_text().split()[0]
-        tls = ["--ssl=on", f"--ssl_cert_file={certificate}", f"--ssl_key_file={key}", "-p", "5433", "-k", data]
+        port = str(self.cluster.port("spare-1"))
+        tls = ["--ssl=on", f"--ssl_cert_file={certificate}", f"--ssl_key_file={key}", "-p", port, "-k", data]
         postgres = self.enterContext(Service(self.folder / "postgres.log", *AS_POSTGRES, server, "-D", data, *tls))
         self.addCleanup(lambda: (postgres.process.terminate(), postgres.process.wait()))
         self.assertTrue(postgres.says("ready to accept"), postgres.log.read_text())
-        url = "postgresql://zkp_user@localhost:5433/zkp_network?sslmode=verify-full&sslrootcert=system"
+        url = f"postgresql://zkp_user@localhost:{port}/zkp_network?sslmode=verify-full&sslrootcert=system"
         for settings, outcome in (({"SSL_CERT_FILE": certificate}, "no API keys"), ({}, "certificate verify failed")):
             with Service(self.folder / "log", ZKP, "keys", "list", "--database", url, settings=settings) as keys:
                 self.assertIn(outcome, keys.says(".*\n")[0])

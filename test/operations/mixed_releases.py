@@ -4,8 +4,8 @@ import json
 from datetime import datetime
 from typing import Any
 
-from networks import COORDINATORS, TOP, program, run, wait_until
-from operated import Operated, vote
+from harness import COORDINATORS, TOP, program, run, wait_until
+from harness.operated import Operated, vote
 from proof_systems import SYSTEMS, files_of, verdicts_of_snarkjs
 
 OLD, NEW = "worker-1", ["worker-2", "worker-3"]

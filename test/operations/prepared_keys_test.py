@@ -1,7 +1,7 @@
 """Workers prepare the keys that they use often."""
 
-from networks import dev, wait_until
-from operated import TINY, Operated, circuit_files, compiled, vote
+from harness import dev, wait_until
+from harness.operated import TINY, Operated, circuit_files, compiled, vote
 
 PREPARED = r"The key sha256:(\w+) is prepared, with its \.r1cs"
 

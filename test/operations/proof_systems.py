@@ -5,8 +5,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from networks import TOP, run
-from operated import ZKP, circuit_files, compiled
+from harness import TOP, run
+from harness.operated import ZKP, circuit_files, compiled
 
 SYSTEMS = ["groth16", "plonk", "fflonk"]
 VERIFY = """

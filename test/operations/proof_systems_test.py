@@ -4,8 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from networks import dev, run
-from operated import ZKP, Operated, compiled, vote
+from harness import dev, run
+from harness.operated import ZKP, Operated, compiled, vote
 from proof_systems import files_of, key_of, powers, verdicts_of_snarkjs
 
 UNIVERSAL = ["plonk", "fflonk"]

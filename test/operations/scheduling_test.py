@@ -7,8 +7,8 @@ import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from networks import Service, run, wait_until
-from operated import TINY, Operated, circuit_files, large_witness, relay, vote
+from harness import Service, run, wait_until
+from harness.operated import TINY, Operated, circuit_files, large_witness, relay, vote
 
 ENDLESS = 10**12
 
@@ -104,7 +104,7 @@ class Projects(Operated):
         resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
         answered = select.poll()
         for key in keys:
-            client = self.enterContext(socket.create_connection(("127.0.0.1", 8080)))
+            client = self.enterContext(socket.create_connection(("127.0.0.1", self.cluster.port("api-gateway"))))
             client.sendall(f"GET {target} HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {key}\r\n\r\n".encode())
             answered.register(client, select.POLLIN)
         wait_until("the gateway has answered", lambda: len(answered.poll(0)) >= answers)

@@ -3,7 +3,7 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from operated import Operated, vote
+from harness.operated import Operated, vote
 
 ROUNDS = {"cheap": 200_000, "costly": 10_000_000}
 TASKS = {"cheap": 4000, "costly": 200}

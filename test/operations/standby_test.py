@@ -3,8 +3,8 @@
 import socket
 from concurrent.futures import ThreadPoolExecutor
 
-from networks import wait_until
-from operated import Operated, relay
+from harness import wait_until
+from harness.operated import Operated, relay
 
 HANGING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 

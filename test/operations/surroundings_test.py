@@ -6,10 +6,9 @@ import socket
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from networks import TOP, Api, Service, wait_until
-from operated import TINY, ZKP, Operated, large_witness, listens, relay
+from harness import TOP, Api, Service, wait_until
+from harness.operated import TINY, ZKP, Operated, large_witness, listens, relay
 
-DEFAULTS = "server { listen 127.0.0.1:8443; location / { proxy_pass http://127.0.0.1:8080; } }"
 SUBMIT = ["proof", "submit", "test", "--public", "1", "--wait"]
 
 
@@ -24,6 +23,7 @@ class Nginx(Operated):
         super().setUp()
         self.up(ZKP_PUBLIC_URL="https://proofs.example")
         self.large = ["proof", "submit", "vote", "--witness", large_witness()]
+        self.gateway, self.port = self.cluster.address("api-gateway"), self.cluster.port("spare-1")
 
     def nginx(self, site):
         folders = "".join(f"{kind}_temp_path {self.folder}/{kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
@@ -31,36 +31,39 @@ class Nginx(Operated):
         main = f"daemon off; master_process off; pid {self.folder}/pid; error_log stderr warn; events {{}}"
         file.write_text(f"{main} http {{ access_log off; {folders}\n{site} }}")
         server = self.enterContext(Service(self.folder / "nginx.log", "nginx", "-e", "stderr", "-c", file))
-        wait_until("nginx listens", lambda: listens(8443) or server.process.poll() is not None)
+        wait_until("nginx listens", lambda: listens(self.port) or server.process.poll() is not None)
         return server
+
+    def with_defaults(self):
+        return self.nginx(f"server {{ listen 127.0.0.1:{self.port}; location / {{ proxy_pass http://{self.gateway}; }} }}")
 
     def as_documented(self):
         self.trust = {"SSL_CERT_FILE": self.certificate("proofs.example")[0]}
-        site = (TOP / "deployments/nginx/zkp.conf").read_text()
-        return self.nginx(site.replace("listen 443", "listen 127.0.0.1:8443").replace("/etc/nginx", str(self.folder)))
+        site = (TOP / "deployments/nginx/zkp.conf").read_text().replace("127.0.0.1:8080", self.gateway)
+        return self.nginx(site.replace("listen 443", f"listen 127.0.0.1:{self.port}").replace("/etc/nginx", str(self.folder)))
 
     def test_the_documented_site_takes_uploads_below_a_path_and_stores_none(self):
         server = self.as_documented()
         self.register(self.api)
-        for url in ("https://localhost:8443", "https://localhost:8443/prover/"):
+        for url in (f"https://localhost:{self.port}", f"https://localhost:{self.port}/prover/"):
             proved = self.zkp(Api(url, self.api.key), *self.large, "--output", self.folder, **self.trust)
             self.assertEqual(proved.returncode, 0, proved.stderr)
         self.assertNotIn("temporary file", server.log.read_text())
 
     def test_with_its_defaults_events_arrive_and_413_is_explained(self):
-        self.nginx(DEFAULTS)
+        self.with_defaults()
         self.each("stop", "worker-1", "worker-2")
-        with open_events(8443, self.api, self.api.submit(TINY)) as events:
+        with open_events(self.port, self.api, self.api.submit(TINY)) as events:
             self.assertEqual(events.readline(), b"event: status\n")
         self.register(self.api)
-        refused = self.zkp(Api("http://127.0.0.1:8443", self.api.key), *self.large)
+        refused = self.zkp(Api(f"http://127.0.0.1:{self.port}", self.api.key), *self.large)
         self.assertIn("client_max_body_size", refused.stderr)
 
     def test_zkp_repeats_a_request_after_502(self):
-        server = self.nginx(DEFAULTS)
+        server = self.with_defaults()
         self.each("stop", "api-gateway", "listener")
         with ThreadPoolExecutor() as pool:
-            proved = pool.submit(self.zkp, Api("http://127.0.0.1:8443", self.api.key), *SUBMIT)
+            proved = pool.submit(self.zkp, Api(f"http://127.0.0.1:{self.port}", self.api.key), *SUBMIT)
             server.says("Connection refused")
             self.cluster("start", "api-gateway")
             self.assertEqual(proved.result().returncode, 0, proved.result().stderr)
@@ -72,7 +75,7 @@ class Nginx(Operated):
         def tunnel(client):
             asked.add(client.recv(4096).split(b" HTTP/")[0])
             client.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
-            return socket.create_connection(("127.0.0.1", 8443))
+            return socket.create_connection(("127.0.0.1", self.port))
 
         proxy = f"http://127.0.0.1:{self.enterContext(relay(tunnel))}"
         for url in ("https://proofs.example", self.api.url):
@@ -113,7 +116,7 @@ class Machines(Operated):
     def test_a_revoked_key_gets_no_proof_on_its_open_requests(self):
         shop = self.project("shop")
         task = shop.submit(TINY)
-        with ThreadPoolExecutor() as pool, open_events(8080, shop, task) as events:
+        with ThreadPoolExecutor() as pool, open_events(self.cluster.port("api-gateway"), shop, task) as events:
             poll = pool.submit(shop.send, "GET", f"/api/v1/proof/{task}?wait=60s")
             self.operator("keys", "revoke", shop.key.split("_")[1])
             wait_until("the key is refused", lambda: shop.send("GET", "/api/v1/proof")[0] == 401)

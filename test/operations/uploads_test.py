@@ -8,8 +8,8 @@ import subprocess
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from networks import ENVIRONMENT, TOP, attempt, wait_until
-from operated import ZKP, Operated, large_witness, relay
+from harness import ENVIRONMENT, TOP, attempt, wait_until
+from harness.operated import ZKP, Operated, large_witness, relay
 
 SECRET = b"a planted secret"
 
@@ -36,7 +36,7 @@ class Uploads(Operated):
 
         def connect(client):
             connections.append(client)
-            return socket.create_connection(("127.0.0.1", 8080))
+            return socket.create_connection(("127.0.0.1", self.cluster.port("api-gateway")))
 
         def interfere(count):
             passed.append(count)

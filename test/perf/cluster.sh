@@ -13,16 +13,14 @@ case ${1:-} in --help | -h) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} seconds=${2:-15} depth=${3:-}
 cores=$(nproc)
 ((cores <= 4)) || { echo "the cluster has 4 slots, for $cores cores: use taskset -c 0,1 $0" >&2; exit 2; }
-work=$(mktemp -d /var/tmp/zkp-cluster.XXXXXX)
-chmod 755 "$work"
-export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin} ZKP_CLUSTER_DIR=$work/cluster ZKP_PREPARE_AFTER=0
-finish() {
-  scripts/cluster down >/dev/null 2>&1 || true
-  rm -rf "$work"
-}
-trap finish EXIT
+source scripts/lib/temporary_cluster.sh
+reserve_free_ports
+temporary_cluster
+work=$cluster_scratch
+export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin} ZKP_PREPARE_AFTER=0
+api=http://$(scripts/cluster address api-gateway)
 
-load() { "$ZKP_BIN_DIR/zkp-load" --circuit merkle_proof --depth "$depth" "$@"; }
+load() { "$ZKP_BIN_DIR/zkp-load" --url "$api" --circuit merkle_proof --depth "$depth" "$@"; }
 prove() { # RUNS: prints the median time of a proof
   "$ZKP_BIN_DIR/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
 }

@@ -11,13 +11,15 @@ if [[ ${1:---help} == --help || $1 == -h ]]; then
   exit 0
 fi
 base=$(cd "$1" && pwd) new=$(cd "$2" && pwd) rounds=${3:-5}
-work=$(mktemp -d /var/tmp/zkp-compare.XXXXXX)
-chmod 755 "$work"
-trap 'rm -rf "$work"' EXIT
+top=$(cd "$(dirname "$0")/../.." && pwd)
+source "$top/scripts/lib/temporary_cluster.sh"
+reserve_default_ports # earlier versions know no others
+temporary_cluster
+work=$cluster_scratch
 
 proofs_per_second() { "$1/build/release/bin/zkp" bench groth16 --constraints 16384 --runs 5 --json | jq '1 / .seconds'; }
 tasks_per_second() {
-  export ZKP_BIN_DIR=$1/build/release/bin ZKP_CLUSTER_DIR=$work/cluster
+  export ZKP_BIN_DIR=$1/build/release/bin
   local load=$new/build/release/bin/zkp-load
   "$1/scripts/cluster" up >"$work/up.log" || { cat "$work/up.log" >&2; return 1; }
   ZKP_API_KEY=$("$1/scripts/cluster" key 2>/dev/null) || true # earlier versions have no keys
@@ -25,7 +27,7 @@ tasks_per_second() {
   "$load" --count 1 --rate 1 >/dev/null
   "$load" --concurrency 8 --duration 5 --json | jq .completed_per_second
   "$1/scripts/cluster" down >/dev/null
-  rm -rf "$work/cluster"
+  rm -rf "$ZKP_CLUSTER_DIR"
 }
 
 for round in $(seq "$rounds"); do

@@ -11,13 +11,11 @@ cd "$top"
 case ${1:-} in --help | -h) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} failovers=${2:-10}
 export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin}
-work=$(mktemp -d /var/tmp/zkp-encryption.XXXXXX)
-chmod 755 "$work"
-finish() {
-  scripts/cluster down >/dev/null 2>&1 || true
-  rm -rf "$work"
-}
-trap finish EXIT
+source scripts/lib/temporary_cluster.sh
+reserve_free_ports
+temporary_cluster
+work=$cluster_scratch
+https=$(scripts/cluster address spare-1)
 
 # record CLUSTER FIGURE VALUE
 record() {
@@ -38,21 +36,21 @@ for round in $(seq "$rounds"); do
   for cluster in plain encrypted; do
     ZKP_INSECURE=$([[ $cluster == plain ]] && echo true || echo false)
     ZKP_CLUSTER_DIR=$work/$cluster
-    export ZKP_INSECURE ZKP_CLUSTER_DIR
+    export ZKP_INSECURE
     echo "round $round of $rounds: $cluster"
     scripts/cluster up >"$work/up" || { cat "$work/up"; exit 1; }
     ZKP_API_KEY=$(scripts/cluster key)
     export ZKP_API_KEY
-    measure "$cluster" http://127.0.0.1:8080
+    measure "$cluster" "http://$(scripts/cluster address api-gateway)"
     if [[ $cluster == encrypted ]]; then
       openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=127.0.0.1 \
         -addext subjectAltName=IP:127.0.0.1 -keyout "$work/https.key" -out "$work/https.crt" 2>/dev/null
-      gateway=$(scripts/cluster add api-gateway "" --listen 127.0.0.1:8443 \
+      gateway=$(scripts/cluster add api-gateway "" --listen "$https" \
         --tls-certificate "$work/https.crt" --tls-key "$work/https.key")
       export SSL_CERT_FILE=$work/https.crt
       curl -fs --cacert "$SSL_CERT_FILE" --retry 20 --retry-delay 1 --retry-connrefused -o /dev/null \
-        https://127.0.0.1:8443/health || { scripts/cluster logs "$gateway"; exit 1; }
-      measure https https://127.0.0.1:8443
+        "https://$https/health" || { scripts/cluster logs "$gateway"; exit 1; }
+      measure https "https://$https"
       scripts/cluster remove "$gateway"
       unset SSL_CERT_FILE
     fi

@@ -15,6 +15,7 @@ if [[ $rounds == --help || $rounds == -h ]]; then
   exit 0
 fi
 bin=${ZKP_BIN_DIR:-$top/build/release/bin}
+api=http://$(scripts/cluster address api-gateway)
 work=$(mktemp -d)
 load=
 trap '[[ -z $load ]] || kill "$load" 2>/dev/null || true; rm -rf "$work"' EXIT
@@ -25,7 +26,7 @@ fail() {
 }
 now_ms() { date +%s%3N; }
 query() { scripts/cluster psql -AtXqc "$1"; }
-health_of() { curl -fsS --max-time 2 "http://127.0.0.1:$((8089 + ${1#coordinator-}))/health"; }
+health_of() { scripts/cluster curl "$1" /health --max-time 2; }
 leader() {
   local i
   for i in 1 2 3; do
@@ -46,7 +47,7 @@ wait_for() {
   done
 }
 all_is_well() {
-  curl -fsS --max-time 3 http://127.0.0.1:8080/api/v1/cluster | jq -e '(.leader_id | length > 0)
+  curl -fsS --max-time 3 "$api/api/v1/cluster" | jq -e '(.leader_id | length > 0)
     and ([.workers[] | select(.state == "active")] | length == 2)
     and ([.coordinators[] | select(.role == "follower")] | length == 2)'
 }
@@ -73,8 +74,8 @@ one_round() {
 scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
 source test/e2e/api_key.sh
 use_api_key "$(scripts/cluster key)" "$work"
-"$bin/zkp-load" --circuit test --count 1 --rate 1 >/dev/null # the circuit has its key
-"$bin/zkp-load" --circuit test --rate "${ZKP_LOAD_RATE:-20}" --duration 86400 >"$work/load" 2>&1 &
+"$bin/zkp-load" --url "$api" --circuit test --count 1 --rate 1 >/dev/null # the circuit has its key
+"$bin/zkp-load" --url "$api" --circuit test --rate "${ZKP_LOAD_RATE:-20}" --duration 86400 >"$work/load" 2>&1 &
 load=$!
 for round in $(seq "$rounds"); do one_round "$round"; done
 wait_for 60 "the cluster is whole" all_is_well

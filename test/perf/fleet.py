@@ -16,40 +16,29 @@ import math
 import os
 import re
 import select
-import shutil
 import subprocess
 import sys
-import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-TOP = Path(__file__).resolve().parents[2]
-PROGRAMS = Path(os.environ.get("ZKP_BIN_DIR", TOP / "build/release/bin"))
-COORDINATORS = {f"coordinator-{i + 1}": 8090 + i for i in range(3)}  # their ports for HTTP
-WORKER_ADDRESSES = "127.0.0.1:9090,127.0.0.1:9091,127.0.0.1:9092"
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+import harness
+from harness import COORDINATORS, TIMEOUT_S, TOP, wait_until
+
+PROGRAMS = Path(os.environ.get("ZKP_BIN_DIR", harness.program("")))
 # All tasks are the same, so each stored proof is valid for each of them.
 TASK = {"circuit_type": "test", "inputs": {"x": ["3"]}}
 STORED_PROOFS = 64
 MOST_UNFINISHED = 5000
 MOST_IN_A_PROCESS = 100  # its stand-ins share gRPC's threads, and wait for each other
-PATIENCE_S = 120
 
 Figures = dict[str, float]
 
 
 def say(text: str) -> None:
     print(time.strftime("%H:%M:%S"), text, file=sys.stderr)
-
-
-def wait_until(what: str, condition: Callable[[], Any], pause_s: float = 0.05) -> Any:
-    end = time.monotonic() + PATIENCE_S
-    while not (value := condition()):
-        if time.monotonic() > end:
-            sys.exit(f"fleet: {what}: not within {PATIENCE_S} s")
-        time.sleep(pause_s)
-    return value
 
 
 def cpu_seconds() -> collections.Counter[int]:
@@ -70,11 +59,11 @@ def peak_mib(process: int) -> float:
 class Cluster:
     """A running cluster, and the tasks that it has accepted."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+    def __init__(self, run: harness.Cluster) -> None:
+        self.run, self.folder = run, run.folder
         self.accepted: set[str] = set()
         self.headers = {"Authorization": f"Bearer {run('key').strip()}", "Content-Type": "application/json"}
-        self.psql = subprocess.Popen([TOP / "scripts/cluster", "psql", "-AtXq", "-v", "ON_ERROR_STOP=1"],
+        self.psql = subprocess.Popen(["psql", run.database, "-AtXq", "-v", "ON_ERROR_STOP=1"],
                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def query(self, sql: str) -> Any:
@@ -83,8 +72,8 @@ class Cluster:
         print(f"SELECT to_jsonb(({sql}));", file=self.psql.stdin, flush=True)
         return json.loads(self.psql.stdout.readline())
 
-    def ask(self, port: int, path: str, body: Any = None) -> str:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE_S)) as connection:
+    def ask(self, node: str, path: str, body: Any = None) -> str:
+        with contextlib.closing(http.client.HTTPConnection(self.run.address(node), timeout=TIMEOUT_S)) as connection:
             connection.request("POST" if body else "GET", path, body and json.dumps(body), self.headers)
             return connection.getresponse().read().decode()
 
@@ -95,7 +84,7 @@ class Cluster:
         """Its name and term, once all coordinators agree."""
         def agreed() -> tuple[str, int] | None:
             with contextlib.suppress(OSError):
-                states = [json.loads(self.ask(port, "/health"))["raft"] for port in COORDINATORS.values()]
+                states = [json.loads(self.ask(node, "/health"))["raft"] for node in COORDINATORS]
                 views = {(state["leader_id"], state["term"]) for state in states}
                 if len(views) == 1 and states[0]["leader_id"]:
                     return views.pop()
@@ -103,10 +92,10 @@ class Cluster:
         return wait_until("the coordinators agree on a leader", agreed)
 
     def metric(self, node: str, name: str) -> float:
-        return float(self.ask(COORDINATORS[node], "/metrics").split(f"\n{name} ")[1].split()[0])
+        return float(self.ask(node, "/metrics").split(f"\n{name} ")[1].split()[0])
 
     def submit(self, count: int) -> None:
-        answer = json.loads(self.ask(8080, "/api/v1/proofs", {"tasks": [TASK] * count}))
+        answer = json.loads(self.ask("api-gateway", "/api/v1/proofs", {"tasks": [TASK] * count}))
         if answer.get("accepted") != count:
             sys.exit(f"fleet: tasks were refused: {json.dumps(answer)[-500:]}")
         self.accepted.update(result["task"]["task_id"] for result in answer["results"])
@@ -115,7 +104,7 @@ class Cluster:
         return len(self.accepted) - self.query("SELECT total_count('completed') + total_count('failed')")
 
     def finish(self) -> None:
-        wait_until("all tasks end", lambda: self.unfinished() == 0)
+        wait_until("all tasks end", lambda: self.unfinished() == 0, pause_s=0.05)
 
     def check(self) -> None:
         once = self.query("""SELECT array_agg(id) FROM tasks t WHERE status = 'completed'
@@ -126,38 +115,26 @@ class Cluster:
         print(f"Each of {len(once)} tasks was completed once, in {attempts} attempts.")
 
 
-def run(*words: str) -> str:
-    """Runs a command of scripts/cluster."""
-    result = subprocess.run([TOP / "scripts/cluster", *words], capture_output=True, text=True)
-    if result.returncode != 0:
-        sys.exit(f"fleet: scripts/cluster {' '.join(words)}: {result.stderr}")
-    return result.stdout
-
-
 @contextlib.contextmanager
 def started_cluster() -> Iterator[Cluster]:
-    """With stored proofs, and without workers."""
-    with tempfile.TemporaryDirectory(prefix="zkp-cluster.", dir="/var/tmp") as name:
-        folder = Path(name)
-        folder.chmod(0o755)  # for PostgreSQL's user
-        os.environ.update(ZKP_CLUSTER_DIR=name, ZKP_BIN_DIR=str(PROGRAMS))
+    """With stored proofs, and without workers. The nodes get this process's settings."""
+    settings = {name: value for name, value in os.environ.items() if re.match("ZKP_(?!CLUSTER_)", name)}
+    with harness.Cluster(settings=settings) as run:
         try:
-            run("up")
-            cluster = Cluster(folder)
+            run.up()
+            cluster = Cluster(run)
             with cluster.psql:
                 cluster.submit(STORED_PROOFS)
                 cluster.finish()
                 proofs = cluster.query("SELECT jsonb_agg(ARRAY[proof_json, public_signals_json, receipt]) FROM tasks")
-                (folder / "proofs.json").write_text(json.dumps(proofs))
+                (run.folder / "proofs.json").write_text(json.dumps(proofs))
                 run("remove", "worker-1")
                 run("remove", "worker-2")
                 yield cluster
         except BaseException:
-            logs = shutil.copytree(folder / "logs", TOP / "build/ci/fleet-logs", dirs_exist_ok=True)
-            say(f"the logs are in {logs}")
+            run.copy_logs(TOP / "build/ci/fleet-logs")
+            say("the logs are in build/ci/fleet-logs")
             raise
-        finally:
-            run("down")
 
 
 class Fleet:
@@ -168,12 +145,12 @@ class Fleet:
         self.terms: dict[subprocess.Popen[bytes], int] = {}  # in which all stand-ins of a process were last welcomed
 
     def start(self) -> None:
-        folder = self.cluster.folder
+        folder, coordinators = self.cluster.folder, self.cluster.run.address("coordinators")
         for first in range(0, self.size, MOST_IN_A_PROCESS):
             with (folder / "logs/stand-ins.log").open("a") as log:
                 self.terms[subprocess.Popen(
                     [PROGRAMS / "zkp-stand-ins", "--name", f"stand-in-{self.size}-{first}", "--slots", str(self.slots),
-                     "--count", str(min(MOST_IN_A_PROCESS, self.size - first)), "--coordinators", WORKER_ADDRESSES,
+                     "--count", str(min(MOST_IN_A_PROCESS, self.size - first)), "--coordinators", coordinators,
                      "--certificates", folder / "certificates", "--proofs", folder / "proofs.json"],
                     stdout=subprocess.PIPE, stderr=log, bufsize=0)] = 0
             self.wait_for_welcomes(0)
@@ -188,16 +165,18 @@ class Fleet:
         for process in self.terms:
             assert process.stdout
             while self.terms[process] <= after_term:
-                if not (select.select([process.stdout], [], [], PATIENCE_S)[0] and (term := process.stdout.readline())):
+                if not (select.select([process.stdout], [], [], TIMEOUT_S)[0] and (term := process.stdout.readline())):
                     sys.exit("fleet: not all workers were welcomed")
                 self.terms[process] = int(term)
 
     def wait_for_connections(self) -> None:
         """Until each is connected to all coordinators, as workers are some seconds after their start."""
+        ports = "|".join(f"{self.cluster.run.port(node, 'grpc'):04X}" for node in COORDINATORS)
+
         def connections() -> int:
             table = Path("/proc/net/tcp").read_text() + Path("/proc/net/tcp6").read_text()
-            return len(re.findall(r":238[234] \S+ 01 ", table))  # established, at the ports 9090 to 9092
-        wait_until("the workers connect to all coordinators", lambda: connections() >= len(COORDINATORS) * self.size, 0.5)
+            return len(re.findall(rf":({ports}) \S+ 01 ", table))  # 01 means established
+        wait_until("the workers connect to all coordinators", lambda: connections() >= len(COORDINATORS) * self.size, pause_s=0.5)
 
     def counters(self, leader: str) -> collections.Counter[str]:
         """Figures that only grow."""
@@ -221,7 +200,7 @@ class Fleet:
         before = self.counters(leader)
         while (passed := time.monotonic() - before["seconds"]) < options.seconds:
             time.sleep(max(0, (len(cluster.accepted) - before["tasks"]) / options.rate - passed))
-            wait_until("tasks end", lambda: cluster.unfinished() + options.batch <= MOST_UNFINISHED)
+            wait_until("tasks end", lambda: cluster.unfinished() + options.batch <= MOST_UNFINISHED, pause_s=0.05)
             cluster.submit(options.batch)
         cluster.finish()
         used = self.counters(leader) - before
@@ -242,10 +221,10 @@ class Fleet:
         leader, term = self.cluster.leader()
         self.cluster.submit(1000)
         began = time.monotonic()
-        run(*(word.format(leader=leader) for word in command))
+        self.cluster.run(*(word.format(leader=leader) for word in command))
         self.wait_for_welcomes(term)
         seconds = time.monotonic() - began
-        run("start", leader)
+        self.cluster.run("start", leader)
         self.cluster.finish()
         return seconds
 

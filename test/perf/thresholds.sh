@@ -11,7 +11,7 @@ cd "$top"
 case ${1:-} in --help | -h) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 soak=${1:-30} trend=${2:-}
 bin=${ZKP_BIN_DIR:-$top/build/release/bin}
-api=http://127.0.0.1:8080
+api=http://$(scripts/cluster address api-gateway)
 failures=0
 
 # at_most WHAT FIGURE LIMIT UNIT, at_least ...: a check.
@@ -23,7 +23,7 @@ judge() {
   echo "FAILED $2"
 }
 
-load() { "$bin/zkp-load" --json "$@"; }
+load() { "$bin/zkp-load" --url "$api" --json "$@"; }
 
 # The resident memory of each node in MiB: {"coordinator-1": 27.1, ...}.
 memory() {

@@ -6,7 +6,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from networks import HERE, Cluster, program, run
+import pytest
+from harness import program, run
+from surface import HERE
 
 # Texts for people, and how an input may be spelled.
 MAY_CHANGE = re.compile(r"\.(description|statement|advice)$|\.input_schema\.properties\.\w+\.")
@@ -27,19 +29,23 @@ def differences(old, new, place=""):
 class FixtureTest(unittest.TestCase):
     maxDiff = None
 
-    def unpack(self, release, database):
+    @pytest.fixture(autouse=True)
+    def use_clusters(self, make_cluster):
+        self.make_cluster = make_cluster
+
+    def unpack(self, release, database, folder=None):
         self.work = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/var/tmp")))
         self.work.chmod(0o755)
-        folder = self.work / "data"
-        folder.mkdir()
+        folder = folder or self.work / "data"
+        folder.mkdir(exist_ok=True)
         run("tar", "-xpf", HERE / f"{release}/{database}.tar.xz", "-C", folder)
         self.expected = json.loads((folder / "expected.json").read_text())
         return folder
 
     def restore(self, release):
         """A cluster of which only PostgreSQL runs."""
-        folder = self.unpack(release, "postgres")
-        cluster = self.enterContext(Cluster(folder, settings={"ZKP_COMPATIBILITY": str(min(release, 2))}))
+        cluster = self.make_cluster(settings={"ZKP_COMPATIBILITY": str(min(release, 2))}, default_ports=True)
+        folder = self.unpack(release, "postgres", cluster.folder)
         cluster("start", "postgres")
         cluster.sql((folder / "database.sql").read_text())
         return cluster

@@ -6,7 +6,8 @@ import subprocess
 
 import surface
 from fixture import FixtureTest
-from networks import COORDINATORS, RELEASES, TOP, Api, Service, attempt, program, run, wait_until
+from harness import COORDINATORS, TOP, Api, Service, attempt, program, run, wait_until
+from surface import RELEASES
 
 HELD = "FROM tasks WHERE not_before = '2200-01-01Z'"
 WORKER_PORTS = "127.0.0.1:9090,127.0.0.1:9091,127.0.0.1:9092"

@@ -5,7 +5,8 @@ import shutil
 import signal
 
 from fixture import FixtureTest
-from networks import HERE, RELEASES, dev, program, run, snarkjs
+from harness import dev, program, run, snarkjs
+from surface import HERE, RELEASES
 
 HELD = "SELECT count(*) FROM tasks WHERE not_before = unixepoch('2200-01-01') * 1000"
 

@@ -6,8 +6,10 @@ import tempfile
 from pathlib import Path
 
 import yaml
-from networks import HERE, Api, dev, program, run
+from harness import Api, dev, program, run
 
+HERE = Path(__file__).resolve().parent
+RELEASES = sorted(int(file.parent.name) for file in HERE.glob("*/commit"))
 PROGRAMS = ["zkp", "zkp-api-gateway", "zkp-coordinator", "zkp-worker"]
 SCRIPTS = ["run", "test", "setup", "deploy"]
 BUILT_IN = {

@@ -3,7 +3,8 @@
 import unittest
 
 import surface
-from networks import RELEASES, TOP
+from harness import TOP
+from surface import RELEASES
 
 
 class Surface(unittest.TestCase):

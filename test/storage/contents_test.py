@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from faulty_proxy import Exchange, down, in_turn, lies, silent, works
-from networks import COORDINATORS, TOP, program, run, wait_until
-from operated import ZKP, compiled, vote
+from harness import COORDINATORS, TOP, program, run, wait_until
+from harness.operated import ZKP, compiled, vote
 from stored import MIB, WORKERS, Stored, digest_of
 
 SECRET = "8142374659182736450918273645091827364509182736450918273645"

@@ -2,9 +2,9 @@
 
 import json
 
-from faulty_proxy import Exchange, FaultyProxy, cuts_after, down, in_turn, lies, loses_the_answer, refuses, silent, trickles, works
-from networks import COORDINATORS, TOP, program, wait_until
-from operated import TINY, vote
+from faulty_proxy import Exchange, cuts_after, down, in_turn, lies, loses_the_answer, refuses, silent, trickles, works
+from harness import COORDINATORS, TOP, program, wait_until
+from harness.operated import TINY, vote
 from stored import MIB, WORKERS, Stored, digest_of
 
 
@@ -62,7 +62,7 @@ class Faults(Stored):
         self.cluster("rclone", "deletefile", f"s3:zkp/{self.objects()[digest_of(key)].name}")
         task = self.accepted(vote())
         self.waits_because(task, "the object is missing")
-        self.assertIn(f"missing: {digest_of(key)}", self.script("zkp", "storage", "check", "--quick").stdout)
+        self.assertIn(f"missing: {digest_of(key)}", self.cluster.attempt("zkp", "storage", "check", "--quick").stdout)
         self.cluster("zkp", "storage", "repair", key)
         self.completes_without_blame(task)
         self.expect_nothing_left_behind()
@@ -116,7 +116,7 @@ class Faults(Stored):
     def test_a_worker_in_its_sandbox_uses_https_and_a_host_name(self) -> None:
         self.up_with_storage()
         certificate = self.certificate("storage")
-        secure = self.enterContext(FaultyProxy(certificate))
+        secure = self.proxy(certificate)
         self.add("vote")
         self.restart(*WORKERS, ZKP_CLUSTER_S3_URL=secure.url)
         task = self.accepted(vote())
@@ -141,12 +141,13 @@ class Faults(Stored):
 
     def test_wrong_settings_are_named(self) -> None:
         self.up_with_storage()
+        storage = f"http://{self.cluster.address('s3')}"
         for url, cause in (
-            ("http://127.0.0.1:8333/other", "the bucket does not exist"),
-            ("http://127.0.0.1:8333", "--s3-url"),
+            (f"{storage}/other", "the bucket does not exist"),
+            (storage, "--s3-url"),
             (self.of_services.url.replace("//", "//ann:hunter2@"), "without a user"),
             (self.of_services.url.replace("http", "https"), "no whole answer"),
         ):
-            refusal = self.script("zkp", "storage", "check", ZKP_CLUSTER_S3_URL=url)
+            refusal = self.cluster.attempt("zkp", "storage", "check", ZKP_CLUSTER_S3_URL=url)
             self.assertIn(cause, refusal.stderr)
             self.assertNotIn("hunter2", refusal.stderr)

@@ -26,7 +26,7 @@ class Exchange(http.server.BaseHTTPRequestHandler):
         return self.command == "GET" and "/zkp-" in self.path
 
     def ask(self) -> tuple[int, dict[str, str], bytes]:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", 8333)) as storage:
+        with contextlib.closing(http.client.HTTPConnection(self.server.storage)) as storage:
             storage.request(self.command, self.path, self.body, dict(self.headers))
             response = storage.getresponse()
             headers = {name: value for name, value in response.getheaders() if name != "Transfer-Encoding"}
@@ -104,12 +104,13 @@ def in_turn(*steps: tuple[Callable[[Exchange], bool], Fault]) -> Fault:
 
 
 class FaultyProxy(http.server.ThreadingHTTPServer):
-    """With a certificate for localhost, it speaks HTTPS."""
+    """`storage` is HOST:PORT of SeaweedFS. With a certificate for localhost, it speaks HTTPS."""
 
     request_queue_size = 64
 
-    def __init__(self, certificate: tuple[Path, Path] | None = None) -> None:
+    def __init__(self, storage: str, certificate: tuple[Path, Path] | None = None) -> None:
         super().__init__(("127.0.0.1", 0), Exchange)
+        self.storage = storage
         self.fault: Fault = works
         self.requests: list[tuple[str, str, str]] = []
         self.url = f"http://127.0.0.1:{self.server_port}/zkp"

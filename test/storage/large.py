@@ -13,8 +13,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from networks import COORDINATORS, ENVIRONMENT, TOP, snarkjs, wait_until
-from operated import TINY, ZKP, relay
+from harness import COORDINATORS, ENVIRONMENT, TOP, snarkjs, wait_until
+from harness.operated import TINY, ZKP, relay
 from stored import MIB, WORKERS, Stored
 
 FILES = TOP / "build/large-circuit"
@@ -94,7 +94,7 @@ class Large(Stored):
         make_files()
         key_bytes, witness_bytes = (FILES / "large.zkey").stat().st_size, (FILES / "large.wtns").stat().st_size
         circuit_bytes = key_bytes + sum((FILES / name).stat().st_size for name in ("large.r1cs", "large_js/large.wasm"))
-        up, down = Link(8080), Link(8333)
+        up, down = Link(self.cluster.port("api-gateway")), Link(self.cluster.port("s3"))
         up_port, down_port = (self.enterContext(relay(link.connect, link.count)) for link in (up, down))
         self.cluster("storage")
         self.up(ZKP_UPLOAD_DIR=str(self.folder))

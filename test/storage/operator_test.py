@@ -7,9 +7,9 @@ import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from faulty_proxy import Exchange, FaultyProxy, in_turn, lies, silent, works
-from networks import COORDINATORS, TOP, Cluster, Service, program, run, wait_until
-from operated import TINY, vote
+from faulty_proxy import Exchange, in_turn, lies, silent, works
+from harness import COORDINATORS, TOP, Service, program, run, wait_until
+from harness.operated import TINY, vote
 from stored import MIB, WORKERS, Stored, digest_of
 
 RELEASE_2 = TOP / "build/releases/2"
@@ -49,19 +49,18 @@ class Operator(Stored):
             self.restart(worker, **settings)
 
     def test_files_of_release_2_move_under_load_and_back(self) -> None:
-        old = Cluster(self.cluster.folder, RELEASE_2, {"ZKP_IDLE_GRACE_MS": "0"})
-        old("up")
-        self.api = old.api()
+        self.cluster("up", ZKP_BIN_DIR=str(program("", RELEASE_2)))
+        self.api = self.cluster.api()
         names = ["first", "second", "third"]
         originals = {digest_of(file) for name in names for file in self.add(name, 17 * MIB)}
         self.completes(self.accepted(TINY))
 
-        proxy = self.enterContext(FaultyProxy())
+        proxy = self.proxy()
         self.cluster("storage")
         self.cluster("start", "s3")
         self.cluster("zkp", "storage", "check")  # migrates the database
         self.completes(self.accepted(TINY))
-        self.assertIn("release 2 leads", self.script("zkp", "storage", "move").stderr)
+        self.assertIn("release 2 leads", self.cluster.attempt("zkp", "storage", "move").stderr)
 
         self.restart(*SERVICES)
         # These workers keep no file, so each task reads from where the files are at that moment.
@@ -86,7 +85,7 @@ class Operator(Stored):
 
             proxy.fault = lies
             before = self.chunks()
-            self.assertIn("wrong bytes", self.script("zkp", "storage", "move", ZKP_CLUSTER_S3_URL=proxy.url).stderr)
+            self.assertIn("wrong bytes", self.cluster.attempt("zkp", "storage", "move", ZKP_CLUSTER_S3_URL=proxy.url).stderr)
             self.assertEqual(self.chunks(), before)
 
             with ThreadPoolExecutor(2) as pool:
@@ -114,7 +113,7 @@ class Operator(Stored):
         self.sql(f"""UPDATE artifact_chunks c SET bytes = set_byte(bytes, 0, 0) FROM artifacts a
                      WHERE a.upload_id = c.upload_id AND digest = '{digest_of(key)}'""")
         del self.cluster.settings["ZKP_CLUSTER_S3_URL"]
-        moved = self.script("zkp", "storage", "move", "--json")
+        moved = self.cluster.attempt("zkp", "storage", "move", "--json")
         self.assertEqual((moved.returncode, [each["name"] for each in json.loads(moved.stdout)["left"]]), (1, [digest_of(key)]))
         self.assertEqual(set(self.objects()), {digest_of(wasm)})
         self.cluster("zkp", "storage", "repair", key)
@@ -132,9 +131,9 @@ class Operator(Stored):
             (others / name).touch()
         self.cluster("rclone", "copy", "--no-check-dest", others, "s3:zkp")
 
-        found = json.loads(self.script("zkp", "storage", "check", "--json").stdout)
+        found = json.loads(self.cluster.attempt("zkp", "storage", "check", "--json").stdout)
         self.assertEqual(([each["key"] for each in found["damaged"]], len(found["unknown"])), ([damaged.name], 1002))
-        found = json.loads(self.script("zkp", "storage", "check", "--json", "--quick", "--remove-unknown").stdout)
+        found = json.loads(self.cluster.attempt("zkp", "storage", "check", "--json", "--quick", "--remove-unknown").stdout)
         self.assertEqual((found["damaged"], found["unknown"], found["removed"]), ([], ["my <notes> & more"], 1001))
         self.assertIn("zkp-", self.cluster("rclone", "lsf", "s3:zkp/elsewhere"))
 
@@ -156,7 +155,7 @@ class Operator(Stored):
             self.cluster("rclone", "deletefile", f"s3:zkp/{file.name}")
         self.cluster("admin", "postgres", "DROP DATABASE zkp_network", "CREATE DATABASE zkp_network OWNER zkp_user")
         run("pg_restore", "--exit-on-error", "--no-owner", f"--dbname={self.cluster.database}", self.folder / "zkp.dump")
-        self.assertIn("missing", self.script("zkp", "storage", "check").stdout)
+        self.assertIn("missing", self.cluster.attempt("zkp", "storage", "check").stdout)
         self.cluster("rclone", "copy", backup, "s3:zkp")
         self.assertIn("2 unknown ones were removed", self.cluster("zkp", "storage", "check", "--remove-unknown"))
         self.cluster("up")

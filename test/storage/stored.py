@@ -3,13 +3,12 @@
 import hashlib
 import json
 import random
-import subprocess
 from pathlib import Path
 from typing import Any
 
 from faulty_proxy import FaultyProxy
-from networks import TOP, attempt, wait_until
-from operated import Operated, circuit_files
+from harness import wait_until
+from harness.operated import Operated, circuit_files
 
 WORKERS = ["worker-1", "worker-2"]
 MIB = 1 << 20
@@ -21,25 +20,21 @@ def digest_of(file: Path) -> str:
 
 
 class Stored(Operated):
+    def proxy(self, certificate: tuple[Path, Path] | None = None) -> FaultyProxy:
+        return self.enterContext(FaultyProxy(self.cluster.address("s3"), certificate))
+
     def up_with_storage(self, **settings: str) -> None:
         """Workers reach it through one proxy, and all others through another."""
-        self.of_services, self.of_workers = self.enterContext(FaultyProxy()), self.enterContext(FaultyProxy())
+        self.of_services, self.of_workers = self.proxy(), self.proxy()
         self.cluster("storage")
         self.up(ZKP_CLUSTER_S3_URL=self.of_services.url, **settings)
         self.restart(*WORKERS, ZKP_CLUSTER_S3_URL=self.of_workers.url)
 
-    def script(self, *arguments: Any, **settings: str) -> "subprocess.CompletedProcess[str]":
-        done: subprocess.CompletedProcess[str] = attempt(
-            TOP / "scripts/cluster", *arguments, settings={**self.cluster.settings, **settings}
-        )
-        return done
-
     def restart(self, *nodes: str, programs: Path | str = "", **settings: str) -> None:
         for node in nodes:
             self.cluster("stop", node)
-            started = self.script("start", node, programs, **settings)
-            self.assertEqual(started.returncode, 0, started.stderr)
-            wait_until(f"{node} is ready", lambda node=node: self.script("curl", node, "/ready").returncode == 0)
+            self.cluster("start", node, programs, **settings)
+            wait_until(f"{node} is ready", self.cluster.api(node).is_ready)
 
     def files(self, key: str, program_bytes: int = 0) -> list[Any]:
         """The arguments of `zkp circuit add`. A custom section makes the program larger, and unlike all others."""

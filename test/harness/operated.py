@@ -12,7 +12,9 @@ import threading
 import unittest
 from pathlib import Path
 
-from networks import COORDINATORS, TOP, Api, Cluster, Service, attempt, program, run, wait_until
+import pytest
+
+from . import TOP, Api, Service, attempt, program, run, wait_until
 
 TREE = TOP / "build/releases" / os.environ["RELEASE"] if os.environ.get("RELEASE") else TOP
 ZKP = program("zkp", TREE)
@@ -87,16 +89,13 @@ def relay(connect, pause=lambda _bytes: None):
 
 
 class Operated(unittest.TestCase):
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/var/tmp")))
-        self.folder.chmod(0o755)
-        settings = {"ZKP_BIN_DIR": str(ZKP.parent), "ZKP_IDLE_GRACE_MS": "0"}
-        self.cluster = self.enterContext(Cluster(self.folder / "cluster", settings=settings))
+    @pytest.fixture(autouse=True)
+    def use_cluster(self, cluster):
+        cluster.settings.update(ZKP_BIN_DIR=str(ZKP.parent), ZKP_IDLE_GRACE_MS="0")
+        self.cluster, self.folder = cluster, cluster.scratch
 
     def up(self, **settings):
-        self.cluster.settings.update(settings)
-        self.cluster("up")
-        self.api = self.cluster.api()
+        self.api = self.cluster.up(**settings)
 
     def each(self, command, *nodes):
         for node in nodes:
@@ -145,11 +144,11 @@ class Operated(unittest.TestCase):
         return wait_until("somebody leads", lambda: self.api.get("/api/v1/cluster")["leader_id"])
 
     def port_of_leader(self):
-        return 9090 + COORDINATORS.index(self.leader())
+        return self.cluster.port(self.leader(), "grpc")
 
     def worker(self, *arguments, port=None, before=(), **settings):
         """Starts worker-1, which the cluster must have stopped."""
-        coordinators = ",".join(f"127.0.0.1:{each}" for each in ([port] if port else range(9090, 9093)))
+        coordinators = f"127.0.0.1:{port}" if port else self.cluster.address("coordinators")
         command = [*before, program("zkp-worker", TREE), "--id", "worker-1", "--coordinators", coordinators, *arguments]
         command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--data-dir", self.folder / "worker"]
         return self.enterContext(Service(self.folder / "worker.log", *command, settings=settings))

@@ -1,0 +1,57 @@
+"""The fixtures of all Python tests. pytest puts this folder on the import path, so tests can import `harness`."""
+
+import contextlib
+import itertools
+import re
+import signal
+
+import pytest
+from harness import TOP, Cluster
+
+
+@contextlib.contextmanager
+def cluster_for(request, suffix="", **options):
+    """If a test fails meanwhile, the cluster's logs are kept in build/ci/cluster-logs."""
+    options.setdefault("default_ports", bool(request.node.get_closest_marker("default_ports")))
+    failures = request.session.testsfailed
+    with Cluster(**options) as cluster:
+        yield cluster
+        if request.session.testsfailed > failures:
+            cluster.copy_logs(TOP / "build/ci/cluster-logs" / (re.sub(r"\W+", "-", request.node.nodeid)[:200] + suffix))
+
+
+@pytest.fixture
+def cluster(request):
+    """A cluster for one test. Nothing runs until the test calls `cluster.up()`."""
+    with cluster_for(request) as made:
+        yield made
+
+
+@pytest.fixture(scope="module")
+def module_cluster(request):
+    """Like `cluster`, but the tests of a file share it. `--dist loadfile` keeps them in one process."""
+    with cluster_for(request) as made:
+        yield made
+
+
+@pytest.fixture
+def make_cluster(request):
+    """A function with the arguments of Cluster, for a test that needs a further cluster or that of a release."""
+    numbers = itertools.count(1)
+    with contextlib.ExitStack() as clusters:
+        yield lambda **options: clusters.enter_context(cluster_for(request, f"-{next(numbers)}", **options))
+
+
+def pytest_configure():
+    """SIGTERM ends a run as Ctrl-C does, so that fixtures end their processes."""
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+
+
+def pytest_terminal_summary(terminalreporter):
+    """Prints the lines that run_pytest in scripts/lib/job.sh passes on."""
+    reports = terminalreporter.stats
+    skipped = reports.get("skipped", [])
+    for report in skipped:
+        terminalreporter.line(f"SKIPPED: {report.nodeid}: {report.longrepr[2].removeprefix('Skipped: ')}")
+    tests = {report.nodeid for outcome in ("passed", "failed", "error", "skipped") for report in reports.get(outcome, [])}
+    terminalreporter.line(f"{len(tests)} tests ran, {len(skipped)} of them skipped")

@@ -1,0 +1,58 @@
+"""A client of the HTTP API."""
+
+import json
+import urllib.error
+import urllib.request
+
+from .commands import TIMEOUT_S, wait_until
+
+# It ignores the proxies of the environment.
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class Api:
+    def __init__(self, url, key=""):
+        self.url, self.key = url, key
+
+    def send(self, method, path, body=None, headers=None):
+        """The status and the text of the response."""
+        headers = {"Content-Type": "application/json", **(headers or {})}
+        if self.key:
+            headers["Authorization"] = f"Bearer {self.key}"
+        request = urllib.request.Request(self.url + path, body, headers, method=method)
+        try:
+            response = OPENER.open(request, timeout=TIMEOUT_S)
+        except urllib.error.HTTPError as refusal:
+            response = refusal
+        with response:
+            return response.status, response.read().decode()
+
+    def call(self, *request):
+        status, text = self.send(*request)
+        assert status < 300, f"{request[:2]}: {status} {text}"
+        return json.loads(text)
+
+    def get(self, path):
+        return self.call("GET", path)
+
+    def is_ready(self):
+        try:
+            return self.send("GET", "/ready")[0] == 200
+        except OSError:
+            return False
+
+    def submit(self, task, witness="", idempotency_key=""):
+        """The id of the task. `witness` is hexadecimal."""
+        body, headers = json.dumps(task).encode(), {"Idempotency-Key": idempotency_key} if idempotency_key else {}
+        if witness:
+            part = b'--limit\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
+            body = part % (b"task", body) + part % (b"witness", bytes.fromhex(witness)) + b"--limit--\r\n"
+            headers["Content-Type"] = "multipart/form-data; boundary=limit"
+        return self.call("POST", "/api/v1/proof", body, headers)["task_id"]
+
+    def status_of(self, task):
+        return self.get(f"/api/v1/proof/{task}")["status"]
+
+    def result_of(self, task):
+        wait_until(f"{task} ends", lambda: "completed_at" in self.get(f"/api/v1/proof/{task}?wait=5s"))
+        return self.get(f"/api/v1/proof/{task}")

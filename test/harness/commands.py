@@ -1,0 +1,45 @@
+"""Runs the project's programs, and waits for what they do."""
+
+import os
+import subprocess
+import time
+from pathlib import Path
+
+TOP = Path(__file__).resolve().parents[2]
+TIMEOUT_S = 120
+# The settings of whoever runs the tests do not reach the programs.
+ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("ZKP_")}
+# The finished tasks in the stored data of releases grow old.
+ENVIRONMENT["ZKP_RETENTION_DAYS"] = "36500"
+
+
+def program(name, tree=TOP):
+    return tree / "build/release/bin" / name
+
+
+def attempt(*command, settings=None, **options):
+    environment = {**ENVIRONMENT, **(settings or {})}
+    return subprocess.run(
+        command, env=environment, capture_output=True, text=True, timeout=TIMEOUT_S, check=False, **options
+    )
+
+
+def run(*command, **options):
+    """The output of a command that must succeed."""
+    result = attempt(*command, **options)
+    assert result.returncode == 0, f"{command}: {result.stdout}{result.stderr}"
+    return result.stdout
+
+
+def snarkjs(*arguments):
+    return run(TOP / "test/interop/node_modules/.bin/snarkjs", *arguments)
+
+
+def wait_until(what, find, timeout_s=TIMEOUT_S, pause_s=None):
+    """The first result of `find` that is true. Without `pause_s`, the pauses grow with the time that has passed."""
+    start = time.monotonic()
+    while not (found := find()):
+        waited_s = time.monotonic() - start
+        assert waited_s < timeout_s, f"waited {timeout_s} s in vain until {what}"
+        time.sleep(pause_s or min(0.02 + waited_s / 10, 0.25))
+    return found

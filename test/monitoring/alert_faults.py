@@ -1,0 +1,214 @@
+"""For each alert the fault that it is meant for. A fault is a context: it begins, and is repaired at the end."""
+
+import concurrent.futures
+import contextlib
+import json
+import os
+import shutil
+import threading
+
+import pytest
+from harness import COORDINATORS, program, run, wait_until
+
+
+def status_of(api, *request):
+    """0 if nobody answers."""
+    try:
+        return api.send(*request)[0]
+    except OSError:
+        return 0
+
+
+def prove(api, number=7):
+    """Submits a small task and waits for it. Returns the status of the response."""
+    return status_of(api, "POST", "/api/v1/proof?wait=60s", json.dumps({"circuit_type": "test", "public_inputs": [str(number)]}).encode())
+
+
+@contextlib.contextmanager
+def repeatedly(action):
+    """Repeats an action in the background."""
+    ended = threading.Event()
+
+    def repeat():
+        while not ended.is_set():
+            action(ended)
+
+    thread = threading.Thread(target=repeat)
+    thread.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        thread.join()
+
+
+@contextlib.contextmanager
+def stopped(cluster, *nodes):
+    """These nodes do not run."""
+    for node in nodes:
+        cluster("stop", node)
+    try:
+        yield
+    finally:
+        for node in nodes:
+            cluster("start", node)
+
+
+@contextlib.contextmanager
+def with_settings(cluster, *nodes, **settings):
+    """These nodes run with other settings."""
+    for node in nodes:
+        cluster("stop", node)
+        cluster("start", node, **settings)
+        wait_until(f"{node} answers", lambda node=node: status_of(cluster.api(node), "GET", "/health") == 200)
+    try:
+        yield
+    finally:
+        for node in nodes:
+            cluster("stop", node)
+            cluster("start", node)
+
+
+def followers(cluster):
+    """The coordinators that do not lead."""
+    return [name for name in COORDINATORS if not cluster.api(name).get("/health")["raft"]["is_leader"]]
+
+
+def one_coordinator_is_down(cluster):
+    return stopped(cluster, followers(cluster)[0])
+
+
+def two_coordinators_are_down(cluster):
+    return stopped(cluster, *followers(cluster))
+
+
+@contextlib.contextmanager
+def the_database_stutters(cluster):
+    """It answers for a moment, and then hangs for a moment."""
+    def stutter(ended):
+        cluster("kill", "postgres", "STOP")
+        ended.wait(0.6)
+        cluster("kill", "postgres", "CONT")
+        ended.wait(0.2)
+
+    with repeatedly(stutter):
+        yield
+
+
+@contextlib.contextmanager
+def the_gateway_loses_the_database(cluster):
+    """And clients ask it for their tasks. Everybody may read its metrics, because it soon rejects all API keys."""
+    api = cluster.api()
+
+    def ask(ended):
+        status_of(api, "GET", "/api/v1/proof")
+        ended.wait(0.2)
+
+    with with_settings(cluster, "api-gateway", ZKP_OPEN_METRICS="true"), stopped(cluster, "proxy-api-gateway"), repeatedly(ask):
+        yield
+
+
+@contextlib.contextmanager
+def too_many_tasks(cluster):
+    """The workers are busy for a while."""
+    inputs = {"circuit_type": "merkle_tree", "public_inputs": ["1"] * 255, "private_inputs": ["1"]}
+    api = cluster.api()
+    tasks = [api.submit(inputs) for _ in range(400)]
+    try:
+        yield
+    finally:
+        for task in reversed(tasks):
+            api.send("DELETE", f"/api/v1/proof/{task}")
+
+
+@contextlib.contextmanager
+def all_workers_are_too_small(cluster):
+    """No worker has the memory for any proof."""
+    api = cluster.api()
+    with with_settings(cluster, "worker-1", "worker-2", ZKP_MEMORY_MIB="1"), repeatedly(lambda _: prove(api)):
+        yield
+
+
+@contextlib.contextmanager
+def no_worker_runs(cluster):
+    """And there are no pools that could start one."""
+    with with_settings(cluster, "api-gateway", ZKP_POOLS=""), stopped(cluster, "worker-1", "worker-2"):
+        yield
+
+
+@contextlib.contextmanager
+def all_pools_are_too_small(cluster):
+    """And so are the workers."""
+    with with_settings(cluster, "api-gateway", "worker-1", "worker-2", ZKP_POOLS="tiny=1", ZKP_MEMORY_MIB="1"):
+        cluster.api().submit({"circuit_type": "test", "public_inputs": ["7"]})
+        yield
+
+
+@contextlib.contextmanager
+def a_worker_lies(cluster):
+    """Two points of every proof change places."""
+    api, lying = cluster.api(), cluster.scratch / "lying"
+    shutil.copytree(program(""), lying, ignore=shutil.ignore_patterns("*_test", "*_bench", "*_fuzz"))
+    worker = (lying / "zkp-worker").read_bytes()
+    for old, new in ((b"pi_a", b"pi_x"), (b"pi_c", b"pi_a"), (b"pi_x", b"pi_c")):
+        worker = worker.replace(old, new)
+    (lying / "zkp-worker").write_bytes(worker)
+    cluster("stop", "worker-1")
+    cluster("start", "worker-1", lying)
+    try:
+        # So many at once that not all go to the worker that has the key in memory.
+        with concurrent.futures.ThreadPoolExecutor(16) as clients, repeatedly(
+                lambda _: list(clients.map(prove, [api] * 16, range(16)))):
+            yield
+    finally:
+        cluster("stop", "worker-1")
+        cluster("start", "worker-1", program(""))
+        cluster("zkp", "worker", "release", "worker-1")
+
+
+@contextlib.contextmanager
+def a_disk_is_nearly_full(cluster):
+    """The data folder of a worker is on a small disk of its own."""
+    if os.geteuid() != 0:
+        pytest.skip("only root can mount a disk")
+    folder = cluster.folder / "worker-1"
+    cluster("stop", "worker-1")
+    run("mount", "-t", "tmpfs", "-o", "size=64m,mode=700", "tmpfs", folder)
+    try:
+        (folder / "ballast").write_bytes(bytes(60 << 20))
+        cluster("start", "worker-1")
+        yield
+    finally:
+        cluster("stop", "worker-1")
+        run("umount", folder)
+        cluster("start", "worker-1")
+
+
+@contextlib.contextmanager
+def a_certificate_expires(cluster):
+    """In three days."""
+    def renew(days):
+        run(program("zkp"), "certs", "renew", cluster.folder / "certificates", "worker-1", "--days", str(days))
+
+    renew(3)
+    try:
+        yield
+    finally:
+        renew(365)
+
+
+FAULTS = {
+    "ZkpCoordinatorDown": one_coordinator_is_down,
+    "ZkpNoLeader": two_coordinators_are_down,
+    "ZkpGatewayDown": lambda cluster: stopped(cluster, "api-gateway"),
+    "ZkpNoWorker": no_worker_runs,
+    "ZkpDatabaseUnreachable": lambda cluster: stopped(cluster, "postgres"),
+    "ZkpDatabaseSlow": the_database_stutters,
+    "ZkpGatewayErrors": the_gateway_loses_the_database,
+    "ZkpTasksWaitTooLong": too_many_tasks,
+    "ZkpTaskFitsNoPool": all_pools_are_too_small,
+    "ZkpTasksFail": all_workers_are_too_small,
+    "ZkpWorkerQuarantined": a_worker_lies,
+    "ZkpDiskNearlyFull": a_disk_is_nearly_full,
+    "ZkpCertificateExpires": a_certificate_expires,
+}
