@@ -6,7 +6,7 @@ option(ZKP_NETWORK "Build zkp and the services, as the project does: with Clang 
 option(ZKP_TESTS "Build the tests and benchmarks" OFF)
 set(ZKP_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them; empty for none")
 option(ZKP_COVERAGE "Instrument for gcovr" OFF)
-option(ZKP_FUZZ "Build the fuzz targets (clang)" OFF)
+set(ZKP_FUZZ OFF CACHE STRING "ON builds the fuzz targets (Clang). GUIDED also instruments the code, so that fuzzing finds its way")
 option(ZKP_EMULATE_IFMA "For tests: run the kernels for AVX-512 IFMA on any CPU, slowly" OFF)
 
 if(NOT CMAKE_SYSTEM_NAME MATCHES "^(Linux|Emscripten)$")
@@ -23,15 +23,14 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ${PROJECT_IS_TOP_LEVEL})
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_COMPILE_OPTIONS_PIE -fPIC)  # programs and libraries can share precompiled headers
-# The files of a module are compiled ten at a time, as one translation unit: most of a file's time goes into the headers
-# that it shares with its neighbours. So names in their unnamed namespaces must differ.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
-  set(CMAKE_UNITY_BUILD ON)
+  set(CMAKE_UNITY_BUILD ON)  # see cmake/translation_units.cmake
 endif()
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 10)
 
 include(cmake/dependencies.cmake)
+include(cmake/compiler_cache.cmake)
 include(cmake/flags.cmake)
+include(cmake/translation_units.cmake)
 include(cmake/zkp_module.cmake)
 
 if(ZKP_TESTS)
@@ -49,3 +48,4 @@ if(ZKP_NETWORK AND ZKP_TESTS)
   # What the scripts in test/ run.
   add_custom_target(programs DEPENDS zkp zkp-coordinator zkp-worker zkp-api-gateway zkp-load zkp-escape zkp_libraries)
 endif()
+zkp_finish_targets(${PROJECT_SOURCE_DIR})

@@ -35,6 +35,8 @@ endif()
 if(NOT ZKP_NETWORK)
   return()
 endif()
+# The list of installed packages stands for compilers, generators and libraries: see compiler_cache.cmake.
+set(ZKP_SYSTEM_PATHS /var/lib/dpkg/status)
 find_package(OpenSSL 3 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)

@@ -1,17 +1,11 @@
 # Compiler flags.
-find_program(ZKP_CCACHE ccache)
-if(ZKP_CCACHE AND (ZKP_NETWORK OR EMSCRIPTEN))
-  set(CMAKE_C_COMPILER_LAUNCHER ${ZKP_CCACHE})
-  # As its manual wants it for precompiled headers. In its depend mode, a miss does not also run the preprocessor.
-  # The compiler is faster with large pages.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_COMPILERTYPE=clang GLIBC_TUNABLES=glibc.malloc.hugetlb=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${ZKP_CCACHE})
+if(EMSCRIPTEN OR ZKP_SANITIZE STREQUAL "thread")
+  add_compile_definitions(ZKP_THREAD_POOL)  # see src/prover/parallel/runtime.h
 endif()
 
 if(EMSCRIPTEN)
   # All modules share the objects. Their atomic instructions also work in memory that is not shared.
-  add_compile_options(-pthread -msimd128 -fwasm-exceptions -fexperimental-library -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
-    -Wall -Wshorten-64-to-32 "SHELL:-Xclang -fno-pch-timestamp")
+  add_compile_options(-pthread -msimd128 -fwasm-exceptions -fexperimental-library -Wall -Wshorten-64-to-32)
   set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
   # Each byte is downloaded. These options leave out what is never called, also virtual functions: a fifth of the prover.
   add_compile_options(-fno-rtti -fvisibility=hidden -flto -fwhole-program-vtables -fvirtual-function-elimination)
@@ -45,7 +39,6 @@ if(ZKP_NETWORK)
   add_compile_options(-Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
     -Wno-missing-field-initializers -Werror)
   set(ZKP_LINKER -fuse-ld=lld-19)
-  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # so that ccache can keep precompiled headers
 else()
   # Whatever the build type: without optimisation, proofs are too slow to use. The warnings of a project around ours,
   # and of other compilers, are not for our files. Nor is its -ffast-math: some kernels need exact rounding.
@@ -59,6 +52,10 @@ if(ZKP_SANITIZE)
   # AddressSanitizer finds null pointers and wrong sizes as well. These checks take a sixth of the compile time.
   add_compile_options(-fsanitize=${ZKP_SANITIZE} -fno-sanitize=null,object-size -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${ZKP_SANITIZE})
+endif()
+
+if(ZKP_FUZZ STREQUAL "GUIDED")
+  add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 
 # Coverage leaves out libraries' headers, and the arithmetic in ours: counters there cost many times what they count.

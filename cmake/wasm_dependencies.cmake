@@ -9,6 +9,7 @@ foreach(header fmt/format.h nlohmann/json.hpp boost/locale/utf.hpp CLI/CLI.hpp x
     message(FATAL_ERROR "The header ${header} is missing. On Debian and Ubuntu: scripts/setup wasm")
   endif()
   file(CREATE_LINK ${ZKP_HEADERS_${name}}/${name} ${folder}/${name} SYMBOLIC)
+  list(APPEND ZKP_SYSTEM_PATHS ${ZKP_HEADERS_${name}}/${name})  # see compiler_cache.cmake
 endforeach()
 include_directories(SYSTEM ${folder})
 set(ZKP_XXHASH ${folder})

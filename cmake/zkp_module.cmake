@@ -14,6 +14,10 @@
 # A file of a folder that needs other flags (a SIMD kernel) gets them by set_source_files_properties.
 if(ZKP_TESTS)
   add_custom_target(benchmarks)
+  # The only file that knows where the checkout is, so that all others compile to the same objects everywhere.
+  add_library(zkp_source_path STATIC ${PROJECT_SOURCE_DIR}/cmake/source_path.cpp)
+  target_include_directories(zkp_source_path PRIVATE ${PROJECT_SOURCE_DIR}/src)
+  target_compile_definitions(zkp_source_path PRIVATE ZKP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 endif()
 
 # zkp_register_tests(PROGRAM MODULE): CTest runs the cases of a test program in four processes, each a quarter of them.
@@ -24,6 +28,17 @@ function(zkp_register_tests program module)
     set_tests_properties("${module}: part ${part}" PROPERTIES
       ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${part}" TIMEOUT 600)
   endforeach()
+endfunction()
+
+# zkp_register_seeds(PROGRAM MODULE FOLDER): CTest runs a fuzz target on each seed in the folder.
+function(zkp_register_seeds program module folder)
+  file(GLOB seeds CONFIGURE_DEPENDS ${folder}/*)
+  if(NOT seeds)
+    message(FATAL_ERROR "The fuzz target ${program} needs at least one seed in ${folder}")
+  endif()
+  get_filename_component(stem ${folder} NAME_WE)
+  add_test(NAME "${module}: seeds of ${stem}" COMMAND ${program} ${seeds})
+  set_tests_properties("${module}: seeds of ${stem}" PROPERTIES TIMEOUT 600)
 endfunction()
 
 # zkp_targets(OUT names ...): the targets of modules. Other names stay as they are. The prefix keeps ours apart from those
@@ -37,46 +52,6 @@ function(zkp_targets out)
     list(APPEND targets ${name})
   endforeach()
   set(${out} ${targets} PARENT_SCOPE)
-endfunction()
-
-# zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
-# A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
-function(zkp_precompile target)
-  if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
-    return()
-  endif()
-  # What most files include, directly or not.
-  set(headers
-    <algorithm> <array> <atomic> <chrono> <condition_variable> <filesystem> <fstream> <functional> <future> <map> <memory>
-    <mutex> <optional> <ranges> <set> <span> <stop_token> <string> <string_view> <thread> <unordered_map> <variant> <vector>
-    <fmt/format.h> ${PROJECT_SOURCE_DIR}/cmake/instances.h)
-  set(libraries fmt::fmt nlohmann_json::nlohmann_json)
-  # These headers have static objects, so they are only for targets that use their libraries.
-  if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_simulation|zkp-(network|coord|worker|api))")
-    list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
-    list(APPEND libraries asio gRPC::grpc++)
-  elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load|zkp-commands)" AND NOT target MATCHES "cli_(sandbox|output_files|node)")
-    list(APPEND headers <CLI/CLI.hpp>)
-    list(APPEND libraries CLI11::CLI11)
-  endif()
-  if("${ARGN}" STREQUAL "TEST")
-    list(APPEND headers <gmock/gmock.h> <gtest/gtest.h> <rapidcheck.h>)
-    list(APPEND libraries GTest::gmock)
-  endif()
-  get_target_property(options ${target} COMPILE_OPTIONS)
-  if(NOT options)
-    set(options)
-  endif()
-  string(MD5 key "${headers} ${options}")
-  string(SUBSTRING "precompiled_${key}" 0 20 shared)
-  if(NOT TARGET ${shared})
-    file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
-    add_library(${shared} OBJECT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp)
-    target_compile_options(${shared} PRIVATE ${options})
-    target_link_libraries(${shared} PRIVATE ${libraries})
-    target_precompile_headers(${shared} PRIVATE ${headers})
-  endif()
-  target_precompile_headers(${target} REUSE_FROM ${shared})
 endfunction()
 
 # zkp_for_platform(LIST): removes the sources that are for another platform.
@@ -115,7 +90,7 @@ function(zkp_module module)
   endif()
 
   zkp_targets(dependencies ${ARG_DEPS})
-  zkp_targets(test_dependencies ${ARG_TEST_DEPS})
+  zkp_targets(test_dependencies ${ARG_TEST_DEPS} zkp_source_path)
 
   if(sources)
     add_library(${library} STATIC ${sources})
@@ -136,9 +111,6 @@ function(zkp_module module)
     set(level ${ZKP_QUICK})
   endif()
   if(sources)
-    if(ZKP_FUZZ)
-      target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
-    endif()
     if(ZKP_COVERAGE)
       target_compile_options(${library} PRIVATE --coverage ${ZKP_NOT_COUNTED})
       target_link_options(${library} PUBLIC --coverage)
@@ -150,7 +122,6 @@ function(zkp_module module)
   if(tests)
     add_executable(${name}_test ${tests})
     target_link_libraries(${name}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
-    target_compile_definitions(${name}_test PRIVATE ZKP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_compile_options(${name}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
     zkp_precompile(${name}_test TEST)
     zkp_register_tests(${name}_test ${module})
@@ -160,6 +131,8 @@ function(zkp_module module)
     get_filename_component(stem ${source} NAME_WE)
     add_executable(${name}_${stem} EXCLUDE_FROM_ALL ${source})
     target_link_libraries(${name}_${stem} PRIVATE ${library} benchmark::benchmark ${test_dependencies})
+    target_compile_options(${name}_${stem} PRIVATE ${level})
+    zkp_precompile(${name}_${stem})
     add_dependencies(benchmarks ${name}_${stem})
   endforeach()
 
@@ -168,10 +141,11 @@ function(zkp_module module)
       get_filename_component(stem ${source} NAME_WE)
       add_executable(${name}_${stem} ${source})
       target_link_libraries(${name}_${stem} PRIVATE ${library} ${test_dependencies})
-      target_compile_definitions(${name}_${stem} PRIVATE ZKP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-      target_compile_options(${name}_${stem} PRIVATE -fsanitize=fuzzer-no-link)
+      target_compile_options(${name}_${stem} PRIVATE ${level})
+      zkp_precompile(${name}_${stem})
       target_link_options(${name}_${stem} PRIVATE -fsanitize=fuzzer)
       set_target_properties(${name}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fuzz)
+      zkp_register_seeds(${name}_${stem} ${module} ${folder}/${stem}.seeds)
     endforeach()
   endif()
 endfunction()
@@ -204,13 +178,12 @@ function(zkp_protocol name root)
       OUTPUT ${outputs}
       COMMAND protobuf::protoc --proto_path=${root} --cpp_out=${folder} --grpc_out=${folder}
         --plugin=protoc-gen-grpc=$<TARGET_FILE:gRPC::grpc_cpp_plugin> ${root}/${proto}
-      DEPENDS ${root}/${proto}
+      DEPENDS ${root}/${proto} ${ZKP_SYSTEM_STAMP}
       COMMENT "Generating ${proto}")
     list(APPEND generated ${outputs})
   endforeach()
   add_custom_target(${name}_sources DEPENDS ${generated})
   add_library(${name} STATIC ${generated})
-  set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)  # protoc uses the same names in each file
   target_include_directories(${name} SYSTEM PUBLIC ${folder})
   target_compile_options(${name} PRIVATE -w ${ZKP_QUICK})
   target_link_libraries(${name} PUBLIC gRPC::grpc++ protobuf::libprotobuf)
@@ -249,11 +222,7 @@ function(zkp_files module header function)
     OUTPUT ${output}
     COMMAND ${CMAKE_COMMAND} -DOUTPUT=${output} -DHEADER=${module}/${header} -DNAMESPACE=zkp::${namespace}
       -DFUNCTION=${function} "-DFILES=${ARGN}" -P ${PROJECT_SOURCE_DIR}/cmake/embed.cmake
-    DEPENDS ${ARGN} ${PROJECT_SOURCE_DIR}/cmake/embed.cmake
+    DEPENDS ${ARGN} ${PROJECT_SOURCE_DIR}/cmake/embed.cmake ${ZKP_SYSTEM_STAMP}
     COMMENT "Embedding ${function}" VERBATIM)
-  # Alone, so that a changed file compiles nothing else.
-  set_source_files_properties(${output} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_sources(${name} PRIVATE ${output})
-  add_custom_target(${function} DEPENDS ${output})
-  add_dependencies(embedded_files ${function})
 endfunction()

@@ -204,7 +204,6 @@ zkp_module(testing/memory_store DEPS testing/store)
 # A cluster in one thread, with virtual time.
 zkp_module(testing/simulation DEPS services/coordinator services/worker testing/memory_store)
 
-add_custom_target(embedded_files)
 file(GLOB dashboard CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
 zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/share/javascript/chart.js/chart.min.js)
 

@@ -14,17 +14,19 @@
 
 #include <gtest/gtest.h>
 
+#include "base/test_source_path.h"
+
 // For tests: the calls of zkp.h with C++ values. Uses nothing else of the project, like a user.
 // Each call also checks what holds for all of them: see finish().
 namespace zkp::bindings::calls {
 
 // z = x * x * y + 3, where z is public.
-inline const std::string kProduct = ZKP_SOURCE_DIR "/src/prover/testdata/";
+inline const std::string kProduct = base::source_path("src/prover/testdata/");
 inline constexpr std::string_view kProductInputs = R"({"x": "5", "y": "7"})";
 // Logs "b is B", and asserts b < 256.
-inline const std::string kWeigh = ZKP_SOURCE_DIR "/src/prover/witness/testdata/weigh";
+inline const std::string kWeigh = base::source_path("src/prover/witness/testdata/weigh");
 // Logs, and can loop for ever or trap. Has no public signals.
-inline const std::string kCount = ZKP_SOURCE_DIR "/src/bindings/c/testdata/count";
+inline const std::string kCount = base::source_path("src/bindings/c/testdata/count");
 
 inline std::string read(const std::string& path) {
   std::ifstream file(path, std::ios::binary);

@@ -1,6 +1,5 @@
-#include <filesystem>
-
 #include "base/os/file.h"
+#include "base/test_source_path.h"
 #include "prover/engine/prepared.h"
 
 using namespace zkp;                  // NOLINT: the entry point stands outside of it
@@ -9,9 +8,7 @@ using namespace zkp::prover::engine;  // NOLINT
 namespace {
 
 base::MappedFile test_file(const char* name) {
-  return base::MappedFile::open(std::filesystem::path(ZKP_SOURCE_DIR) / "src/prover/testdata" /
-                                name)
-      .value();
+  return base::MappedFile::open(base::source_path("src/prover/testdata/") + name).value();
 }
 
 }  // namespace

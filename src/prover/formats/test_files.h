@@ -8,13 +8,13 @@
 
 #include "base/bytes.h"
 #include "base/os/file.h"
+#include "base/test_source_path.h"
 
 // Shared by the tests of this folder: access to testdata/, and functions that damage files.
 namespace zkp::prover::formats {
 
 inline base::Bytes test_file(const std::string& name) {
-  const auto path = std::filesystem::path(ZKP_SOURCE_DIR) / "src/prover/testdata" / name;
-  auto file = base::MappedFile::open(path);
+  auto file = base::MappedFile::open(base::source_path("src/prover/testdata/" + name));
   if (!file) {
     ADD_FAILURE() << file.error().message;
     return {};

@@ -5,8 +5,8 @@
 #include <memory>
 #include <vector>
 
-// The threads of parallel loops where there is no oneTBB: in WebAssembly. With one core there are
-// none. Only one thread that is not the pool's may call these functions.
+// The threads of parallel loops in builds without oneTBB (see runtime.h). With one core there are
+// none. All threads that are not the pool's have the number 0, so they must not share a PerThread.
 namespace zkp::prover::parallel::pool {
 
 // Calls task(i) for each i < count, beginning with 0. Tasks may have loops; a thread that waits for

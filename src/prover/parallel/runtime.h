@@ -1,7 +1,8 @@
 #pragma once
 
-// What runs the loops of this module: oneTBB, or in WebAssembly the threads of pool.h.
-#if defined(__wasm__)
+// What runs the loops of this module: oneTBB, or the threads of pool.h. WebAssembly has no oneTBB,
+// and ThreadSanitizer does not see how it hands work from one thread to another.
+#if defined(ZKP_THREAD_POOL)
 #include "prover/parallel/pool.h"
 
 namespace zkp::prover::parallel::runtime {
@@ -17,11 +18,11 @@ inline void isolate(const auto& work) { work(); }
 
 class Arena {
  public:
-  void initialize(unsigned most_threads) { most_threads_ = most_threads; }
-  void execute(const auto& work) const { pool::run_with(most_threads_, std::cref(work)); }
+  void initialize(int max_threads) { max_threads_ = static_cast<std::size_t>(max_threads); }
+  void execute(const auto& work) const { pool::run_with(max_threads_, std::cref(work)); }
 
  private:
-  unsigned most_threads_ = 0;
+  std::size_t max_threads_ = 0;
 };
 
 }  // namespace zkp::prover::parallel::runtime

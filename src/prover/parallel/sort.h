@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#if !defined(__wasm__)
+#if !defined(ZKP_THREAD_POOL)
 #include <tbb/parallel_sort.h>
 #endif
 
@@ -12,7 +12,7 @@ namespace zkp::prover::parallel {
 // std::sort on the threads of the calling tbb arena.
 template <class T, class Less>
 void sort(std::vector<T>& values, const Less& less) {
-#if defined(__wasm__)
+#if defined(ZKP_THREAD_POOL)
   std::sort(values.begin(), values.end(), less);
 #else
   tbb::parallel_sort(values, less);

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/os/file.h"
+#include "base/test_source_path.h"
 #include "prover/engine/prove.h"
 #include "prover/formats/wtns.h"
 #include "services/coordinator/leader_work.h"
@@ -20,7 +21,7 @@ using nlohmann::json;
 using Verdict = scheduler::ProofVerified::Verdict;
 
 std::string test_file(const std::string& name) {
-  return base::read_file(std::string(ZKP_SOURCE_DIR) + "/src/prover/testdata/" + name).value();
+  return base::read_file(base::source_path("src/prover/testdata/" + name)).value();
 }
 
 // The places of a proof's points and numbers.

@@ -3,6 +3,7 @@
 #include <iostream>
 #include <map>
 
+#include "base/test_source_path.h"
 #include "network/store/upload_store.h"
 #include "services/gateway/access/token_handler.h"
 #include "services/gateway/requests/operations.h"
@@ -34,7 +35,7 @@ using Needs = std::map<std::string, Need>;  // of "GET /path"
 
 // Reads api/openapi.yaml: the lines "  /path:", "    method:" and "      security: [...]".
 Needs described_needs() {
-  std::ifstream file(std::string(ZKP_SOURCE_DIR) + "/api/openapi.yaml");
+  std::ifstream file(base::source_path("api/openapi.yaml"));
   const std::string security = "      security: [", role = "{apiKey: [";
   Needs needs;
   std::string line, path, operation;

@@ -3,6 +3,7 @@
 #include <semaphore>
 #include <thread>
 
+#include "base/test_source_path.h"
 #include "services/gateway/test_gateway.h"
 #include "testing/store/faulty_store.h"
 
@@ -99,7 +100,7 @@ TEST_F(TaskTest, ReturnsTheCalldataThatSnarkjsPrints) {
   EXPECT_EQ(early.status, 409U);
   EXPECT_THAT(early.body, HasSubstr("there is no proof: the task is pending"));
   const auto file = [](const char* name) {
-    std::ifstream in(std::string(ZKP_SOURCE_DIR) + "/src/prover/testdata/" + name);
+    std::ifstream in(base::source_path("src/prover/testdata/") + name);
     return std::string(std::istreambuf_iterator<char>(in), {});
   };
   complete(run_next(), {file("proof.json"), file("public.json")});

@@ -4,13 +4,14 @@
 #include <vector>
 
 #include "base/os/file.h"
+#include "base/test_source_path.h"
 #include "prover/witness/circom/test_module.h"
 
 // The files of circuits, as the gateway's tests send them.
 namespace zkp::services::gateway {
 
 inline std::string test_file(const std::string& path) {
-  return base::read_file(std::string(ZKP_SOURCE_DIR) + "/src/prover/" + path).value();
+  return base::read_file(base::source_path("src/prover/" + path)).value();
 }
 
 // A witness program for this number of wires.

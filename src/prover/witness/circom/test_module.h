@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/os/file.h"
+#include "base/test_source_path.h"
 #include "prover/field/field.h"
 
 // Shared by the tests of this folder: access to testdata/, and hand-assembled modules that look
@@ -16,8 +17,7 @@
 namespace zkp::prover::witness {
 
 inline base::Bytes test_file(const std::string& name) {
-  const auto path = std::filesystem::path(ZKP_SOURCE_DIR) / "src/prover/witness/testdata" / name;
-  auto file = base::MappedFile::open(path);
+  auto file = base::MappedFile::open(base::source_path("src/prover/witness/testdata/" + name));
   if (!file) {
     ADD_FAILURE() << file.error().message;
     return {};
