@@ -1,0 +1,57 @@
+"""Proves the bounds of the vector kernels for all inputs. docs/SECURITY.md says what that does and does not show."""
+
+import gappa
+import pytest
+from integers import NotProved
+from proofs import PROOFS, prove
+from tracing import BACKENDS, trace
+
+# `lowered` is for the pairing, which only AVX-512 IFMA has.
+CASES = [
+    (backend, proof)
+    for backend, macros in BACKENDS.items()
+    for proof in PROOFS
+    if ("TRACE_NTT" in macros or not proof.startswith("ntt_")) and (backend == "avx512ifma" or proof != "lowered")
+]
+
+
+@pytest.fixture(scope="module")
+def traces(tmp_path_factory):
+    return {backend: trace(backend, tmp_path_factory.mktemp(backend)) for backend in BACKENDS}
+
+
+def of_proof(traces, proof):
+    found = [each for each in traces if each.proof == proof]
+    assert found, f"trace.cpp has no {proof}"
+    return found
+
+
+@pytest.mark.parametrize(("backend", "proof"), CASES)
+def test_holds_for_all_inputs(traces, backend, proof):
+    for each in of_proof(traces[backend], proof):
+        prove(each)
+
+
+@pytest.mark.parametrize(("backend", "proof"), CASES)
+def test_fails_for_larger_inputs(traces, backend, proof):
+    with pytest.raises(NotProved):
+        prove(of_proof(traces[backend], proof)[-1], is_control=True)
+
+
+@pytest.mark.parametrize(("rounding", "minuend"), [("zr", 2**104 + 2**52), ("ne", 2**104 - 3 * 2**51)])
+def test_gappa_fails_for_limbs_of_53_bits(rounding, minuend):
+    gappa.prove(rounding, 2**104, minuend)
+    with pytest.raises(NotProved):
+        gappa.prove(rounding, 2**104, minuend, max_limb=2**53 - 1)
+
+
+@pytest.mark.parametrize(
+    ("fault", "proof"),
+    [
+        (("halves_avx2fma.h", "_MM_ROUND_TOWARD_ZERO", "_MM_ROUND_NEAREST"), "wide_product"),
+        (("lanes.h", "broadcast(kTop + Step)", "broadcast(kTop - 1)"), "canonical"),
+    ],
+)
+def test_fails_for_a_fault_in_the_source(tmp_path, fault, proof):
+    with pytest.raises(NotProved):
+        prove(of_proof(trace("avx2fma", tmp_path, fault), proof)[-1])

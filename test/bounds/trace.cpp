@@ -1,0 +1,198 @@
+// Calls the kernels' own functions with the intrinsics of traced.h. Prints one line of JSON for each
+// function and choice of bounds. proofs.py has a function of the same name, which gives the inputs
+// and says what must hold for the outputs.
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+#include <vector>
+
+#include "prover/backend/fq2_lanes.h"
+#if defined(TRACE_NTT)
+#include "prover/backend/ntt_values.h"
+#endif
+#if defined(__AVX512IFMA__)
+#include "prover/backend/pairing_avx512ifma.cpp"
+#endif
+
+namespace zkp::prover::backend {
+namespace {
+
+using traced::json;
+
+std::uint64_t input_word() { return traced::Intrinsic{"input"}(); }
+template <class Form>
+Form input() {
+  Form form;
+  for (Vector& limb : form.limb) limb = broadcast(input_word());
+  return form;
+}
+
+template <std::size_t Count>
+void output(const Vector (&words)[Count]) {
+  for (const Vector& word : words) traced::Intrinsic{"output"}(word.lanes);
+}
+// Returns the bound that the type promises.
+template <class Modulus, unsigned Bound, template <class, unsigned> class Form>
+unsigned output(const Form<Modulus, Bound>& value) {
+  output(value.limb);
+  return Bound;
+}
+
+// `body` returns the arguments of the proof.
+template <class Modulus, class Body>
+void trace(const char* proof, const Body& body) {
+  traced::calls.clear();
+  traced::call_count = 0;
+  const ArithmeticMode mode;
+  const auto arguments = body();
+  std::printf(R"({"proof":"%s","modulus":%s,"limb_mask":%s,"loan":%s,"signed_carries":%d,)"
+              R"("arguments":%s,"calls":[%s]})"
+              "\n",
+              proof, json(Modulus::kValue.limb, kLimbs).c_str(), json(kLimbMask).c_str(),
+              json(kLoan.limb[1]).c_str(), kSignedCarries,
+              json(arguments.data(), arguments.size()).c_str(), traced::calls.c_str() + 1);
+}
+using Arguments = std::vector<std::uint64_t>;
+
+// Calls visit<N>() for each N up to Limit that is the largest with its kReduced<N>.
+template <unsigned Limit, unsigned N = 1, class Visit>
+void for_largest_products(const Visit& visit) {
+  if constexpr (N == Limit) {
+    visit.template operator()<N>();
+  } else {
+    if constexpr (kReduced<N> != kReduced<N + 1>) visit.template operator()<N>();
+    for_largest_products<Limit, N + 1>(visit);
+  }
+}
+
+template <class M, unsigned Bound>
+void trace_canonical() {
+  if constexpr (std::has_single_bit(Bound)) {  // the kernels have no others
+    trace<M>("canonical_of_carried",
+             [] { return Arguments{Bound, output(canonical(input<Lanes<M, Bound>>()))}; });
+  }
+  for (const bool is_set : {false, true}) {
+    if (is_set && kSignedCarries) continue;  // which have no branch
+    traced::is_any_lane_set = is_set;
+    trace<M>("canonical",
+             [] { return Arguments{Bound, output(canonical(input<Uncarried<M, Bound>>()))}; });
+  }
+}
+
+template <class M, unsigned Shift, unsigned A, unsigned B>
+void trace_difference() {
+  trace<M>("difference", [] {
+    const auto a = input<Uncarried<M, A>>();
+    const auto b = input<Uncarried<M, B>>();
+    return Arguments{Shift, A, B, output(difference<Shift>(a, b))};
+  });
+}
+
+template <class M>
+void trace_sums() {
+  trace<M>("carried", [] {
+    return Arguments{kMostBound, output(carried(input<Uncarried<M, kMostBound>>()))};
+  });
+  trace<M>("negated_where", [] {
+    const Mask mask = is_negative(broadcast(input_word()));
+    return Arguments{output(negated_where(mask, input<Lanes<M, 1>>()))};
+  });
+  trace_difference<M, 0, 1, kMostBound - 1>();
+  trace_difference<M, 0, 4, 2>();
+  trace_difference<M, 2, 1, 1>();
+  trace_difference<M, 4, 1, 1>();
+  // The kernels reduce no value with a larger bound than 16.
+  []<unsigned... N>(std::integer_sequence<unsigned, N...>) {
+    (trace_canonical<M, N + 1>(), ...);
+  }(std::make_integer_sequence<unsigned, 16>());
+}
+
+template <class M>
+void trace_products() {
+  trace<M>("wide_product", [] {
+    const auto a = input<Uncarried<M, kMostBound>>();
+    const auto b = input<Lanes<M, kMostBound>>();
+    output(wide_product(factor_of(a), b).column);
+    return Arguments{kMostBound};
+  });
+  trace<M>("wide_square", [] {
+    output(wide_square(input<Lanes<M, kMostBound>>()).column);
+    return Arguments{kMostBound};
+  });
+  for_largest_products<kMostBound>([]<unsigned N> {
+    trace<M>("product", [] {
+      const auto a = input<Lanes<M, N>>();
+      const auto b = input<Lanes<M, 1>>();
+      return Arguments{N, output(product(a, b))};
+    });
+    trace<M>("reduced", [] {
+      Columns t;
+      for (Vector& column : t.column) column = broadcast(input_word());
+      return Arguments{N, output(reduced<M, kReduced<N>>(t))};
+    });
+  });
+}
+
+void trace_fq2() {
+  for_largest_products<kMostBound / 2>([]<unsigned N> {
+    trace<Modulus<FqPrime>>("fq2_product", [] {
+      const Fq2Lanes<N> a{input<FqLanes<N>>(), input<FqLanes<N>>()};
+      const Fq2Lanes<1> b{input<FqLanes<1>>(), input<FqLanes<1>>()};
+      const auto result = product(a, b);
+      return Arguments{N, kMostBound / 2, output(result.c0), output(result.c1)};
+    });
+  });
+#if defined(__AVX512IFMA__)
+  trace<Fq>("lowered", [] {
+    return Arguments{kMaxLoweredBound, output(lowered(input<FqUncarried<kMaxLoweredBound>>()))};
+  });
+#endif
+}
+
+#if defined(TRACE_NTT)
+void trace_ntt() {
+  trace<Fr>("ntt_product", [] {
+    const auto value = input<Value>();
+    Twiddle twiddle;
+    for (auto& multiple : twiddle.multiple) {
+      for (std::uint64_t& limb : multiple) limb = input_word();
+    }
+    output(product(value, twiddle).limb);
+    return Arguments{kProductBound};
+  });
+  trace<Fr>("ntt_lane_product", [] {
+    const auto value = input<Value>();
+    LaneTwiddle twiddle;
+    for (auto& limb : twiddle.number) std::fill_n(limb, kNttLanes, input_word());
+    for (auto& limb : twiddle.quotient) std::fill_n(limb, kNttLanes, input_word());
+    output(product(value, PartOfTwiddle{twiddle, 0}).limb);
+    return Arguments{kLaneProductBound};
+  });
+  trace<Fr>("ntt_reduced", [] {
+    output(reduced(input<Value>()).limb);
+    return Arguments{kReducedBound};
+  });
+  trace<Fr>("ntt_cross", [] {
+    auto a = input<Value>(), b = input<Value>();
+    cross<2 * kLaneProductBound>(a, b);
+    output(a.limb);
+    output(b.limb);
+    return Arguments{2 * kLaneProductBound, kMostGrowth};
+  });
+}
+#endif
+
+}  // namespace
+}  // namespace zkp::prover::backend
+
+int main() {
+  using namespace zkp::prover::backend;
+  trace_sums<Modulus<FrPrime>>();
+  trace_sums<Modulus<FqPrime>>();
+  trace_products<Modulus<FrPrime>>();
+  trace_products<Modulus<FqPrime>>();
+  trace_fq2();
+#if defined(TRACE_NTT)
+  trace_ntt();
+#endif
+}

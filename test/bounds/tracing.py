@@ -1,0 +1,65 @@
+"""Compiles the kernels' headers with the intrinsics of traced.h, and reads what trace.cpp prints."""
+
+import json
+import re
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+HERE = Path(__file__).parent
+SOURCE = HERE.parents[1] / "src"
+
+# The macros by which lanes.h chooses a backend. simd128 has no NTT of its own.
+BACKENDS = {
+    "avx2fma": ["TRACE_NTT"],
+    "avx512ifma": ["TRACE_NTT", "__AVX512IFMA__", "__x86_64__"],
+    "relaxed": ["TRACE_NTT", "__wasm__", "__wasm_relaxed_simd__"],
+    "simd128": ["__wasm__"],
+}
+
+# Nothing else is changed. Assembly that is not listed here does not compile.
+REWRITES = [
+    (r"#include <(immintrin|wasm_simd128)\.h>", '#include "traced.h"'),
+    (r"gnu::always_inline, ", ""),  # to compile in a fraction of the time
+    (r'__asm__( volatile)?\("" :[^;]*;', ""),
+    (r'__asm__ volatile\("ldmxcsr %0" : : "m"\((\w+)\)[^;]*;', r"_mm_setcsr(\1);"),
+    (r'__asm__\("local.get %1\\n(\w+)\.(\w+)\\nlocal.set %0"\s*: "=r"\((\w+)\)\s*: "r"\((\w+)\)\);', r"\3 = wasm_\1_\2(\4);"),
+    (
+        r'__asm__\("local.get %1\\nlocal.get %2\\n(\w+)\.(\w+)\\nlocal.set %0"\s*: "=r"\((\w+)\)\s*: "r"\((\w+)\), "r"\((\w+)\)\);',
+        r"\3 = wasm_\1_\2(\4, \5);",
+    ),
+    (r"__asm__", "unknown_assembly"),
+    (r"_mm256_testz_si256\((\w+), \1\) == 0|wasm_v128_any_true\((\w+)\)", r"traced::any(\1\2)"),
+    (r"\b(_mm\d*_\w+|_k\w+_mask8|wasm_\w+)\(", r'traced::Intrinsic{"\1"}('),
+]
+
+
+@dataclass
+class Trace:
+    proof: str
+    modulus: list[int]  # its limbs
+    limb_mask: int
+    loan: int
+    signed_carries: bool
+    arguments: list[int]
+    calls: list[list]  # the name of an intrinsic, and its arguments
+
+
+def trace(backend: str, folder: Path, fault: tuple[str, str, str] | None = None) -> list[Trace]:
+    """`folder` gets the changed headers and the program. `fault` is a file, a text in it, and its replacement."""
+    copies = folder / "prover/backend"
+    copies.mkdir(parents=True)
+    kernels = SOURCE / "prover/backend"
+    for file in [*kernels.glob("*.h"), kernels / "pairing_avx512ifma.cpp"]:
+        text = file.read_text()
+        if fault and fault[0] == file.name:
+            assert fault[1] in text, f"{file.name} no longer has {fault[1]}"
+            text = text.replace(*fault[1:])
+        for pattern, replacement in REWRITES:
+            text = re.sub(pattern, replacement, text)
+        (copies / file.name).write_text(text)
+    program = folder / "trace"
+    options = [f"-D{macro}" for macro in BACKENDS[backend]] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
+    subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
+    lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
+    return [Trace(**json.loads(line)) for line in lines]
