@@ -8,13 +8,15 @@ admin() { printf '%s;\n' "${@:2}" | psql -AtXq -v ON_ERROR_STOP=1 -h "$dir/$1" -
 is_synchronous() { [[ $(admin "$(primary)" "SELECT sync_state FROM pg_stat_replication WHERE state = 'streaming'") == sync ]]; }
 wait_for_standbys() { admin "$1" "ALTER SYSTEM SET synchronous_standby_names = '$2'" 'SELECT pg_reload_conf()' >/dev/null; }
 
+# Waiting for the disk to have each of the thousand new files would take longer than all the rest of `up`. Commits do wait.
 make_data() { # NODE TOOLS
   if [[ $EUID -eq 0 ]]; then chown postgres: "$dir/$1"; fi
   if [[ $1 == "$(primary)" ]]; then
-    "${as_postgres[@]}" "$2/initdb" --pgdata="$dir/$1/data" --username=postgres --auth=trust --encoding=UTF8 --no-instructions || return
+    "${as_postgres[@]}" "$2/initdb" --pgdata="$dir/$1/data" --username=postgres --auth=trust --encoding=UTF8 --no-sync \
+      --no-instructions || return
     if is_node postgres-2; then cat "$top/deployments/postgres/replication.conf" >>"$dir/$1/data/postgresql.conf"; fi
   else
-    "${as_postgres[@]}" "$2/pg_basebackup" --pgdata="$dir/$1/data" --write-recovery-conf --checkpoint=fast \
+    "${as_postgres[@]}" "$2/pg_basebackup" --pgdata="$dir/$1/data" --write-recovery-conf --checkpoint=fast --no-sync \
       --dbname="host=$dir/$(primary) user=postgres application_name=zkp_standby"
   fi
 }

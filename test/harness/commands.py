@@ -11,6 +11,9 @@ TIMEOUT_S = 120
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("ZKP_")}
 # The finished tasks in the stored data of releases grow old.
 ENVIRONMENT["ZKP_RETENTION_DAYS"] = "36500"
+# Debian's /usr/bin/psql is a Perl script, which needs four times as much CPU time as the query of a test.
+for folder in sorted(Path("/usr/lib/postgresql").glob("*/bin")):
+    ENVIRONMENT["PATH"] = f"{folder}:{ENVIRONMENT['PATH']}"
 
 
 def program(name, tree=TOP):

@@ -68,14 +68,14 @@ class Projects(Operated):
         self.up()
         self.batch, self.shop = self.project("batch"), self.project("shop")
         self.register(self.batch)
-        self.addCleanup(self.cluster, "kill", "worker-2")  # it would finish its tasks first
         self.cluster("stop", "worker-1")
 
     def test_behind_10000_tasks_of_another_project_a_task_gets_the_next_slot(self):
         self.completes(self.accepted())
-        with ThreadPoolExecutor(8) as pool:
-            self.cluster("stop", "worker-2")
-            list(pool.map(self.batch.submit, [vote(ENDLESS, priority=9)] * 10_000))
+        self.cluster("stop", "worker-2")
+        thousand = json.dumps({"tasks": [vote(ENDLESS, priority=9)] * 1000}).encode()
+        for _ in range(10):
+            self.assertEqual(self.batch.call("POST", "/api/v1/proofs", thousand)["accepted"], 1000)
         self.cluster("start", "worker-2")
         running = "SELECT id FROM tasks WHERE status = 'running'"
         wait_until("both slots are taken", lambda: len(self.sql(running).split()) == 2)
