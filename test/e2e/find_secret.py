@@ -8,7 +8,9 @@ element and of its Montgomery form, in either order. Does not look into compress
 Prints nothing if it is nowhere. Needs root for the memory of other processes."""
 
 import argparse
+import array
 import base64
+import itertools
 import mmap
 import os
 import re
@@ -56,14 +58,28 @@ def read_mapped(memory, start, end):
     return b"".join(pieces)
 
 
+def touched_ranges(pagemap, start, end):
+    """The (start, end) of each run of pages that are in memory or in swap space."""
+    pagemap.seek(start // mmap.PAGESIZE * 8)
+    entries = array.array("Q", pagemap.read((end - start) // mmap.PAGESIZE * 8))
+    for is_touched, pages in itertools.groupby(entry >> 62 != 0 for entry in entries):
+        size = len(list(pages)) * mmap.PAGESIZE
+        if is_touched:
+            yield start, start + size
+        start += size
+
+
 def memory_of(pid):
     """The readable memory of a process, one mapping after the other."""
-    with open(f"/proc/{pid}/maps", encoding="utf8") as maps, open(f"/proc/{pid}/mem", "rb", 0) as memory:
+    with (open(f"/proc/{pid}/maps", encoding="utf8") as maps, open(f"/proc/{pid}/mem", "rb", 0) as memory,
+          open(f"/proc/{pid}/pagemap", "rb", 0) as pagemap):
         for line in maps.readlines():
-            addresses, access = line.split()[:2]
+            addresses, access, _, _, inode = line.split()[:5]
             start, end = (int(address, 16) for address in addresses.split("-"))
             if access[0] == "r" and "[v" not in line:  # [vvar] and [vsyscall] are the kernel's
-                yield read_mapped(memory, start, end)
+                # Without a file, untouched pages are zero. Threads' stacks have gigabytes of them.
+                for piece in touched_ranges(pagemap, start, end) if inode == "0" else [(start, end)]:
+                    yield read_mapped(memory, *piece)
 
 
 def main():
@@ -80,7 +96,7 @@ def main():
         # Its status says nothing: PostgreSQL and the workers remove files all the time.
         subprocess.run([*grep, "--recursive", "--no-messages", "--files-with-matches", "--", *options.paths], check=False)
     for pid in options.process:
-        if any(subprocess.run([*grep, "--quiet"], input=piece, check=False).returncode == 0 for piece in memory_of(pid)):
+        if subprocess.run([*grep, "--quiet"], input=b"\0".join(memory_of(pid)), check=False).returncode == 0:
             print("the memory of process", pid)
 
 
