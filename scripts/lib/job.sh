@@ -115,17 +115,3 @@ on_cluster() (
   fi
   say "$log: $(tail -n 1 "$logs/$log.log")"
 )
-
-# run_tests LOG --processes|--docker JOB...: jobs of test/e2e/run-tests.sh on a cluster of its own.
-run_tests() {
-  local log=$1 kind=$2
-  shift 2
-  if [[ $kind == --processes ]]; then
-    build release --target programs
-    on_cluster "$log" test/e2e/run-tests.sh --processes "$@"
-  else
-    quietly "$log" test/e2e/run-tests.sh "$kind" "$@"
-    say "$log: $(tail -n 1 "$logs/$log.log")"
-  fi
-  grep '^SKIPPED' "$logs/$log.log" || true
-}

@@ -1,4 +1,4 @@
-# The image zkp-worker with an attacker in it (preload.cpp). test/e2e/run-tests.sh builds and runs it.
+# The image zkp-worker with an attacker in it (preload.cpp). test/e2e/network_of_containers.py builds and runs it.
 ARG TAG=latest
 FROM debian:bookworm-slim AS builder
 RUN apt-get update && apt-get install -y --no-install-recommends g++ libc6-dev linux-libc-dev && \

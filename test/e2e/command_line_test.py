@@ -1,0 +1,186 @@
+"""The zkp program as people use it: tables, terminals, Ctrl-C, completion in real shells, and certificates."""
+
+import json
+import os
+import re
+import select
+import shutil
+import socket
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from harness import attempt, dev, program, run
+from terminal import Terminal
+
+ZKP = program("zkp")
+CTRL_C, CTRL_U = "\x03", "\x15"
+COMPLETIONS = {"zkp powers": "oftau", "zkp worker dr": "ain", "zkp proof list --lim": "it", "zkp proof submit merkle_t": "ree"}
+LEAVE_ALTERNATE_SCREEN = "\x1b[?1049l"
+
+
+@pytest.fixture(scope="module")
+def settings(tmp_path_factory):
+    """The environment of a user who has zkp in the PATH, and a running network."""
+    home = tmp_path_factory.mktemp("home")
+    with dev(home / "data") as service:
+        yield {"ZKP_URL": service.api().url, "HOME": str(home), "PATH": f"{ZKP.parent}:{os.environ['PATH']}"}
+
+
+@pytest.fixture
+def zkp(settings):
+    def run_zkp(*arguments, status=0, **options):
+        """Returns the standard output, and after a failure also the standard error."""
+        result = attempt(ZKP, *arguments, settings=settings, **options)
+        assert result.returncode == status, result.stdout + result.stderr
+        return result.stdout if status == 0 else result.stdout + result.stderr
+
+    return run_zkp
+
+
+def needs(shell):
+    return pytest.mark.skipif(not shutil.which(shell), reason=f"{shell} is not installed")
+
+
+def test_circuits_are_listed_as_a_table_or_as_json(zkp):
+    assert zkp("circuit", "list").startswith("CIRCUIT ")
+    assert "test" in [circuit["circuit_type"] for circuit in json.loads(zkp("circuit", "list", "--json"))["circuits"]]
+
+
+def test_a_circuit_is_shown(zkp):
+    assert "sum" in zkp("circuit", "show", "addition")
+
+
+def test_a_task_takes_its_inputs_from_standard_input_and_is_listed(zkp):
+    task = json.loads(zkp("proof", "submit", "addition", "--wait", "--json", "--inputs", "-", input='{"a":"2","b":"3","sum":"5"}'))
+    assert task["status"] == "completed"
+    assert task["task_id"] in zkp("proof", "list")
+
+
+def test_numbers_beyond_64_bits_arrive_as_they_were_written(zkp):
+    inputs = json.dumps({"private_inputs": [2**64 + 2, 1]})
+    task = json.loads(zkp("proof", "submit", "addition", "--wait", "--json", "--inputs", "-", input=inputs))
+    assert task["result"]["public_signals"][0] == str(2**64 + 3)
+
+
+def test_calldata_comes_from_a_task_its_file_or_a_submission(zkp, tmp_path):
+    text = zkp("proof", "submit", "test", "--public", "7", "--wait", "--json")
+    task = json.loads(text)
+    assert task["status"] == "completed"
+    calldata, signals = zkp("proof", "calldata", task["task_id"]), f',["0x{7:064x}"]\n'
+    assert calldata.endswith(signals)
+    assert zkp("proof", "submit", "test", "--public", "7", "--calldata").endswith(signals)
+    (tmp_path / "task.json").write_text(text)
+    assert zkp("zkey", "export", "soliditycalldata", tmp_path / "task.json") == calldata
+
+
+def test_a_mistyped_circuit_gets_a_suggestion(zkp):
+    assert "Did you mean 'test'?" in zkp("proof", "submit", "tset", status=1)
+
+
+def test_a_mistyped_command_gets_a_suggestion(zkp):
+    assert "Did you mean proof?" in zkp("prof", status=2)
+
+
+def test_ctrl_c_leaves_the_id_of_the_task(tmp_path):
+    """The setup of this circuit's key takes far longer than the test. It ends with this test's own network."""
+    leaves = [word for leaf in range(1000) for word in ("--public", str(leaf))]
+    with dev(tmp_path / "data") as service:
+        settings = {"ZKP_URL": service.api().url}
+        with Terminal(ZKP, "proof", "submit", "merkle_tree", "--wait", *leaves, settings=settings) as terminal:
+            task = terminal.read_until(r"task ([0-9a-f-]{36}) +\[")[1]
+            terminal.type(CTRL_C)
+            assert terminal.wait() == 1
+            assert f"`zkp proof wait {task}`" in terminal.output
+        run(ZKP, "proof", "cancel", task, settings=settings)
+
+
+def test_top_prints_once_into_a_pipe(zkp):
+    assert "tasks wait" in zkp("top")
+
+
+def test_top_ends_with_q_and_restores_the_terminal(settings):
+    with Terminal(ZKP, "top", settings=settings) as terminal:
+        terminal.read_until("tasks wait")
+        terminal.type("q")
+        assert terminal.wait() == 0
+        assert terminal.output.endswith(LEAVE_ALTERNATE_SCREEN)
+
+
+def test_doctor_finds_no_error_in_a_network_that_works(zkp):
+    assert "error" not in zkp("doctor")
+
+
+def test_doctor_says_how_to_repair_a_connection(zkp, closed_port):
+    advice = zkp("doctor", "--url", f"http://127.0.0.1:{closed_port}", status=1)
+    assert "Connection refused" in advice
+    assert "`zkp dev`" in advice
+
+
+@pytest.mark.parametrize(
+    ("shell", "preparation"),
+    [
+        pytest.param("bash --norc -i", "source <(zkp completion bash)", id="bash"),
+        pytest.param("zsh -f -i", "autoload -U compinit; compinit -u -D; source <(zkp completion zsh)", id="zsh", marks=needs("zsh")),
+    ],
+)
+def test_the_tab_key_completes_commands_options_and_circuits(settings, shell, preparation):
+    with Terminal(*shell.split(), settings=settings) as terminal:
+        terminal.type(f"{preparation}; echo pre''pared\n")  # Only the output has the whole word.
+        terminal.read_until("prepared")
+        for typed, rest in COMPLETIONS.items():
+            terminal.type(f"{typed}\t")
+            terminal.read_until(f"(?s){re.escape(typed.split()[-1])}.*{rest}")
+            terminal.type(CTRL_U)
+
+
+@needs("fish")
+def test_fish_completes_commands_with_their_descriptions(settings):
+    script = "zkp completion fish | source; complete -C 'zkp proof s'"
+    assert "submit\tSubmit a task" in run("fish", "--no-config", "-c", script, settings=settings)
+
+
+def test_keys_refuses_an_unencrypted_database_on_another_machine():
+    """zkp takes 0.0.0.0 for another machine, but a connection to it would arrive at this socket."""
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        result = attempt(ZKP, "keys", "list", "--database", f"postgresql://zkp_user@0.0.0.0:{server.getsockname()[1]}/zkp_network")
+        assert result.returncode != 0
+        assert "Want sslmode=verify-full" in result.stderr
+        assert select.select([server], [], [], 0)[0] == []
+
+
+@pytest.fixture
+def certificates(tmp_path):
+    folder = tmp_path / "certificates"
+    run(ZKP, "certs", "init", folder, "--coordinators", "1", "--workers", "1")
+    run(ZKP, "certs", "issue", folder, "worker", "worker-*")
+    return folder
+
+
+def test_each_node_gets_the_keys_that_it_needs_and_no_others(certificates):
+    folders = [path for path in certificates.iterdir() if path.is_dir()]
+    assert {node.name: {file.name for file in node.rglob("*") if file.suffix != ".crt"} for node in folders} == {
+        "coordinator-1": {"node.key"},
+        "gateway-1": {"node.key", "fingerprint.key", "inputs-public.pem"},
+        "operator": {"node.key"},
+        "worker-1": {"node.key", "receipt.key", "inputs-private.pem"},
+        "worker-any": {"node.key", "receipt.key", "inputs-private.pem"},
+    }
+
+
+def test_gateways_get_the_public_key_of_the_workers(certificates):
+    public_key = run("openssl", "pkey", "-in", certificates / "worker-any/inputs-private.pem", "-pubout")
+    assert (certificates / "gateway-1/inputs-public.pem").read_text() == public_key
+
+
+def test_one_certificate_is_renewed_and_shown_with_its_new_date(certificates):
+    def expiry():
+        return f"{datetime.now(UTC) + timedelta(days=100):%Y-%m-%d}"
+
+    earliest = expiry()
+    run(ZKP, "certs", "renew", certificates, "gateway-1", "--days", "100")
+    latest = expiry()  # It differs if midnight has passed.
+    assert len(re.findall(f"expires  ({earliest}|{latest})", run(ZKP, "certs", "show", certificates))) == 1
+
+
+def test_zkp_starts_without_the_libraries_of_the_network():
+    assert re.findall("libgrpc|libpq|libsqlite", run("ldd", ZKP)) == []
