@@ -4,6 +4,7 @@
 """
 
 import copy
+import os
 import unittest
 
 import check_history
