@@ -89,6 +89,16 @@ Instance random_instance(std::uint32_t public_count, std::size_t constraint_coun
   return made;
 }
 
+// Fr::random() draws 3^1000, 3^2000 and so on, as in testdata/fixed_proofs.mjs.
+struct FixedDraws final : base::Random {
+  std::uint64_t count = 0;
+
+  void fill(std::span<std::uint8_t> out) override {
+    ASSERT_EQ(out.size(), Fr::kBytes);
+    Fr::from_u64(3).power(1000 * ++count).to_bytes(out.first<Fr::kBytes>());
+  }
+};
+
 class BothSystems : public testing::TestWithParam<const System*> {
  protected:
   base::Result<Bytes> set_up(const circuit::ConstraintSystem& constraints, const Bytes& ptau) {
@@ -129,6 +139,24 @@ TEST_P(BothSystems, WritesTheFilesOfSnarkjs) {
       system.verifier(verification_key, {job.kernels, random}).value()->verify(of_snarkjs);
   ASSERT_EQ(message_of(verified), "no error");
   EXPECT_EQ(verified->proof_json, of_snarkjs.proof_json);
+}
+
+// A proof is valid and looks random with any one of its blinding factors. Only this test needs them
+// all. The second proof shows that the key keeps none of them.
+TEST_P(BothSystems, GivesTheProofOfSnarkjsForTheSameRandomNumbers) {
+  const auto key = system.load_key(zkey).value();
+  const std::uint64_t factor_count = name == "plonk" ? 11 : 9;
+  FixedDraws draws;
+  const std::string proof = key->prove(witness, {job.kernels, draws}).value().proof_json;
+  EXPECT_EQ(proof, test_text(name + "_fixed_proof.json"));
+  EXPECT_EQ(draws.count, factor_count);
+
+  const std::string second = key->prove(witness, {job.kernels, draws}).value().proof_json;
+  FixedDraws later;
+  later.count = factor_count;
+  EXPECT_EQ(second,
+            system.load_key(zkey).value()->prove(witness, {job.kernels, later})->proof_json);
+  EXPECT_EQ(draws.count, 2 * factor_count);
 }
 
 TEST_P(BothSystems, AllKernelsGiveTheSameProof) {
