@@ -179,7 +179,13 @@ TEST(Prove, HidesAnAThatIsInfinity) {
   const ProvingKey key = setup_with_trapdoor(made.system, trapdoor, {kernels(), random}).value();
   ASSERT_TRUE(prove_share(key, made.witness, {kernels(), random})->reveal().a.is_infinity());
   EXPECT_TRUE(proves(key, made.witness));
-  EXPECT_NE(proof_of(key, made.witness, 1).a, proof_of(key, made.witness, 2).a);
+
+  base::SeededRandom same(2);
+  const Blinding drawn{Fr::random(same), Fr::random(same)};
+  EXPECT_EQ(
+      proof_of(key, made.witness, 2),
+      prove(key, made.witness, {.kernels = kernels(), .random = random, .fixed_blinding = &drawn})
+          .value());
 }
 
 // A multiplication by u could remove the part of B that is outside of G2.
