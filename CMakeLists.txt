@@ -45,6 +45,7 @@ endif()
 if(ZKP_NETWORK AND ZKP_TESTS)
   add_subdirectory(test/perf)
   add_subdirectory(test/escape)
+  add_subdirectory(test/noble)
   # What the scripts in test/ run.
   add_custom_target(programs DEPENDS zkp zkp-coordinator zkp-worker zkp-api-gateway zkp-load zkp-escape zkp_libraries)
 endif()

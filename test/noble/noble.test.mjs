@@ -1,0 +1,150 @@
+// Compares our fields, curves and pairing with those of @noble/curves, on each backend that this CPU runs.
+// ZKP_SEED repeats the inputs of an earlier run.
+import { strict as assert } from "node:assert";
+import { execFileSync } from "node:child_process";
+import { test } from "node:test";
+
+import { bn254, Fq, Fq2, Fq6, Fq12, Fr, isSquare, seed, times, Values } from "./values.mjs";
+
+const calculator = process.env.ZKP_CALCULATOR ?? "build/release/bin/zkp-calculator";
+const lines = (args, options) => execFileSync(calculator, args, { encoding: "utf8", maxBuffer: 2 ** 28, ...options }).trim().split("\n");
+const backends = lines(["backends"]).map((line) => line.split(" "));
+const [G1, G2] = [bn254.G1.Point, bn254.G2.Point];
+
+console.log(`ZKP_SEED=${seed}`);
+for (const [name, runs] of backends) {
+  if (runs === "0") console.log(`SKIPPED: the backend ${name}, which this CPU does not run`);
+}
+
+// As calculator.cpp reads and prints a value.
+function text(value) {
+  if (typeof value !== "object") return String(BigInt(value));
+  if (Array.isArray(value)) return [value.length, ...value.map(text)].join(" ");
+  const parts = value.toAffine?.() ?? value;
+  return ["c0", "c1", "c2", "x", "y", "g1", "g2"]
+    .filter((name) => name in parts)
+    .map((name) => text(parts[name]))
+    .join(" ");
+}
+
+// `describe` calls expect(operation, arguments, result of noble) for each case.
+function compare(name, describe) {
+  test(name, () => {
+    const cases = [];
+    const expect = (operation, args, result) => cases.push({ request: [operation, ...args.map(text)].join(" "), want: text(result) });
+    describe(new Values(name), expect);
+    const input = cases.map(({ request }) => `${request}\n`).join("");
+    for (const [backend] of backends.filter(([, runs]) => runs === "1")) {
+      const answers = lines([], { input, env: { ...process.env, ZKP_KERNELS: backend } });
+      for (const [i, { request, want }] of cases.entries()) {
+        assert.ok(answers[i]?.trim() === want, `ZKP_SEED=${seed} ZKP_KERNELS=${backend}: noble has another result for ${request.slice(0, 2000)}`);
+      }
+    }
+  });
+}
+
+for (const [name, field] of Object.entries({ Fr, Fq, Fq2 })) {
+  compare(`single elements of ${name}`, (values, expect) => {
+    for (const [a, b] of times(500, () => values.operands(field))) {
+      for (const operation of ["add", "sub", "mul"]) expect(`${name}.${operation}`, [a, b], field[operation](a, b));
+      expect(`${name}.sqr`, [a], field.sqr(a));
+      if (!field.is0(a)) expect(`${name}.inv`, [a], field.inv(a));
+      if (field === Fq2) expect("Fq2.is_square", [a], isSquare(field, a));
+    }
+  });
+}
+
+for (const [name, field] of Object.entries({ Fr, Fq })) {
+  compare(`arrays of ${name}`, (values, expect) => {
+    for (const count of times(70, (i) => i)) {
+      const pairs = times(count, () => values.operands(field));
+      const [left, right] = [pairs.map(([a]) => a), pairs.map(([, b]) => b)];
+      for (const operation of ["add", "sub", "mul"]) {
+        expect(`${name}.${operation}_all`, [left, right], pairs.map(([a, b]) => field[operation](a, b)));
+      }
+      expect(`${name}.sqr_all`, [left], left.map((a) => field.sqr(a)));
+    }
+  });
+}
+
+compare("Fq6 and Fq12", (values, expect) => {
+  for (const [a, b] of times(50, () => values.operands(Fq6))) expect("Fq6.mul", [a, b], Fq6.mul(a, b));
+  for (const [a, b] of times(50, () => values.operands(Fq12))) {
+    expect("Fq12.mul", [a, b], Fq12.mul(a, b));
+    expect("Fq12.sqr", [a], Fq12.sqr(a));
+    expect("Fq12.inv", [a], Fq12.inv(a));
+    expect("Fq12.frobenius", [a], Fq12.frobeniusMap(a, 1));
+  }
+});
+
+// By the definition, and not with an endomorphism, which both libraries use otherwise.
+const isInSubgroup = (point) => point.multiplyUnsafe(Fr.ORDER - 1n).add(point).is0();
+
+for (const [name, Point] of Object.entries({ G1, G2 })) {
+  compare(`additions in ${name}`, (values, expect) => {
+    const points = [Point.ZERO, ...times(40, () => values.curvePoint(Point))];
+    const partner = (a) => values.oneOf([a, a.negate(), a.double(), a.double().negate(), Point.ZERO, ...times(5, () => values.oneOf(points))]);
+    const pairs = [...points, ...points, ...points, Point.ZERO].map((a) => [a, partner(a)]);
+    for (const [a, b] of pairs) {
+      expect(`${name}.double`, [a], a.double());
+      expect(`${name}.twice_plus`, [a, b], a.double().add(b));
+      expect(`${name}.twice_sum`, [a, b], a.add(b).double());
+    }
+    for (const some of [pairs, pairs.slice(0, 7)]) {
+      expect(`${name}.add_all`, [some.map(([a]) => a), some.map(([, b]) => b)], some.map(([a, b]) => a.add(b)));
+    }
+  });
+
+  compare(`multiplications and MSMs in ${name}`, (values, expect) => {
+    const points = [Point.ZERO, ...times(19, () => values.groupPoint(Point))];
+    const scalars = points.map(() => values.scalar());
+    const products = points.map((point, i) => point.multiplyUnsafe(scalars[i]));
+    for (const [i, point] of points.entries()) expect(`${name}.times`, [point, scalars[i]], products[i]);
+    expect(`${name}.times_all`, [points, scalars], products);
+    expect(`${name}.multiples`, [points[1], scalars], scalars.map((scalar) => points[1].multiplyUnsafe(scalar)));
+    // Points come again, also negated, so that they meet in buckets. noble multiplies each only once.
+    for (const count of [0, 1, 5, 70, 1500]) {
+      const terms = times(count, () => ({ point: values.oneOf(points), scalar: values.scalar(), sign: values.oneOf([1n, -1n]) }));
+      const factorOf = (point) => Fr.create(terms.reduce((sum, term) => (term.point === point ? sum + term.sign * term.scalar : sum), 0n));
+      const signed = terms.map(({ point, sign }) => (sign < 0n ? point.negate() : point));
+      const total = points.reduce((sum, point) => sum.add(point.multiplyUnsafe(factorOf(point))), Point.ZERO);
+      expect(`${name}.msm`, [signed, terms.map(({ scalar }) => scalar)], total);
+    }
+  });
+
+  compare(`checks of points for ${name}`, (values, expect) => {
+    for (const point of [Point.ZERO, ...times(6, () => values.curvePoint(Point)), ...times(6, () => values.groupPoint(Point))]) {
+      expect(`${name}.is_on_curve`, [point], true);
+      expect(`${name}.is_in_subgroup`, [point], isInSubgroup(point));
+      const { x, y } = point.toAffine();
+      const off = { x, y: Point.Fp.add(y, Point.Fp.ONE) };
+      const isOnCurve = Point.Fp.eql(Point.Fp.sqr(off.y), Point.Fp.add(Point.Fp.pow(x, 3n), Point.CURVE().b));
+      expect(`${name}.is_on_curve`, [off], isOnCurve);
+      if (!isOnCurve) expect(`${name}.is_in_subgroup`, [off], false);
+    }
+  });
+}
+
+compare("points of the twist with a part of small order", (values, expect) => {
+  const SMALLEST_ORDER = 10069n;
+  const point = values.curvePoint(G2);
+  const small = point.multiplyUnsafe(Fr.ORDER - 1n).add(point).multiplyUnsafe(G2.CURVE().h / SMALLEST_ORDER);
+  const valid = times(9, () => values.groupPoint(G2));
+  for (const last of [valid[0], small, small.add(valid[0]), point]) {
+    const [all, verdict] = [[...valid, last], isInSubgroup(last)];
+    expect("G2.is_in_subgroup", [last], verdict);
+    expect("G2.all_in_subgroup", [all], verdict);
+    expect("pairs_in_subgroup", [all.map((g2) => ({ g1: G1.BASE, g2 }))], verdict);
+  }
+});
+
+compare("pairings", (values, expect) => {
+  const pairs = times(9, () => ({ g1: values.groupPoint(G1), g2: values.groupPoint(G2) }));
+  const results = pairs.map(({ g1, g2 }) => bn254.pairing(g1, g2));
+  for (const [i, pair] of pairs.entries()) {
+    expect("pairing", [[pair]], results[i]);
+    expect("pairing_prepared", [pair.g1, pair.g2], results[i]);
+  }
+  const all = [...pairs, { g1: G1.ZERO, g2: G2.BASE }, { g1: G1.BASE, g2: G2.ZERO }];
+  for (const operation of ["pairing", "pairing_of_many"]) expect(operation, [all], results.reduce((a, b) => Fq12.mul(a, b)));
+});
