@@ -2,6 +2,7 @@
 
 import json
 import os
+import socket
 import subprocess
 import time
 import urllib.request
@@ -10,12 +11,17 @@ from deployment import KINDS, Failed, run, smoke_test, wait_until_ready
 
 WORKLOADS = {"worker": "deployment/worker", "coordinator": "statefulset/coordinator",
              "api-gateway": "deployment/api-gateway"}
-FORWARDED = "127.0.0.1:18080"
 
 
-def call(path, body=None):
+def free_port():
+    """A port on which nothing listens now."""
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        return server.getsockname()[1]
+
+
+def call(address, path, body=None):
     """The gateway's answer."""
-    request = urllib.request.Request(f"http://{FORWARDED}/api/v1/{path}", body and json.dumps(body).encode(),
+    request = urllib.request.Request(f"http://{address}/api/v1/{path}", body and json.dumps(body).encode(),
                                      {"Content-Type": "application/json"})
     if key := os.environ.get("ZKP_API_KEY"):
         request.add_header("Authorization", f"Bearer {key}")
@@ -52,12 +58,12 @@ class Kubernetes:
             run(*self.kubectl, "set", "image", workload, f"*={image}")
             run(*self.kubectl, "rollout", "status", workload, f"--timeout={self.rollout_s}s")
 
-    def wake_a_pool(self):
+    def wake_a_pool(self, address):
         """Returns when a worker has run a task. That can take longer than the smoke test may."""
-        wait_until_ready(FORWARDED)
+        wait_until_ready(address)
         end = time.monotonic() + self.rollout_s
-        task = call("proof", {"circuit_type": "test", "public_inputs": ["1"]})["task_id"]
-        while "completed_at" not in call(f"proof/{task}?wait=5s"):
+        task = call(address, "proof", {"circuit_type": "test", "public_inputs": ["1"]})["task_id"]
+        while "completed_at" not in call(address, f"proof/{task}?wait=5s"):
             self.steps.check()
             if time.monotonic() > end:
                 raise Failed(f"no pool has started a worker within {self.rollout_s} s")
@@ -65,11 +71,13 @@ class Kubernetes:
     def verify(self):
         """Tests a gateway through a forwarded port."""
         self.steps.begin("smoke test")
-        forward = (*self.kubectl, "port-forward", "service/api-gateway", "18080:8080")
+        port = free_port()
+        address = f"127.0.0.1:{port}"
+        forward = (*self.kubectl, "port-forward", "service/api-gateway", f"{port}:8080")
         with subprocess.Popen(forward, stdout=subprocess.DEVNULL) as forwarding:
             try:
                 if self.pools:
-                    self.wake_a_pool()
-                smoke_test(FORWARDED)
+                    self.wake_a_pool(address)
+                smoke_test(address)
             finally:
                 forwarding.kill()

@@ -128,7 +128,7 @@ class Processes:
 
     def _nodes(self, kind):
         """{node: folder of its programs}"""
-        nodes = dict(line.split() for line in self.cluster("nodes").splitlines())
+        nodes = dict(line.split(maxsplit=1) for line in self.cluster("nodes").splitlines())
         return {node: nodes[node] for node in nodes if node.rstrip("-0123456789") == kind}
 
     def _address(self, node):
