@@ -1,36 +1,32 @@
 """Nothing that a release has offered goes away, and no released migration changes."""
 
-import unittest
-
+import pytest
 import surface
+from fixture import RELEASES
 from harness import TOP
-from surface import RELEASES
+
+# Databases with the migrations of release 1 are converted, and its workers get no tasks.
+PROTOCOL_1 = {f"message Assign: {field}" for field in ["string circuit_id = 2", "string zkey_digest = 3", "bytes inputs = 4"]}
+GIVEN_UP = PROTOCOL_1 | surface.recorded(surface.migrations, [1])
 
 
-class Surface(unittest.TestCase):
-    def expect_kept(self, part, releases=RELEASES, but=()):
-        released = surface.recorded(part, releases)
-        self.assertTrue(released)
-        gone = released - set(part(TOP)) - set(but)
-        if gone:
-            self.fail("released, but gone or changed:\n" + "\n".join(sorted(gone)))
+@pytest.mark.parametrize("part", surface.PARTS, ids=lambda part: part.__name__)
+def test_nothing_is_gone(part):
+    released = surface.recorded(part, RELEASES) - GIVEN_UP
+    assert released
+    if gone := list(surface.broken(released, part(TOP))):
+        pytest.fail("released, but gone or changed:\n" + "\n".join(gone), pytrace=False)
 
-    def test_commands(self):
-        self.expect_kept(surface.commands)
 
-    def test_routes(self):
-        self.expect_kept(surface.routes)
-
-    def test_exports(self):
-        self.expect_kept(surface.exports)
-
-    def test_circuits(self):
-        self.expect_kept(surface.circuits)
-
-    def test_messages(self):
-        protocol_1 = ["string circuit_id = 2", "string zkey_digest = 3", "bytes inputs = 4"]
-        self.expect_kept(surface.messages, but=[f"message Assign: {field}" for field in protocol_1])
-
-    def test_migrations(self):
-        # Databases with those of release 1 are converted.
-        self.expect_kept(surface.migrations, RELEASES[1:])
+@pytest.mark.parametrize(
+    ("present", "is_broken"),
+    [
+        (["f", "f takes at least: a b c", "f needs at most:", "g"], False),
+        (["f takes at least: a b", "f needs at most: 1"], True),
+        (["f", "f takes at least: a", "f needs at most: 1"], True),
+        (["f", "f takes at least: a b", "f needs at most: 1 2"], True),
+        (["f", "f takes at least: a b"], True),
+    ],
+)
+def test_lists_may_change_in_one_direction(present, is_broken):
+    assert any(surface.broken(["f", "f takes at least: a b", "f needs at most: 1"], present)) == is_broken

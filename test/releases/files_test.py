@@ -1,0 +1,88 @@
+"""The command line, the libraries and Node use the files that each release has written."""
+
+import hashlib
+import json
+import shutil
+
+import pytest
+from fixture import releases_with, unpack
+from harness import TOP, attempt, program, run
+from libzkp import Key
+
+PROVE_IN_NODE = """
+const { writeFileSync } = require("node:fs");
+require(process.argv[1]).groth16.prove("chain.zkey", "chain.wtns").then(({ proof }) => writeFileSync("proof.json", JSON.stringify(proof)));
+"""
+
+
+@pytest.fixture(params=releases_with("files"))
+def expected(request, tmp_path, monkeypatch):
+    """The files are in the current folder."""
+    monkeypatch.chdir(tmp_path)
+    return unpack(request.param, "files", tmp_path)
+
+
+def zkp(line):
+    return run(program("zkp"), *line.split())
+
+
+def test_the_ceremony_verifies_and_goes_on(expected):
+    zkp("powersoftau verify final.ptau")
+    zkp("zkey verify vote.r1cs final.ptau groth16.zkey")
+    zkp("powersoftau contribute contributed.ptau next.ptau")
+    zkp("powersoftau verify next.ptau")
+    zkp("zkey contribute groth16.zkey next.zkey")
+    zkp("zkey verify vote.r1cs final.ptau next.zkey")
+
+
+def test_an_interrupted_preparation_continues(expected, tmp_path):
+    prepare = "powersoftau prepare phase2 beacon.ptau interrupted.ptau"
+    continued = zkp(prepare)
+    assert hashlib.sha256((tmp_path / "interrupted.ptau").read_bytes()).hexdigest() == expected["final.ptau"]
+    assert not list(tmp_path.glob("*.unfinished*"))
+    assert continued != zkp(prepare), "it does not say that it has continued"
+
+
+@pytest.mark.parametrize("system", ["groth16", "plonk", "fflonk"])
+def test_old_and_new_proofs_verify_with_the_old_key(expected, tmp_path, system):
+    zkp(f"{system} fullprove vote.json vote.wasm {system}.zkey proof.json public.json")
+    for proof in (f"{system}_proof.json", "proof.json"):
+        zkp(f"{system} verify {system}_key.json vote_public.json {proof}")
+    assert json.loads(zkp(f"zkey export verificationkey {system}.zkey -")) == json.loads((tmp_path / f"{system}_key.json").read_text())
+
+
+def warns(*command):
+    done = attempt(*command)
+    assert done.returncode == 0, done.stderr
+    return "chain.zkey.prepared" in done.stderr
+
+
+def zkp_warns(line):
+    return warns(program("zkp"), *line.split())
+
+
+def libzkp_drops_the_cache(folder):
+    with Key(folder / "chain.zkey") as key:
+        assert key.has_cache()
+        (folder / "proof.json").write_bytes(key.prove((folder / "chain.wtns").read_bytes())[0])
+        return not key.has_cache()
+
+
+# Each writes proof.json, and returns whether it has rejected the cache.
+PROVERS = {
+    "prove": lambda _: zkp_warns("groth16 prove chain.zkey chain.wtns proof.json public.json"),
+    "fullprove": lambda _: zkp_warns("groth16 fullprove chain.json chain.wasm chain.zkey proof.json public.json"),
+    "prover": lambda _: warns(program("prover"), "chain.zkey", "chain.wtns", "proof.json", "public.json"),
+    "node": lambda _: warns("node", "--eval", PROVE_IN_NODE, TOP / "clients/js"),
+    "libzkp": libzkp_drops_the_cache,
+}
+
+
+@pytest.mark.parametrize("prover", PROVERS)
+def test_a_prepared_key_is_used(expected, tmp_path, prover):
+    """Only a proof with the cache `refutable` shows that it is wrong. So a prover that silently ignores old caches fails."""
+    for cache in ("command", "library", "refutable"):
+        shutil.copy(f"{cache}.prepared", "chain.zkey.prepared")
+        assert PROVERS[prover](tmp_path) == (cache == "refutable"), cache
+        zkp("groth16 verify chain_key.json chain_public.json proof.json")
+        (tmp_path / "proof.json").unlink()

@@ -1,0 +1,1 @@
+"""What `record` does with the programs of a release."""

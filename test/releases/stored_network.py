@@ -1,0 +1,136 @@
+"""The data of a network that a release has written, and what today's programs must make of it."""
+
+import json
+import re
+import time
+
+import uploads
+from certificates import prolong_certificates
+from fixture import unpack
+from harness import Api, program, run
+
+# Texts for people, how an input may be spelled, and the prediction of a proof's memory.
+MAY_CHANGE = re.compile(r"\.(description|statement|advice|memory_bytes)$|\.input_schema\.properties\.\w+\.")
+
+
+def differences(old, new, place=""):
+    """Where `new` lacks something of `old`, or has another value. It may have more members."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for name, member in old.items():
+            yield from differences(member, new.get(name), f"{place}.{name}")
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for i, pair in enumerate(zip(old, new, strict=True)):
+            yield from differences(*pair, f"{place}[{i}]")
+    elif old != new and not MAY_CHANGE.search(place):
+        yield f"{place}: was {old!r}, is {new!r}"
+
+
+def expect_kept(old, new):
+    assert list(differences(old, new)) == []
+
+
+def outcome_of(task):
+    return task["result"]["public_signals"] if "result" in task else task["error"]["code"]
+
+
+class StoredNetwork:
+    """Unpacks an archive. recording/network.py has written its `expected`; earlier releases lack some members."""
+
+    def __init__(self, release, archive, folder):
+        self.folder, self.expected = folder, unpack(release, archive, folder)
+        self.authority = folder if archive == "sqlite" else folder / "certificates"
+        prolong_certificates(self.authority)
+        # No key is prepared anew, so a key that has a cache has that of the release.
+        self.settings = {"ZKP_COMPATIBILITY": str(min(release, 2)), "ZKP_PREPARE_AFTER": "1000000"}
+
+    def age_s(self):
+        """Open uploads expire within a day. Whoever restores the database adds this to their time."""
+        return int(time.time()) - self.expected["recorded_at"]
+
+    def expect_whole(self, api):
+        """Old answers are unchanged, and all tasks end as they should. Returns a new task of the circuit `vote`."""
+        expect_kept(self.expected["answers"], {path: api.get(path) for path in self.expected["answers"]})
+        for path in self.expected.get("deleted", []):
+            assert api.send("GET", path)[0] == 404, path
+        for task_id, wanted in self.expected["tasks"].items():
+            task = api.result_of(task_id)
+            assert outcome_of(task) == wanted["outcome"], task
+            assert all("outcome" in attempt for attempt in task["history"]), task
+        self.expect_repeated_requests(api)
+
+        cluster = api.get("/api/v1/cluster")
+        assert sum(cluster["tasks"].values()) == self.expected["total"]
+        assert "quarantined" not in [worker["state"] for worker in cluster["workers"]]
+        self.expect_usage(api)
+        if "uploads" in self.expected:
+            self.expect_uploads(api)
+
+        vote = {"circuit_type": "vote", "inputs": {"a": 6, "b": 7}}
+        assert api.send("POST", "/api/v1/proof", json.dumps(vote).encode())[0] == 422
+        vote["inputs"]["rounds"] = 0
+        task = api.result_of(api.submit(vote))
+        assert (task["circuit"], outcome_of(task)) == ("vote@2", ["42", "6"])
+        return task
+
+    def expect_repeated_requests(self, api):
+        """They find their tasks."""
+        for task_id, wanted in self.expected["tasks"].items():
+            if "request" in wanted:
+                assert api.submit(**wanted["request"]) == task_id
+        for key, batch in self.expected.get("batches", {}).items():
+            results = api.call("POST", "/api/v1/proofs", batch["body"].encode(), {"Idempotency-Key": key})["results"]
+            assert [result["task"]["task_id"] for result in results] == batch["tasks"]
+        other = json.dumps({"circuit_type": "test", "public_inputs": ["1"]}).encode()
+        assert api.send("POST", "/api/v1/proof", other, {"Idempotency-Key": "request-0"})[0] == 409
+
+    def expect_usage(self, api):
+        """The usage has each of the project's tasks, also those that the release has ended."""
+        ends = [(task["completed_at"][:10], task["status"]) for task in api.get("/api/v1/proof?limit=200")["tasks"]]
+        for day in {day for day, _ in ends}:
+            total = api.get(f"/api/v1/usage?from={day}&to={day}")["total"]
+            for field, status in [("proofs", "completed"), ("failed", "failed"), ("cancelled", "cancelled")]:
+                assert total[field] == ends.count((day, status)), (day, field)
+        if usage := self.expected.get("usage"):
+            rows = {row["circuit"]: row for row in api.get(usage["path"])["usage"]}
+            expect_kept({row["circuit"]: row for row in usage["rows"]}, rows)
+
+    def expect_uploads(self, api):
+        """A client finds each upload by its file, sends the parts that are missing, and uses it."""
+        ids = {}
+        for name, old in self.expected["uploads"].items():
+            content = (self.folder / "uploaded" / name).read_bytes()
+            upload = uploads.begin(api, content, **old["fields"])
+            expect_kept(old["answer"], upload)
+            ids[name] = uploads.send(api, upload, content)
+        for name, circuit in [("half.wtns", "vote"), ("whole.wtns", "plonk")]:
+            assert outcome_of(api.result_of(api.submit({"circuit_type": circuit, "upload_id": ids[name]}))) == ["35", "5"]
+        # The release has deleted gone@1, and that number is not used again.
+        assert uploads.register(api, "gone", wasm=ids["half.wasm"], zkey=ids["whole.zkey"])["circuit"] == "gone@2"
+        assert outcome_of(api.result_of(api.submit({"circuit_type": "gone", "inputs": {"a": 2, "b": 4, "rounds": 0}}))) == ["8", "2"]
+
+    def expect_prepared_key(self, api, api_of_worker):
+        """The worker proves with the cache that the release has left on its disk."""
+        if prepared := self.expected.get("prepared"):
+            task = api.result_of(api.submit(prepared["task"]))
+            assert outcome_of(task) == prepared["outcome"]
+            metrics = api_of_worker(task["worker_id"]).send("GET", "/metrics")[1].splitlines()
+            assert {'zkp_worker_prepared_keys{state="ready"} 1', "zkp_worker_discarded_caches_total 0"} <= set(metrics)
+
+    def expect_projects(self, api, *database):
+        """`database`: the arguments of `zkp keys`."""
+        for name, old in self.expected.get("keys", {}).items():
+            expect_kept(old, json.loads(run(program("zkp"), "keys", name, "--json", *database)))
+        if old := self.expected.get("projects"):
+            expect_kept(old, json.loads(run(program("zkp"), "projects", "list", "--json", *database)))
+        if shop := self.expected.get("shop"):
+            path = f"/api/v1/proof/{shop['task']['task_id']}"
+            expect_kept(shop["task"], Api(api.url, shop["key"]).get(path))
+            assert Api(api.url, shop["revoked"]).send("GET", path)[0] == 401
+            assert api.send("GET", path)[0] == 404
+
+    def expect_receipts(self, api):
+        results = [api.result_of(task).get("result", {}) for task in self.expected["tasks"]]
+        receipts = [result["receipt"] for result in results if "receipt" in result]
+        assert receipts
+        for receipt in receipts:
+            run(program("zkp"), "receipt", "verify", "/dev/stdin", "--ca", self.authority / "ca.crt", input=receipt)

@@ -1,0 +1,74 @@
+"""Commands, flags and environment variables, from --help. The names of flags are also those of settings in a file."""
+
+import re
+
+from harness import TOP, attempt, program, run
+
+PROGRAMS = ["zkp", "zkp-api-gateway", "zkp-coordinator", "zkp-worker"]
+SCRIPTS = ["run", "test", "setup", "deploy", "package", "wasm"]
+
+
+def entries(text):
+    """The title of the section, the position in it, the name, and what stands between the name and the explanation."""
+    for title, section in re.findall(r"(?m)^(\S.*):\n((?: .*\n)+)", text):
+        for position, (name, details) in enumerate(re.findall(r"(?m)^  (\S+)((?: \S+)*)", section), 1):
+            yield title, position, name, details
+
+
+def subcommands(text):
+    if not re.search(r"Usage: .*COMMAND", text):
+        return []
+    return [name for title, _, name, _ in entries(text) if not name.startswith("-") and not title.startswith(("Argu", "Posi", "Example"))]
+
+
+def command(tree, words):
+    name = " ".join(words)
+    yield f"command {name}"
+    text = run(program(words[0], tree), *words[1:], "--help")
+    yield from (f"variable {name} {variable}" for variable in re.findall(r"Env:(\w+)", text))
+    required = []
+    for title, position, entry, details in entries(text):
+        if entry.startswith("-"):
+            kind, names = "flag", entry.split(",")
+        elif title in ("Arguments", "Positionals"):
+            kind, names = "argument", [str(position)]
+        else:
+            continue
+        yield from (f"{kind} {name} {each}" for each in names)
+        if choices := re.search(r":\{(.*?)\}", details):
+            yield from (f"{kind} {name} {names[-1]} = {choice}" for choice in choices[1].split(","))
+        if "(required)" in details:
+            required.append(names[-1])
+    yield " ".join([f"command {name} needs at most:", *required])
+
+    below = subcommands(text)
+    if words == ["zkp"]:  # it passes these on, also if its own help does not list them
+        below += subcommands(run(program("zkp-network", tree), "--help"))
+    for word in set(below):
+        yield from command(tree, [*words, word])
+
+
+def aliases(tree):
+    """Those of snarkjs, which no --help lists."""
+    source = (TOP / "test/interop/node_modules/snarkjs/cli.js").read_text()
+    for alias in re.findall(r'"([a-z0-9 ]+?)(?: [-<\[][^"]*)?"', "".join(re.findall(r"alias: \[.*\]", source))):
+        if usage := re.search(r"Usage: (zkp [a-z0-9 ]+) \[", attempt(program("zkp", tree), *alias.split(), "--help").stdout):
+            yield f"alias zkp {alias} is {usage[1]}"
+
+
+def variables(name, *files):
+    named = {variable for file in files for variable in re.findall(rb"\0(ZKP_[A-Z0-9_]+)(?=\0)", file.read_bytes())}
+    return [f"variable {name} {variable.decode()}" for variable in named]
+
+
+def commands(tree):
+    for name in PROGRAMS:
+        yield from command(tree, [name])
+        yield from variables(name, program(name, tree), *([program("zkp-network", tree)] if name == "zkp" else []))
+    yield from aliases(tree)
+    for name in SCRIPTS:
+        flags = re.findall(r"--[a-z][a-z-]+", run(tree / "scripts" / name, "--help"))
+        yield from (f"flag scripts/{name} {flag}" for flag in flags)
+    usage = run(tree / "scripts/cluster", "--help")
+    yield from (f"command scripts/cluster {word}" for word in re.findall(r"(?m)^  scripts/cluster (\w+)", usage))
+    yield from (f"variable scripts/cluster {variable}" for variable in re.findall(r"ZKP_\w+", usage))
