@@ -1,4 +1,4 @@
-"""Deployments to a simulated cluster. test/deploy/run does the same to a real one under load."""
+"""Deployments to a simulated cluster. test/deploy does the same to a real one under load."""
 
 import contextlib
 import io

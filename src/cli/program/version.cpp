@@ -5,7 +5,7 @@
 namespace zkp::apps {
 namespace {
 
-// test/deploy/run replaces this section with `objcopy --update-section`, to get another version of
+// test/deploy replaces this section with `objcopy --update-section`, to get another version of
 // the programs without a build. `volatile` prevents the compiler from copying the text elsewhere.
 [[gnu::section(".zkp_version"), gnu::used]] const volatile char kVersion[32] = ZKP_VERSION;
 

@@ -1,0 +1,153 @@
+"""Runs scripts/deploy on a cluster under load, and checks what clients and operators have seen."""
+
+import contextlib
+import json
+import re
+import signal
+import subprocess
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from harness import COORDINATORS, ENVIRONMENT, TIMEOUT_S, TOP, Service, program, run, wait_until
+from versions import make_next_version, version_of
+
+NOT_COMPLETED_ONCE = """
+    SELECT t.id, t.status, t.failure_message, array_agg(a.outcome) FROM tasks t LEFT JOIN attempts a ON a.task_id = t.id
+    GROUP BY t.id HAVING t.status <> 'completed' OR count(*) FILTER (WHERE a.outcome = 'completed') <> 1 LIMIT 3"""
+
+
+@contextlib.contextmanager
+def repeated(action, pause_s):
+    """Calls `action` again and again in a thread, and yields the list of its results. Its exception ends the `with`."""
+    results, is_over = [], threading.Event()
+
+    def repeat():
+        results.append(action())
+        while not is_over.wait(pause_s):
+            results.append(action())
+
+    with ThreadPoolExecutor(1) as pool:
+        thread = pool.submit(repeat)
+        try:
+            yield results
+        finally:
+            is_over.set()
+        thread.result()
+
+
+def version_at(api):
+    """None while the node restarts."""
+    with contextlib.suppress(OSError):
+        return json.loads(api.send("GET", "/health")[1])["version"]
+
+
+class Deployments:
+    """Starts the cluster. `present` is the folder of the programs that serve."""
+
+    def __init__(self, cluster):
+        self.present = Path(cluster.settings["ZKP_BIN_DIR"]).resolve()
+        self.cluster, self.api = cluster, cluster.up(ZKP_BIN_DIR=str(self.present))
+        self.access = {"ZKP_URL": self.api.url, "ZKP_API_KEY": self.api.key}
+        self.coordinators = [cluster.api(node) for node in COORDINATORS]
+        self.expect_serving()
+        self.api.result_of(self.api.submit({"circuit_type": "test", "public_inputs": ["1"]}))
+
+    def next_version(self):
+        return make_next_version(self.cluster.scratch / f"after-{version_of(self.present)}", after=self.present)
+
+    def processes(self, kind):
+        """The folder of the program of each process that runs."""
+        folders = []
+        for file in self.cluster.folder.glob(f"pids/{kind}*"):
+            with contextlib.suppress(OSError):
+                executable = Path(Path("/proc", file.read_text().strip() or "0", "cmdline").read_text().partition("\0")[0])
+                if executable.name == f"zkp-{kind}":
+                    folders.append(executable.parent.resolve())
+        return folders
+
+    def worker_versions(self):
+        """Those of the active ones. There are none while no coordinator leads."""
+        workers = json.loads(self.api.send("GET", "/api/v1/cluster")[1]).get("workers", [])
+        return [worker["version"] for worker in workers if worker["state"] == "active"]
+
+    def coordinator_versions(self):
+        return [version_at(coordinator) for coordinator in self.coordinators]
+
+    def look(self):
+        return {"workers": self.worker_versions(), "coordinators": self.coordinator_versions(), "gateways": self.processes("api-gateway")}
+
+    # --- checks ----------------------------------------------------------------------------------
+
+    def expect_serving(self):
+        run(TOP / "test/e2e/smoke.sh", self.api.url, settings=self.access)
+
+    def expect_only(self, folder):
+        """All nodes run the programs of this folder, and report their version."""
+        assert [self.processes(kind) for kind in ("worker", "coordinator", "api-gateway")] == [n * [folder.resolve()] for n in (2, 3, 1)]
+        gateways = [version_at(self.api) for _ in range(6)]
+        assert self.worker_versions() + self.coordinator_versions() + gateways == 11 * [version_of(folder)]
+
+    @contextlib.contextmanager
+    def under_load(self):
+        """Each request must be answered, and each task completed exactly once."""
+        options = ["--url", self.api.url, "--circuit", "test", "--rate", "10", "--duration", "86400", "--connections", "64", "--json"]
+        with subprocess.Popen([program("zkp-load"), *options], env={**ENVIRONMENT, **self.access}, stdout=subprocess.PIPE) as load:
+            try:
+                yield
+                load.send_signal(signal.SIGINT)
+                report = json.loads(load.communicate(timeout=TIMEOUT_S)[0])
+            finally:
+                load.kill()
+        count = report["requests"]
+        assert count > 20
+        wanted = {"errors": {}, "statuses": {"202": count}, "tasks": {"completed": count}, "polls_failed": 0}
+        assert {name: report[name] for name in wanted} == wanted
+        print(f"load: all {count} tasks of zkp-load were accepted and completed")
+        wait_until("all tasks have ended", lambda: self.cluster.sql("SELECT count(*) FROM tasks WHERE finished_at IS NULL") == "0")
+        assert self.cluster.sql(NOT_COMPLETED_ONCE) == ""
+
+    # --- deployments -----------------------------------------------------------------------------
+
+    def deploy(self, mode, folder, is_interrupted=False):
+        """Returns the exit status and the output."""
+        command = [TOP / "scripts/deploy", *mode.split(), "--to", folder, "--watch-s", "8"]
+        with Service(self.cluster.scratch / "deploy.log", *command, settings=self.cluster.settings) as deployment:
+            if is_interrupted and deployment.says("is drained"):  # the first worker has been replaced
+                deployment.process.terminate()
+            status = deployment.process.wait()
+        print(deployment.log.read_text())
+        return status, deployment.log.read_text()
+
+    def move_to(self, mode, folder, work=lambda: None):
+        """Deploys a good version, and repeats `work` meanwhile. Returns the versions of the gateways that answered, in their order."""
+        old, new = version_of(self.present), version_of(folder)
+        self.expect_only(self.present)
+        with (
+            self.under_load(),
+            repeated(work, 1),
+            repeated(self.look, 0.25) as seen,
+            repeated(lambda: self.api.get("/health")["version"], 0.1) as answers,
+        ):
+            status, output = self.deploy(mode, folder)
+            assert status == 0, output
+        self.expect_only(folder)
+        for role, both in [("workers", {old, new}), ("coordinators", {old, new}), ("gateways", {self.present, folder.resolve()})]:
+            assert any(both <= set(moment[role]) for moment in seen), f"{role} of {old} and {new} never ran side by side"
+        self.present = folder.resolve()
+        return answers
+
+    def take_back(self, mode, folder, reason, is_interrupted=False):
+        """Deploys a version that must be taken back for this reason, which is a regular expression."""
+
+        def kinds_of_nodes():
+            return sorted(re.sub(r"-\d+ ", " ", line, count=1) for line in self.cluster("nodes").splitlines())
+
+        before = kinds_of_nodes()
+        with self.under_load():
+            status, output = self.deploy(mode, folder, is_interrupted)
+            assert status == 1, output
+        assert re.search(rf"{reason}.*; {re.escape(version_of(self.present))} serves again", output)
+        assert kinds_of_nodes() == before
+        self.expect_only(self.present)
+        self.expect_serving()
