@@ -2,8 +2,9 @@
 import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { check, file, zkpOk } from "../interop/tools.mjs";
+import { file, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
+import { startDevelopmentNetwork } from "./fixture.mjs";
 
 const data = (name) => fileURLToPath(new URL(`../../src/prover/testdata/${name}`, import.meta.url));
 
@@ -13,15 +14,20 @@ async function agree(page, label) {
   await page.click("dialog .primary");
 }
 
-// REQUIRES: the circuit `product` has one version and one proof.
-export async function useAccounts(page, url) {
-  const status = async (path) => (await fetch(`${url}/api/v1/${path}`)).status;
-  const files = ["--wasm", data("product.wasm"), "--zkey", data("product.zkey"), "--allow-insecure-setup"];
-  zkpOk("circuit", "add", "product", ...files, "--url", url);
+// Registers a version of the circuit `product`, and ends its trial with a proof.
+function addProduct(url, version, key, ...options) {
+  zkpOk("circuit", "add", "product", "--wasm", data("product.wasm"), "--zkey", data(key), ...options, "--url", url);
   writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
-  zkpOk("proof", "submit", "product@2", "--inputs", file("product.json"), "--wait", "--url", url); // ends its trial
+  zkpOk("proof", "submit", `product@${version}`, "--inputs", file("product.json"), "--wait", "--url", url);
+}
 
-  await check("a refused deletion says why, and a version is deleted only after a question", async () => {
+export async function testAccounts(inPage) {
+  await inPage("a refused deletion says why, and a version is deleted only after a question", async ({ page, t, allowErrors }) => {
+    allowErrors(/status of (404|409) .*circuits\/product/);
+    const url = await startDevelopmentNetwork(t);
+    const status = async (path) => (await fetch(`${url}/api/v1/${path}`)).status;
+    addProduct(url, 1, "product_plonk.zkey");
+    addProduct(url, 2, "product.zkey", "--allow-insecure-setup");
     await page.goto(`${url}/#/circuits/product`);
     await (await page.waitForSelector('[aria-label="Delete: product@2"]')).click();
     await page.waitForSelector("dialog[open]");
@@ -41,7 +47,11 @@ export async function useAccounts(page, url) {
     await page.waitForSelector('[data-key="product@2"]', { hidden: true });
     assert.equal(await status("circuits/product@2"), 404);
   });
-  await check("the usage of a circuit outlives it, and has periods", async () => {
+  await inPage("the usage of a circuit outlives it, and has periods", async ({ page, t, allowErrors }) => {
+    allowErrors(/status of 404 .*circuits\/product/); // the page may refresh while the circuit is deleted
+    const url = await startDevelopmentNetwork(t);
+    addProduct(url, 1, "product_plonk.zkey");
+    await page.goto(`${url}/#/circuits/product`);
     await agree(page, "Delete the circuit: product");
     await shows(page, "#registered", "No circuits yet");
     await page.click('nav a[href="#/usage"]');

@@ -5,16 +5,15 @@ import { createRequire } from "node:module";
 import puppeteer from "puppeteer-core";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 60_000;
 
 export const desktop = { width: 1280, height: 800, scheme: "light" };
 export const phone = { width: 360, height: 740, scheme: "dark" };
 
-export async function openBrowser() {
-  const browser = await puppeteer.launch({
-    executablePath: "/usr/bin/chromium",
-    args: ["--no-sandbox", "--disable-gpu"],
-  });
+export const openBrowser = () =>
+  puppeteer.launch({ executablePath: "/usr/bin/chromium", args: ["--no-sandbox", "--disable-gpu"] });
+
+export async function openPage(browser) {
   const page = await browser.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   const errors = []; // what the browser's console shows in red
@@ -23,7 +22,7 @@ export async function openBrowser() {
     if (message.type() === "error") errors.push(`${message.text()} ${new URL(message.location().url ?? "").pathname}`);
   });
   await look(page, desktop);
-  return { browser, page, errors };
+  return { page, errors };
 }
 
 export async function look(page, { width, height, scheme }) {
@@ -34,6 +33,13 @@ export async function look(page, { width, height, scheme }) {
 // Waits until the element with this selector contains the text.
 export const shows = (page, selector, text) =>
   page.waitForFunction((where, what) => document.querySelector(where)?.textContent.includes(what), {}, selector, text);
+
+// Opens a page of the dashboard, and waits until it has its title and its data.
+export async function open(page, address, title) {
+  await page.goto(address);
+  const isOpen = (text) => document.querySelector("h1")?.textContent === text && !document.querySelector(".skeleton");
+  await page.waitForFunction(isOpen, {}, title);
+}
 
 export async function logIn(page, key) {
   await page.waitForSelector("#key");

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { compileCircuit, file, zkpOk } from "../interop/tools.mjs";
 
-export const url = "http://127.0.0.1:8080";
+export const url = `http://${cluster("address", "api-gateway")}`;
 
 export function cluster(...args) {
   const result = spawnSync("scripts/cluster", args, { encoding: "utf8" });
@@ -28,10 +28,23 @@ export async function api(method, path, body) {
   return json;
 }
 
+// Logs in, and returns the cookie of the session.
+export async function createSession() {
+  const answer = await fetch(`${url}/api/v1/session`, {
+    method: "POST",
+    headers: { Authorization: `Bearer ${process.env.ZKP_API_KEY}`, Connection: "close" },
+  });
+  assert.equal(answer.status, 201, await answer.text());
+  const [, name, value] = /^([^=]+)=([^;]*)/.exec(answer.headers.get("Set-Cookie"));
+  return { name, value, domain: new URL(url).hostname, path: "/", httpOnly: true, sameSite: "Strict" };
+}
+
 export const submit = (circuit, inputs) => api("POST", "/api/v1/proof", { circuit_type: circuit, inputs });
 
-// Registers the circuit `vote` with two keys, so it has two versions.
-export function registerVote() {
+const keys = ["first.zkey", "second.zkey"];
+
+// Makes the files of the circuit `vote`, with two keys.
+function compileVote() {
   const source = `pragma circom 2.0.0;
 template Vote() {
   signal input weights[3];
@@ -45,9 +58,21 @@ component main {public [choice]} = Vote();
   writeFileSync(file("vote.circom"), source);
   writeFileSync(file("vote.json"), JSON.stringify({ weights: [1, 2, 3], choice: 1 }));
   compileCircuit(file("vote.circom"));
-  for (const key of ["first.zkey", "second.zkey"]) {
-    zkpOk("groth16", "setup", file("vote.r1cs"), file(key));
+  for (const key of keys) zkpOk("groth16", "setup", file("vote.r1cs"), file(key));
+}
+
+// Registers that circuit with both keys, so it has two versions.
+export function registerVote(name) {
+  for (const key of keys) {
     const files = ["--wasm", file("vote_js/vote.wasm"), "--r1cs", file("vote.r1cs"), "--sym", file("vote.sym")];
-    zkpOk("circuit", "add", "vote", ...files, "--zkey", file(key), "--input", file("vote.json"), "--url", url);
+    zkpOk("circuit", "add", name, ...files, "--zkey", file(key), "--input", file("vote.json"), "--url", url);
   }
+}
+
+// Starts the cluster, gives its API key to all clients, and registers the circuit `vote`.
+export function startCluster() {
+  cluster("up");
+  process.env.ZKP_API_KEY = cluster("key");
+  compileVote();
+  registerVote("vote");
 }

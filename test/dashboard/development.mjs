@@ -1,11 +1,9 @@
 // The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { startDev } from "../interop/network.mjs";
-import { check, file, zkpOk } from "../interop/tools.mjs";
-import { useAccounts } from "./accounts.mjs";
-import { inspect, shows } from "./browser.mjs";
+import { zkpOk } from "../interop/tools.mjs";
+import { inspect, open, shows } from "./browser.mjs";
+import { startDevelopmentNetwork } from "./fixture.mjs";
 
 const origin = "https://shop.example";
 
@@ -21,7 +19,8 @@ function drawnPixels(values) {
   return new Uint32Array(data.buffer).filter((pixel) => pixel === 0xffff00ff).length;
 }
 
-async function usePlonk(page, url) {
+async function showProofSystems({ page, t }) {
+  const url = await startDevelopmentNetwork(t);
   const data = (name) => fileURLToPath(new URL(`../../src/prover/testdata/${name}`, import.meta.url));
   const files = ["--wasm", data("product.wasm"), "--zkey", data("product_plonk.zkey")];
   zkpOk("circuit", "add", "product", ...files, "--url", url);
@@ -45,35 +44,30 @@ async function usePlonk(page, url) {
   await inspect(page);
 }
 
-export async function useDevelopmentNetwork({ page }) {
-  const { child, url } = await startDev(file("development"), { options: ["--cors-origin", origin] });
-  try {
-    await check("without API keys, the dashboard makes the token that a website needs", async () => {
-      await page.goto(`${url}/#/access`);
-      await shows(page, "#api-keys", "runs without API keys");
-      assert.equal(await page.$("#create"), null);
-      await page.type("#origin", `${origin}/`);
-      await page.type("#circuits", "vote, test\n");
-      const box = await page.waitForSelector("#tokens .copyable > :first-child");
-      const token = await box.evaluate((element) => element.textContent);
-      await inspect(page);
-      const answer = await fetch(`${url}/api/v1/proof`, {
-        method: "POST",
-        headers: { Origin: origin, Authorization: `Bearer ${token}`, "Content-Type": "application/json" },
-        body: JSON.stringify({ circuit_type: "test", public_inputs: ["1"] }),
-      });
-      assert.equal(answer.status, 202);
+export async function testDevelopmentNetwork(inPage) {
+  await inPage("without API keys, the dashboard makes the token that a website needs", async ({ page, t }) => {
+    const url = await startDevelopmentNetwork(t, "--cors-origin", origin);
+    await page.goto(`${url}/#/access`);
+    await shows(page, "#api-keys", "runs without API keys");
+    assert.equal(await page.$("#create"), null);
+    await page.type("#origin", `${origin}/`);
+    await page.type("#circuits", "vote, test\n");
+    const box = await page.waitForSelector("#tokens .copyable > :first-child");
+    const token = await box.evaluate((element) => element.textContent);
+    await inspect(page);
+    const answer = await fetch(`${url}/api/v1/proof`, {
+      method: "POST",
+      headers: { Origin: origin, Authorization: `Bearer ${token}`, "Content-Type": "application/json" },
+      body: JSON.stringify({ circuit_type: "test", public_inputs: ["1"] }),
     });
-    await check("workers, circuits and proofs show their proof system", () => usePlonk(page, url));
-    await useAccounts(page, url);
-    await check("a chart shows a single value, also at its edges", async () => {
-      for (const values of [[1], [null, 0.5, null], [null, null, 1], [0, null]]) {
-        assert.ok((await page.evaluate(drawnPixels, values)) > 20, JSON.stringify(values));
-      }
-      assert.equal(await page.evaluate(drawnPixels, [null, null]), 0);
-    });
-  } finally {
-    child.kill();
-    await once(child, "exit");
-  }
+    assert.equal(answer.status, 202);
+  });
+  await inPage("workers, circuits and proofs show their proof system", showProofSystems);
+  await inPage("a chart shows a single value, also at its edges", async ({ page, t }) => {
+    await open(page, await startDevelopmentNetwork(t), "Overview");
+    for (const values of [[1], [null, 0.5, null], [null, null, 1], [0, null]]) {
+      assert.ok((await page.evaluate(drawnPixels, values)) > 20, JSON.stringify(values));
+    }
+    assert.equal(await page.evaluate(drawnPixels, [null, null]), 0);
+  });
 }

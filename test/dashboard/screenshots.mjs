@@ -2,9 +2,9 @@
 //
 //   scripts/ci dashboard --screenshots [MINUTES]
 import { setTimeout as wait } from "node:timers/promises";
-import { runChecks } from "../interop/tools.mjs";
-import { desktop, logIn, look, openBrowser, phone, shows } from "./browser.mjs";
-import { cluster, registerVote, submit, url } from "./cluster.mjs";
+import { inScratchFolder } from "../interop/tools.mjs";
+import { desktop, logIn, look, openBrowser, openPage, phone, shows } from "./browser.mjs";
+import { startCluster, submit, url } from "./cluster.mjs";
 
 const minutes = Number(process.argv[2] ?? 10);
 const folder = "docs/images";
@@ -36,13 +36,12 @@ async function picture(page, name, address, selector, text, screen = desktop) {
   console.log(`wrote ${folder}/dashboard-${name}.png`);
 }
 
-await runChecks("screenshots", async () => {
-  cluster("up");
-  process.env.ZKP_API_KEY = cluster("key");
-  registerVote();
+await inScratchFolder("screenshots", async () => {
+  startCluster();
   await work();
-  const { browser, page } = await openBrowser();
+  const browser = await openBrowser();
   try {
+    const { page } = await openPage(browser);
     await page.goto(url);
     await logIn(page, process.env.ZKP_API_KEY);
     const { task_id: id } = await submit("vote", { weights: [1, 2, 3], choice: 1 });

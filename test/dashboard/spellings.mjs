@@ -1,8 +1,9 @@
 // The form reads input files as snarkjs does, however they are spelled.
 import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
+import { test } from "node:test";
 import * as spelled from "../interop/spelled.mjs";
-import { check, file, zkpOk } from "../interop/tools.mjs";
+import { file, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
 import { api, url } from "./cluster.mjs";
 
@@ -20,10 +21,13 @@ async function linesOf(page, selector) {
   return page.$$eval(`${selector} p`, (lines) => lines.map((line) => line.textContent));
 }
 
-export async function openSpelledFiles({ page, errors }) {
-  const circuit = spelled.makeCircuit();
-  zkpOk("circuit", "add", "spelled", "--url", url, "--wasm", circuit.wasm, "--zkey", circuit.zkey);
-  await check(`spelled input files give the public signals of snarkjs (seed ${spelled.seed})`, async () => {
+export async function testSpellings(inPage) {
+  let circuit;
+  await test("the circuit for spelled inputs can be registered", () => {
+    circuit = spelled.makeCircuit();
+    zkpOk("circuit", "add", "spelled", "--url", url, "--wasm", circuit.wasm, "--zkey", circuit.zkey);
+  });
+  await inPage(`spelled input files give the public signals of snarkjs (seed ${spelled.seed})`, async ({ page }) => {
     const plain = { text: spelled.withK(7), flat: spelled.withK(7), isReduced: false };
     for (const inputs of [...Array.from({ length: spelled.rounds }, spelled.someInputs), plain]) {
       await submitFile(page, "spelled", inputs.text);
@@ -33,12 +37,13 @@ export async function openSpelledFiles({ page, errors }) {
       assert.equal((await page.$("#warnings")) !== null, inputs.isReduced, inputs.text);
     }
   });
-  await check("the page of a task shows the warnings about its inputs", async () => {
+  await inPage("the page of a task shows the warnings about its inputs", async ({ page }) => {
     await submitFile(page, "spelled", spelled.withK(`"${spelled.R}"`));
     await shows(page, "#warnings", "reduced");
     await inspect(page);
   });
-  await check("ambiguous input files are refused with their cause", async () => {
+  await inPage("ambiguous input files are refused with their cause", async ({ page, allowErrors }) => {
+    allowErrors(/status of (400|422) .*proof$/);
     for (const { text, cause } of spelled.ambiguousInputs) {
       await submitFile(page, "spelled", text);
       assert.match((await linesOf(page, "#inputs .problem")).join(), cause);
@@ -46,7 +51,8 @@ export async function openSpelledFiles({ page, errors }) {
     await submitFile(page, "vote", '{"weights": [1, 2, 3], "choice": 1, "colour": 2}');
     assert.match((await linesOf(page, "#form-problem")).join(), /colour/);
   });
-  await check("each error of a form has a line of its own, and is shown once", async () => {
+  await inPage("each error of a form has a line of its own, and is shown once", async ({ page, allowErrors }) => {
+    allowErrors(/status of (400|422) .*proof$/);
     await submitFile(page, "vote", '{"weights": ["ab", 2, "cd"], "choice": 1}');
     const lines = await linesOf(page, "#inputs .problem");
     assert.deepEqual(
@@ -54,6 +60,5 @@ export async function openSpelledFiles({ page, errors }) {
       ["Value 1", "Value 3", "Correct the marked inputs."],
     );
     await inspect(page);
-    for (const error of errors.splice(0)) assert.match(error, /status of (400|422) .*proof$/);
   });
 }

@@ -72,21 +72,28 @@ export async function check(what, body) {
 
 export const skip = (what) => console.log(`SKIPPED ${what}`);
 
-// Runs the checks in a scratch folder, says how many there were, and ends the process: with status 1 at the first that
-// fails.
-export async function runChecks(name, body) {
+// Runs the body with a new scratch folder, and cleans up after it.
+export async function inScratchFolder(name, body) {
   folder = mkdtempSync(join(tmpdir(), `zkp-${name}-`));
-  let status = 1;
   try {
     await body();
-    console.log(`${name}: ${checks} checks passed`);
-    status = 0;
-  } catch (error) {
-    console.log(`FAILED ${error.stack ?? error}${error.cause ? `\ncaused by ${error.cause}` : ""}`);
   } finally {
     // snarkjs keeps worker threads in a global curve, which would keep the process alive.
     if (globalThis.curve_bn128) await globalThis.curve_bn128.terminate();
     rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+// Runs the checks in a scratch folder, says how many there were, and ends the process: with status 1 at the first that
+// fails.
+export async function runChecks(name, body) {
+  let status = 1;
+  try {
+    await inScratchFolder(name, body);
+    console.log(`${name}: ${checks} checks passed`);
+    status = 0;
+  } catch (error) {
+    console.log(`FAILED ${error.stack ?? error}${error.cause ? `\ncaused by ${error.cause}` : ""}`);
   }
   process.exit(status);
 }

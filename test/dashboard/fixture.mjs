@@ -1,0 +1,42 @@
+// What each test of the dashboard starts with: a page of its own, in a browser that all tests share.
+import { strict as assert } from "node:assert";
+import { once } from "node:events";
+import { mkdtempSync } from "node:fs";
+import { test } from "node:test";
+import { startDev } from "../interop/network.mjs";
+import { file } from "../interop/tools.mjs";
+import { openPage } from "./browser.mjs";
+
+// Returns inPage(name, body), which runs a test in a page that is logged in. Its body gets:
+//   page, t               the page, and the context of the test
+//   errors                what the browser's console shows in red, which includes each response with an error status
+//   allowErrors(pattern)  lets errors pass that match. Any other error fails the test
+export const testsIn = (browser, sessionCookie) => (name, body) =>
+  test(name, async (t) => {
+    await browser.setCookie(sessionCookie);
+    const { page, errors } = await openPage(browser);
+    let allowed;
+    try {
+      await body({ page, t, errors, allowErrors: (pattern) => (allowed = pattern) });
+      const unexpected = errors.filter((error) => !allowed?.test(error));
+      assert.deepEqual(unexpected, []);
+    } catch (error) {
+      const path = `build/ci/dashboard-${name.replace(/\W+/g, "-")}.png`;
+      t.diagnostic(`${page.url()} is in ${path}. Errors in its console: ${JSON.stringify(errors)}`);
+      await page.screenshot({ path });
+      throw error;
+    } finally {
+      await page.close();
+    }
+  });
+
+// Starts a new `zkp dev`, which ends with the test. Returns its URL.
+export async function startDevelopmentNetwork(t, ...options) {
+  const { child, url } = await startDev(mkdtempSync(file("development-")), { options });
+  const exit = once(child, "exit");
+  t.after(() => {
+    child.kill();
+    return exit;
+  });
+  return url;
+}
