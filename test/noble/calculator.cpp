@@ -69,7 +69,11 @@ void print(const T& value) {
     print(Fr::from_u64(value.size()));
     for (const auto& each : value) print(each);
   } else {
-    for_elements(value, [](const auto& element) { std::cout << element.to_decimal() << ' '; });
+    for_elements(value, []<class Field>(const Field& element) {
+      // to_decimal() would hide that an element is not fully reduced.
+      const bool is_reduced = field::less_than(element.limb, Field::kModulus);
+      std::cout << (is_reduced ? element.to_decimal() : "unreduced") << ' ';
+    });
   }
 }
 
