@@ -88,6 +88,20 @@ TEST(Split, MakesNewSharesOnALineThroughTheWitness) {
   }
 }
 
+// One mask for two wires would reveal their difference. The masks take several blocks of random bytes.
+TEST(Split, MasksEachWireWithItsOwnDraw) {
+  const groth16::SyntheticCircuit made = groth16::synthetic_circuit(400, 1);
+  base::SeededRandom random(1), same(1);
+  const Attempt attempt = split(made.system, made.witness, random).value();
+  for (std::size_t wire = 0; wire < made.witness.size(); ++wire) {
+    const Fr w = Fr::from_standard(made.witness.reveal()[wire]), rho = Fr::random(same);
+    for (std::size_t x = 1; x <= kOperators; ++x) {
+      ASSERT_EQ(attempt.shares[x - 1].reveal()[wire], (w + rho * Fr::from_u64(x)).to_standard())
+          << "wire " << wire << " of share " << x;
+    }
+  }
+}
+
 TEST(Split, RefusesWitnessesOfAnotherCircuit) {
   const Instance made = six_times_seven();
   base::SystemRandom random;
@@ -116,6 +130,13 @@ TEST_F(Combine, AcceptsTheRightAnswersAgainWithNewBlinding) {
   EXPECT_NE(first.a, second.a);
   EXPECT_NE(first.b, second.b);
   EXPECT_NE(first.c, second.c);
+}
+
+TEST_F(Combine, BlindsLikeAProverThatKnowsTheWitness) {
+  base::SeededRandom random(1), same(1);
+  const auto proof =
+      combine(key_.verifying, attempt_.public_signals, {right_[0], right_[1], right_[2]}, random);
+  EXPECT_EQ(proof.value(), groth16::prove(key_, instance_.witness, {kernels(), same}).value());
 }
 
 TEST_F(Combine, RefusesEveryChangedByte) {

@@ -1,0 +1,64 @@
+// Each way to a proof blinds it with the caller's random numbers, and with new ones for each proof.
+// The tests of the proof systems show that they use these numbers rightly.
+#include <gtest/gtest.h>
+
+#include "prover/engine/prepared.h"
+#include "prover/engine/prove.h"
+#include "prover/formats/test_files.h"
+#include "prover/formats/wtns.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/team/testing_team.h"
+
+namespace zkp::prover::engine::blinding_test {
+namespace {
+
+using formats::test_file;
+
+class Groth16Blinding : public testing::Test {
+ protected:
+  // `prove` gets one source of random numbers for two proofs.
+  template <class Prove>
+  void expect_proofs_of_the_plain_prover(const Prove& prove) {
+    const auto plain = groth16::read_zkey(zkey_, formats::PointChecks::curve).value();
+    base::SeededRandom random(3), same(3);
+    for (int i = 0; i < 2; ++i) {
+      const auto want = groth16::prove(plain, witness_, {kernels_, same}).value();
+      EXPECT_EQ(prove(random).proof_json, groth16::write_proof_json(want)) << "proof " << i;
+    }
+  }
+  void expect_them_alone_and_with_a_team() {
+    expect_proofs_of_the_plain_prover([&](base::Random& random) {
+      return engine::prove(*key_, witness_, {kernels_, random}).value();
+    });
+    team::LocalTeam local(2, kernels_);
+    expect_proofs_of_the_plain_prover([&](base::Random& random) {
+      const Job job{kernels_, random};
+      const auto proving = key_->begin_proof(witness_, job, &local.team);
+      while (true) {
+        if (auto proof = proving->resume().value()) return *std::move(proof);
+        EXPECT_TRUE(local.work_until_idle().ok());
+      }
+    });
+  }
+
+  const backend::Kernels& kernels_ = **backend::choose_kernels();
+  const circuit::Witness witness_ = formats::read_wtns(test_file("product.wtns")).value();
+  const base::Bytes zkey_ = test_file("product.zkey");
+  const std::unique_ptr<const LoadedKey> key_ = load_key(zkey_).value();
+};
+
+TEST_F(Groth16Blinding, OfALoadedKey) { expect_them_alone_and_with_a_team(); }
+
+TEST_F(Groth16Blinding, OfAPreparedKey) {
+  base::SeededRandom random(1);
+  const base::Bytes r1cs = test_file("product.r1cs");
+  const auto cache = prepare(*key_, {.constraints = r1cs}, {kernels_, random}).value();
+  ASSERT_TRUE(Cache::read(cache)->use_for(*key_).ok());
+  expect_them_alone_and_with_a_team();
+  EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+}
+
+}  // namespace
+}  // namespace zkp::prover::engine::blinding_test
