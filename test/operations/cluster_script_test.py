@@ -1,9 +1,9 @@
-"""The ports of scripts/cluster."""
+"""The ports and the processes of scripts/cluster."""
 
 import socket
 
 import pytest
-from harness import COORDINATORS, attempt
+from harness import COORDINATORS, Service, attempt
 from harness.operated import TINY
 
 
@@ -68,3 +68,15 @@ def test_what_has_no_address_is_refused(cluster, words):
     refused = cluster.attempt("address", *words)
     assert (refused.returncode, refused.stdout) == (1, "")
     assert "has no address" in refused.stderr
+
+
+def test_a_process_that_gets_the_id_of_an_ended_node_is_left_alone(cluster):
+    cluster("start", "listener")
+    cluster("kill", "listener")
+    start_times = cluster.folder / "start-times/listener"
+    with Service(cluster.scratch / "other.log", "sleep", "infinity") as other:
+        (cluster.folder / "pids/listener").write_text(f"{other.process.pid}\n")
+        start_times.write_text(f"{other.process.pid} {start_times.read_text().split()[1]}\n")
+        assert "running" not in cluster("status")
+        cluster("down")
+        assert other.process.poll() is None
