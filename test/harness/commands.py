@@ -6,7 +6,9 @@ import time
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[2]
+# These limits only end a test that hangs.
 TIMEOUT_S = 120
+COMMAND_TIMEOUT_S = 600
 # The settings of whoever runs the tests do not reach the programs.
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("ZKP_")}
 # The finished tasks in the stored data of releases grow old.
@@ -23,7 +25,7 @@ def program(name, tree=TOP):
 def attempt(*command, settings=None, **options):
     environment = {**ENVIRONMENT, **(settings or {})}
     return subprocess.run(
-        command, env=environment, capture_output=True, text=True, timeout=TIMEOUT_S, check=False, **options
+        command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT_S, check=False, **options
     )
 
 

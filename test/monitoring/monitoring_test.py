@@ -81,7 +81,8 @@ def test_the_queries_of_the_dashboard_and_the_metrics_of_the_alerts_have_results
 
 @pytest.mark.parametrize("alert", ALERTS)
 def test_a_fault_fires_its_alert_and_no_other(watched, prometheus, alert):
-    """The alert of the fault before it must end first."""
+    """First, the cluster must have recovered from the fault before, and its alert must have ended."""
+    watched.up()
     prometheus.wait_for_alerts(set())
     with FAULTS[alert](watched):
         prometheus.wait_for_alerts({alert})

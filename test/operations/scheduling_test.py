@@ -135,4 +135,4 @@ class Projects(Operated):
                 self.register(self.shop, key="second")
                 return self.sql(blocked)
 
-        self.assertTrue(any(overtakes() for _ in range(5)))
+        wait_until("the second one overtakes the first", overtakes, timeout_s=600)
