@@ -42,8 +42,9 @@ def test_without_the_setting_the_ports_are_the_released_ones(cluster):
 
 def test_a_folder_of_an_earlier_release_keeps_the_default_ports(cluster):
     (cluster.folder / "coordinator-1").mkdir()
+    cluster("status")  # an empty folder, such as a disk that was just mounted, is no data
+    (cluster.folder / "coordinator-1/raft.format").touch()
     assert "has the port 8080" in cluster.attempt("status").stderr
-    (cluster.folder / "coordinator-1").rmdir()
 
 
 @pytest.mark.parametrize("value", ["http", "80", "65437", "08500", "8500 ", "-8500"])
