@@ -4,21 +4,21 @@
 //   ZKP=build/release/bin/zkp ZKP_API_KEY=$(scripts/cluster key) node test/interop/cluster.mjs [TASKS] [CONSTRAINTS] [WITNESSES] [MIB]
 //
 // TASKS: how many are mixed (300); CONSTRAINTS: of the circuit with a large key (60000); WITNESSES: how many tasks with a
-// large witness wait at once (12), of MIB each (2). Prints a line for each check; ends with status 1 at the first that
-// fails.
+// large witness wait at once (12), of MIB each (2). The tests build on each other.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
 import { writeChain, writeChainProgram } from "./chain.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
-import { check, circuitPath, compileCircuit, file, runChecks, zkp, zkpJson, zkpOk } from "./tools.mjs";
+import { circuitPath, compileCircuit, file, inScratchFolder, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
-const urlOf = (node) => `http://${cluster("address", node).trim()}`;
-const api = urlOf("api-gateway");
-const authorization = { Authorization: `Bearer ${process.env.ZKP_API_KEY}` };
+const api = `http://${cluster("address", "api-gateway").trim()}`;
+// A connection for each call: while a program runs, Node does not see that the server closes an idle one.
+const headers = { Authorization: `Bearer ${process.env.ZKP_API_KEY}`, Connection: "close" };
 const taskCount = Number(process.argv[2] ?? 300);
 const constraintCount = Number(process.argv[3] ?? 60000);
 const witnessCount = Number(process.argv[4] ?? 12);
@@ -26,10 +26,9 @@ const witnessMib = Number(process.argv[5] ?? 2);
 const workers = ["worker-1", "worker-2"];
 
 async function call(method, path, body) {
-  // A connection for each call: while a program runs, Node does not see that the server closes an idle one.
   const answer = await fetch(api + path, {
     method,
-    headers: { ...authorization, Connection: "close", ...(body && { "Content-Type": "application/json" }) },
+    headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
     body: body && JSON.stringify(body),
   });
   return { status: answer.status, json: await answer.json() };
@@ -65,14 +64,14 @@ const pidOf = (node) => Number(readFileSync(join(clusterFolder, "pids", node), "
 function memoryOf(pid, which) {
   return Number(new RegExp(`${which}:\\s+(\\d+)`).exec(readFileSync(`/proc/${pid}/status`, "utf8"))[1]) / 1024;
 }
-async function loadsOf(worker) {
-  const text = await (await fetch(`${urlOf(worker)}/metrics`)).text();
+function loadsOf(worker) {
+  const text = cluster("curl", worker, "/metrics");
   return Number(/zkp_worker_loads_total{file="key"} (\d+)/.exec(text)[1]);
 }
 
 async function register() {
   for (const name of Object.keys(circuits)) {
-    await check(`${name}: registered with a key, and its example proved`, async () => {
+    await test(`${name}: registered with a key, and its example proved`, async () => {
       compileCircuit(circuitPath(name));
       zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
       writeFileSync(file(`${name}.json`), JSON.stringify(await inputsOf(name)));
@@ -88,16 +87,16 @@ async function register() {
 
 async function prove() {
   for (const name of Object.keys(circuits)) {
-    await check(`${name}: proved by the cluster, and snarkjs accepts it`, async () => {
+    await test(`${name}: proved by the cluster, and snarkjs accepts it`, async () => {
       const inputs = await inputsOf(name);
       const task = await ended(await submit(name, inputs));
       assert.equal(task.status, "completed", JSON.stringify(task));
-      const key = await (await fetch(api + task.verification_key, { headers: authorization })).json();
+      const key = await (await fetch(api + task.verification_key, { headers })).json();
       assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
       const theirs = await snarkjs.groth16.fullProve(inputs, file(`${name}_js/${name}.wasm`), file(`${name}.zkey`));
       assert.deepEqual(task.result.public_signals, theirs.publicSignals);
     });
-    await check(`${name}: wrong inputs are the client's fault, and say so`, async () => {
+    await test(`${name}: wrong inputs are the client's fault, and say so`, async () => {
       const { wrong, says } = circuits[name];
       const { status, json } = await call("POST", "/api/v1/proof",
         { circuit_type: name, inputs: { ...(await inputsOf(name)), ...wrong } });
@@ -110,7 +109,7 @@ async function prove() {
 }
 
 async function changeVersion() {
-  await check("a new version takes over the name only when it is told to", async () => {
+  await test("a new version takes over the name only when it is told to", async () => {
     const [first, second] = ["mimc@1", "mimc@2"];
     const inputs = await inputsOf("mimc");
     zkpOk("groth16", "setup", file("mimc.r1cs"), file("mimc_2.zkey"));
@@ -137,7 +136,7 @@ async function changeVersion() {
 
 // Each key is loaded at most once by each worker, whatever the order.
 async function mix() {
-  await check(`${taskCount} tasks over ${Object.keys(circuits).length} circuits, each key loaded at most once per worker`, async () => {
+  await test(`${taskCount} tasks over ${Object.keys(circuits).length} circuits, each key loaded at most once per worker`, async () => {
     const names = Object.keys(circuits);
     const inputs = Object.fromEntries(await Promise.all(names.map(async (name) => [name, await inputsOf(name)])));
     const begin = Date.now();
@@ -154,7 +153,7 @@ async function mix() {
        GROUP BY task_id HAVING count(*) > 1) t`);
     assert.equal(twice.trim(), "0");
     for (const worker of workers) {
-      const loads = await loadsOf(worker);
+      const loads = loadsOf(worker);
       assert.ok(loads <= names.length, `${worker} loaded ${loads} keys of ${names.length}`);
       console.log(`${worker}: ${loads} keys loaded`);
     }
@@ -169,7 +168,7 @@ async function large() {
   const megabytes = Math.round(statSync(file("chain.zkey")).size / 1e6);
   const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`chain.${kind}`)]);
 
-  await check(`a key of ${megabytes} MB registers, and the gateway holds less than 64 MiB more meanwhile`, async () => {
+  await test(`a key of ${megabytes} MB registers, and the gateway holds less than 64 MiB more meanwhile`, async () => {
     const gateway = pidOf("api-gateway");
     writeFileSync(`/proc/${gateway}/clear_refs`, "5"); // forgets the peak
     const before = memoryOf(gateway, "VmRSS");
@@ -180,7 +179,7 @@ async function large() {
     assert.ok(grown < 64, `it grew by ${grown} MiB`);
   });
 
-  await check("a worker killed in the middle of fetching the key goes on where it was", async () => {
+  await test("a worker killed in the middle of fetching the key goes on where it was", async () => {
     cluster("stop", "worker-2");
     const { json } = await call("GET", "/api/v1/circuits/chain");
     // The kernel ends the process as soon as it makes a file longer than this.
@@ -193,12 +192,12 @@ async function large() {
     const task = await ended(id);
     assert.equal(task.status, "completed", JSON.stringify(task));
     assert.match(cluster("logs", "worker-1"), new RegExp(`Fetching ${json.key_digest} from byte ${have}`));
-    const key = await (await fetch(api + task.verification_key, { headers: authorization })).json();
+    const key = await (await fetch(api + task.verification_key, { headers })).json();
     assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
     cluster("start", "worker-2");
   });
 
-  await check("a witness that does not satisfy the circuit fails, and no worker is blamed", async () => {
+  await test("a witness that does not satisfy the circuit fails, and no worker is blamed", async () => {
     const witness = readFileSync(file("chain.wtns"));
     witness[witness.length - 32] ^= 1;
     writeFileSync(file("broken.wtns"), witness);
@@ -217,7 +216,7 @@ async function largeWitnesses() {
   const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`wide.${kind}`)]);
   zkpOk("circuit", "add", "wide", ...files, "--wasm", file("wide.wasm"), "--url", api);
 
-  await check(`${witnessCount} witnesses of ${witnessMib} MiB are proved, and an urgent task gets the next free slot`, async () => {
+  await test(`${witnessCount} witnesses of ${witnessMib} MiB are proved, and an urgent task gets the next free slot`, async () => {
     const submitWide = async (key) => {
       let result;
       await until(() => { // a database that is too busy asks to come again
@@ -256,7 +255,7 @@ async function allWorkersServe() {
 }
 
 async function refuseWhatDoesNotWork() {
-  await check("a witness program of another circuit is not registered", async () => {
+  await test("a witness program of another circuit is not registered", async () => {
     const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`poseidon.${kind}`)]);
     const added = zkp("circuit", "add", "mixed-up", ...files, "--wasm", file("mimc_js/mimc.wasm"), "--input", file("mimc.json"),
       "--url", api);
@@ -264,7 +263,7 @@ async function refuseWhatDoesNotWork() {
     assert.match(added.stderr, /the witness program has \d+ wires, the key has \d+/);
     assert.equal((await call("GET", "/api/v1/circuits/mixed-up")).status, 404);
   });
-  await check("a witness program of a circuit with as many wires gets the circuit rejected, and no worker is blamed", async () => {
+  await test("a witness program of a circuit with as many wires gets the circuit rejected, and no worker is blamed", async () => {
     for (const [name, y] of [["square", "x * x"], ["pronic", "x * (x + 1)"]]) {
       writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0;
 template Main() { signal input x; signal output y; y <== ${y}; }
@@ -285,7 +284,7 @@ component main = Main();
     assert.equal(status, 409);
     await allWorkersServe();
   });
-  await check("a proof that no worker has the memory for waits for one, and says so", async () => {
+  await test("a proof that no worker has the memory for waits for one, and says so", async () => {
     restartWorkers({ ZKP_MEMORY_MIB: "40" });
     await allWorkersServe();
     const submitted = zkpJson("proof", "submit", "chain", "--witness", file("chain.wtns"), "--url", api);
@@ -322,7 +321,7 @@ async function refuseHarm() {
   const seconds = 3;
   restartWorkers({ ZKP_WITNESS_TIME_S: String(seconds) });
   for (const [name, { source, says }] of Object.entries(harmful)) {
-    await check(`${name}: a program that means harm is a witness_error in time, and the workers live on`, async () => {
+    await test(`${name}: a program that means harm is a witness_error in time, and the workers live on`, async () => {
       writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0;
 ${source}
 template Main() { signal input x; signal output y; y <-- f(x); y * x === x; }
@@ -344,7 +343,7 @@ component main = Main();
       for (const pid of pids) assert.ok(existsSync(`/proc/${pid}`));
     });
   }
-  await check("a program that wants another host function is not registered", () => {
+  await test("a program that wants another host function is not registered", () => {
     const bytes = readFileSync(file("mimc_js/mimc.wasm"));
     const at = bytes.indexOf("exceptionHandler");
     assert.ok(at > 0);
@@ -357,7 +356,7 @@ component main = Main();
   });
 }
 
-await runChecks("circuits", async () => {
+await inScratchFolder("circuits", async () => {
   await register();
   await prove();
   await mix();
