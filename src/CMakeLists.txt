@@ -99,7 +99,11 @@ zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_j
 # The ceremonies of the prover's wing.
 zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
 zkp_module(prover/ceremony/powers DEPS prover/ceremony)
-zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony)
+zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony
+  TEST_DEPS prover/ceremony/powers)
+if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches what operator delete gets
+  target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
+endif()
 
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line table DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
