@@ -76,6 +76,13 @@ TEST_F(CircomProverTest, ProvesFromSignalsAndFromAWitness) {
   expect_valid(prove({"addition", InputKind::witness}, formats::write_wtns(witness).reveal()));
 }
 
+TEST_F(CircomProverTest, BlindsEachProofAnew) {
+  const auto proof = [&] {
+    return prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3", "b": "4"}})").value();
+  };
+  EXPECT_NE(proof().proof_json, proof().proof_json);
+}
+
 TEST_F(CircomProverTest, TellsWrongInputsFromFalseStatements) {
   EXPECT_EQ(prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3"}})").error().code,
             ErrorCode::invalid_argument);
