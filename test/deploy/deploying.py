@@ -50,8 +50,10 @@ class Deployments:
         self.cluster, self.api = cluster, cluster.up(ZKP_BIN_DIR=str(self.present))
         self.access = {"ZKP_URL": self.api.url, "ZKP_API_KEY": self.api.key}
         self.coordinators = [cluster.api(node) for node in COORDINATORS]
-        self.expect_serving()
-        self.api.result_of(self.api.submit({"circuit_type": "test", "public_inputs": ["1"]}))
+        # The circuits of the load and of the smoke test get their keys.
+        for circuit, public, private in [("test", ["1"], []), ("merkle_tree", ["1", "2", "3"], ["4", "5"])]:
+            task = self.api.submit({"circuit_type": circuit, "public_inputs": public, "private_inputs": private})
+            assert self.api.result_of(task)["status"] == "completed"
 
     def next_version(self):
         return make_next_version(self.cluster.scratch / f"after-{version_of(self.present)}", after=self.present)
@@ -78,9 +80,6 @@ class Deployments:
         return {"workers": self.worker_versions(), "coordinators": self.coordinator_versions(), "gateways": self.processes("api-gateway")}
 
     # --- checks ----------------------------------------------------------------------------------
-
-    def expect_serving(self):
-        run(TOP / "test/e2e/smoke.sh", self.api.url, settings=self.access)
 
     def expect_only(self, folder):
         """All nodes run the programs of this folder, and report their version."""
@@ -150,4 +149,4 @@ class Deployments:
         assert re.search(rf"{reason}.*; {re.escape(version_of(self.present))} serves again", output)
         assert kinds_of_nodes() == before
         self.expect_only(self.present)
-        self.expect_serving()
+        run(TOP / "test/e2e/smoke.sh", self.api.url, settings=self.access)
