@@ -6,6 +6,7 @@
 
 #include "base/os/file.h"
 #include "base/os/file_calls.h"
+#include "base/os/mapping_end.h"
 
 namespace zkp::base {
 
@@ -14,11 +15,14 @@ Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_by
   if (size_bytes == 0) return MappedFile(ByteView{});  // mmap refuses an empty mapping
   void* memory = ::mmap(nullptr, size_bytes, PROT_READ, MAP_PRIVATE, file.get(), 0);
   if (memory == MAP_FAILED) return file_error(path, "map", errno);
+  guard_mapping_end(static_cast<const std::uint8_t*>(memory), size_bytes);
   return MappedFile(ByteView{static_cast<const std::uint8_t*>(memory), size_bytes});
 }
 
 MappedFile::~MappedFile() {
-  if (!bytes_.empty()) ::munmap(const_cast<std::uint8_t*>(bytes_.data()), bytes_.size());
+  if (bytes_.empty()) return;
+  unguard_mapping_end(bytes_.data(), bytes_.size());
+  ::munmap(const_cast<std::uint8_t*>(bytes_.data()), bytes_.size());
 }
 
 void MappedFile::forget(ByteView bytes) {

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/os/large_pages.h"
+#include "base/os/mapping_end.h"
 
 namespace zkp::base {
 
@@ -15,6 +16,7 @@ Result<Pages> Pages::reserve(std::uint64_t size_bytes, std::string_view purpose)
     return Error{ErrorCode::resource_exhausted, fmt::format("not enough memory for {}", purpose)};
   }
   ask_for_large_pages(start, size_bytes);
+  guard_mapping_end(static_cast<std::uint8_t*>(start), size_bytes);
   return Pages(static_cast<std::uint8_t*>(start), size_bytes);
 }
 
@@ -26,7 +28,9 @@ Result<Pages> Pages::reserve(const Growth& growth, std::string_view purpose) {
 void Pages::grow(std::uint64_t size_bytes) { ZKP_ASSERT(size_bytes <= size_); }
 
 Pages::~Pages() {
-  if (start_ != nullptr) ::munmap(start_, size_);
+  if (start_ == nullptr) return;
+  unguard_mapping_end(start_, size_);
+  ::munmap(start_, size_);
 }
 
 }  // namespace zkp::base

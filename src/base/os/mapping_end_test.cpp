@@ -1,0 +1,44 @@
+#include "base/os/mapping_end.h"
+
+#include <gtest/gtest.h>
+
+#include "base/os/file.h"
+#include "base/os/large_array.h"
+#include "base/test_source_path.h"
+
+namespace zkp::base {
+namespace {
+
+class MappingEnd : public testing::Test {
+ protected:
+  void SetUp() override {
+#if !defined(ZKP_ADDRESS_SANITIZER)
+    GTEST_SKIP() << "only with AddressSanitizer";
+#endif
+  }
+
+  static std::uint8_t read_behind(ByteView bytes) {
+    const volatile std::uint8_t* const end = bytes.data() + bytes.size();
+    return *end;
+  }
+};
+
+TEST_F(MappingEnd, AReadBehindAFileIsFound) {
+  const MappedFile file = MappedFile::open(source_path("LICENSE")).value();
+  EXPECT_DEATH(read_behind(file.bytes()), "AddressSanitizer: use-after-poison");
+}
+
+TEST_F(MappingEnd, AReadBehindALargeArrayIsFound) {
+  const LargeArray<std::uint8_t> array(5001);
+  EXPECT_DEATH(read_behind(array.values()), "AddressSanitizer: use-after-poison");
+}
+
+TEST_F(MappingEnd, ALaterMappingIsWhole) {
+  for (const std::size_t size : {1U, 4096U}) {
+    const LargeArray<std::uint8_t> array(size);
+    EXPECT_EQ(array.values().back(), 0);
+  }
+}
+
+}  // namespace
+}  // namespace zkp::base
