@@ -46,6 +46,13 @@ def test_circuits_are_listed_as_a_table_or_as_json(zkp):
     assert "test" in [circuit["circuit_type"] for circuit in json.loads(zkp("circuit", "list", "--json"))["circuits"]]
 
 
+def test_the_help_lists_the_commands_of_the_second_program(zkp):
+    def commands(text):
+        return set(re.findall(r"(?m)^  ([a-z]+) ", text))
+
+    assert "storage" in commands(zkp("--help")) >= commands(run(program("zkp-network"), "--help"))
+
+
 def test_a_circuit_is_shown(zkp):
     assert "sum" in zkp("circuit", "show", "addition")
 

@@ -32,6 +32,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
   add_network_command(zkp::apps::kWorkerCommand);
   add_network_command(zkp::apps::kKeysCommand);
   add_network_command(zkp::apps::kProjectsCommand);
+  add_network_command(zkp::apps::kStorageCommand);
   add_certs_commands(app, chosen);
   add_section("Run a network");
 
