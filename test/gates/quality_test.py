@@ -1,0 +1,41 @@
+"""Each check of the job quality finds the kind of fault that it is there for."""
+
+import pytest
+
+SOURCE = "src/base/hex.cpp"
+WORKFLOW = ".github/workflows/ci-cd.yml"
+QUALITY = ["scripts/ci", "quality", "--only", "base"]
+
+
+@pytest.mark.parametrize(
+    ("check", "file", "fault", "finding"),
+    [
+        ("format", SOURCE, "int   planted ;", "clang-format"),
+        ("layering", SOURCE, '#include "prover/field/field.h"', "may not include"),
+        ("shellcheck", "scripts/setup", "echo $top", "SC2086"),
+        ("workflows", WORKFLOW, "      - uses: actions/checkout@v4", "not pinned by commit"),
+        ("workflows", WORKFLOW, "env: {PLANTED: '${{ secrets.PLANTED }}'}", "more than one step"),
+        ("flawfinder", SOURCE, "void planted(char* to, const char* from) { strcpy(to, from); }", "strcpy"),
+        ("cppcheck", SOURCE, "int planted() { int numbers[2] = {1, 2}; return numbers[2]; }", "arrayIndexOutOfBounds"),
+        ("eslint", "test/a planted.mjs", "const planted = 1;", "no-unused-vars"),
+        ("eslint", "clients/js/src/planted.ts", "export let planted: any;", "no-explicit-any"),
+        ("ruff", "test/planted", "#!/usr/bin/python3\nimport os", "F401"),
+        ("tsc", "web/planted.js", "export const planted = (x) => x;", "TS7006"),
+        ("mypy", "scripts/lib/planted.py", "def planted(x): return x", "no-untyped-def"),
+    ],
+)
+def test_a_linter_finds(copy, check, file, fault, finding):
+    with copy.planted(file, fault):
+        assert finding in copy.fails(*QUALITY, check)
+
+
+def test_the_linters_pass_without_a_fault(copy):
+    copy.passes(*QUALITY, "format", "layering", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
+
+
+def test_a_weak_symbol_in_a_kernel_is_found(copy):
+    check = ["scripts/check-kernel-symbols", "build/release"]
+    copy.passes("scripts/ci", "build", "release", "system_files")
+    copy.passes(*check)
+    with copy.planted("src/prover/backend/adx.cpp", "inline int planted(int x) { return x + 1; }\nint (*planted_pointer)(int) = planted;"):
+        assert "weak symbols in" in copy.fails(*check)

@@ -1,0 +1,30 @@
+"""The simulation of a cluster finds faults of the scheduler."""
+
+import re
+
+import pytest
+
+pytestmark = pytest.mark.timeout(3600)
+RESERVE = "workers_.reserve(need, reserved, lease_now_);"
+FAIL_LARGE_TASKS = """
+  if (std::ranges::none_of(workers_.all(), [&](auto& w) { return w.second.memory_bytes >= need.memory_bytes; }))
+    emit(Fail{latest_attempt(first.task), {task::FailureCode::out_of_memory, "no worker is large enough"}}), queue->head.pop_front();"""
+FAIR_ORDER = "const std::vector<ProjectId> order = shares_.order();"
+ONE_QUEUE = """auto order = shares_.order();
+  std::erase_if(order, [&](auto& p) { return queues_.of(p).empty(); });
+  std::ranges::sort(order, {}, [&](auto& p) { return place_of(queues_.of(p)[0]->head[0].task); });"""
+FAULTS = {
+    "a task fails while no worker is large enough": (RESERVE, RESERVE + FAIL_LARGE_TASKS, "no worker is large enough"),
+    "small tasks wait behind a large one": (RESERVE, "return nullptr;", "idles beside"),
+    "all projects have one queue": (FAIR_ORDER, ONE_QUEUE, "behind the backlog"),
+    "a lease ends while the inputs travel": ("options_.delivery(input_bytes_)", "options_.lease()", "do not end|was proved"),
+}
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_the_simulation_finds_that(copy, fault):
+    right, wrong, finding = FAULTS[fault]
+    with copy.planted("src/network/scheduler/placement.cpp", wrong, instead_of=right):
+        copy.passes("scripts/ci", "build", "release", "testing_simulation_test")
+        report = copy.fails("build/release/bin/testing_simulation_test", "--gtest_filter=*WhateverFails*")
+    assert re.search(f"Which is: .*({finding})", report), report
