@@ -54,7 +54,8 @@ jobs:
           - name: release
             groups: dashboard projects wasm browsers
             run: >-
-              scripts/ci unit release && scripts/ci clients && scripts/ci browsers &&
+              scripts/ci unit release && scripts/ci build release benchmarks && scripts/ci noble &&
+              scripts/ci clients && scripts/ci browsers &&
               scripts/ci clients systems && scripts/ci dashboard && scripts/ci guides
           - name: cluster
             groups: deployments operations
@@ -68,7 +69,13 @@ jobs:
               for part in quick managers libraries git; do scripts/ci projects "$part"; done
           - name: asan
             groups: sanitizers
-            run: scripts/ci unit dev && scripts/ci requests && scripts/ci fuzz
+            run: scripts/ci unit dev && scripts/ci noble dev && scripts/ci requests
+          - name: fuzz
+            groups: sanitizers
+            run: scripts/ci fuzz
+          - name: coverage
+            groups: sanitizers bounds
+            run: scripts/ci unit coverage && scripts/ci bounds
           - name: tsan
             groups: sanitizers quality
             run: scripts/ci unit tsan && scripts/ci gates
@@ -89,7 +96,7 @@ jobs:
           cache: ${{ matrix.name }}
       - run: ${{ matrix.run }}
       - uses: codecov/codecov-action@b9fd7d16f6d7d1b5d2bec1a2887e65ceed900238  # v4.6.0
-        if: matrix.name == 'asan'
+        if: matrix.name == 'coverage'
         with:
           files: build/ci/coverage.xml
           token: ${{ secrets.CODECOV_TOKEN }}
@@ -124,6 +131,7 @@ jobs:
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
+      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
       - run: scripts/ci integration --docker
 
   e2e:
@@ -136,6 +144,7 @@ jobs:
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - run: npm ci --prefix test/interop
+      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
       - run: scripts/ci e2e --docker
 
   failover:
@@ -147,6 +156,7 @@ jobs:
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
+      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
       - run: scripts/ci failover --docker
 
   performance:

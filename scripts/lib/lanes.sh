@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# Runs jobs of scripts/ci side by side, and sums up their results. scripts/test and .ci/run source this in the checkout's folder.
+summaries=build/ci/summary-${0##*/}
+rm -rf "$summaries"
+mkdir -p "$summaries"
+
+# job NAME [ARGUMENT ...]: what it prints is also kept for the summary.
+job() {
+  local status summary=$summaries/$BASHPID.log
+  scripts/ci "$@" 2>&1 | tee -a "$summary"
+  status=${PIPESTATUS[0]}
+  case $status in
+    0) ;;
+    77) echo "DID NOT RUN: $*" >>"$summary" ;;
+    *) echo "FAILED: $*" >>"$summary" ;;
+  esac
+  return "$status"
+}
+
+# lane NICENESS JOB ...: in the background, runs one job after the other, also after a failure. A job is one word with its
+# arguments, such as "unit dev". Jobs that only compute get a high niceness, so that the time limits of servers hold.
+lane() {
+  (
+    renice -n "$1" "$BASHPID" >/dev/null
+    for name in "${@:2}"; do
+      read -ra words <<<"$name"
+      job "${words[@]}"
+    done
+  ) &
+}
+
+# total WORDS: the sum of the numbers that the jobs printed before these words.
+total() { grep -hoE "[0-9]+ $1" "$summaries"/*.log | awk '{sum += $1} END {print sum + 0}'; }
+
+# summarise NAME: waits for all lanes. Prints each job's time, and what was skipped or failed. Fails if a job has.
+summarise() {
+  wait
+  echo
+  grep -hE ': (passed|failed|skipped), [0-9]+ s, [0-9]+ s CPU$' "$summaries"/*.log | sort | cut -d' ' -f2-
+  grep -hE 'SKIPPED|^DID NOT RUN' "$summaries"/*.log | sort -u
+  # Failed tests of pytest and GoogleTest, and the reports of sanitizers.
+  grep -hE '^(FAILED |\[  FAILED  \] [A-Za-z]+.*\.)' "$summaries"/*.log | sort -u | head -n 40
+  echo "$1: $(total 'tests ran') tests ran, $(total 'of them skipped') of them skipped, in $((SECONDS / 60)) min $((SECONDS % 60)) s"
+  if grep -hE '^FAILED: ' "$summaries"/*.log; then return 1; fi
+  echo "$1: all passed"
+}
