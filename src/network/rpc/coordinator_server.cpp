@@ -178,7 +178,7 @@ class Service final : public v1::Coordinator::CallbackService {
  public:
   Service(SessionHandler& handler, store::ArtifactStore& artifacts,
           std::shared_ptr<certificates::RejectionLog> rejections)
-      : handler_(handler), artifacts_(artifacts), rejections_(std::move(rejections)) {}
+      : handler_(handler), files_(artifacts), rejections_(std::move(rejections)) {}
 
   grpc::ServerBidiReactor<v1::WorkerEvent, v1::Instruction>* Work(
       grpc::CallbackServerContext* context) override {
@@ -186,17 +186,17 @@ class Service final : public v1::Coordinator::CallbackService {
   }
   grpc::ServerWriteReactor<v1::Chunk>* Fetch(grpc::CallbackServerContext*,
                                              const v1::FetchRequest* request) override {
-    return serve_fetch(*request, artifacts_);
+    return files_.serve_fetch(*request);
   }
   grpc::ServerReadReactor<v1::Chunk>* Publish(grpc::CallbackServerContext*,
                                               v1::PublishReply* reply) override {
-    return serve_publish(*reply, artifacts_);
+    return files_.serve_publish(*reply);
   }
   void wait_for_streams() { streams_.wait_for_none(); }
 
  private:
   SessionHandler& handler_;
-  store::ArtifactStore& artifacts_;
+  FileStreams files_;
   const std::shared_ptr<certificates::RejectionLog> rejections_;
   OpenStreams streams_;
 };

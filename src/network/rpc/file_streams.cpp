@@ -23,20 +23,16 @@ namespace {
 constexpr std::uint64_t kMostPublishedBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMostReportBytes = 1000;
 
-// Threads for the calls of the store, which must not block those of gRPC. Like those, they belong to
-// the process. Object storage has its own, so that a slow one delays no other file.
+// Threads for the calls of the store, which must not block those of gRPC.
 class StoreThreads {
  public:
-  static StoreThreads& of(bool object_storage) {
-    static StoreThreads for_database(8, std::chrono::hours(1));
-    static StoreThreads for_objects(4, std::chrono::seconds(10));
-    return object_storage ? for_objects : for_database;
-  }
+  StoreThreads(std::size_t max_threads, std::chrono::seconds max_wait)
+      : max_threads_(max_threads), max_wait_(max_wait) {}
 
   // Runs a step of a reactor's call. An error finishes the call, and so does a long wait for a thread.
   template <class Reactor>
   void run(Reactor* reactor, base::Status (Reactor::*step)()) {
-    const auto deadline = std::chrono::steady_clock::now() + most_wait_;
+    const auto deadline = std::chrono::steady_clock::now() + max_wait_;
     const std::lock_guard lock(mutex_);
     jobs_.emplace_back([reactor, step, deadline] {
       const base::Status status = std::chrono::steady_clock::now() < deadline
@@ -44,16 +40,13 @@ class StoreThreads {
                                       : s3::storage_error("it is too slow: transfers wait for it");
       if (!status.ok()) reactor->Finish(to_grpc(status.error()));
     });
-    if (threads_.size() < most_threads_) {
+    if (threads_.size() < max_threads_) {
       threads_.emplace_back([this](const std::stop_token& stop) { work(stop); });
     }
     added_.notify_one();
   }
 
  private:
-  StoreThreads(std::size_t most_threads, std::chrono::seconds most_wait)
-      : most_threads_(most_threads), most_wait_(most_wait) {}
-
   void work(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     while (added_.wait(lock, stop, [&] { return !jobs_.empty(); })) {
@@ -65,21 +58,34 @@ class StoreThreads {
     }
   }
 
-  const std::size_t most_threads_;
-  const std::chrono::seconds most_wait_;
+  const std::size_t max_threads_;
+  const std::chrono::seconds max_wait_;
   std::mutex mutex_;
   std::condition_variable_any added_;
   std::deque<std::function<void()>> jobs_;
   std::vector<std::jthread> threads_;
 };
 
+}  // namespace
+
+// Object storage has its own threads, so that a slow one delays no other file.
+struct FileStreams::Threads {
+  StoreThreads for_database{8, std::chrono::hours(1)};
+  StoreThreads for_objects{4, std::chrono::seconds(10)};
+
+  StoreThreads& of(bool object_storage) { return object_storage ? for_objects : for_database; }
+};
+
+namespace {
+
 // In both reactors, a step that succeeds starts the next operation as the last thing that it does:
 // afterwards, the reactor may be gone.
 class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
  public:
-  FetchReactor(const v1::FetchRequest& request, store::ArtifactStore& artifacts)
-      : artifacts_(artifacts), request_(request), offset_(request.offset()) {
-    StoreThreads::of(false).run(
+  FetchReactor(const v1::FetchRequest& request, store::ArtifactStore& artifacts,
+               FileStreams::Threads& threads)
+      : artifacts_(artifacts), threads_(threads), request_(request), offset_(request.offset()) {
+    threads_.for_database.run(
         this, request.has_report() ? &FetchReactor::take_report : &FetchReactor::begin);
   }
 
@@ -89,7 +95,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
       return;
     }
     chunk_ = {};
-    StoreThreads::of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.of(is_object_).run(this, &FetchReactor::send_next);
   }
   void OnDone() override { delete this; }
 
@@ -119,7 +125,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
     is_object_ = link.has_value();
     ZKP_TRY(const std::uint64_t size_bytes, artifacts_.size_bytes(request_.digest()));
     chunk_.set_total_bytes(size_bytes);
-    StoreThreads::of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.of(is_object_).run(this, &FetchReactor::send_next);
     return {};
   }
 
@@ -138,6 +144,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
   }
 
   store::ArtifactStore& artifacts_;
+  FileStreams::Threads& threads_;
   const v1::FetchRequest request_;
   std::uint64_t offset_;
   bool is_object_ = false;
@@ -146,13 +153,14 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
 
 class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
  public:
-  PublishReactor(v1::PublishReply& reply, store::ArtifactStore& artifacts)
-      : artifacts_(artifacts), reply_(reply) {
-    StoreThreads::of(false).run(this, &PublishReactor::begin);
+  PublishReactor(v1::PublishReply& reply, store::ArtifactStore& artifacts,
+                 FileStreams::Threads& threads)
+      : artifacts_(artifacts), threads_(threads), reply_(reply) {
+    threads_.for_database.run(this, &PublishReactor::begin);
   }
 
   void OnReadDone(bool ok) override {
-    StoreThreads::of(artifacts_.is_object_storage())
+    threads_.of(artifacts_.is_object_storage())
         .run(this, ok ? &PublishReactor::append : &PublishReactor::finish);
   }
   void OnDone() override { delete this; }
@@ -191,6 +199,7 @@ class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
   }
 
   store::ArtifactStore& artifacts_;
+  FileStreams::Threads& threads_;
   v1::PublishReply& reply_;
   std::unique_ptr<store::ArtifactStore::Upload> upload_;
   v1::Chunk chunk_;
@@ -199,14 +208,17 @@ class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
 
 }  // namespace
 
-grpc::ServerWriteReactor<v1::Chunk>* serve_fetch(const v1::FetchRequest& request,
-                                                 store::ArtifactStore& artifacts) {
-  return new FetchReactor(request, artifacts);
+FileStreams::FileStreams(store::ArtifactStore& artifacts)
+    : artifacts_(artifacts), threads_(std::make_unique<Threads>()) {}
+
+FileStreams::~FileStreams() = default;
+
+grpc::ServerWriteReactor<v1::Chunk>* FileStreams::serve_fetch(const v1::FetchRequest& request) {
+  return new FetchReactor(request, artifacts_, *threads_);
 }
 
-grpc::ServerReadReactor<v1::Chunk>* serve_publish(v1::PublishReply& reply,
-                                                  store::ArtifactStore& artifacts) {
-  return new PublishReactor(reply, artifacts);
+grpc::ServerReadReactor<v1::Chunk>* FileStreams::serve_publish(v1::PublishReply& reply) {
+  return new PublishReactor(reply, artifacts_, *threads_);
 }
 
 }  // namespace zkp::network::rpc
