@@ -1,6 +1,8 @@
 #include "base/time.h"
 
+#include <algorithm>
 #include <cstdio>
+#include <ctime>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -8,10 +10,14 @@
 namespace zkp::base {
 
 std::string to_rfc3339(Time time) {
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
-  return fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03d}Z",
-                     fmt::gmtime(std::chrono::system_clock::to_time_t(seconds)),
-                     (time - seconds).count());
+  using namespace std::chrono;
+  constexpr Time kFirst = sys_days(0y / 1 / 1), kEnd = sys_days(10000y / 1 / 1);
+  time = std::clamp(time, kFirst, kEnd - 1ms);
+  const auto whole = floor<seconds>(time);
+  // system_clock::to_time_t() counts in nanoseconds, which overflow after the year 2262.
+  const std::time_t unix_seconds = whole.time_since_epoch().count();
+  return fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03d}Z", fmt::gmtime(unix_seconds),
+                     (time - whole).count());
 }
 
 Result<Time> parse_rfc3339(const std::string& text) {

@@ -12,6 +12,12 @@ TEST(Time, IsWrittenAsRfc3339InUtc) {
   EXPECT_EQ(to_rfc3339(from_unix_ms(-1)), "1969-12-31T23:59:59.999Z");
 }
 
+TEST(Time, IsWrittenWithAYearOfFourDigits) {
+  EXPECT_EQ(to_rfc3339(from_unix_ms(253'402'214'400'000)), "9999-12-31T00:00:00.000Z");
+  EXPECT_EQ(to_rfc3339(Time::max()), "9999-12-31T23:59:59.999Z");
+  EXPECT_EQ(to_rfc3339(Time::min()), "0000-01-01T00:00:00.000Z");
+}
+
 TEST(Time, IsReadAsItIsWritten) {
   for (const std::int64_t ms : {std::int64_t{0}, std::int64_t{951'782'400'007},
                                 std::int64_t{1'795'465'280'123}, std::int64_t{-1}}) {
