@@ -41,7 +41,7 @@ class TestServer {
                          "no PostgreSQL server: neither pg_config --bindir nor "
                          "/usr/lib/postgresql/*/bin has initdb"};
     }
-    std::string name = (std::filesystem::temp_directory_path() / "zkp_pg_XXXXXX").string();
+    std::string name = (parent_folder(options) / "zkp_pg_XXXXXX").string();
     if (::mkdtemp(name.data()) == nullptr) return failed("cannot make a folder", name);
     std::unique_ptr<TestServer> server(new TestServer(programs, name));
     if (!server->watch()) return failed("cannot start a shell", name);
@@ -116,6 +116,16 @@ class TestServer {
     return {std::istreambuf_iterator<char>(in), {}};
   }
   [[nodiscard]] std::filesystem::path log() const { return folder_ / "output"; }
+
+  // Each test makes and deletes a database, which can take seconds on a busy disk. So the server
+  // keeps its files in memory if there is room, unless it shall measure the disk.
+  static std::filesystem::path parent_folder(const Options& options) {
+    constexpr std::uintmax_t kRoomBytes = std::uintmax_t{4} << 30;
+    std::error_code error;
+    const std::filesystem::space_info memory = std::filesystem::space("/dev/shm", error);
+    if (!options.fsync && !error && memory.available >= kRoomBytes) return "/dev/shm";
+    return std::filesystem::temp_directory_path();
+  }
 
   static std::string settings(const Options& options, const std::string& folder) {
     return fmt::format(
