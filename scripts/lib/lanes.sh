@@ -3,6 +3,9 @@
 summaries=build/ci/summary-${0##*/}
 rm -rf "$summaries"
 mkdir -p "$summaries"
+lanes=() # their process ids
+failed=0
+trap 'kill "${lanes[@]}" 2>/dev/null; exit 130' INT TERM
 
 # job NAME [ARGUMENT ...]: what it prints is also kept for the summary.
 job() {
@@ -12,7 +15,7 @@ job() {
   case $status in
     0) ;;
     77) echo "DID NOT RUN: $*" >>"$summary" ;;
-    *) echo "FAILED: $*" >>"$summary" ;;
+    *) failed=1 && echo "FAILED: $*" >>"$summary" ;;
   esac
   return "$status"
 }
@@ -21,12 +24,21 @@ job() {
 # arguments, such as "unit dev". Jobs that only compute get a high niceness, so that the time limits of servers hold.
 lane() {
   (
+    trap 'exit 130' INT TERM
     renice -n "$1" "$BASHPID" >/dev/null
     for name in "${@:2}"; do
       read -ra words <<<"$name"
       job "${words[@]}"
     done
+    exit "$failed"
   ) &
+  lanes+=("$!")
+}
+
+wait_for_lanes() {
+  local id
+  for id in "${lanes[@]}"; do wait "$id" || failed=1; done
+  lanes=()
 }
 
 # total WORDS: the sum of the numbers that the jobs printed before these words.
@@ -34,13 +46,13 @@ total() { grep -hoE "[0-9]+ $1" "$summaries"/*.log | awk '{sum += $1} END {print
 
 # summarise NAME: waits for all lanes. Prints each job's time, and what was skipped or failed. Fails if a job has.
 summarise() {
-  wait
+  wait_for_lanes
   echo
   grep -hE ': (passed|failed|skipped), [0-9]+ s, [0-9]+ s CPU$' "$summaries"/*.log | sort | cut -d' ' -f2-
   grep -hE 'SKIPPED|^DID NOT RUN' "$summaries"/*.log | sort -u
-  # Failed tests of pytest and GoogleTest, and the reports of sanitizers.
-  grep -hE '^(FAILED |\[  FAILED  \] [A-Za-z]+.*\.)' "$summaries"/*.log | sort -u | head -n 40
+  # Failed tests of pytest, GoogleTest and node:test, and the reports of sanitizers.
+  grep -hE '^(FAILED |\[  FAILED  \] [A-Za-z]+.*\.| *not ok )' "$summaries"/*.log | sort -u | head -n 40
   echo "$1: $(total 'tests ran') tests ran, $(total 'of them skipped') of them skipped, in $((SECONDS / 60)) min $((SECONDS % 60)) s"
-  if grep -hE '^FAILED: ' "$summaries"/*.log; then return 1; fi
-  echo "$1: all passed"
+  if [[ $failed == 0 ]]; then echo "$1: all passed"; else grep -hE '^FAILED: ' "$summaries"/*.log; fi
+  return "$failed"
 }

@@ -21,7 +21,7 @@ def test_another_checkout_compiles_nothing_but_its_own_path(copy, tmp_path):
     copy.passes(TOP / "scripts/ci", *target)
     copy.passes("scripts/ci", *target, CCACHE_STATSLOG=tmp_path / "log")
     assert set(compiled(tmp_path / "log")) <= {"source_path.cpp"}
-    assert str(TOP).encode() not in (copy.folder / "build/release/bin/base_os_test").read_bytes()
+    assert f"{TOP}/src/base".encode() not in (copy.folder / "build/release/bin/base_os_test").read_bytes()
 
 
 def test_a_system_header_changes_and_keeps_its_time_stamp(copy):

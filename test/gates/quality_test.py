@@ -29,6 +29,12 @@ def test_a_linter_finds(copy, check, file, fault, finding):
         assert finding in copy.fails(*QUALITY, check)
 
 
+def test_cppcheck_remembers_its_findings_too(copy):
+    with copy.planted("src/base/hex.h", "inline int planted() { int numbers[2] = {1, 2}; return numbers[2]; }"):
+        for _ in range(2):
+            assert "arrayIndexOutOfBounds" in copy.fails(*QUALITY, "cppcheck")
+
+
 def test_the_linters_pass_without_a_fault(copy):
     copy.passes(*QUALITY, "format", "layering", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
 

@@ -1,0 +1,50 @@
+"""scripts/lib/lanes.sh, with jobs that are shell commands."""
+
+import os
+import signal
+import subprocess
+
+import pytest
+from harness import TOP, wait_until
+
+
+@pytest.fixture
+def start(tmp_path):
+    """Starts a script with these lines, in a folder whose scripts/ci runs its arguments."""
+    (tmp_path / "scripts").mkdir()
+    (tmp_path / "scripts/ci").write_text('#!/bin/sh\neval "$@"\n')
+    (tmp_path / "scripts/ci").chmod(0o755)
+
+    def started(lines):
+        script = f'source "{TOP}/scripts/lib/lanes.sh"\n{lines}\nsummarise test'
+        options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True, "start_new_session": True}
+        return subprocess.Popen(["env", "--default-signal=INT", "bash", "-c", script], cwd=tmp_path, **options)
+
+    return started
+
+
+@pytest.mark.parametrize(
+    ("lines", "status", "said"),
+    [
+        ('lane 0 true "exit 77"', 0, "DID NOT RUN: exit 77"),
+        ('lane 0 false "echo later"\nlane 0 true', 1, "later"),
+        ("job false\nlane 0 true", 1, "FAILED: false"),
+        ("lane 0 false\nwait_for_lanes\nlane 0 true", 1, "FAILED: false"),
+        ('lane 0 "rm -r build" false', 1, "0 tests ran"),
+    ],
+)
+def test_the_status_is_that_of_all_jobs(start, lines, status, said):
+    script = start(lines)
+    output = script.communicate()[0]
+    assert script.returncode == status, output
+    assert said in output
+    assert ("all passed" in output) == (status == 0)
+
+
+def test_ctrl_c_ends_the_lanes(start, tmp_path):
+    script = start('lane 0 "touch began; exec sleep 600" "touch continued"')
+    wait_until("the first job", (tmp_path / "began").exists)
+    os.killpg(script.pid, signal.SIGINT)
+    script.communicate()  # until the last process has closed its output
+    assert script.returncode == 130
+    assert not (tmp_path / "continued").exists()
