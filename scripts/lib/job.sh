@@ -23,7 +23,7 @@ quietly() {
   local log=$logs/$1.log
   shift
   if ! "$@" >"$log" 2>&1; then
-    { tail -n 60 "$log"; grep '^FAILED ' "$log" || true; } >&2
+    { tail -n 60 "$log"; grep -E '^FAILED |^ *not ok ' "$log" || true; } >&2
     echo "ci: '$*' failed; the whole output is in $log" >&2
     return 1
   fi
@@ -73,7 +73,7 @@ build_wasm() {
 build_client() {
   local last=clients/js/dist/snarkjs.min.js addon=build/release/lib/zkp.node
   local inputs=(clients/js/{src,*.json,build.mjs}) module
-  for module in "${ZKP_WASM_DIR:-build/wasm}"/*.wasm; do
+  for module in "${ZKP_WASM_DIR:-build/wasm}"/zkp*.wasm; do
     if [[ -e $module ]]; then inputs+=("$module"); fi
   done
   if [[ ! -e $last || -n $(find "${inputs[@]}" -newer "$last") ]] ||
@@ -100,6 +100,13 @@ run_pytest() {
   grep '^SKIPPED: ' "$logs/$name.log" || true
   say "$name: $(grep -E '^[0-9]+ tests ran' "$logs/$name.log")"
   return "$status"
+}
+
+# run_checks NAME SCRIPT ARGUMENT ...: a script of test/interop. Prints what it has skipped, and how many tests ran.
+run_checks() {
+  quietly "$1" node "${@:2}" || return
+  grep '^SKIPPED' "$logs/$1.log" || true
+  say "$1: $(node_test_counts "$1")"
 }
 
 source scripts/lib/temporary_cluster.sh

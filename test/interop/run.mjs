@@ -1,8 +1,6 @@
 // Exchanges files and proofs with snarkjs, circom and solc, in both directions.
 //
 //   ZKP=build/release/bin/zkp node test/interop/run.mjs
-//
-// Prints a line for each check; ends with status 1 at the first that fails.
 import { runChecks } from "./tools.mjs";
 import { checkCeremony, makeCeremony } from "./ceremony.mjs";
 import { checkCommands } from "./commands.mjs";

@@ -1,10 +1,11 @@
-// Running zkp, counting checks, and paths below the scratch folder.
+// Running zkp, checks as tests of node:test, and paths below the scratch folder.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 const require = createRequire(import.meta.url);
@@ -57,17 +58,12 @@ export const zkpJson = (...args) => JSON.parse(zkpOk(...args, "--json"));
 // them. Node reads its sockets after the first callback, and calls the second one after that.
 const noticeClosedConnections = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
 
-let checks = 0;
+let suite; // the test of node:test that runChecks() has started
+
+// Runs the body as a subtest.
 export async function check(what, body) {
   await noticeClosedConnections();
-  try {
-    await body();
-  } catch (error) {
-    error.message = `${what}: ${error.message}`;
-    throw error;
-  }
-  checks += 1;
-  console.log(`ok ${what}`);
+  await suite.test(what, () => body());
 }
 
 export const skip = (what) => console.log(`SKIPPED ${what}`);
@@ -84,16 +80,15 @@ export async function inScratchFolder(name, body) {
   }
 }
 
-// Runs the checks in a scratch folder, says how many there were, and ends the process: with status 1 at the first that
-// fails.
+// Runs the body, which calls check(), as a test in a scratch folder.
 export async function runChecks(name, body) {
-  let status = 1;
-  try {
-    await inScratchFolder(name, body);
-    console.log(`${name}: ${checks} checks passed`);
-    status = 0;
-  } catch (error) {
-    console.log(`FAILED ${error.stack ?? error}${error.cause ? `\ncaused by ${error.cause}` : ""}`);
-  }
-  process.exit(status);
+  await test(name, (t) => {
+    suite = t;
+    return inScratchFolder(name, body);
+  });
+  // A check that has failed may have left a server or a browser behind, which would keep the process alive.
+  setTimeout(() => {
+    console.log(`FAILED ${name}: the process does not end, because of ${process.getActiveResourcesInfo()}`);
+    process.exit(1);
+  }, 60_000).unref();
 }
