@@ -164,6 +164,11 @@ target_link_libraries(zkp_network_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 zkp_module(network/rpc
   DEPS network/certificates network/s3 network/store network_protocol gRPC::grpc++
   TEST_DEPS testing/memory_store)
+if(ZKP_SANITIZE STREQUAL "thread")
+  add_library(zkp_grpc_for_tsan OBJECT ${PROJECT_SOURCE_DIR}/cmake/grpc_for_tsan.cpp)
+  target_link_libraries(zkp_grpc_for_tsan PRIVATE gRPC::grpc++)
+  target_link_libraries(zkp_network_rpc INTERFACE $<TARGET_OBJECTS:zkp_grpc_for_tsan>)
+endif()
 # Asio and Beast, compiled once. As headers only, each of their users would compile them again.
 file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/texts/asio.cpp
   CONTENT "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
