@@ -3,7 +3,7 @@
 import gappa
 import pytest
 from integers import NotProved
-from proofs import PROOFS, prove
+from contracts import PROOFS, prove
 from tracing import BACKENDS, trace
 
 # `lowered` is for the pairing, which only AVX-512 IFMA has.

@@ -1,5 +1,5 @@
 // Calls the kernels' own functions with the intrinsics of traced.h. Prints one line of JSON for each
-// function and choice of bounds. proofs.py has a function of the same name, which gives the inputs
+// function and choice of bounds. contracts.py has a function of the same name, which gives the inputs
 // and says what must hold for the outputs.
 #include <algorithm>
 #include <cstdio>
@@ -67,7 +67,8 @@ void for_largest_products(const Visit& visit) {
 
 template <class M, unsigned Bound>
 void trace_canonical() {
-  if constexpr (std::has_single_bit(Bound)) {  // the kernels have no others
+  // Only backends with signed carries allow other bounds, and the loop below covers those.
+  if constexpr (std::has_single_bit(Bound)) {
     trace<M>("canonical_of_carried",
              [] { return Arguments{Bound, output(canonical(input<Lanes<M, Bound>>()))}; });
   }
@@ -101,10 +102,9 @@ void trace_sums() {
   trace_difference<M, 0, 4, 2>();
   trace_difference<M, 2, 1, 1>();
   trace_difference<M, 4, 1, 1>();
-  // The kernels reduce no value with a larger bound than 16.
   []<unsigned... N>(std::integer_sequence<unsigned, N...>) {
     (trace_canonical<M, N + 1>(), ...);
-  }(std::make_integer_sequence<unsigned, 16>());
+  }(std::make_integer_sequence<unsigned, kMaxCanonicalBound>());
 }
 
 template <class M>

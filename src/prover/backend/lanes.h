@@ -1,5 +1,6 @@
 #pragma once
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 
@@ -112,8 +113,8 @@ ZKP_LANES Uncarried<Modulus, A + B> sum(const FormA<Modulus, A>& a, const FormB<
   return result;
 }
 
-// (a - b) * 2^Shift, plus a multiple of p that makes it positive. REQUIRES: b is not itself such a
-// difference, whose limbs could be larger than the loan. With Shift > 2, both are carried.
+// (a - b) * 2^Shift, plus a multiple of p that makes it positive. REQUIRES: neither a nor b is itself such
+// a difference, whose limbs could be larger than the loan. With Shift > 2, both are carried.
 template <unsigned Shift = 0, class Modulus, unsigned A, unsigned B,
           template <class, unsigned> class FormA, template <class, unsigned> class FormB>
 ZKP_LANES Uncarried<Modulus, (A + B) << Shift> difference(const FormA<Modulus, A>& a,
@@ -162,10 +163,14 @@ ZKP_LANES Mask equal(const Lanes<Modulus, 1>& a, const Lanes<Modulus, 1>& b) {
   return mask;
 }
 
+// test/bounds proves canonical() for each bound up to this one.
+inline constexpr unsigned kMaxCanonicalBound = 16;
+
 // The value mod p. Subtracts Bound / 2 * p where the result is not negative, then a quarter, and so
 // on.
 template <class Modulus, unsigned Bound>
 ZKP_LANES Lanes<Modulus, 1> canonical(const Lanes<Modulus, Bound>& value) {
+  static_assert(Bound <= kMaxCanonicalBound && (kSignedCarries || std::has_single_bit(Bound)));
   if constexpr (Bound == 1) {
     return value;
   } else {
@@ -215,6 +220,7 @@ ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& va
 
 template <class Modulus, unsigned Bound>
 ZKP_LANES Lanes<Modulus, 1> canonical(const Uncarried<Modulus, Bound>& value) {
+  static_assert(Bound <= kMaxCanonicalBound);
   if constexpr (kSignedCarries) {
     return canonical(carried(value));
   } else {
