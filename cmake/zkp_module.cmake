@@ -12,7 +12,7 @@
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
 # in the prover, and with -O0 elsewhere.
 # A file of a folder that needs other flags (a SIMD kernel) gets them by set_source_files_properties.
-if(ZKP_TESTS)
+if(ZKP_TESTS OR ZKP_FUZZ)
   add_custom_target(benchmarks)
   # The only file that knows where the checkout is, so that all others compile to the same objects everywhere.
   add_library(zkp_source_path STATIC ${PROJECT_SOURCE_DIR}/cmake/source_path.cpp)

@@ -4,6 +4,7 @@ import contextlib
 import itertools
 import re
 import signal
+import threading
 
 import pytest
 from harness import TOP, Cluster
@@ -43,8 +44,10 @@ def make_cluster(request):
 
 
 def pytest_configure():
-    """SIGTERM ends a run as Ctrl-C does, so that fixtures end their processes."""
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    """SIGTERM ends a run as Ctrl-C does, so that fixtures end their processes. Only the main thread may set a handler, and
+    a worker of pytest-xdist sometimes runs its tests in another thread."""
+    if threading.current_thread() is threading.main_thread():
+        signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 def pytest_terminal_summary(terminalreporter):

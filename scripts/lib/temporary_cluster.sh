@@ -12,6 +12,6 @@ temporary_cluster() {
 }
 
 delete_temporary_cluster() {
-  env -u ZKP_CLUSTER_PORT "$top/scripts/cluster" down --now >/dev/null || exit
-  rm -rf "$cluster_scratch" || exit
+  env -u ZKP_CLUSTER_PORT "$top/scripts/cluster" down --now >/dev/null || exit 1
+  rm -rf "$cluster_scratch" || exit 1
 }

@@ -50,8 +50,9 @@ class Deployments:
         self.cluster, self.api = cluster, cluster.up(ZKP_BIN_DIR=str(self.present))
         self.access = {"ZKP_URL": self.api.url, "ZKP_API_KEY": self.api.key}
         self.coordinators = [cluster.api(node) for node in COORDINATORS]
-        # The circuits of the load and of the smoke test get their keys.
-        for circuit, public, private in [("test", ["1"], []), ("merkle_tree", ["1", "2", "3"], ["4", "5"])]:
+        # The circuits of the load, of the smoke test and of scripts/deploy's probe get their keys.
+        probe = ("merkle_tree", [str(i) for i in range(63)], ["x"])
+        for circuit, public, private in [("test", ["1"], []), ("merkle_tree", ["1", "2", "3"], ["4", "5"]), probe]:
             task = self.api.submit({"circuit_type": circuit, "public_inputs": public, "private_inputs": private})
             assert self.api.result_of(task)["status"] == "completed"
 

@@ -45,7 +45,7 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: f"{FAULTS[fault][0].replace('-', '_')}-{fault}")
 def test_a_broken_version_is_taken_back(deployments, fault):
     mode, reason = FAULTS[fault]
     folder = deployments.next_version()

@@ -56,9 +56,7 @@ def test_clusters_that_are_made_at_once_get_different_ports(make_cluster):
 
 
 def test_ports_on_which_a_program_listens_are_left_out():
-    with socket.socket() as program:
-        with Cluster() as first:
-            program.bind(("127.0.0.1", first.port("worker-2")))
-            program.listen()
-        with Cluster() as second:
-            assert second.port("worker-2") != program.getsockname()[1]
+    with Cluster() as first:
+        program = socket.create_server(("127.0.0.1", first.port("worker-2")))
+    with program, Cluster() as second:
+        assert second.port("worker-2") != program.getsockname()[1]

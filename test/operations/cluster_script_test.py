@@ -17,6 +17,7 @@ def listening_ports(cluster):
 def test_two_clusters_run_side_by_side_and_remember_their_ports(make_cluster):
     clusters = [make_cluster(), make_cluster()]
     for cluster in clusters:
+        cluster.settings["ZKP_CORE_DUMPS"] = "true"  # otherwise ss names the process of a socket only for root
         api = cluster.up()
         first = int(cluster.settings.pop("ZKP_CLUSTER_PORT"))
         cluster("stop", "coordinator-1")

@@ -165,26 +165,23 @@ TEST_F(FaultsTest, BrokenConnectionsLoseNoAcknowledgedWrites) {
 }
 
 TEST_F(FaultsTest, AHangingServerIsUnavailable) {
-  options_.call_timeout = 300ms;
-  // On a busy machine, a healthy server can miss this timeout too.
-  std::unique_ptr<Store> store;
-  ASSERT_TRUE(eventually([&] {
-    auto opened = open_postgres_store(options_);
-    if (opened.ok()) store = *std::move(opened);
-    return opened.ok() && store->submit(submission(), kNoLimit).ok() && store->counts().ok();
-  }));
+  // This is more than the default, so a store that ignored it would give up too early.
+  options_.call_timeout = 5s;
+  const auto store = open();
+  ok(store->submit(submission(), kNoLimit));
+  EXPECT_EQ(ok(store->counts()).pending, 1U);
   std::vector<pid_t> backends;
   const Rows rows = query(*outsider_,
                           "SELECT pid FROM pg_stat_activity WHERE datname = "
                           "current_database() AND application_name <> 'test'");
   for (int i = 0; i < rows.count(); ++i) backends.push_back(static_cast<pid_t>(rows.number(i, 0)));
   EXPECT_GE(backends.size(), 2U);
-  // The connections of a failed try may be ending.
-  std::erase_if(backends, [](pid_t backend) { return ::kill(backend, SIGSTOP) != 0; });
+  for (const pid_t backend : backends) ASSERT_EQ(::kill(backend, SIGSTOP), 0);
+  const auto start = std::chrono::steady_clock::now();
   EXPECT_EQ(code_of(store->submit(submission(), kNoLimit)), ErrorCode::unavailable);
+  EXPECT_GE(std::chrono::steady_clock::now() - start, options_.call_timeout);
   EXPECT_EQ(code_of(store->counts()), ErrorCode::unavailable);
-  EXPECT_TRUE(eventually([&] { return store->submit(submission(), kNoLimit).ok(); }))
-      << "on a new connection";
+  EXPECT_TRUE(store->submit(submission(), kNoLimit).ok()) << "on a new connection";
   for (const pid_t backend : backends) EXPECT_EQ(::kill(backend, SIGCONT), 0);
 }
 
