@@ -70,7 +70,8 @@ build_wasm() {
 
 # Builds the JavaScript client, unless it is newer than its sources. Gives it the WebAssembly modules and the addon of
 # build/release, if they are there.
-build_client() {
+build_client() (
+  flock 9
   local last=clients/js/dist/snarkjs.min.js addon=build/release/lib/zkp.node
   local inputs=(clients/js/{src,*.json,build.mjs}) module
   for module in "${ZKP_WASM_DIR:-build/wasm}"/zkp*.wasm; do
@@ -81,7 +82,7 @@ build_client() {
     quietly client-build npm run --prefix clients/js build || return
   fi
   if [[ -e $addon ]]; then install --compare "$addon" clients/js/dist/; fi
-}
+) 9>build/client.lock
 
 # targets PRESET PATTERN: the names of the preset's targets that match.
 targets() {

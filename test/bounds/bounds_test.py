@@ -2,8 +2,8 @@
 
 import gappa
 import pytest
-from integers import NotProved
 from contracts import PROOFS, prove
+from integers import NotProved
 from tracing import BACKENDS, trace
 
 # `lowered` is for the pairing, which only AVX-512 IFMA has.
