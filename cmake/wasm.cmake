@@ -1,5 +1,6 @@
 # The programs for WebAssembly, which scripts/wasm builds: docs/decisions/0048.
 option(ZKP_WASM_NAMES "Keep the names of functions, for profiles" OFF)
+set(CMAKE_CXX_LINKER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/link-wasm ${CMAKE_BINARY_DIR})
 
 # With more than -O1, emscripten would call wasm-opt, which makes the kernels twice as slow.
 add_link_options(-O1 -fwasm-exceptions -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=4GB -sSTACK_SIZE=2MB -sAUTO_JS_LIBRARIES=0
