@@ -38,11 +38,13 @@ function(zkp_object out module pattern)
   if(CMAKE_CXX_COMPILER_TARGET)
     set(cross --target=${CMAKE_CXX_COMPILER_TARGET})
   endif()
+  # AddressSanitizer has a common symbol, which cannot be made local.
   add_custom_command(
     OUTPUT ${object}
     COMMAND ${CMAKE_CXX_COMPILER} ${cross} ${ZKP_LINKER} -r -nostdlib -Wl,--force-group-allocation,--strip-debug -o ${object}
       -Wl,--whole-archive $<TARGET_FILE:${target}> -Wl,--no-whole-archive,--start-group ${archives} -Wl,--end-group
-    COMMAND ${CMAKE_OBJCOPY} --wildcard --keep-global-symbol=${pattern} --remove-section=.llvm_addrsig ${object}
+    COMMAND ${CMAKE_OBJCOPY} --wildcard --keep-global-symbol=${pattern} --keep-global-symbol=___asan_globals_registered
+      --remove-section=.llvm_addrsig ${object}
     DEPENDS ${archives}
     COMMENT "Combining ${module}" VERBATIM)
   add_custom_target(${target}_object DEPENDS ${object})  # so that its two users do not make it at once
