@@ -151,6 +151,7 @@ class Operated(unittest.TestCase):
         coordinators = f"127.0.0.1:{port}" if port else self.cluster.address("coordinators")
         command = [*before, program("zkp-worker", TREE), "--id", "worker-1", "--coordinators", coordinators, *arguments]
         command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--data-dir", self.folder / "worker"]
+        command += ["--http-listen", self.cluster.address("worker-1")]
         return self.enterContext(Service(self.folder / "worker.log", *command, settings=settings))
 
     def after_mounting(self, commands):
