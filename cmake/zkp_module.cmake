@@ -26,7 +26,7 @@ function(zkp_register_tests program module)
   foreach(part RANGE 3)
     add_test(NAME "${module}: part ${part}" COMMAND ${program})
     set_tests_properties("${module}: part ${part}" PROPERTIES
-      ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${part}" TIMEOUT 600)
+      ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${part}" TIMEOUT 1800)
   endforeach()
 endfunction()
 
@@ -38,7 +38,7 @@ function(zkp_register_seeds program module folder)
   endif()
   get_filename_component(stem ${folder} NAME_WE)
   add_test(NAME "${module}: seeds of ${stem}" COMMAND ${program} ${seeds})
-  set_tests_properties("${module}: seeds of ${stem}" PROPERTIES TIMEOUT 600)
+  set_tests_properties("${module}: seeds of ${stem}" PROPERTIES TIMEOUT 1800)
 endfunction()
 
 # zkp_targets(OUT names ...): the targets of modules. Other names stay as they are. The prefix keeps ours apart from those

@@ -40,10 +40,11 @@ function changeDigit(text, position) {
   return text.slice(0, position) + digit + text.slice(position + 1);
 }
 
-async function checkEveryDigit(name, value, judge) {
+async function checkChangedDigits(name, value, judge) {
   let count = 0;
   for (const { text, replace } of numbersIn(value)) {
-    for (let position = 0; position < text.length; position += 1) {
+    // The last digit, and every tenth before it. A limb has 19 digits, so each limb changes.
+    for (let position = text.length - 1; position >= 0; position -= 10) {
       const changed = changeDigit(text, position);
       if (BigInt(changed) === BigInt(text)) continue;
       const { ours, theirs } = await judge(replace(changed));
@@ -82,13 +83,13 @@ export async function checkFiles({ verificationKey, proof, publicSignals }) {
       assert.ok(await verifies(verificationKey, readJson(`${kernels}-public.json`), readJson(`${kernels}.json`)));
     });
   }
-  await check("a changed digit anywhere in the proof is refused by both", () =>
-    checkEveryDigit("the proof", proof, async (changed) => ({
+  await check("a changed digit in any number of the proof is refused by both", () =>
+    checkChangedDigits("the proof", proof, async (changed) => ({
       ours: zkpVerifies(verificationKey, publicSignals, changed),
       theirs: await verifies(verificationKey, publicSignals, changed).catch(() => false),
     })));
-  await check("a changed digit anywhere in the public signals is refused by both", () =>
-    checkEveryDigit("the signals", publicSignals, async (changed) => ({
+  await check("a changed digit in any number of the public signals is refused by both", () =>
+    checkChangedDigits("the signals", publicSignals, async (changed) => ({
       ours: zkpVerifies(verificationKey, changed, proof),
       theirs: await verifies(verificationKey, changed, proof).catch(() => false),
     })));

@@ -7,7 +7,7 @@
 // Builds for tests compile the kernels for AVX-512 IFMA with this file in place of the compiler's
 // <immintrin.h>, so that they run on any CPU.
 // It has the intrinsics that these kernels use, with the names and results of Intel's Intrinsics
-// Guide. Everything is always inlined, like the intrinsics.
+// Guide. All but the multiplications are always inlined, like the intrinsics.
 
 #define ZKP_EMULATED [[gnu::always_inline, maybe_unused]] static inline
 
@@ -95,17 +95,20 @@ ZKP_EMULATED __m512i _mm512_shrdi_epi64(__m512i low, __m512i high, unsigned bits
   return low >> bits | high << (64 - bits);
 }
 constexpr std::uint64_t kLower52Bits = (std::uint64_t{1} << 52) - 1;
-[[gnu::noinline, maybe_unused]] static __m512i _mm512_madd52lo_epu64(__m512i sum, __m512i a,
-                                                                     __m512i b) {
-  return sum + (a * b & kLower52Bits);
+// These two are called most often. They read only their arguments, so AddressSanitizer can find nothing in them.
+#define ZKP_EMULATED_CALL [[gnu::noinline, gnu::no_sanitize_address, maybe_unused]] static
+ZKP_EMULATED_CALL __m512i _mm512_madd52lo_epu64(__m512i sum, __m512i a, __m512i b) {
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < 8; ++i) sum[i] += a[i] * b[i] & kLower52Bits;
+  return sum;
 }
-[[gnu::noinline, maybe_unused]] static __m512i _mm512_madd52hi_epu64(__m512i sum, __m512i a,
-                                                                     __m512i b) {
-  return sum + lanes_of([&](std::size_t i) {
-           __extension__ using Wide = unsigned __int128;
-           return static_cast<std::uint64_t>(Wide{a[i] & kLower52Bits} * (b[i] & kLower52Bits) >>
-                                             52);
-         });
+ZKP_EMULATED_CALL __m512i _mm512_madd52hi_epu64(__m512i sum, __m512i a, __m512i b) {
+  __extension__ using Wide = unsigned __int128;
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < 8; ++i) {
+    sum[i] += static_cast<std::uint64_t>(Wide{a[i] & kLower52Bits} * (b[i] & kLower52Bits) >> 52);
+  }
+  return sum;
 }
 
 // Masks
