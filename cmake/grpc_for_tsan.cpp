@@ -1,5 +1,5 @@
 // Tells ThreadSanitizer how gRPC orders its threads. Debian's gRPC and Abseil are not instrumented, so their locks and queues
-// are invisible, and whatever they hand from thread to thread looks like a race. Suppressing those reports would also hide real
+// are invisible, and whatever they hand from thread to thread looks like a race. Suppressing all those reports would also hide real
 // races in our callbacks. So programs of the preset tsan wrap the functions below, and report the order that each guarantees.
 #include <dlfcn.h>
 
@@ -74,4 +74,12 @@ void grpc::internal::ServerCallbackCall::ScheduleOnDone(bool inline_ondone) {
   static auto* const schedule = wrapped<void(ServerCallbackCall*, bool)>();
   __tsan_acquire(&callbacks_outstanding_);
   schedule(this, inline_ondone);
+}
+
+// gRPC also counts references in code that no wrapper can reach. These patterns hide accesses to its own objects: in its
+// headers, in its sets of operations and in its destructors. None of our callbacks runs below such a frame.
+extern "C" const char* __tsan_default_suppressions() {
+  return "race_top:include/grpcpp/\n"
+         "race:grpc::internal::CallOpSet<\n"
+         "race:^grpc::*::~\n";
 }
