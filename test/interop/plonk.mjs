@@ -1,11 +1,10 @@
-// PLONK and FFLONK against snarkjs: keys, proofs, calldata and contracts. Part of run.mjs, or alone:
+// PLONK and FFLONK against snarkjs: keys, proofs, calldata and contracts.
 //
 //   ZKP=build/release/bin/zkp node test/interop/plonk.mjs [--large]
 //
 // --large takes circuits of up to 2^12 gates, and some minutes.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import * as snarkjs from "snarkjs";
 import { circuits } from "./circuits.mjs";
 import { optimized, plain } from "./evm.mjs";
@@ -106,12 +105,10 @@ async function checkStatement(statement, allSettings) {
   });
 }
 
-export async function checkPlonk({ power, settings, circuits: chosen } = small) {
+async function checkPlonk({ power, settings, circuits: chosen }) {
   for (const circuit of chosen) {
     for (const protocol of ["plonk", "fflonk"]) await checkStatement(proven(protocol, circuit, powersOfTau(power)), settings);
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await runChecks("plonk", () => checkPlonk(process.argv.includes("--large") ? large : small));
-}
+await runChecks("plonk", () => checkPlonk(process.argv.includes("--large") ? large : small));

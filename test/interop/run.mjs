@@ -1,4 +1,5 @@
-// Exchanges files and proofs with snarkjs, circom and solc, in both directions.
+// Exchanges files and proofs with snarkjs and circom, in both directions. The job interop also runs solidity.mjs, plonk.mjs,
+// tutorial.mjs and circomlib.mjs.
 //
 //   ZKP=build/release/bin/zkp node test/interop/run.mjs
 import { runChecks } from "./tools.mjs";
@@ -11,12 +12,9 @@ import { checkVersions } from "./versions.mjs";
 import { checkCounterparts } from "./counterparts.mjs";
 import { checkExports } from "./exports.mjs";
 import { checkLimits } from "./limits.mjs";
-import { checkPlonk } from "./plonk.mjs";
 import { checkPowers } from "./powers.mjs";
-import { checkSolidity } from "./solidity.mjs";
 import { checkNetwork } from "./network.mjs";
 import { checkSpellings } from "./spellings.mjs";
-import { checkTutorial } from "./tutorial.mjs";
 
 await runChecks("interop", async () => {
   const ceremony = await makeCeremony();
@@ -28,11 +26,8 @@ await runChecks("interop", async () => {
   await checkVersions();
   await checkExports();
   await checkPowers();
-  await checkSolidity();
-  await checkPlonk();
   await checkCounterparts();
   await checkNetwork(ceremony);
   await checkLimits();
   await checkSpellings();
-  await checkTutorial(); // last: it replaces circuit.r1cs
 });

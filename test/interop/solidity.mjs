@@ -1,4 +1,4 @@
-// The contracts of all three proof systems, in an EVM. Part of run.mjs, or alone:
+// The contracts of all three proof systems, in an EVM.
 //
 //   ZKP=build/release/bin/zkp node test/interop/solidity.mjs [--all]
 //
@@ -194,7 +194,7 @@ async function checkSystem(protocol, ptau, extent) {
   if (protocol !== "fflonk") await checkInfinity(two);
 }
 
-export async function checkSolidity({ extent = quick } = {}) {
+async function checkSolidity({ extent }) {
   for (const protocol of Object.keys(systems)) await checkSystem(protocol, powersOfTau(11), extent);
 }
 

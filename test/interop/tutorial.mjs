@@ -8,7 +8,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { mock } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { format } from "node:util";
 import { check, circuitPath, compileCircuit, file, here, runChecks, zkpProgram } from "./tools.mjs";
 
@@ -158,7 +158,7 @@ function withCircuit(constraints) {
   };
 }
 
-export async function checkTutorial({ power, constraints } = SMALL) {
+async function checkTutorial({ power, constraints }) {
   const steps = tutorial(power);
   const newFolder = withCircuit(constraints);
 
@@ -190,6 +190,4 @@ export async function checkTutorial({ power, constraints } = SMALL) {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await runChecks("tutorial", () => checkTutorial(process.argv.includes("--full") ? FULL : SMALL));
-}
+await runChecks("tutorial", () => checkTutorial(process.argv.includes("--full") ? FULL : SMALL));
