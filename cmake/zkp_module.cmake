@@ -23,10 +23,15 @@ endif()
 # zkp_register_tests(PROGRAM MODULE): CTest runs the cases of a test program in four processes, each a quarter of them.
 # A process for each case would spend most of its time on starting, and with sanitizers much more.
 function(zkp_register_tests program module)
+  # The search for uses of a stack frame after its return is slowest in arithmetic. The tests of the proof systems do it there.
+  set(variables "")
+  if(module MATCHES "^prover/(backend|curve|field|poly)$")
+    set(variables ASAN_OPTIONS=path_list_prepend:detect_stack_use_after_return=0)
+  endif()
   foreach(part RANGE 3)
     add_test(NAME "${module}: part ${part}" COMMAND ${program})
     set_tests_properties("${module}: part ${part}" PROPERTIES
-      ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${part}" TIMEOUT 1800)
+      ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${part}" ENVIRONMENT_MODIFICATION "${variables}" TIMEOUT 1800)
   endforeach()
 endfunction()
 

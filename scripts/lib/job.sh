@@ -89,6 +89,9 @@ targets() {
   in_build "$1" cmake --build --preset "$1" --target help | grep -oE "^$2:" | tr -d :
 }
 
+# For a job that downloads nothing. If this variable is set, Node reads all certificates first, and takes three times as long to start.
+without_downloads() { unset NODE_EXTRA_CA_CERTS; }
+
 # node_test_counts LOG: what `node --test` says at its end.
 node_test_counts() { grep -E '^(#|ℹ) (pass|fail|skipped) ' "$logs/$1.log" | cut -d' ' -f2- | paste -sd,; }
 
