@@ -237,12 +237,16 @@ async function largeWitnesses() {
     const urgent = await submit("mimc", await inputsOf("mimc"), { priority: 9 });
     for (const id of [urgent, ...ids]) assert.equal((await ended(id)).status, "completed");
     // Since the first attempt that ended after the urgent task had come.
-    const [seconds, waited] = cluster("psql", "-AtF,", "-c",
-      `SELECT extract(epoch FROM u.started_at - min(a.ended_at)), count(*) FILTER (WHERE a.assigned_at > u.assigned_at)
+    const [seconds, before, after] = cluster("psql", "-AtF,", "-c",
+      `SELECT extract(epoch FROM u.started_at - min(a.ended_at)),
+         count(*) FILTER (WHERE a.assigned_at > t.created_at AND a.assigned_at < u.assigned_at),
+         count(*) FILTER (WHERE a.assigned_at > u.assigned_at)
        FROM tasks t JOIN attempts u ON u.task_id = t.id JOIN attempts a ON a.task_id <> t.id AND a.ended_at > t.created_at
        WHERE t.id = '${urgent}' GROUP BY u.started_at, u.assigned_at`).trim().split(",").map(Number);
-    console.log(`urgent task: started ${Math.max(0, seconds).toFixed(2)} s after the next free slot, before ${waited} large ones`);
-    assert.ok(waited > 0, "the large ones were done too early to be in its way");
+    console.log(`urgent task: started ${Math.max(0, seconds).toFixed(2)} s after the next free slot, before ${after} large ones`);
+    assert.ok(after > 0, "the large ones were done too early to be in its way");
+    // While the leader learns of the task, it may fill each worker's slots once more.
+    assert.ok(before <= 2 * workers.length, `${before} large ones were assigned while it waited`);
   });
 }
 
