@@ -93,7 +93,10 @@ targets() {
 without_downloads() { unset NODE_EXTRA_CA_CERTS; }
 
 # node_test_counts LOG: what `node --test` says at its end.
-node_test_counts() { grep -E '^(#|ℹ) (pass|fail|skipped) ' "$logs/$1.log" | cut -d' ' -f2- | paste -sd,; }
+node_test_counts() {
+  awk '/^(#|ℹ) (pass|fail|skipped) / {ran += $3; if ($2 == "skipped") skipped += $3}
+    END {printf "%d tests ran, %d of them skipped\n", ran, skipped}' "$logs/$1.log"
+}
 
 sources() { git ls-files --cached --others --exclude-standard "$@"; }
 
@@ -111,6 +114,7 @@ run_checks() {
   quietly "$1" node "${@:2}" || return
   grep '^SKIPPED' "$logs/$1.log" || true
   say "$1: $(node_test_counts "$1")"
+  [[ $(node_test_counts "$1") != '0 tests ran'* ]]
 }
 
 source scripts/lib/temporary_cluster.sh
