@@ -1,4 +1,4 @@
-"""What the intrinsics do to one lane. This model is written by hand; an intrinsic that it does not know fails the proof.
+"""What the intrinsics do to one lane. We wrote this model; an intrinsic that it does not know fails the proof.
 
 A word is a polynomial whose value is congruent to the lane modulo 2^64. Sums may wrap around. An instruction for which the upper
 bits matter, such as a shift to the right, adds the goal that the polynomial is the lane's value itself.
