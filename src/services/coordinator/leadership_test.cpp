@@ -111,11 +111,21 @@ class TestPeer final : network::rpc::AdministrationHandler, network::rpc::Sessio
 class HandOverTest : public LeadershipTest {
  protected:
   HandOverTest() {
+    connection_.heal();  // a random fault while a leader takes over is a reason to hand over, too
     options_.watch = {.ask_every = milliseconds(10),
                       .silence = milliseconds(300),
                       .patience = milliseconds(50),
                       .try_again = milliseconds(50)};
     consensus_.set_members({{.id = "coordinator-1", .voter = true}, peer_.member()});
+  }
+  [[nodiscard]] static bool wait_for_problem(Coordinator& coordinator,
+                                             const testing::Matcher<std::string>& problem) {
+    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
+    while (!problem.Matches(coordinator.administration().describe().problem())) {
+      if (std::chrono::steady_clock::now() > until) return false;
+      std::this_thread::yield();
+    }
+    return true;
   }
   [[nodiscard]] bool wait_for_transfer() const {
     const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
@@ -133,8 +143,9 @@ TEST_F(HandOverTest, ALeaderThatLosesTheStoreHandsOverToACoordinatorThatHasIt) {
   const auto coordinator = start(options_);
   consensus_.lead(1);
   wait_until_leading(*coordinator);
-  EXPECT_EQ(coordinator->cluster().problem, "");
+  EXPECT_TRUE(wait_for_problem(*coordinator, ""));
   connection_.cut();
+  EXPECT_TRUE(wait_for_problem(*coordinator, testing::Ne("")));
   EXPECT_TRUE(wait_for_transfer());
   EXPECT_THAT(coordinator->cluster().problem, testing::HasSubstr("the store has not answered"));
 }
@@ -172,18 +183,11 @@ TEST_F(HandOverTest, LeadershipStaysWhileNobodyHasTheStore) {
 TEST_F(HandOverTest, AFollowerSaysWhetherItIsAbleToLead) {
   const auto coordinator = start(options_);
   consensus_.follow(3, "coordinator-2", "host:9091");
-  EXPECT_EQ(coordinator->administration().describe().problem(), "");
+  EXPECT_TRUE(wait_for_problem(*coordinator, ""));
   connection_.cut();
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (coordinator->administration().describe().problem().empty()) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  EXPECT_TRUE(wait_for_problem(*coordinator, testing::Ne("")));
   connection_.heal();
-  while (!coordinator->administration().describe().problem().empty()) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  EXPECT_TRUE(wait_for_problem(*coordinator, ""));
 }
 
 // The machine's clock is an hour ahead of the store's.
