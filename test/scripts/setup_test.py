@@ -21,7 +21,7 @@ class SetupTest(MachineTest):
         self.program("id", "echo 0")
         self.program("apt-get", apt_get)
         self.program("apt-cache", apt_cache)
-        self.program("dpkg-query", 'grep -qxF "$4" installed && echo installed 1')
+        self.program("dpkg-query", "sed 's,/.*-backports$, 1~bpo,; s/^/installed /' installed")
 
     def listed(self, arguments):
         return set(self.run_script(f"scripts/setup --list {arguments}").split())
