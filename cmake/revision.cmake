@@ -2,7 +2,9 @@
 # In images, which have no repository, ZKP_REVISION is the commit.
 cmake_minimum_required(VERSION 3.25)
 set(revision "$ENV{ZKP_REVISION}")
-if(NOT revision)
+if(EMSCRIPTEN)
+  set(revision "")  # its linker generates all code, which would take a minute after each commit
+elseif(NOT revision)
   execute_process(COMMAND git rev-parse HEAD
     WORKING_DIRECTORY ${SOURCE} OUTPUT_VARIABLE revision OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
   execute_process(COMMAND git status --porcelain --untracked-files=no

@@ -112,7 +112,7 @@ zkp_module(cli/program WASM command_line report_error signal_stop_wasm version
 target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}/revision/revision.h
-    -P ${PROJECT_SOURCE_DIR}/cmake/revision.cmake
+    -DEMSCRIPTEN=${EMSCRIPTEN} -P ${PROJECT_SOURCE_DIR}/cmake/revision.cmake
   BYPRODUCTS ${PROJECT_BINARY_DIR}/revision/revision.h VERBATIM)
 add_dependencies(zkp_cli_program revision)
 # Alone, so that a new commit compiles nothing else.
