@@ -1,15 +1,17 @@
 #!/usr/bin/env node
 // Holds deployments/ against Kubernetes' schema and against the programs: renders each overlay, checks every object,
 // starts the pods' programs with the manifests' own settings, and asks them on the manifests' ports and paths. The same
-// for systemd's units and for what deployments/docker names. A line for each check; ends with status 1 if one fails.
+// for systemd's units and for what deployments/docker names. Each check is a test of node:test.
 //
 //   test/deployments/check.mjs [DEPLOYMENTS]     default: deployments/ of this tree
 //
 // The programs are those of ZKP_BIN_DIR, or of build/release/bin. Needs the npm packages of this folder, and root for
 // namespaces of its own: without, the programs are not run. No network.
+import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { dockerFindings } from "./docker.mjs";
 import { Live } from "./live.mjs";
@@ -55,15 +57,7 @@ export async function servedPaths(objects, live) {
   return served;
 }
 
-let checks = 0;
-let failures = 0;
-let skipped = 0;
-function report(what, findings) {
-  ++checks;
-  if (findings.length > 0) ++failures;
-  for (const finding of findings) console.log(`FAILED ${what}: ${finding}`);
-  if (findings.length === 0) console.log(`ok ${what}`);
-}
+const report = (what, findings) => test(what, () => assert.deepEqual(findings, []));
 
 async function checkLive(deployments, overlay, objects, programs) {
   const what = `${overlay}: the programs run with these settings, and answer each probe`;
@@ -90,7 +84,6 @@ async function checkOverlay(deployments, overlay, programs, isolated) {
   report(`${overlay}: settings, ports, policies and budgets fit the programs`, misfits);
   if (!overlays.includes(overlay)) return;
   if (isolated) return checkLive(deployments, overlay, objects, programs);
-  ++skipped;
   console.log(`SKIPPED ${overlay}: running the programs with these settings wants root`);
 }
 
@@ -102,8 +95,6 @@ async function main(isolated) {
   const { findings, exposure } = unitFindings(join(deployments, "systemd"), programs, bin);
   const scores = Object.entries(exposure).map(([unit, score]) => `${unit} ${score}`);
   report(`systemd: units verify, and fit the programs (exposure: ${scores.join(", ")})`, findings);
-  console.log(`check: ${checks} checks, ${failures} failed, ${skipped} skipped`);
-  process.exit(failures > 0 ? 1 : 0);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
