@@ -1,5 +1,5 @@
 // What a team that uses circom has in its folder: a compiled circuit, a witness, a powers-of-tau
-// file and a ceremony's key, all made by circom and snarkjs. And ceremonies that zkp takes part in.
+// file and a ceremony's key, made by circom and snarkjs. And ceremonies that zkp takes part in.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
@@ -34,10 +34,11 @@ export async function makeCeremony() {
   writeFileSync(file("circuit.circom"), circuit);
   compileCircuit(file("circuit.circom"));
   const curve = await snarkjs.curves.getCurveFromName("bn128");
-  const { newAccumulator, contribute, preparePhase2 } = snarkjs.powersOfTau;
+  const { newAccumulator, contribute } = snarkjs.powersOfTau;
   await newAccumulator(curve, power, file("0.ptau"));
   await contribute(file("0.ptau"), file("1.ptau"), "first", "some entropy");
-  await preparePhase2(file("1.ptau"), file("final.ptau"));
+  // snarkjs takes a minute for this step. powers.mjs tests that both write the same bytes.
+  zkpOk("powersoftau", "prepare", "phase2", file("1.ptau"), file("final.ptau"));
   await snarkjs.zKey.newZKey(file("circuit.r1cs"), file("final.ptau"), file("initial.zkey"));
   await snarkjs.zKey.contribute(file("initial.zkey"), file("circuit.zkey"), "second", "more entropy");
   await snarkjs.wtns.calculate(inputs, file("circuit_js/circuit.wasm"), file("circuit.wtns"));

@@ -27,7 +27,8 @@ export const circuitPath = (name) => join(here, "circuits", `${name}.circom`);
 export function compileCircuit(path, ...options) {
   const compiler = require.resolve("circom2/cli.js");
   const libraries = join(dirname(require.resolve("circomlib/package.json")), "..");
-  const args = [compiler, path, "--r1cs", "--wasm", "--sym", "-o", file("."), "-l", libraries, ...options];
+  const quickStart = ["--no-wasm-tier-up", "--no-wasm-dynamic-tiering"]; // optimising circom takes longer than running it
+  const args = [...quickStart, compiler, path, "--r1cs", "--wasm", "--sym", "-o", file("."), "-l", libraries, ...options];
   const result = spawnSync(process.execPath, args, { encoding: "utf8", cwd: libraries });
   if (result.status !== 0) throw new Error(`circom: ${result.stdout}${result.stderr}`);
 }

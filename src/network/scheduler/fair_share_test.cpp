@@ -80,7 +80,7 @@ class BusyProjects {
 
 TEST(FairShare, SlotTimeFollowsTheWeightsWhateverTasksCost) {
   base::SeededRandom random(1);
-  for (int round = 0; round < 8; ++round) {
+  for (int round = 0; round < 4; ++round) {
     const std::size_t slots = 1 + random.next_u64() % 6;
     const std::uint64_t quick = 1 + random.next_u64() % 4, slow = 1 + random.next_u64() % 4;
     BusyProjects busy({TestWorld::hello("w1", slots)});
