@@ -17,7 +17,7 @@ make_data() { # NODE TOOLS
     if is_node postgres-2; then cat "$top/deployments/postgres/replication.conf" >>"$dir/$1/data/postgresql.conf"; fi
   else
     "${as_postgres[@]}" "$2/pg_basebackup" --pgdata="$dir/$1/data" --write-recovery-conf --checkpoint=fast --no-sync \
-      --dbname="host=$dir/$(primary) user=postgres application_name=zkp_standby"
+      --dbname="host='$dir/$(primary)' user=postgres application_name=zkp_standby"
   fi
 }
 

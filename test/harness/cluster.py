@@ -29,7 +29,7 @@ class Cluster:
         assert folder, "the cluster got no ports; the reason is on stderr"
         self.tree, self.folder, self.scratch = tree, Path(folder), Path(folder).parent
         self.settings = {"ZKP_CLUSTER_DIR": folder, "ZKP_CLUSTER_PORT": port, "ZKP_BIN_DIR": str(program("", tree)), **(settings or {})}
-        self.database = f"host={folder}/postgres dbname=zkp_network user=zkp_user"
+        self.database = f"host='{folder}/postgres' dbname=zkp_network user=zkp_user"
         self._addresses = {}
 
     def __call__(self, *arguments, **settings):

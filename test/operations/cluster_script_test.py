@@ -34,6 +34,30 @@ def test_two_clusters_run_side_by_side_and_remember_their_ports(make_cluster):
     assert f"has the port {clusters[0].port('api-gateway')}" in refused.stderr
 
 
+def test_the_folder_may_be_relative_and_contain_a_space(cluster, monkeypatch):
+    monkeypatch.chdir(cluster.scratch)
+    cluster.settings["ZKP_CLUSTER_DIR"] = "a folder"
+    try:
+        cluster("standby")
+        cluster("up")
+        assert cluster("psql", "-Atc", "SELECT count(*) FROM tasks") == "0\n"
+    finally:
+        cluster("down", "--now")
+    assert (cluster.scratch / "a folder/postgres-2/data").is_dir()
+
+
+def test_up_names_a_node_that_has_ended(cluster):
+    refused = cluster.attempt("up", ZKP_MOST_BODY_KIB="many")
+    assert refused.returncode == 1
+    assert "api-gateway has ended; it printed last: " in refused.stderr
+
+
+def test_help_starts_nothing(cluster):
+    assert "ZKP_CLUSTER_PORT" in cluster("up", "--help")
+    assert list(cluster.folder.iterdir()) == []
+    assert "there is no API key" in cluster.attempt("key").stderr
+
+
 def test_without_the_setting_the_ports_are_the_released_ones(cluster):
     del cluster.settings["ZKP_CLUSTER_PORT"]
     assert [cluster.port(node) for node in ("api-gateway", "worker-1", "worker-2", "s3")] == [8080, 8101, 8102, 8333]
