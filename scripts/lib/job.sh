@@ -29,6 +29,13 @@ quietly() {
   fi
 }
 
+# module_named NAME: prover/field, also for src/prover/field/.
+module_named() {
+  local module=${1#src/}
+  [[ -n $module && -d src/$module ]] || fail "there is no module '$1'; want a folder of src, such as prover/field"
+  echo "${module%/}"
+}
+
 has_tests() { grep -qsE '^ZKP_TESTS:[A-Z]+=ON$' "build/$1/CMakeCache.txt"; }
 
 # in_build PRESET COMMAND...: runs the command while no other job configures or builds the preset's folder.
