@@ -18,7 +18,9 @@ def cluster_for(request, suffix="", **options):
     with Cluster(**options) as cluster:
         yield cluster
         if request.session.testsfailed > failures:
-            cluster.copy_logs(TOP / "build/ci/cluster-logs" / (re.sub(r"\W+", "-", request.node.nodeid)[:200] + suffix))
+            logs = TOP / "build/ci/cluster-logs" / (re.sub(r"\W+", "-", request.node.nodeid)[:200] + suffix)
+            cluster.copy_logs(logs)
+            print(f"The logs of the cluster are in {logs}")
 
 
 @pytest.fixture
