@@ -123,7 +123,7 @@ async function changeVersion() {
       circuit_type: name, proof: task.result.proof, public_signals: task.result.public_signals,
     })).json;
     assert.deepEqual(await verify("mimc", before),
-      { verified: true, circuit: first, reason: "the pairing equation holds" });
+      { verified: true, circuit: first, proof_system: "groth16", reason: "the pairing equation holds" });
 
     const changed = zkpJson("circuit", "use", second, "--url", api);
     assert.deepEqual([changed.circuit, changed.previous], [second, first]);
