@@ -34,3 +34,6 @@ def test_it_links_again_only_after_a_change(tmp_path):
     assert link("library", library="c") == 3
     assert link("option", option="-O2") == 4
     assert link("linker 2", version="2") == 5
+    # A response file can name any input.
+    assert link("response file", option="@inputs") == 6
+    assert link("the same response file", option="@inputs") == 7
