@@ -96,14 +96,19 @@ class ServerTest : public testing::Test {
     server_ = *std::move(server);
   }
   TestClient client() { return TestClient(server_->address()); }
-  // Waits until the stopping server accepts no more connections.
+  // Waits until the stopping server accepts no more connections. Each attempt waits for the server
+  // to close it. Otherwise they could fill the kernel's queue, and connect() would take seconds.
   void wait_until_refused() {
     asio::io_context io;
     const std::string address = server_->address();
     const auto port = static_cast<std::uint16_t>(std::stoi(address.substr(address.rfind(':') + 1)));
-    boost::system::error_code error;
-    while (error != asio::error::connection_refused) {
-      tcp::socket(io).connect({asio::ip::address_v4::loopback(), port}, error);
+    for (;;) {
+      tcp::socket socket(io);
+      boost::system::error_code error;
+      socket.connect({asio::ip::address_v4::loopback(), port}, error);
+      if (error == asio::error::connection_refused) return;
+      if (!error) socket.shutdown(tcp::socket::shutdown_send, error);
+      if (!error) socket.wait(tcp::socket::wait_read, error);
     }
   }
 
