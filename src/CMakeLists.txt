@@ -17,13 +17,14 @@ zkp_module(prover/backend DEPS prover/field)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(prover/backend/adx.cpp PROPERTIES
     COMPILE_OPTIONS "-mbmi2;-madx" SKIP_PRECOMPILE_HEADERS ON)
+  # Without optimisation, or with counters for the coverage, Clang warns that it has not unrolled loops.
+  set(not_unrolled $<$<OR:$<CONFIG:Debug>,$<BOOL:${ZKP_COVERAGE}>>:-Wno-pass-failed>)
   file(GLOB avx2fma CONFIGURE_DEPENDS prover/backend/*_avx2fma.cpp)
   # In the order of the source, multiplications need fewer registers: additions of points take 15 % less time.
-  # Without optimisation, Clang warns that it has not unrolled loops.
   # GCC must be told that the kernels change the rounding mode.
   set(options -frounding-math -ffp-contract=off)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    set(options $<$<CONFIG:Release>:-O2> $<$<CONFIG:Debug>:-Wno-pass-failed> -mllvm -enable-misched=false)
+    set(options $<$<CONFIG:Release>:-O2> ${not_unrolled} -mllvm -enable-misched=false)
   endif()
   set_source_files_properties(${avx2fma} PROPERTIES
     COMPILE_OPTIONS "-mavx2;-mfma;-fno-exceptions;${options}"
@@ -38,7 +39,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
     set_source_files_properties(prover/backend/kernels.cpp PROPERTIES COMPILE_DEFINITIONS ZKP_EMULATES_IFMA)
   else()
     set_source_files_properties(${avx512ifma} PROPERTIES
-      COMPILE_OPTIONS "-mavx512f;-mavx512dq;-mavx512vbmi2;-mavx512ifma;$<$<CONFIG:Debug>:-Wno-pass-failed>"
+      COMPILE_OPTIONS "-mavx512f;-mavx512dq;-mavx512vbmi2;-mavx512ifma;${not_unrolled}"
       SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endif()
