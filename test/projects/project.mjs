@@ -18,10 +18,14 @@ export const packages = resolve(process.env.ZKP_PACKAGES ?? join(top, "build/pac
 
 export const interop = createRequire(join(top, "test/interop/package.json"));
 export const realSnarkjs = join(dirname(interop.resolve("snarkjs")), "..");
-after(() => globalThis.curve_bn128?.terminate());
+
+// Two first calls of snarkjs at once would each start threads, and those of one would keep the process alive.
+let curve;
+after(async () => (await curve)?.terminate());
 
 export async function assertSnarkjsAccepts({ proof, publicSignals }, keyFile = join(testdata, "verification_key.json")) {
   const key = JSON.parse(readFileSync(keyFile));
+  await (curve ??= interop("snarkjs").curves.getCurveFromName("bn128"));
   assert.equal(await interop("snarkjs")[key.protocol].verify(key, publicSignals, proof), true);
 }
 
