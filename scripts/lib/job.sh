@@ -77,7 +77,7 @@ build_wasm() {
 
 # For a job that needs the WebAssembly modules.
 skip_without_emscripten() {
-  [[ -n ${ZKP_WASM_DIR:-} ]] || scripts/wasm --setup || skip "${0##*/}: there is no emscripten; see scripts/wasm --help"
+  [[ -n ${ZKP_WASM_DIR:-} ]] || scripts/wasm --setup >/dev/null || skip "${0##*/}: there is no emscripten; see scripts/wasm --help"
 }
 
 # Builds the JavaScript client, unless it is newer than its sources. Gives it the WebAssembly modules and the addon of

@@ -1,6 +1,7 @@
 // A program outside the clone proves a published circuit in its own process. ZKP_SOURCE: "packages", or "git" for the last
 // commit of this clone as a git URL, which compiles for minutes.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -19,6 +20,11 @@ const APPLICATION = `
 test("Semaphore's circuit, whose proof snarkjs accepts", async (t) => {
   const project = new Project(t, "npm-11");
   project.write({ "package.json": {}, "application.mjs": APPLICATION });
+  if (isGit) {
+    // The installation compiles, so it gets this machine's emscripten and the compiler's cache.
+    project.env.ZKP_EMXX = execFileSync(join(top, "scripts/wasm"), ["--setup"], { encoding: "utf8" }).trim();
+    project.env.XDG_CACHE_HOME = process.env.XDG_CACHE_HOME;
+  }
   await project.run(`npm install ${source} @zk-kit/semaphore-artifacts@4.13.0`);
   assert.equal((await project.check(0)).proofs.why, "in the process of Node");
   await assertSnarkjsAccepts(await project.node("application.mjs"), project.path(`${circuit}.json`));
