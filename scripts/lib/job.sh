@@ -77,7 +77,10 @@ build_wasm() {
 
 # For a job that needs the WebAssembly modules.
 skip_without_emscripten() {
-  [[ -n ${ZKP_WASM_DIR:-} ]] || scripts/wasm --setup >/dev/null || skip "${0##*/}: there is no emscripten; see scripts/wasm --help"
+  local status=0
+  [[ -n ${ZKP_WASM_DIR:-} ]] || scripts/wasm --setup >/dev/null || status=$?
+  if [[ $status == 77 ]]; then skip "${0##*/}: there is no emscripten; see scripts/wasm --help"; fi
+  [[ $status == 0 ]] || exit "$status"
 }
 
 # Builds the JavaScript client, unless it is newer than its sources. Gives it the WebAssembly modules and the addon of

@@ -1,5 +1,8 @@
 """What the jobs of scripts/ci do on a machine that lacks a tool."""
 
+import os
+import shutil
+
 import pytest
 from harness import TOP, attempt
 
@@ -9,3 +12,19 @@ def test_a_job_is_skipped_without_emscripten(job, tmp_path):
     result = attempt(TOP / "scripts/ci", *job.split(), settings={"ZKP_EMXX": str(tmp_path / "em++"), "ZKP_BUILT": "release"})
     assert result.returncode == 77, result.stdout + result.stderr
     assert "there is no emscripten" in result.stdout
+
+
+@pytest.mark.parametrize("job", ["browsers", "projects git"])
+def test_a_job_that_compiles_is_also_skipped_with_finished_modules(job, tmp_path):
+    result = attempt(TOP / "scripts/ci", *job.split(), settings={"ZKP_EMXX": str(tmp_path / "em++"), "ZKP_WASM_DIR": str(tmp_path)})
+    assert result.returncode == 77, result.stdout + result.stderr
+
+
+@pytest.mark.skipif(bool(shutil.which("em++")), reason="em++ is on the PATH, so nothing installs it")
+def test_a_job_fails_if_the_installation_of_emscripten_does(tmp_path):
+    (tmp_path / "micromamba").write_text("#!/bin/sh\nexit 1\n")
+    (tmp_path / "micromamba").chmod(0o755)
+    settings = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "XDG_CACHE_HOME": str(tmp_path), "ZKP_EMXX": "", "ZKP_WASM_DIR": ""}
+    result = attempt(TOP / "scripts/ci", "wasm", settings=settings)
+    assert result.returncode == 1, result.stdout + result.stderr
+    assert "micromamba could not install emscripten" in result.stderr

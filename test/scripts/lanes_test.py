@@ -1,11 +1,12 @@
 """scripts/lib/lanes.sh, with jobs that are shell commands."""
 
 import os
+import shutil
 import signal
 import subprocess
 
 import pytest
-from harness import TOP, wait_until
+from harness import TOP, attempt, wait_until
 
 
 @pytest.fixture
@@ -48,3 +49,28 @@ def test_ctrl_c_ends_the_lanes(start, tmp_path):
     script.communicate()  # until the last process has closed its output
     assert script.returncode == 130
     assert not (tmp_path / "continued").exists()
+
+
+@pytest.mark.parametrize(
+    ("call", "status", "said"),
+    [
+        ("nothing", 0, ["ci: all passed"]),
+        ("test", 1, ["FAILED: scripts/test"]),
+        ("setup --debian-only", 1, ["FAILED: scripts/setup"]),
+        ("setup browsers", 1, ["FAILED: scripts/setup"]),
+        ("ci wasm", 77, ["DID NOT RUN: wasm", "FAILED: wasm did not pass, so the later jobs did not run"]),
+        ("ci build", 1, ["FAILED: build release programs benchmarks did not pass"]),
+        ("ci quality", 1, ["FAILED: quality"]),
+    ],
+)
+def test_the_pipeline_ends_with_what_failed(tmp_path, call, status, said):
+    """The scripts that .ci/run calls do nothing here, and one call of them ends with the status."""
+    for name in (".ci/run", "scripts/lib/lanes.sh"):
+        (tmp_path / name).parent.mkdir(parents=True)
+        shutil.copy(TOP / name, tmp_path / name)
+    for name in ("run", "setup", "test", "ci"):
+        (tmp_path / "scripts" / name).write_text(f'#!/bin/sh\ncase "{name} $*" in "{call}"*) exit {status} ;; esac\n')
+        (tmp_path / "scripts" / name).chmod(0o755)
+    result = attempt(tmp_path / ".ci/run")
+    assert (result.returncode == 0) == (status == 0)
+    assert all(words in result.stdout.split("\n\n")[-1] for words in said), result.stdout
