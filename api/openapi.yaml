@@ -1506,7 +1506,8 @@ components:
             message: {type: string}
         warnings:
           description: >-
-            Only in the answer to a submission: the first 20 inputs that may not be what was meant, such as reduced ones
+            Only in the answer to a submission: the first 20 inputs that may not be what was meant, such as reduced ones.
+            If the circuit's key is insecure, the first one says so
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         history:
@@ -1643,6 +1644,11 @@ components:
         circuit: {type: string, description: "The circuit whose key was used, such as vote@1"}
         proof_system: {$ref: "#/components/schemas/ProofSystem"}
         reason: {type: string}
+        key_warnings: {$ref: "#/components/schemas/KeyWarnings"}
+    KeyWarnings:
+      description: Why somebody could forge proofs with the key, or read secrets from them. Missing if no reason is known
+      type: array
+      items: {type: string}
     Family:
       type: object
       required: [circuit_type, statement, public_signals, inputs, example]
@@ -1725,9 +1731,12 @@ components:
             verified against powers of tau that the operator trusts.
             contributed: the same, but only the file itself shows that there were contributors.
             For plonk and fflonk, the ceremony is that of the powers of tau.
-            development: whoever made the key.
+            development: whoever made the key. If its only contribution is a beacon, that is whoever has the key.
             insecure: everybody.
             ceremony: verified or contributed, only from a gateway with `--compatibility 1`
+        key_warnings:
+          description: Only for one registered circuit, not in lists
+          $ref: "#/components/schemas/KeyWarnings"
         verification_key: {type: string}
         verifier: {type: string}
     Role:

@@ -47,7 +47,9 @@ typedef enum zkp_code {
   ZKP_CANCELLED = 6,        /* by zkp_job_cancel() */
   ZKP_LIMIT_EXCEEDED = 7,   /* the time or memory of a witness program, or the size of a file */
   ZKP_OUT_OF_MEMORY = 8,    /* or out of threads */
-  ZKP_INTERNAL = 9          /* the witness program trapped, or the library has a bug */
+  ZKP_INTERNAL = 9,         /* the witness program trapped, or the library has a bug */
+  ZKP_UNSAFE_KEY = 10,      /* anyone can forge proofs with the key, or they show private values */
+  ZKP_DEVELOPMENT_KEY = 11  /* the key had no ceremony, so whoever made it can forge proofs */
 } zkp_code;
 
 typedef struct zkp_error zkp_error;
@@ -120,6 +122,10 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_borrow(const void* zkey, size_t size, con
 /* The JSON of `snarkjs zkey export verificationkey`. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_verification_key(const zkp_key* key,
                                                                zkp_buffer** json);
+/* Call this after loading: an unsafe key loads and proves like any other. ZKP_UNSAFE_KEY and
+ * ZKP_DEVELOPMENT_KEY have a line for each flaw. Null says that none was found, not that the ceremony
+ * was verified. Takes no time. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_check_safety(const zkp_key* key);
 /* The memory that the key uses, including borrowed bytes and its cache. */
 ZKP_API uint64_t zkp_key_memory_bytes(const zkp_key* key);
 ZKP_API void zkp_key_free(zkp_key* key);
@@ -196,6 +202,9 @@ typedef struct zkp_verifier zkp_verifier;
 ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier);
 ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_from_memory(const char* json, size_t size,
                                                         zkp_verifier** verifier);
+/* Call this after loading, like zkp_key_check_safety(): with an unsafe key, zkp_verify() accepts
+ * forged proofs. A verification key does not list its contributions, so it shows fewer flaws. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier);
 ZKP_API void zkp_verifier_free(zkp_verifier* verifier);
 
 /* Null only if the proof is valid. ZKP_INVALID_PROOF and ZKP_INVALID_ARGUMENT reject it; after any

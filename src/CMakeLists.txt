@@ -61,8 +61,8 @@ file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.e
 zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/systems DEPS prover prover/formats prover/job)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/team)
-zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16 prover/solidity
-  TEST_DEPS prover/systems/groth16/ceremony)
+zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16
+  TEST_DEPS prover/systems/groth16/ceremony prover/solidity)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
 zkp_module(prover/systems/groth16/preparation DEPS prover/systems/groth16)
@@ -71,15 +71,16 @@ zkp_module(prover/systems/groth16/system
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 # What PLONK and FFLONK share. Its tests are for both.
-zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/solidity prover/team
+zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/team
   TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
 zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
 zkp_module(prover/engine DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 target_include_directories(zkp_prover_engine SYSTEM PRIVATE ${ZKP_XXHASH})
+zkp_module(prover/judge DEPS prover/engine TEST_DEPS prover/ceremony/powers prover/systems/groth16/ceremony)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
-zkp_module(bindings DEPS files prover/engine)
+zkp_module(bindings DEPS files prover/judge)
 zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
@@ -105,9 +106,10 @@ zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats p
 if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches what operator delete gets
   target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
+zkp_module(prover/audit DEPS prover/judge prover/solidity prover/systems/groth16/ceremony)
 
 # What the programs share.
-zkp_module(cli/output WASM answer progress_line table DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
+zkp_module(cli/output WASM answer progress_line table voice DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
 zkp_module(cli/program WASM command_line report_error signal_stop_wasm version
   DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
 target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
@@ -134,7 +136,8 @@ zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json st
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
-zkp_module(prover/checking DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
+zkp_module(prover/checking
+  DEPS prover/judge prover/solidity prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
 zkp_module(prover/proving
   DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness/saved base/log)
 
@@ -249,7 +252,8 @@ zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/ceremony/powers prover/checking)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/audit prover/ceremony/powers
+       prover/checking)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

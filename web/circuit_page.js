@@ -29,6 +29,7 @@ const keyFacts = (circuit) =>
     ["Proof system", proofSystem(circuit.proof_system)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
     ["Key", circuit.setup && h("span", {}, badge(circuit.setup), " ", setups[circuit.setup])],
+    ["Warning", circuit.key_warnings?.map((warning) => `${warning}.`).join(" ")],
     [
       "SHA-256 of the key",
       circuit.key_digest && copyable("the digest", circuit.key_digest.replace("sha256:", ""), "short"),

@@ -11,10 +11,10 @@ function verification({ task, state, redraw }) {
     const { proof, public_signals } = task.result;
     try {
       const body = { circuit_type: task.circuit, proof, public_signals };
-      const { verified, circuit, reason } = await call("POST", "/api/v1/verify", { body });
+      const { verified, circuit, reason, key_warnings: warnings = [] } = await call("POST", "/api/v1/verify", { body });
       state.verdict = {
         tone: verified ? "good" : "bad",
-        text: `${verified ? "Valid" : "Not valid"}: ${reason}, with the key of ${circuit}.`,
+        text: `${verified ? "Valid" : "Not valid"}: ${reason}, with the key of ${circuit}.${warnings.map((text) => ` Warning: ${text}.`).join("")}`,
       };
     } catch (problem) {
       state.verdict = { tone: "bad", text: problem.message };

@@ -1,4 +1,4 @@
-// Warnings about a task's inputs. Only the answer to its submission has them, so the page keeps them.
+// Warnings about a task's inputs and key. Only the answer to its submission has them, so the page keeps them.
 import { h } from "./dom.js";
 import { lineOf, lineViews } from "./problem_view.js";
 
@@ -13,6 +13,6 @@ export function keepWarnings({ task_id: id, warnings }) {
 /** @type {(id: string) => HTMLElement | undefined} */
 export function warningsView(id) {
   const lines = byTask.get(id);
-  const title = h("h2", {}, "Check these inputs");
+  const title = h("h2", {}, "Check this task");
   return lines && h("section", { class: "callout busy", id: "warnings" }, title, lineViews(lines));
 }

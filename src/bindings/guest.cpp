@@ -32,7 +32,8 @@ base::Result<prover::engine::Options> default_options() {
 base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
   ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
   auto cache = std::make_unique<KeyCache>(*key);
-  return HeldKey{std::move(file), std::move(key), std::move(cache)};
+  ZKP_TRY(auto flaws, prover::judge::judge_key({.zkey = file.bytes()}));
+  return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};
 }
 
 base::Result<HeldKey> HeldKey::open(const char* path, const prover::engine::Options& options) {

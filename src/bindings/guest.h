@@ -8,6 +8,7 @@
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
 #include "prover/engine/prove.h"
+#include "prover/judge/judge_key.h"
 
 // What the bindings share. They are guests in another program: no exception leaves them, and they
 // rely on nothing that a main() of ours would have set up. Any thread.
@@ -37,7 +38,7 @@ base::Status require(const void* pointer, const char* name);
 // ZKP_KERNELS; unavailable without random numbers.
 base::Result<prover::engine::Options> default_options();
 
-// A key, its bytes and its cache.
+// A key, its bytes, its cache and its flaws.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
   // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
@@ -46,6 +47,7 @@ struct HeldKey {
   files::HeldFile file;
   std::unique_ptr<const prover::LoadedKey> key;
   std::unique_ptr<KeyCache> cache;
+  prover::judge::Flaws flaws;
 };
 
 // The message and the details, in one text.

@@ -141,7 +141,15 @@ class Checker {
   // data_loss: this is not a verification key. REQUIRES: the checker outlives the verifier.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const = 0;
-  // The arguments for the function of Verifier::solidity_contract(), in the form in which snarkjs
+  // The flaws of a key that check_key() has accepted.
+  virtual base::Result<std::vector<std::string>> key_warnings(base::ByteView zkey) const = 0;
+  // The flaws that a verification key shows, or else what its label says. data_loss: see verifier().
+  virtual base::Result<std::vector<std::string>> key_warnings(
+      std::string_view verification_key_json, statement::SetupKind label) const = 0;
+  // A contract that verifies the same proofs as verifier(), and begins with those warnings.
+  virtual base::Result<std::string> solidity_contract(std::string_view verification_key_json,
+                                                      statement::SetupKind label) const = 0;
+  // The arguments for the function of that contract, in the form in which snarkjs
   // prints them. REQUIRES: verify() has returned the proof. data_loss: it was damaged afterwards.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
 

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <string>
-
 #include "base/result.h"
 #include "statement/statement.h"
 
@@ -17,9 +15,6 @@ class Verifier {
   //   invalid_argument     the texts are not a proof; pointers begin with /proof or /public_signals
   //   failed_precondition  the proof does not verify: the reason
   virtual base::Result<statement::Proof> verify(const statement::Proof& proof) const = 0;
-
-  // A Solidity contract that verifies the same proofs.
-  [[nodiscard]] virtual std::string solidity_contract() const = 0;
 };
 
 }  // namespace zkp::prover

@@ -4,19 +4,14 @@
 //
 // --full has the tutorial's sizes, 2^14 powers and 1,000 constraints. snarkjs then needs many minutes.
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { mock } from "node:test";
-import { pathToFileURL } from "node:url";
-import { format } from "node:util";
+import { checkOtherOutput, compareOutput, runProgram } from "./output.mjs";
 import { check, circuitPath, compileCircuit, file, here, runChecks, zkpProgram } from "./tools.mjs";
 
 const SMALL = { power: 6, constraints: 2 };
 const FULL = { power: 14, constraints: 1000 };
 const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f 10";
-const PRINTED = "what it prints";
-const snarkjsScript = join(here, "node_modules/snarkjs/cli.js");
 
 /** @typedef {[line: string, sameInBoth?: string]} Step the second is the output that involves no randomness */
 
@@ -37,7 +32,7 @@ const phase1 = (power) => [
 /** @type {Step[]} */
 const CIRCUIT = [
   ["r1cs info circuit.r1cs"],
-  ["r1cs print circuit.r1cs circuit.sym", PRINTED],
+  ["r1cs print circuit.r1cs circuit.sym"],
   ["r1cs export json circuit.r1cs circuit.r1cs.json", "circuit.r1cs.json"],
   ["wtns calculate circuit_js/circuit.wasm input.json witness.wtns", "witness.wtns"],
   ["wtns check circuit.r1cs witness.wtns"],
@@ -64,7 +59,7 @@ const proving = (system) => [
   [`${system} fullprove input.json circuit_js/circuit.wasm circuit_final.zkey proof.json public.json`, "public.json"],
   [`${system} verify verification_key.json public.json proof.json`],
   ["zkey export solidityverifier circuit_final.zkey verifier.sol"], // each has its own contracts: see solidity.mjs
-  ["zkey export soliditycalldata public.json proof.json", PRINTED],
+  ["zkey export soliditycalldata public.json proof.json"],
 ];
 
 /** @param {number} power @returns {Step[]} */
@@ -79,67 +74,20 @@ const tutorial = (power) => [
   ...proving("groth16"),
 ];
 
-/** @param {string} line */
-const wordsOf = (line) => (line.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
-
-/** @param {string[]} command @param {string} cwd @returns {string} the standard output */
-function inProcessOfItsOwn([program, ...words], cwd) {
-  const { status, stdout, stderr } = spawnSync(program, words, {
-    cwd,
-    input: "typed words\n",
-    encoding: "utf8",
-    maxBuffer: 2 ** 30,
-  });
-  assert.equal(status, 0, `${words.join(" ")}: ${stdout}${stderr}`);
-  return stdout;
-}
-
-let imports = 0;
-
-/** A start of snarkjs takes longer than most of its commands, so its script runs here. @param {string[]} words @param {string} cwd */
-async function snarkjsHere(words, cwd) {
-  const [argv, before] = [process.argv, process.cwd()];
-  let printed = "";
-  const print = (/** @type {unknown[]} */ ...parts) => void (printed += `${format(...parts)}\n`);
-  const ended = new Promise((exit) => mock.method(process, "exit", exit));
-  mock.method(console, "log", print);
-  mock.method(console, "error", print);
-  process.argv = [argv[0], snarkjsScript, ...words];
-  process.chdir(cwd);
-  try {
-    await import(`${pathToFileURL(snarkjsScript)}?${++imports}`);
-    assert.equal(Number((await ended) ?? 0), 0, `snarkjs ${words.join(" ")}: ${printed}`);
-    return printed;
-  } finally {
-    mock.restoreAll();
-    process.argv = argv;
-    process.chdir(before);
+/** Runs a step of snarkjs, and zkp under that name on a copy of the same files. @param {Step} step @param {string} folder */
+async function compare([line, output], folder) {
+  const copy = await compareOutput(line, folder);
+  if (output && !readFileSync(join(copy, output)).equals(readFileSync(join(folder, output)))) {
+    assert.fail(`${line}: ${output} differs`);
   }
+  rmSync(copy, { recursive: true });
 }
 
-/** @type {Record<string, (line: string, folder: string) => Promise<string>>} */
-const programs = {
-  zkp: async (line, folder) => inProcessOfItsOwn([resolve(zkpProgram), ...wordsOf(line)], folder),
-  async snarkjs(line, folder) {
-    const asksForEntropy = line.includes(" contribute ") && !line.includes(" -e=");
-    if (asksForEntropy) return inProcessOfItsOwn([process.execPath, snarkjsScript, ...wordsOf(line)], folder);
-    const printed = await snarkjsHere(wordsOf(line), folder);
-    return printed.replace(/\x1b\[[\d;]*m/g, "").replace(/^\[INFO\] +snarkJS: /gm, "");
-  },
-};
-
-/** Runs a step of snarkjs, and zkp on a copy of the same files. @param {Step} step @param {string} folder */
-async function compare([line, output = ""], folder) {
-  const copy = `${folder}-copy`;
-  cpSync(folder, copy, { recursive: true });
-  const [theirs, ours] = [await programs.snarkjs(line, folder), await programs.zkp(line, copy)];
-  if (output === PRINTED) assert.equal(ours, theirs, line);
-  else
-    assert.ok(
-      readFileSync(join(copy, output)).equals(readFileSync(join(folder, output))),
-      `${line}: ${output} differs`,
-    );
-  rmSync(copy, { recursive: true });
+/** @param {string} line @param {string} folder @returns {string} the standard output */
+function runZkp(line, folder) {
+  const { status, stdout, stderr } = runProgram(resolve(zkpProgram), line, folder);
+  assert.equal(status, 0, `${line}: ${stdout}${stderr}`);
+  return stdout;
 }
 
 /** @param {number} constraints @returns {(name: string) => string} makes a folder with the circuit and its input */
@@ -171,23 +119,23 @@ async function checkTutorial({ power, constraints }) {
     assert.equal(theirs.length, 38);
     assert.deepEqual([...new Set(steps.map(([line]) => line))].map(commandOf).sort(), theirs.map(commandOf).sort());
   });
-  await check("tutorial: with zkp alone", async () => {
+  await check("tutorial: with zkp alone", () => {
     const folder = newFolder("alone");
     for (const line of ["--help", "groth16 prove --help", "g16p --help"])
-      assert.match(await programs.zkp(line, folder), /groth16/i);
-    for (const [line] of steps) await programs.zkp(line, folder);
+      assert.match(runZkp(line, folder), /groth16/i);
+    for (const [line] of steps) runZkp(line, folder);
   });
   // Between them, snarkjs runs each step once.
   for (const [parity, first] of ["snarkjs", "zkp"].entries()) {
-    await check(`tutorial: in turns, ${first} first, with the same bytes`, async () => {
+    await check(`tutorial: in turns, ${first} first, with the same bytes and lines`, async () => {
       const folder = newFolder(first);
       for (const [index, step] of steps.entries()) {
-        if (index % 2 !== parity) await programs.zkp(step[0], folder);
-        else if (step[1]) await compare(step, folder);
-        else await programs.snarkjs(step[0], folder);
+        if (index % 2 !== parity) runZkp(step[0], folder);
+        else await compare(step, folder);
       }
     });
   }
+  await checkOtherOutput(file("tutorial-alone"));
 }
 
 await runChecks("tutorial", () => checkTutorial(process.argv.includes("--full") ? FULL : SMALL));

@@ -3,6 +3,7 @@ import { contentOf, toBlob } from "./artifact.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
 import { Gateway, withJson } from "./gateway.js";
 import { toDecimals } from "./inputs.js";
+import { warnOnce } from "./log.js";
 import type { Connection, NetworkProof } from "./network.js";
 import { platform, type Content } from "./platform.js";
 import { proofOf, runTask, taskOptions, type ProveOptions, type Task } from "./tasks.js";
@@ -108,7 +109,10 @@ export class Client {
         if (id) body.append(`${kind}_upload`, id);
         else body.append(kind, await toBlob(content));
       }
-      return (await this.gateway.call<{ circuit: string }>(circuitPath(name), { method: "PUT", body, signal })).circuit;
+      type Answer = { circuit: string; key_warnings?: string[] };
+      const answer = await this.gateway.call<Answer>(circuitPath(name), { method: "PUT", body, signal });
+      answer.key_warnings?.forEach((warning) => warnOnce(warning));
+      return answer.circuit;
     };
     return (large.length > 0 && (await orAborted(withUploads(this.gateway, large, options, put), signal))) || put([]);
   }

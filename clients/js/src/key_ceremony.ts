@@ -31,7 +31,7 @@ export async function beacon(
   return text && hashIn(text, HASH);
 }
 
-/** Like snarkjs, this accepts a key without contributions, with which anyone can forge proofs. The logger gets a warning. */
+/** Returns false for an unsafe key. Like snarkjs, it accepts the first key of a ceremony, but warns that anyone can forge proofs. */
 export async function verifyFromR1cs(
   r1cs: InputFile,
   ptau: InputFile,

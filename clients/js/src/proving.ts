@@ -5,6 +5,7 @@ import type { Client } from "./client.js";
 import { ZKP_LACKS } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { artifactOf } from "./files.js";
+import { warnOfKey } from "./flaws.js";
 import { offerCurve } from "./global_curve.js";
 import { copyOf, signalsOf, toDecimals, warnOnConsole } from "./inputs.js";
 import { logging } from "./log.js";
@@ -15,7 +16,7 @@ import { loadSnarkjs, type Snarkjs } from "./snarkjs.js";
 import { expectSystem, type ProofOf, type System } from "./systems.js";
 import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "./types.js";
 import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
-import { kindOf, type KeyKind } from "./zkey.js";
+import { kindOf, publicFlawsOf, type KeyKind } from "./zkey.js";
 
 type Result = ProofResult<ProofOf[System]>;
 
@@ -40,7 +41,8 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
 
   if (prover.place === "native") {
     try {
-      const { proof, publicSignals } = await job.natively(prover.native, zkey, options);
+      const { proof, publicSignals, flaws } = await job.natively(prover.native, zkey, options);
+      warnOfKey(flaws?.split("\n") ?? [], logger);
       return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
     } catch (error) {
       // Only now, so that other keys are not read for it. For a page, that is another download.
@@ -61,6 +63,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   const kind = await describeKey(zkey);
   expectSystem(system, kind.system);
   if (kind.isBls12381) return onOtherCurve();
+  warnOfKey(await publicFlawsOf(zkey), logger);
   return withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, options, onServer);
 }
 

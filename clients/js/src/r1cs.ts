@@ -86,12 +86,14 @@ export async function exportJson(r1csFileName: InputFile, logger?: Logger): Prom
   const { file, header } = await open(r1csFileName);
   logger?.debug?.(`zkp-network: reading ${header.nConstraints} constraints`);
   const decimal: ReadNumber = (reader) => String(reader.integer(header.n8));
-  const labels = await file.reader(LABELS);
+  // Some compilers write no labels, and circom 2.0.0 wrote them with 4 bytes each.
+  const hasLabels = file.has(LABELS) && (await file.section(LABELS)).byteLength !== 4 * header.nVars;
+  const labels = hasLabels ? await file.reader(LABELS) : undefined;
   return {
     ...header,
     prime: String(header.prime),
     constraints: readConstraints(await file.reader(CONSTRAINTS), header.nConstraints, decimal),
-    map: labels.list(header.nVars, () => labels.uint64()),
+    map: labels?.list(header.nVars, () => labels.uint64()) ?? [],
     ...(await readCustomGates(file, header.useCustomGates, decimal)),
   };
 }

@@ -70,6 +70,8 @@ export class Sections {
     let start = 12;
     for (let left = new DataView(header).getUint32(8, true); left > 0; --left) {
       const head = new DataView(await file.slice(start, start + 12).arrayBuffer());
+      // The compiler noname counts the labels of an .r1cs, but does not write them.
+      if (head.byteLength === 0 && type === "r1cs" && left === 1 && places.size === 2 && !places.has(3)) break;
       if (head.byteLength < 12) throw new Error(`the .${type} file is shorter than its sections`);
       const size = Number(head.getBigUint64(4, true));
       places.set(head.getUint32(0, true), { start: start + 12, size });

@@ -1,11 +1,13 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
+import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
 import { toAffine } from "./jacobian.js";
 import { Fr } from "./montgomery.js";
 import type { System } from "./systems.js";
 import type { FflonkProof, Groth16Proof, InputFile, Logger, PlonkProof, PublicSignals, Untyped } from "./types.js";
-import { exportVerificationKey } from "./zkey.js";
+import { withDecimals } from "./verify.js";
+import { exportKey } from "./zkey.js";
 
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
@@ -45,7 +47,7 @@ function powersOfRoots(key: Untyped): Record<string, string> {
   return powers;
 }
 
-export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger): Promise<string> {
+async function render(vk: Untyped, flaws: string[], templates: Templates, logger?: Logger): Promise<string> {
   const template = templates?.[vk.protocol as System];
   if (typeof template !== "string") {
     const file = `templates/verifier_${vk.protocol}.sol.ejs`;
@@ -57,7 +59,13 @@ export async function renderVerifier(vk: Untyped, templates: Templates, logger?:
   const fields = vk.protocol === "fflonk" ? { ...vk, ...powersOfRoots(vk) } : vk;
   logger?.debug?.(`zkp-network: rendering the contract for ${vk.protocol}`);
   const { default: ejs } = await import("ejs");
-  return ejs.render(template, fields, { async: false });
+  return flaws.map((flaw) => `// WARNING: ${flaw}.\n`).join("") + ejs.render(template, fields, { async: false });
+}
+
+export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger): Promise<string> {
+  const flaws = await flawsOfVerificationKey(JSON.stringify(withDecimals(vk)));
+  warnOfKey(flaws, logger);
+  return render(vk, flaws, templates, logger);
 }
 
 export async function exportSolidityVerifier(
@@ -65,5 +73,6 @@ export async function exportSolidityVerifier(
   templates: Templates,
   logger?: Logger,
 ): Promise<string> {
-  return renderVerifier(await exportVerificationKey(zKeyName, logger), templates, logger);
+  const { key, flaws } = await exportKey(zKeyName, logger);
+  return render(key, flaws, templates, logger);
 }

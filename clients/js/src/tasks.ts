@@ -3,6 +3,7 @@ import { orAborted } from "./abort.js";
 import { ZkpError } from "./errors.js";
 import type { Gateway } from "./gateway.js";
 import type { NetworkProof } from "./network.js";
+import { warnOnce } from "./log.js";
 import { PendingTask } from "./pending.js";
 import type { ProofResult, UploadOptions } from "./types.js";
 
@@ -23,7 +24,7 @@ export interface ProveOptions extends TaskOptions, UploadOptions {
    * crash or reload gets the proof of the call before.
    */
   idempotencyKey?: string;
-  /** Gets messages about inputs that may not be what was meant, such as reduced ones. Default: `console.warn`. */
+  /** Gets messages about inputs that may not be what was meant, such as reduced ones, and about an insecure key. Default: `console.warn`. */
   onWarning?: (message: string) => void;
 }
 
@@ -38,6 +39,13 @@ export interface Task {
   error?: { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
+  /** Only in the answer to a submission. */
+  warnings?: { pointer: string; detail: string }[];
+}
+
+/** Passes on the flaws of the task's key. The client has given the warnings about inputs itself. */
+export function warnOfKeyOf({ warnings = [] }: Task, onWarning = warnOnce): void {
+  for (const { pointer, detail } of warnings) if (pointer.endsWith("/circuit_type")) onWarning(detail);
 }
 
 export const taskPath = (id: string): string => `/api/v1/proof/${id}`;
@@ -94,6 +102,7 @@ export async function runTask(
     submitted = findOrBegin();
     const accepted = await orAborted(submitted, signal);
     await pending?.setTask(accepted.task_id);
+    warnOfKeyOf(accepted, options.onWarning);
     const task = await waitForEnd(gateway, accepted, options);
     await pending?.forget();
     if (!task.result) throw failureOf(task);

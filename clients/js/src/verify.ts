@@ -1,6 +1,7 @@
 // Verification, always on this machine.
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
+import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
 import { isBus } from "./inputs.js";
 import { integerOf } from "./integer.js";
 import { platform } from "./platform.js";
@@ -42,7 +43,7 @@ const O2 = [O1, O1];
 
 const pointsOf = (key: VerificationKey): VerificationKey =>
   ({
-    vk_alpha_1: decimals(key.vk_alpha_1, 1),
+    vk_alpha_1: decimals(key.vk_alpha_1 ?? (key as Untyped).vk_alfa_1, 1), // the name of snarkjs 0.1
     vk_beta_2: decimals(key.vk_beta_2, 2),
     vk_gamma_2: decimals(key.vk_gamma_2, 2),
     vk_delta_2: decimals(key.vk_delta_2, 2),
@@ -79,7 +80,7 @@ async function isValidGroth16(given: VerificationKey, publicSignals: PublicSigna
 }
 
 /** A copy in which all numbers are decimal texts. */
-function withDecimals(value: unknown): Untyped {
+export function withDecimals(value: unknown): Untyped {
   if (Array.isArray(value)) return Array.from(value, withDecimals);
   if (isBus(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withDecimals(part)]));
   const integer = integerOf(value);
@@ -104,6 +105,8 @@ export function verifierOf<Name extends System>(system: Name) {
     const valid = await (system === "groth16"
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));
+    const points = system === "groth16" ? pointsOf(key) : withDecimals(key);
+    warnOfKey(await flawsOfVerificationKey(JSON.stringify({ ...points, protocol: system })), logger);
     if (valid) logger?.info?.("OK!");
     else logger?.error?.("Invalid proof");
     return valid;

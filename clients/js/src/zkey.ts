@@ -1,7 +1,8 @@
 // What the first sections of a .zkey say.
-import { rangesOf, forSnarkjs } from "./artifact.js";
+import { rangesOf, forSnarkjs, oncePerFile } from "./artifact.js";
 import type { ZkpError } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
+import { judge, warnOfKey, type Flaw } from "./flaws.js";
 import { offerCurve } from "./global_curve.js";
 import { F1, Fr } from "./montgomery.js";
 import { platform, type Ranges } from "./platform.js";
@@ -12,6 +13,7 @@ import type { InputFile, Logger, Untyped } from "./types.js";
 import { input, jsonFrom } from "./zkp.js";
 
 const SYSTEMS: Record<number, System | undefined> = { 1: "groth16", 2: "plonk", 10: "fflonk" };
+const CONTRIBUTIONS = 10; // a section
 const BLS12_381_BYTES = 48; // of a coordinate
 const [G1_BYTES, NON_SQUARE, MOST_POWER] = [64, 5, 28];
 
@@ -67,15 +69,14 @@ async function pair(alpha: string[], beta: string[][], zkey: InputFile): Promise
   return JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;
 }
 
-async function groth16Part(header: Reader, points: Reader, nPublic: number, zkey: InputFile): Promise<object> {
+function groth16Part(header: Reader, points: Reader, nPublic: number): object {
   const vk_alpha_1 = g1(header);
   header.skip(G1_BYTES); // beta
   const [vk_beta_2, vk_gamma_2] = [g2(header), g2(header)];
   header.skip(G1_BYTES); // delta
   const vk_delta_2 = g2(header);
   const IC = points.list(nPublic + 1, () => g1(points));
-  const vk_alphabeta_12 = await pair(vk_alpha_1, vk_beta_2, zkey);
-  return { vk_alpha_1, vk_beta_2, vk_gamma_2, vk_delta_2, vk_alphabeta_12, IC };
+  return { vk_alpha_1, vk_beta_2, vk_gamma_2, vk_delta_2, vk_alphabeta_12: undefined, IC };
 }
 
 function plonkishPart(header: Reader, system: System, domainSize: number): object {
@@ -91,25 +92,56 @@ function plonkishPart(header: Reader, system: System, domainSize: number): objec
     : { ...shared, w, ...named("w3 w4 w8 wr", header, scalar), X_2: g2(header), C0: g1(header) };
 }
 
-/** Returns snarkjs' verification_key.json, of any proof system. Reads only what that needs. */
-export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<Untyped> {
-  const file = await Sections.open(await rangesOf(zkeyName), "zkey");
+/** The verification key, without vk_alphabeta_12. Nothing for another curve than BN254. */
+async function readKey(file: Sections): Promise<Untyped> {
   const number = (await file.reader(1)).uint32();
   const protocol = SYSTEMS[number];
   if (!protocol)
     throw new Error(`the .zkey file is for proof system ${number}, want Groth16 (1), PLONK (2) or FFLONK (10)`);
   const header = await file.reader(2);
-  if (header.uint32() !== F1.n8 || header.integer() !== FIELD_ORDER) {
-    const snarkjs = await loadSnarkjs("a key on another curve than BN254");
-    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger);
-  }
-  offerCurve();
-
+  if (header.uint32() !== F1.n8 || header.integer() !== FIELD_ORDER) return undefined;
   header.skip(4 + Fr.n8 + 4); // the order of the scalar field after its size, and the number of signals
   const [nPublic, domainSize] = [header.uint32(), header.uint32()];
   const rest =
     protocol === "groth16"
-      ? await groth16Part(header, await file.reader(3), nPublic, zkeyName)
+      ? groth16Part(header, await file.reader(3), nPublic)
       : plonkishPart(header, protocol, domainSize);
   return { protocol, curve: "bn128", nPublic, ...rest };
+}
+
+async function flawsIn(file: Sections, key: Untyped): Promise<Flaw[]> {
+  const hasContributions = key.protocol === "groth16" && file.has(CONTRIBUTIONS);
+  const contributions = hasContributions ? new Uint8Array(await file.section(CONTRIBUTIONS)) : undefined;
+  return (await judge(JSON.stringify(key), contributions)) ?? [];
+}
+
+/** The flaws that a prover warns about. Says nothing of other files: provers say what is wrong with them. */
+export const publicFlawsOf = oncePerFile(async (zkey): Promise<string[]> => {
+  try {
+    const file = await Sections.open(zkey, "zkey");
+    const flaws = await flawsIn(file, await readKey(file));
+    return flaws.filter(({ isDevelopment }) => !isDevelopment).map(({ text }) => text);
+  } catch {
+    return [];
+  }
+});
+
+/** Reads only what the verification key needs, and warns about the flaws that it returns. */
+export async function exportKey(zkeyName: InputFile, logger?: Logger): Promise<{ key: Untyped; flaws: string[] }> {
+  const file = await Sections.open(await rangesOf(zkeyName), "zkey");
+  const key = await readKey(file);
+  if (!key) {
+    const snarkjs = await loadSnarkjs("a key on another curve than BN254");
+    return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger), flaws: [] };
+  }
+  offerCurve();
+  if (key.protocol === "groth16") key.vk_alphabeta_12 = await pair(key.vk_alpha_1, key.vk_beta_2, zkeyName);
+  const flaws = (await flawsIn(file, key)).map(({ text }) => text);
+  warnOfKey(flaws, logger);
+  return { key, flaws };
+}
+
+/** Returns snarkjs' verification_key.json, of any proof system. */
+export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<Untyped> {
+  return (await exportKey(zkeyName, logger)).key;
 }

@@ -6,7 +6,7 @@ import { INSTALL_SNARKJS, ZKP_LACKS, ZkpError, needsSnarkjs } from "./errors.js"
 import { namesBn254 } from "./field.js";
 import { artifactOf, pathIn, writerOf } from "./files.js";
 import { warnOnConsole } from "./inputs.js";
-import { logging } from "./log.js";
+import { logging, warnOnce } from "./log.js";
 import { platform, type Command, type Word } from "./platform.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
 
@@ -40,7 +40,8 @@ export async function zkp(
   const text = await logging(tell, (safeTell) => {
     const warn = (line: string) => safeTell(["warn", line]);
     const onProgress = (line: string) => safeTell(["debug", line]);
-    return platform().runZkp({ words, ...secrets, onProgress, onWarning: warn, onOther: warn });
+    const onWarning = logger?.warn ? warn : warnOnce;
+    return platform().runZkp({ words, ...secrets, onProgress, onWarning, onOther: warn });
   }).catch((error: Error) => {
     throw ZKP_LACKS.test(error.message) ? needsSnarkjs(`${error.message}\nThis call`) : error;
   });
@@ -107,7 +108,7 @@ export async function addBeacon(
   logger?: Logger,
 ) {
   const iterations = parseInt(String(exponent));
-  if (!/^([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
+  if (!/^(0x)?([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
     tellRefusal("a beacon needs 1 to 255 bytes in hexadecimal digits, and an exponent from 10 to 63", logger);
     return false;
   }

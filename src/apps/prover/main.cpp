@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/core_dumps.h"
 #include "bindings/guest.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "cli/output_files/output_files.h"
@@ -40,6 +41,10 @@ base::Status prove(const Arguments& arguments) {
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                prover::groth16::proof_system().load_key(zkey.bytes()));
+  ZKP_TRY_FILE(auto flaws, arguments.zkey, prover::judge::judge_key({.zkey = zkey.bytes()}));
+  for (const prover::judge::Flaw& flaw : prover::judge::public_flaws(std::move(flaws))) {
+    fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
+  }
   bindings::KeyCache cache(*key);
   cache.use_beside(arguments.zkey, options, map_cache);
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
@@ -55,6 +60,7 @@ int main(int argc, char** argv) {
     std::fputs("Usage: prover CIRCUIT.zkey WITNESS.wtns PROOF.json PUBLIC.json\n", stderr);
     return EXIT_FAILURE;
   }
+  zkp::base::forbid_core_dumps_by_default();
   const zkp::base::Status status = zkp::bindings::without_exceptions(
       [&] { return zkp::apps::prove({argv[1], argv[2], argv[3], argv[4]}); });
   if (status.ok()) return EXIT_SUCCESS;

@@ -16,10 +16,15 @@ std::string hash_text(std::string_view title, base::ByteView hash) {
   return text;
 }
 
-std::string beacon_text(const prover::ceremony::Parameters& parameters) {
+Entries setup_entries(base::ByteView circuit_hash) {
+  return {"Reading r1cs",       "Reading tauG1",     "Reading tauG2",
+          "Reading alphatauG1", "Reading betatauG1", hash_text("Circuit hash: ", circuit_hash)};
+}
+
+Entries beacon_lines(const prover::ceremony::Parameters& parameters) {
   if (!parameters.beacon) return {};
-  return fmt::format("Beacon generator: {}\nBeacon iterations Exp: {}\n",
-                     base::to_hex(parameters.beacon->value), parameters.beacon->iterations_log);
+  return {"Beacon generator: " + base::to_hex(parameters.beacon->value),
+          fmt::format("Beacon iterations Exp: {}", parameters.beacon->iterations_log)};
 }
 
 }  // namespace zkp::apps

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "cli/output/voice.h"
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 
 namespace zkp::apps {
@@ -10,7 +11,10 @@ namespace zkp::apps {
 // Formats a hash like snarkjs, as four lines of four words, so that people can compare both.
 std::string hash_text(std::string_view title, base::ByteView hash);
 
+// What snarkjs prints when it makes the first key of Groth16.
+Entries setup_entries(base::ByteView circuit_hash);
+
 // The lines that describe a beacon. Empty if there is none.
-std::string beacon_text(const prover::ceremony::Parameters& parameters);
+Entries beacon_lines(const prover::ceremony::Parameters& parameters);
 
 }  // namespace zkp::apps

@@ -7,6 +7,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
@@ -110,8 +111,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 }
 
 // The network checks the rest: that the key follows from its tau and the circuit.
-base::Status check_tau(const CircuitOptions& options, const UserFile& zkey) {
-  ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
+base::Status check_tau(const CircuitOptions& options, const UserFile& zkey, const UserFile& ptau) {
   const base::Status same = prover::check_same_tau(zkey.bytes(), ptau.bytes());
   if (!same.ok()) return about_file(options.zkey, same.error());
   fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
@@ -123,9 +123,11 @@ base::Status check_tau(const CircuitOptions& options, const UserFile& zkey) {
 base::Status check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                             const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
-  if (prover::is_universal_key(zkey.bytes())) return check_tau(options, zkey);
-  ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
+  const auto flaws = prover::judge::judge_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
+  if (flaws.ok()) warn_of(options.zkey, *flaws);
+  if (prover::is_universal_key(zkey.bytes())) return check_tau(options, zkey, ptau);
+  ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   ProgressLine progress("verify");
   ZKP_TRY_FILE(const auto contributions, options.zkey,
                prover::ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
@@ -134,8 +136,9 @@ base::Status check_ceremony(const CircuitOptions& options, const Uploads& upload
                                              .stop = environment.stop,
                                              .progress = progress.listener()}));
   progress.end();
-  fmt::print(stderr, "{}: valid key of this circuit and these powers of tau, {} contributions\n",
-             options.zkey, contributions.list.size());
+  fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
+             options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
+             contributions.list.size());
   return {};
 }
 

@@ -16,6 +16,7 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_file_commands(CLI::App& app, Chosen& chosen);
+void add_audit_command(CLI::App& app, Chosen& chosen);
 inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_proof_system_commands(app, chosen);
   add_zkey_commands(app, chosen);
@@ -24,6 +25,7 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_powersoftau_commands(app, chosen);
   add_r1cs_commands(app, chosen);
   add_file_commands(app, chosen);
+  add_audit_command(app, chosen);
 }
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);  // of `zkp proof`

@@ -4,6 +4,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "cli/output/table.h"
+#include "cli/output/voice.h"
 #include "prover/formats/outline.h"
 
 namespace zkp::apps {
@@ -29,7 +30,11 @@ base::Status print_file_info(const FileInfoArguments& arguments, const Environme
       "File type:       {}\n"
       "Version:         {}\n",
       printable(path), file.bytes().size(), outline.magic, outline.version);
-  if (!outline.protocol.empty()) fmt::print("Protocol:        {}\n", outline.protocol);
+  if (snarkjs_voice() != nullptr) {
+    fmt::print("Bin version:     {}\n", outline.version);
+  } else if (!outline.protocol.empty()) {
+    fmt::print("Protocol:        {}\n", outline.protocol);
+  }
   fmt::print("\n");
   for (const auto& section : outline.sections) {
     fmt::print("section {:>5} {:2} size: {}\toffset: {:#x}\n", fmt::format("#{}", section.id),

@@ -5,8 +5,12 @@
 
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/key_warnings.h"
+#include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
 #include "base/os/resources.h"
+#include "cli/output/voice.h"
+#include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_layout.h"
 #include "prover/parallel/threads.h"
@@ -52,18 +56,34 @@ std::string sizes_text(const std::string& zkey, const formats::R1csLayout& r1cs)
 base::Status set_up_for_development(const std::string& r1cs_path, const std::string& zkey,
                                     const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {r1cs_path}, environment.stop));
-  ZKP_TRY(const auto r1cs, UserFile::open(r1cs_path, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(r1cs_path));
   ZKP_TRY_FILE(const auto layout, r1cs_path, formats::R1csLayout::parse(r1cs.bytes()));
   ZKP_TRY_FILE(const auto system, r1cs_path, formats::read_r1cs(r1cs.bytes()));
   ProgressLine progress("setup");
   ZKP_TRY(const auto key, groth16::setup(system, watched_job(environment, progress)));
   ZKP_CHECK(out.save({groth16::write_zkey(key)}));
   progress.end();
-  fmt::print(out.messages(), "{}\n", sizes_text(zkey, layout));
-  fmt::print(stderr,
-             "zkp: this is a development key: whoever made it could forge proofs. For production, "
-             "pass the .ptau file of a ceremony\n");
+  say(out.messages(), {sizes_text(zkey, layout)});
+  say_warning("zkp: ",
+              "this is a development key: whoever made it could forge proofs. For production, pass "
+              "the .ptau file of a ceremony");
   return {};
+}
+
+// Scripts look for these lines to choose or prepare another file.
+void say_why_powers_do_not_suit(const formats::R1csLayout& r1cs, base::ByteView ptau,
+                                std::FILE* stream) {
+  const auto powers = formats::PtauLayout::parse_powers(ptau);
+  const auto domain_log = groth16::domain_log_of(r1cs.constraint_count, r1cs.public_count());
+  if (!powers.ok() || !domain_log.ok()) return;
+  if (*domain_log > powers->power) {
+    say_as_snarkjs(stream,
+                   {fmt::format("circuit too big for this power of tau ceremony. {}*2 > 2**{}",
+                                r1cs.constraint_count, powers->power)},
+                   Level::error);
+  } else if (!powers->file.has(12)) {
+    say_as_snarkjs(stream, {"Powers of tau is not prepared."}, Level::error);
+  }
 }
 
 base::Status setup(const SetupArguments& arguments, const Environment& environment) {
@@ -72,7 +92,7 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
   }
   const std::string zkey = arguments.zkey.empty() ? "circuit_0000.zkey" : arguments.zkey;
   ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto layout, arguments.r1cs, formats::R1csLayout::parse(r1cs.bytes()));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ProgressLine progress("setup");
@@ -85,16 +105,21 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
     return {};
   };
   // Each thread takes memory.
-  ZKP_CHECK(prover::parallel::run_on(static_cast<unsigned>(pieces.tasks.count), [&] {
-    return save_streamed(out, {{"r1cs", arguments.r1cs}, {"ptau", arguments.ptau}}, environment,
-                         write);
-  }));
+  const base::Status saved =
+      prover::parallel::run_on(static_cast<unsigned>(pieces.tasks.count), [&] {
+        return save_streamed(out, {{"r1cs", arguments.r1cs}, {"ptau", arguments.ptau}}, environment,
+                             write);
+      });
   progress.end();
-  fmt::print(out.messages(), "{}\n{}\n", sizes_text(zkey, layout),
-             hash_text("Circuit Hash: ", circuit_hash));
-  fmt::print(stderr,
-             "zkp: this key has no contributions yet, so anyone can forge proofs with it. Add one "
-             "with `zkp zkey contribute` before you use it\n");
+  if (!saved.ok()) say_why_powers_do_not_suit(layout, ptau.bytes(), out.messages());
+  ZKP_CHECK(saved);
+  base::MappedFile::forget(ptau.bytes());
+  warn_of(arguments.ptau, flaws_of(arguments.ptau, {.ptau = ptau.bytes()}));
+  say_warning("zkp: ",
+              "this key has no contributions yet, so anyone can forge proofs with it. Add one with "
+              "`zkp zkey contribute` before you use it");
+  say_as_zkp(out.messages(), {sizes_text(zkey, layout), hash_text("Circuit Hash: ", circuit_hash)});
+  say_as_snarkjs(out.messages(), setup_entries(circuit_hash));
   return {};
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/os/file.h"
+#include "cli/output/voice.h"
 
 namespace zkp::apps {
 
@@ -38,8 +39,8 @@ void KeyCache::warn_if_refuted(const prover::LoadedKey& key) const {
 }
 
 void KeyCache::ignore(std::string_view reason) const {
-  fmt::print(stderr, "zkp: {} is not used: {}. `zkp zkey prepare` makes a new one\n",
-             cache_path_of(zkey_path_), reason);
+  say_warning("zkp: ", fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one",
+                                   cache_path_of(zkey_path_), reason));
 }
 
 }  // namespace zkp::apps

@@ -2,11 +2,14 @@
 // Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
+#include "apps/zkp/ceremony_arguments.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/key_warnings.h"
+#include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
-#include "base/hex.h"
 #include "cli/output/table.h"
+#include "cli/output/voice.h"
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/ceremony/contribute.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
@@ -42,8 +45,14 @@ base::Status contribute(const ContributeArguments& arguments,
   };
   ZKP_CHECK(out.save_pieces(write_key));
   progress.end();
-  fmt::print(out.messages(), "{}\n{}\n", hash_text("Circuit Hash: ", made.circuit_hash),
-             hash_text("Contribution Hash: ", made.contribution_hash));
+  warn_of(arguments.out, after_contribution(flaws_of(arguments.in, {.zkey = zkey.bytes()}),
+                                            prover::judge::Phase::key, beacon.has_value()));
+  if (beacon) {
+    say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
+  } else {
+    say(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
+  }
+  say(out.messages(), {hash_text("Contribution Hash: ", made.contribution_hash)});
   return {};
 }
 
@@ -53,45 +62,50 @@ base::Status contribute_randomness(const ContributeArguments& arguments,
 }
 
 struct BeaconArguments : ContributeArguments {
-  std::string value;
-  unsigned iterations_log = 0;
+  BeaconWords beacon;
 };
 
 base::Status contribute_beacon(const BeaconArguments& arguments, const Environment& environment) {
-  ZKP_TRY(base::Bytes value, base::from_hex(arguments.value));
-  const ceremony::Beacon beacon = {std::move(value),
-                                   static_cast<std::uint8_t>(arguments.iterations_log)};
+  ZKP_TRY(const ceremony::Beacon beacon, arguments.beacon.read());
   return contribute(arguments, beacon, environment);
 }
 
 struct VerifyKeyArguments {
   std::string origin;  // the circuit, or the first key
   std::string ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
-  bool allow_insecure_setup = false;
+  bool allow_first_key = false, allow_insecure_setup = false;
 };
 
-base::Status report_valid_key(const ceremony::KeyContributions& contributions,
-                              const VerifyKeyArguments& arguments) {
-  if (contributions.list.empty()) {
-    const std::string danger = "there is no contribution, so anyone can forge proofs with this key";
-    if (!arguments.allow_insecure_setup) {
-      return ceremony::invalid_key(
-          danger +
-          ". Add one with `zkp zkey contribute`, or accept it with --allow-insecure-setup");
-    }
-    warn({arguments.zkey, danger});
+// Refuses an unsafe key, unless the arguments allow it. Returns the last line of the report.
+base::Result<std::string> judge_verified_key(const prover::judge::Evidence& evidence,
+                                             const VerifyKeyArguments& arguments) {
+  ZKP_TRY(const prover::judge::Flaws flaws, prover::judge::judge_key(evidence));
+  for (const prover::judge::Flaw& flaw : flaws) {
+    const bool is_first = flaw.kind == prover::judge::Flaw::Kind::no_phase_2;
+    if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
+    return ceremony::invalid_key(flaw.text +
+                                 ", or accept it for tests with --allow-insecure-setup");
   }
-  fmt::print("{}\n", hash_text("Circuit Hash: ", contributions.circuit_hash));
+  warn_of(arguments.zkey, flaws);
+  return std::string(
+      flaws.empty()
+          ? "OK: the key is valid for this circuit and these powers of tau. The powers themselves "
+            "were not verified: `zkp powersoftau verify` does that"
+          : "OK for tests only: the key fits this circuit and these powers of tau, but is not "
+            "safe");
+}
+
+void report_contributions(const ceremony::KeyContributions& contributions) {
+  constexpr const char* kRule = "-------------------------";
+  say(stdout, {hash_text("Circuit Hash: ", contributions.circuit_hash)});
   for (std::size_t i = contributions.list.size(); i-- > 0;) {
     const ceremony::KeyContribution& contribution = contributions.list[i];
     const std::string title =
         fmt::format("contribution #{} {}:", i + 1, printable(contribution.parameters.name));
-    fmt::print("-------------------------\n{}\n{}", hash_text(title, hash_of(contribution)),
-               beacon_text(contribution.parameters));
+    say(stdout, {kRule, hash_text(title, hash_of(contribution))});
+    say(stdout, beacon_lines(contribution.parameters));
   }
-  fmt::print(
-      "-------------------------\nOK: the key is valid for this circuit and these powers of tau\n");
-  return {};
+  say(stdout, {kRule});
 }
 
 template <class Origin>
@@ -104,11 +118,24 @@ base::Status verify_against(const Origin& origin, const VerifyKeyArguments& argu
           ceremony::verify_key(origin, ptau.bytes(), zkey.bytes(),
                                watched_job(environment, progress), ceremony::FirstKey::accept));
   progress.end();
-  return report_valid_key(contributions, arguments);
+  ZKP_TRY(const std::string verdict,
+          judge_verified_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments));
+  if (contributions.is_before_snarkjs_0_7) {
+    warn({arguments.zkey,
+          "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "
+          "versions refuses its circuit hash"});
+  }
+  if constexpr (std::is_same_v<Origin, prover::circuit::ConstraintSystem>) {
+    say_as_snarkjs(stdout, setup_entries(contributions.circuit_hash));
+  }
+  report_contributions(contributions);
+  say_as_zkp(stdout, {verdict});
+  say_as_snarkjs(stdout, {"ZKey Ok!"});
+  return {};
 }
 
 base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.origin, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(arguments.origin));
   ZKP_TRY_FILE(const auto system, arguments.origin, formats::read_r1cs(r1cs.bytes()));
   return verify_against(system, arguments, environment);
 }
@@ -130,6 +157,10 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
     command.add_option("-n,--name", arguments.name,
                        "Name of the contributor; published in the key");
   };
+  const auto declare_insecure = [](CLI::App& command, VerifyKeyArguments& arguments) {
+    command.add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
+                     "Only warn if proofs can be forged with the key");
+  };
   add_command<ContributeArguments>(
       zkey, chosen, "contribute", "Add a contribution with a random secret, which is then deleted",
       [=](CLI::App& command, ContributeArguments& arguments) {
@@ -145,32 +176,30 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       "Add the last contribution, derived from a public random value that nobody could choose",
       [=](CLI::App& command, BeaconArguments& arguments) {
         declare_files(command, arguments);
-        command.add_option("value", arguments.value, "Random value (hexadecimal)")->required();
-        command.add_option("iterations", arguments.iterations_log, "log2 of the number of hashes")
-            ->required()
-            ->check(CLI::Range(ceremony::Beacon::kLeastIterationsLog,
-                               ceremony::Beacon::kMostIterationsLog));
+        arguments.beacon.declare(command);
       },
       contribute_beacon);
   add_command<VerifyKeyArguments>(
       zkey, chosen, "verify",
       "Verify that a key is the result of a ceremony for a circuit; exit status 0 if it is valid",
-      [](CLI::App& command, VerifyKeyArguments& arguments) {
+      [=](CLI::App& command, VerifyKeyArguments& arguments) {
         arguments.origin = "circuit.r1cs";
         add_file_argument(command, "r1cs", arguments.origin, "Constraint system (.r1cs)");
         add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
-        command.add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
+        command.add_flag("--allow-first-key", arguments.allow_first_key,
                          "Only warn if the key has no contribution yet. The aliases zkv, zkvr and "
                          "`zkey verify r1cs` imply this");
+        declare_insecure(command, arguments);
       },
       verify_key);
   add_command<VerifyKeyArguments>(
       *zkey.get_subcommand("verify"), chosen, "init",
       "The same against the first key of the ceremony, which is not checked against the circuit",
-      [](CLI::App& command, VerifyKeyArguments& arguments) {
+      [=](CLI::App& command, VerifyKeyArguments& arguments) {
         arguments.origin = "circuit_0000.zkey";
-        arguments.allow_insecure_setup = true;  // as in snarkjs
+        arguments.allow_first_key = true;  // as in snarkjs
+        declare_insecure(command, arguments);
         add_file_argument(command, "first", arguments.origin, "Key from `groth16 setup` (.zkey)");
         add_file_argument(command, "ptau", arguments.ptau, "Powers of tau (.ptau)");
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");

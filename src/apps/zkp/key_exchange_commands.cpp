@@ -7,8 +7,10 @@
 
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 #include "apps/zkp/streamed_output.h"
+#include "cli/output/voice.h"
 #include "files/unpack.h"
 #include "prover/systems/groth16/ceremony/bellman.h"
 #include "prover/systems/groth16/formats/zkey_json.h"
@@ -28,6 +30,7 @@ base::Status export_key_json(const KeyExportArguments& arguments, const Environm
           OutputFiles::open({{arguments.out, Kind::json}}, {arguments.zkey}, environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
+  warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   return save_streamed(out, {{"zkey", arguments.zkey}}, environment,
                        [&](const base::Append& append) { return write_zkey_json(key, append); });
 }
@@ -90,9 +93,9 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
   ZKP_CHECK(save_streamed(out, {{"mpcparams", arguments.in}, {"zkey", arguments.in}}, environment,
                           write));
   progress.end();
-  fmt::print(out.messages(), "{}\n{}\n",
-             hash_text("Circuit Hash: ", parameters.layout.contributions.circuit_hash),
-             hash_text("Contribution Hash: ", hash));
+  say_as_zkp(out.messages(),
+             {hash_text("Circuit Hash: ", parameters.layout.contributions.circuit_hash)});
+  say(out.messages(), {hash_text("Contribution Hash: ", hash)});
   return {};
 }
 
@@ -118,9 +121,15 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
   ZKP_CHECK(save_streamed(out, {{"zkey", arguments.zkey}, {"mpcparams", arguments.parameters}},
                           environment, write));
   progress.end();
-  if (added.empty()) warn({arguments.parameters, "there is no new contribution"});
+  prover::judge::Flaws flaws = flaws_of(arguments.zkey, {.zkey = zkey.bytes()});
+  if (added.empty()) {
+    warn({arguments.parameters, "there is no new contribution"});
+  } else {
+    flaws = after_contribution(std::move(flaws), prover::judge::Phase::key, false);
+  }
+  warn_of(arguments.out, flaws);
   for (const ceremony::KeyContribution& contribution : added) {
-    fmt::print(out.messages(), "{}\n", hash_text("Contribution Hash: ", hash_of(contribution)));
+    say_as_zkp(out.messages(), {hash_text("Contribution Hash: ", hash_of(contribution))});
   }
   return {};
 }
@@ -161,7 +170,7 @@ void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen) {
       contribute_bellman);
   add_command<BellmanImportArguments>(
       *add_command_group(zkey, "import", "Import contributions"), chosen, "bellman",
-      "Take over the contributions of a response; `zkey verify` checks them",
+      "Check and take over the contributions of a response; `zkey verify` checks all its points",
       [](CLI::App& command, BellmanImportArguments& arguments) {
         command.add_option("zkey", arguments.zkey, "Key that was exported (.zkey)")->required();
         command.add_option("response", arguments.parameters, "Parameters with new contributions")

@@ -2,6 +2,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/network_program.h"
+#include "base/os/core_dumps.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/program.h"
 
@@ -52,6 +53,8 @@ void add_commands(CLI::App& app, Chosen& chosen) {
 
 int main(int argc, char** argv) {
   if (zkp::apps::is_network_command(argc, argv)) return zkp::apps::become_network_program(argv);
+  zkp::base::
+      forbid_core_dumps_by_default();  // commands hold inputs, witnesses and a ceremony's secrets
   constexpr int kKeptBytes = 32 << 20;
   zkp::apps::return_freed_memory(kKeptBytes);
   return zkp::apps::run_command(argc, argv, add_commands, zkp::apps::names_in_network);

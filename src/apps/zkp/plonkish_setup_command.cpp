@@ -1,9 +1,16 @@
 #include "apps/zkp/plonkish_setup_command.h"
 
+#include <bit>
+
 #include <fmt/format.h>
 
 #include "apps/zkp/files.h"
+#include "apps/zkp/key_warnings.h"
+#include "apps/zkp/r1cs_file.h"
+#include "cli/output/voice.h"
+#include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
+#include "prover/systems/plonkish/fixed_values.h"
 
 namespace zkp::apps {
 namespace {
@@ -12,12 +19,58 @@ struct PlonkishSetupArguments {
   std::string r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey = "circuit.zkey";
 };
 
+Entries snarkjs_report(const prover::plonkish::System& system, const prover::plonkish::NewKey& made,
+                       const prover::circuit::ConstraintSystem& constraints) {
+  if (system.name() == "plonk") {
+    return {"Reading r1cs", fmt::format("Plonk constraints: {}", made.gate_count),
+            "Setup Finished"};
+  }
+  const std::size_t additions =
+      made.gate_count - constraints.constraint_count() - constraints.public_count();
+  return {"FFLONK SETUP STARTED",
+          "----------------------------",
+          "  FFLONK SETUP SETTINGS",
+          "  Curve:         bn128",
+          fmt::format("  Circuit power: {}", std::countr_zero(made.row_count)),
+          fmt::format("  Domain size:   {}", made.row_count),
+          fmt::format("  Vars:          {}", constraints.wire_count + additions),
+          fmt::format("  Public vars:   {}", constraints.public_count()),
+          fmt::format("  Constraints:   {}", made.gate_count),
+          fmt::format("  Additions:     {}", additions),
+          "----------------------------",
+          "FFLONK SETUP FINISHED"};
+}
+
+// Scripts look for these lines to choose a larger file.
+void say_if_powers_are_too_few(const prover::plonkish::System& system,
+                               const prover::circuit::ConstraintSystem& constraints,
+                               base::ByteView ptau, std::FILE* stream) {
+  const auto powers = prover::formats::PtauLayout::parse_powers(ptau);
+  if (snarkjs_voice() == nullptr || !powers.ok()) return;
+  const auto circuit = prover::plonkish::FixedValues::of(constraints, system.dialect());
+  const std::size_t count = powers->tau_g1.size() / sizeof(prover::curve::G1Affine);
+  if (!circuit.ok() || system.dialect().power_count(circuit->table.size()) <= count) return;
+  if (system.name() != "plonk") {
+    say_as_snarkjs(stream, {"FFLONK SETUP STARTED"});
+    return say_as_snarkjs(
+        stream,
+        {"Error: Powers of Tau is not big enough for this circuit size. Section 2 too small."},
+        Level::error);
+  }
+  const std::size_t gates = circuit->gates.rows.size();
+  say_as_snarkjs(stream, {"Reading r1cs", fmt::format("Plonk constraints: {}", gates)});
+  say_as_snarkjs(stream,
+                 {fmt::format("circuit too big for this power of tau ceremony. {} > 2**{}", gates,
+                              powers->power)},
+                 Level::error);
+}
+
 base::Status set_up_plonkish(const prover::plonkish::System& system,
                              const PlonkishSetupArguments& arguments,
                              const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.zkey, Kind::zkey}},
                                       {arguments.r1cs, arguments.ptau}, environment.stop));
-  ZKP_TRY(auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto constraints, arguments.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   r1cs.close();
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
@@ -33,14 +86,19 @@ base::Status set_up_plonkish(const prover::plonkish::System& system,
       made = *std::move(key);
       return {};
     }
+    say_if_powers_are_too_few(system, constraints, ptau.bytes(), out.messages());
     if (key.error().message.starts_with("r1cs: ")) return about_file(arguments.r1cs, key.error());
     if (key.error().message.starts_with("ptau: ")) return about_file(arguments.ptau, key.error());
     return key.error();
   }));
   progress.end();
-  fmt::print(out.messages(), "{}: {} gates in {} rows, {} public signals\n", arguments.zkey,
-             made.gate_count, made.row_count, constraints.public_count());
-  if (!made.forgeable.empty()) fmt::print(stderr, "zkp: {}: {}\n", arguments.zkey, made.forgeable);
+  warn_of(arguments.zkey,
+          flaws_of(arguments.zkey,
+                   {.verification_key_json = made.verification_key_json, .ptau = ptau.bytes()}));
+  say_as_zkp(out.messages(),
+             {fmt::format("{}: {} gates in {} rows, {} public signals", arguments.zkey,
+                          made.gate_count, made.row_count, constraints.public_count())});
+  say_as_snarkjs(out.messages(), snarkjs_report(system, made, constraints));
   return {};
 }
 

@@ -2,8 +2,10 @@
 // Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
+#include "apps/zkp/ceremony_arguments.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 #include "cli/output/table.h"
 #include "prover/ceremony/first_challenge.h"
@@ -31,8 +33,9 @@ base::Status start_powers(const NewPowersArguments& arguments, const PowersRun& 
     return powers::write_new(arguments.power, append, run.job);
   }));
   run.progress.end();
-  fmt::print(out.messages(), "{}\n",
-             hash_text("First Contribution Hash: ", ceremony::first_challenge(arguments.power)));
+  const ceremony::TranscriptHash hash = ceremony::first_challenge(arguments.power);
+  say_as_zkp(out.messages(), {hash_text("First Contribution Hash: ", hash)});
+  say_as_snarkjs(out.messages(), {hash_text("First Contribution Hash:", hash)});
   return {};
 }
 
@@ -40,26 +43,45 @@ struct VerifyPowersArguments {
   std::string ptau;
 };
 
-void print(const ceremony::PowersReport& report) {
+// snarkjs calls the challenge "Response Hash" too.
+void report_contributions(const ceremony::PowersReport& report) {
+  const std::string rule(snarkjs_voice() != nullptr ? 53 : 25, '-');
+  say_as_snarkjs(stdout, {"Powers Of tau file OK!",
+                          hash_text("Next challenge hash: ", report.next_challenge)});
   for (std::size_t i = report.contributions.size(); i-- > 0;) {
     const ceremony::PowersContribution& contribution = report.contributions[i];
     const auto& challenge =
         i == 0 ? report.first_challenge : report.contributions[i - 1].next_challenge;
-    fmt::print("-------------------------\nContribution #{}: {}\n{}\n{}\n{}\n{}", i + 1,
-               printable(contribution.parameters.name), hash_text("Challenge: ", challenge),
-               hash_text("Response Hash: ", contribution.response),
-               hash_text("Next Challenge: ", contribution.next_challenge),
-               beacon_text(contribution.parameters));
+    if (i + 1 < report.contributions.size()) say_as_snarkjs(stdout, {"Powers Of tau file OK!"});
+    const std::string next = hash_text("Next Challenge: ", contribution.next_challenge);
+    say(stdout, {rule, fmt::format("Contribution #{}: {}", i + 1,
+                                   printable(contribution.parameters.name))});
+    say_as_zkp(stdout, {hash_text("Challenge: ", challenge),
+                        hash_text("Response Hash: ", contribution.response), next});
+    say_as_snarkjs(stdout, {next, hash_text("Response Hash:", contribution.response),
+                            hash_text("Response Hash:", challenge)});
+    say(stdout, beacon_lines(contribution.parameters));
   }
-  fmt::print("-------------------------\n");
+  say(stdout, {rule});
+}
+
+void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
   if (report.power < report.ceremony_power) {
-    fmt::print(
-        "Truncated from 2^{1} to 2^{0} powers: the hashes of the contributions do not cover this "
-        "file\n",
-        report.power, report.ceremony_power);
+    say_as_zkp(stdout, {fmt::format("Truncated from 2^{1} to 2^{0} powers: the hashes of the "
+                                    "contributions do not cover this file",
+                                    report.power, report.ceremony_power)});
   }
-  if (!report.is_prepared) fmt::print("Not prepared for phase 2\n");
-  fmt::print("OK: the powers of tau are valid\n");
+  if (!report.is_prepared) {
+    say_as_zkp(stdout, {"Not prepared for phase 2"});
+    say_as_snarkjs(stdout,
+                   {"this file does not contain phase2 precalculated values. Please run: \n"
+                    "   snarkjs powersoftau prepare phase2"},
+                   Level::warn);
+  }
+  say_as_zkp(stdout,
+             {is_safe ? "OK: the powers of tau are valid"
+                      : "OK for tests only: the powers of tau are well-formed, but not safe"});
+  say_as_snarkjs(stdout, {"Powers of Tau Ok!"});
 }
 
 base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersRun& run) {
@@ -67,7 +89,10 @@ base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersR
   ZKP_TRY_FILE(const auto report, arguments.ptau,
                ceremony::verify_powers(ptau.bytes(), run.job, run.pieces));
   run.progress.end();
-  print(report);
+  const prover::judge::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
+  warn_of(arguments.ptau, flaws);
+  report_contributions(report);
+  report_verdict(report, flaws.empty());
   return {};
 }
 
@@ -92,7 +117,7 @@ base::Status truncate_powers(const TruncateArguments& arguments, const PowersRun
     return powers::truncate(ptau.bytes(), layout, power, append, run.job, run.pieces);
   }));
   run.progress.end();
-  for (const Output& output : outputs) fmt::print("{}\n", output.path);
+  for (const Output& output : outputs) say_as_zkp(stdout, {output.path});
   return {};
 }
 
@@ -110,8 +135,8 @@ base::Status export_challenge(const ExportPowersArguments& arguments, const Powe
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.ptau, saved.error());
-  fmt::print(out.messages(), "{}\n{}\n", hash_text("Last Response Hash: ", hashes.last_response),
-             hash_text("New Challenge Hash: ", hashes.challenge));
+  say(out.messages(), {hash_text("Last Response Hash: ", hashes.last_response),
+                       hash_text("New Challenge Hash: ", hashes.challenge)});
   return {};
 }
 
@@ -123,12 +148,6 @@ base::Status export_powers_json(const ExportPowersArguments& arguments, const Po
     return powers::export_json(ptau.bytes(), append, run.job, run.pieces);
   });
   return saved.ok() ? saved : about_input(arguments.ptau, saved.error());
-}
-
-// CLI11 would take "08" and "010" for octal numbers.
-std::string without_leading_zeros(const std::string& number) {
-  const std::size_t first = number.find_first_not_of('0');
-  return first == std::string::npos ? number : number.substr(first);
 }
 
 void add_powers_export_commands(CLI::App& powersoftau, Chosen& chosen) {
@@ -160,7 +179,7 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen) {
         command.add_option("curve", arguments.curve, "bn128")->required();
         command.add_option("power", arguments.power, "log2 of the most constraints of a circuit")
             ->required()
-            ->transform(without_leading_zeros)
+            ->transform(read_as_parse_int)
             ->check(CLI::Range(std::uint32_t{1}, ceremony::kMostPower));
         command.add_option("ptau", arguments.ptau,
                            "File to write (default: powersOfTauPOWER_0000.ptau)");

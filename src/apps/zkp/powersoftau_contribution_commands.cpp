@@ -2,9 +2,10 @@
 // Arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
+#include "apps/zkp/ceremony_arguments.h"
 #include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
-#include "base/hex.h"
 #include "prover/ceremony/powers/contribute.h"
 
 namespace zkp::apps {
@@ -15,9 +16,13 @@ namespace powers = prover::ceremony::powers;
 
 struct PowersContributionArguments {
   std::string in, out, name, entropy;
-  std::string beacon;
-  unsigned iterations_log = 0;
+  BeaconWords beacon;
 };
+
+void say_response_hash(std::FILE* stream, const ceremony::PowersContribution& made) {
+  say_as_zkp(stream, {hash_text("Contribution Response Hash: ", made.response)});
+  say_as_snarkjs(stream, {hash_text("Contribution Response Hash imported: ", made.response)});
+}
 
 base::Status contribute_to_powers(const PowersContributionArguments& arguments,
                                   const std::optional<ceremony::Beacon>& beacon,
@@ -44,8 +49,11 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
   if (layout.file.has(12)) {
     warn({arguments.out, "unlike its input, it is not prepared for phase 2"});
   }
-  fmt::print(out.messages(), "{}\n{}\n", hash_text("Contribution Response Hash: ", made.response),
-             hash_text("Next Challenge Hash: ", made.next_challenge));
+  warn_of(arguments.out,
+          after_contribution(flaws_of(arguments.in, {.ptau = ptau.bytes()}),
+                             prover::judge::Phase::powers_of_tau, beacon.has_value()));
+  say_response_hash(out.messages(), made);
+  say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
   return {};
 }
 
@@ -56,12 +64,7 @@ base::Status contribute_random_powers(const PowersContributionArguments& argumen
 
 base::Status contribute_powers_of_beacon(const PowersContributionArguments& arguments,
                                          const PowersRun& run) {
-  auto value = base::from_hex(arguments.beacon);
-  if (!value.ok()) {
-    return base::Error{value.error().code, "the beacon's value: " + value.error().message};
-  }
-  const ceremony::Beacon beacon = {*std::move(value),
-                                   static_cast<std::uint8_t>(arguments.iterations_log)};
+  ZKP_TRY(const ceremony::Beacon beacon, arguments.beacon.read());
   return contribute_to_powers(arguments, beacon, run);
 }
 
@@ -85,10 +88,9 @@ base::Status respond_to_challenge(const RespondArguments& arguments, const Power
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.challenge, saved.error());
-  fmt::print(out.messages(), "{}\n{}\n{}\n",
-             hash_text("Claimed Previous Response Hash: ", hashes.last_response),
-             hash_text("Current Challenge Hash: ", hashes.challenge),
-             hash_text("Contribution Response Hash: ", hashes.response));
+  say(out.messages(), {hash_text("Claimed Previous Response Hash: ", hashes.last_response),
+                       hash_text("Current Challenge Hash: ", hashes.challenge),
+                       hash_text("Contribution Response Hash: ", hashes.response)});
   return {};
 }
 
@@ -120,9 +122,9 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
     const bool is_of_response = saved.error().message.starts_with("response: ");
     return about_input(is_of_response ? arguments.response : arguments.in, saved.error());
   }
-  fmt::print(out.messages(), "{}\n", hash_text("Contribution Response Hash: ", made.response));
+  say_response_hash(out.messages(), made);
   if (import.with_points) {
-    fmt::print(out.messages(), "{}\n", hash_text("Next Challenge Hash: ", made.next_challenge));
+    say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
   }
   return {};
 }
@@ -160,11 +162,7 @@ void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
       "Add the last contribution, derived from a public random value that nobody could choose",
       [](CLI::App& command, PowersContributionArguments& arguments) {
         declare_powers_contribution(command, arguments);
-        command.add_option("value", arguments.beacon, "Random value (hexadecimal)")->required();
-        command.add_option("iterations", arguments.iterations_log, "log2 of the number of hashes")
-            ->required()
-            ->check(CLI::Range(ceremony::Beacon::kLeastIterationsLog,
-                               ceremony::Beacon::kMostIterationsLog));
+        arguments.beacon.declare(command);
       },
       contribute_powers_of_beacon);
   add_powers_command<RespondArguments>(

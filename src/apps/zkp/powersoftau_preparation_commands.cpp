@@ -1,7 +1,9 @@
 // zkp powersoftau prepare phase2 | convert
 #include <fmt/format.h>
 
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
+#include "cli/output/voice.h"
 #include "prover/ceremony/powers/preparation.h"
 
 namespace zkp::apps {
@@ -64,9 +66,11 @@ base::Status prepare_powers(const PreparePowersArguments& arguments, const Power
                                   : prepare_into_stream(*preparation, out));
   run.progress.end();
   if (found > 0) {
-    fmt::print(out.messages(), "Continued an earlier run, which had done {:.1f} % of the work\n",
-               100 * found);
+    say(out.messages(),
+        {fmt::format("Continued an earlier run, which had done {:.1f} % of the work",
+                     100 * found)});
   }
+  warn_of(arguments.out, flaws_of(arguments.in, {.ptau = ptau.bytes()}));
   if (preparation->input().power < preparation->input().ceremony_power) {
     warn({arguments.out, "it does not say that its input was truncated, so `verify` refuses it"});
   }

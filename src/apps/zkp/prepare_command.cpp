@@ -4,6 +4,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_cache.h"
+#include "apps/zkp/key_warnings.h"
 #include "base/os/resources.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
@@ -55,6 +56,7 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
     return about_file(arguments.zkey, layout.error());  // only keys of Groth16 can be prepared
   }
   ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
+  warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
   engine::Preparation preparation{.program = program ? &*program : nullptr,
                                   .memory_bytes = arguments.memory_bytes()};

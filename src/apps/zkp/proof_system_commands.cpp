@@ -6,9 +6,10 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_cache.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/plonkish_setup_command.h"
 #include "apps/zkp/witness_files.h"
-#include "prover/formats/wtns.h"
+#include "cli/output/voice.h"
 #include "prover/parallel/threads.h"
 #include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/formats/json.h"
@@ -59,8 +60,12 @@ base::Status save_proof(
   const bool has_begun = progress.has_value();
   progress.reset();
   if (proof.ok()) {
-    return out.save(
-        {base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)});
+    ZKP_CHECK(
+        out.save({base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)}));
+    if (arguments.system->name() == "fflonk") {
+      say_as_snarkjs(out.messages(), {"FFLONK PROVER STARTED", "FFLONK PROVER FINISHED"});
+    }
+    return {};
   }
   const base::Error& error = proof.error();
   if (has_begun && error.code == base::ErrorCode::failed_precondition) {
@@ -81,11 +86,10 @@ struct ProveArguments : ProofArguments {
 base::Status prove(const ProveArguments& arguments, const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
                                       environment.stop));
-  ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
-  wtns.close();
+  ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, arguments.load_key(zkey));
+  warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   const KeyCache cache(arguments.zkey, arguments.threads);
   cache.use_for(*key);
   ZKP_CHECK(save_proof(
@@ -111,6 +115,7 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
   cache.use_for(read.program);
   const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
+    warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
     cache.use_for(**key.get());
     return key.get()->get();
   };
@@ -133,26 +138,47 @@ struct VerifyArguments {
   std::string verification_key, public_signals = "public.json", proof = "proof.json";
 };
 
+void say_verdict(std::string_view system, bool is_valid) {
+  if (is_valid) say_as_zkp(stdout, {"OK: the proof is valid"});
+  const bool is_groth16 = system == "groth16", is_fflonk = system == "fflonk";
+  if (!is_groth16)
+    say_as_snarkjs(stdout, {is_fflonk ? "FFLONK VERIFIER STARTED" : "PLONK VERIFIER STARTED"});
+  if (is_valid) {
+    say_as_snarkjs(stdout, {is_fflonk ? "PROOF VERIFIED SUCCESSFULLY" : "OK!"});
+  } else if (is_groth16) {
+    say_as_snarkjs(stdout, {"Invalid proof"}, Level::error);
+  } else {
+    say_as_snarkjs(stdout, {"Invalid Proof"}, Level::warn);
+  }
+  if (is_fflonk) say_as_snarkjs(stdout, {"FFLONK VERIFIER FINISHED"});
+}
+
 // `check` gives the reason why a proof is invalid.
 template <class ReadKey, class ReadProof, class Check>
-base::Status verify_files(const VerifyArguments& arguments, const ReadKey& read_key,
-                          const ReadProof& read_proof, const Check& check) {
+base::Status verify_files(std::string_view system, const VerifyArguments& arguments,
+                          const ReadKey& read_key, const ReadProof& read_proof,
+                          const Check& check) {
   ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
   ZKP_TRY_FILE(const auto key, arguments.verification_key, read_key(key_file.text()));
+  warn_if_unsafe(arguments.verification_key,
+                 {.verification_key_json = key_file.text(), .system = system});
   ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
-  ZKP_TRY_FILE(const auto signals, arguments.public_signals,
-               formats::read_public_json(signals_file.text()));
   ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
-  ZKP_TRY_FILE(const auto proof, arguments.proof, read_proof(proof_file.text()));
-  if (const std::optional<std::string> reason = check(key, signals, proof)) {
+  const base::Status verdict = [&]() -> base::Status {
+    ZKP_TRY_FILE(const auto signals, arguments.public_signals,
+                 formats::read_public_json(signals_file.text()));
+    ZKP_TRY_FILE(const auto proof, arguments.proof, read_proof(proof_file.text()));
+    const std::optional<std::string> reason = check(key, signals, proof);
+    if (!reason) return {};
     return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + *reason};
-  }
-  fmt::print("OK: the proof is valid\n");
-  return {};
+  }();
+  say_verdict(system, verdict.ok());
+  return verdict;
 }
 
 base::Status verify_groth16(const VerifyArguments& arguments, const Environment& /*environment*/) {
-  return verify_files(arguments, groth16::read_verification_key_json, groth16::read_proof_json,
+  return verify_files("groth16", arguments, groth16::read_verification_key_json,
+                      groth16::read_proof_json,
                       [](const auto& key, const auto& signals, const auto& proof) {
                         const groth16::Verdict verdict = groth16::verify(key, signals, proof);
                         return verdict.valid ? std::nullopt : std::optional(verdict.reason);
@@ -162,7 +188,7 @@ base::Status verify_groth16(const VerifyArguments& arguments, const Environment&
 base::Status verify_plonkish(const plonkish::System& system, const VerifyArguments& arguments) {
   const plonkish::Dialect& dialect = system.dialect();
   return verify_files(
-      arguments,
+      system.name(), arguments,
       [&](std::string_view text) { return plonkish::read_verification_key_json(text, dialect); },
       [&](std::string_view text) { return plonkish::read_proof_json(text, dialect); },
       [&](const auto& key, const auto& signals, const auto& proof) {

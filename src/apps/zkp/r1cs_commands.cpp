@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
+#include "cli/output/voice.h"
 #include "prover/formats/r1cs_export.h"
 #include "prover/formats/sym.h"
 
@@ -16,23 +18,39 @@ struct R1csArguments {
   std::string other;  // if it is empty, its name follows from the first
 };
 
+// Returns whether the header counts one wire too few.
+base::Result<bool> check_constraints(const std::string& path, const formats::R1csLayout& layout) {
+  ZKP_TRY_FILE(const bool is_short, path, formats::check_rows(layout));
+  if (is_short) warn({path, formats::kHeaderOneWireShort});
+  return is_short;
+}
+
+// Makes each line an entry of snarkjs' log. A line may come in several pieces.
+base::Append with_snarkjs_prefixes(const base::Append& out) {
+  std::string prefix = snarkjs_entry(Level::info, "");
+  prefix.pop_back();
+  return [&out, prefix, begins_line = true](base::ByteView piece) mutable {
+    std::string text;
+    for (const char letter : base::as_text(piece)) {
+      if (begins_line) text += prefix;
+      text += letter;
+      begins_line = letter == '\n';
+    }
+    return out(base::as_bytes(text));
+  };
+}
+
 base::Status info(const R1csArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto file, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(const auto file, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs,
                formats::R1csLayout::parse_with_custom_gates(file.bytes()));
-  if (const base::Status whole = formats::check_rows(system); !whole.ok()) {
-    return about_file(arguments.r1cs, whole.error());
-  }
-  fmt::print(
-      "Curve: bn-128\n"
-      "# of Wires: {}\n"
-      "# of Constraints: {}\n"
-      "# of Private Inputs: {}\n"
-      "# of Public Inputs: {}\n"
-      "# of Labels: {}\n"
-      "# of Outputs: {}\n",
-      system.wire_count, system.constraint_count, system.private_input_count,
-      system.public_input_count, system.label_count, system.public_output_count);
+  ZKP_CHECK(check_constraints(arguments.r1cs, system));
+  say(stdout, {"Curve: bn-128", fmt::format("# of Wires: {}", system.wire_count),
+               fmt::format("# of Constraints: {}", system.constraint_count),
+               fmt::format("# of Private Inputs: {}", system.private_input_count),
+               fmt::format("# of Public Inputs: {}", system.public_input_count),
+               fmt::format("# of Labels: {}", system.label_count),
+               fmt::format("# of Outputs: {}", system.public_output_count)});
   return {};
 }
 
@@ -40,23 +58,29 @@ base::Status print_constraints(const R1csArguments& arguments, const Environment
   const std::string path =
       arguments.other.empty() ? with_extension(arguments.r1cs, "sym") : arguments.other;
   ZKP_TRY(auto out, OutputFiles::open({{"-"}}, {}, environment.stop));
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto layout, arguments.r1cs,
                formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
+  ZKP_TRY(const bool is_short, check_constraints(arguments.r1cs, layout));
   ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
-  ZKP_TRY_FILE(const auto names, path, formats::read_wire_names(sym.text(), layout.wire_count));
+  ZKP_TRY_FILE(const auto names, path,
+               formats::read_wire_names(sym.text(), layout.wire_count + (is_short ? 1 : 0)));
+  std::fflush(stdout);
   return save_streamed(
-      out, {{"r1cs", arguments.r1cs}}, environment,
-      [&](const base::Append& append) { return write_constraints(layout, names, append); });
+      out, {{"r1cs", arguments.r1cs}}, environment, [&](const base::Append& append) {
+        return write_constraints(
+            layout, names, snarkjs_voice() != nullptr ? with_snarkjs_prefixes(append) : append);
+      });
 }
 
 base::Status export_constraints(const R1csArguments& arguments, const Environment& environment) {
   const std::string path =
       arguments.other.empty() ? with_extension(arguments.r1cs, "json") : arguments.other;
   ZKP_TRY(auto out, OutputFiles::open({{path, Kind::json}}, {arguments.r1cs}, environment.stop));
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto layout, arguments.r1cs,
                formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
+  ZKP_CHECK(check_constraints(arguments.r1cs, layout));
   return save_streamed(out, {{"r1cs", arguments.r1cs}}, environment,
                        [&](const base::Append& append) { return write_r1cs_json(layout, append); });
 }

@@ -4,6 +4,7 @@
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
@@ -56,6 +57,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   const std::string& key_path = operators.circuit.verification_key;
   ZKP_TRY(const auto key, UserFile::open(key_path, Kind::json));
   ZKP_CHECK(check_has_shares(prover::engine::system_of_json(key.text()).name(), key_path));
+  warn_if_unsafe(key_path, {.verification_key_json = key.text()});
   ZKP_TRY(const auto w,
           calculate_witness({.wasm = operators.circuit.wasm, .input = options.inputs_file},
                             environment));

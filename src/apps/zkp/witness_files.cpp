@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/files.h"
+#include "cli/output/voice.h"
+#include "prover/formats/wtns.h"
 
 namespace zkp::apps {
 namespace {
@@ -10,6 +12,18 @@ namespace {
 namespace witness = prover::witness;
 
 }  // namespace
+
+base::Result<prover::circuit::Witness> read_witness_file(const std::string& path) {
+  ZKP_TRY(const auto file, UserFile::open(path, Kind::wtns));
+  bool was_reduced = false;
+  ZKP_TRY_FILE(auto values, path, prover::formats::read_wtns(file.bytes(), &was_reduced));
+  if (was_reduced) {
+    warn({path,
+          "it has values that are not below r, like files of PySNARK. They are taken modulo r. "
+          "PySNARK writes negative values wrongly, so add r to those in your program"});
+  }
+  return values;
+}
 
 base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
                                                       const std::string& path) {
@@ -31,7 +45,10 @@ prover::engine::Options engine_options(const Environment& environment) {
   return {.kernels = environment.kernels,
           .random = environment.random,
           .stop = environment.stop,
-          .log = [](std::string_view line) { fmt::print(stderr, "{}\n", line); }};
+          .log = [](std::string_view line) {
+            const SnarkjsStreams* const streams = snarkjs_voice();
+            fmt::print(streams != nullptr ? streams->warnings : stderr, "{}\n", line);
+          }};
 }
 
 base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,

@@ -13,6 +13,9 @@ struct WitnessFiles {
   std::string input = "input.json";   // its inputs, JSON
 };
 
+// Reads a .wtns, and warns if it has values that are not below r.
+base::Result<prover::circuit::Witness> read_witness_file(const std::string& path);
+
 // Warnings go to standard error. `path` is for errors.
 base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
                                                       const std::string& path);

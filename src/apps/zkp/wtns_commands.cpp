@@ -2,8 +2,11 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
 #include "apps/zkp/witness_files.h"
+#include "cli/output/voice.h"
+#include "prover/circuit/satisfaction.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/sym.h"
 #include "prover/formats/wtns.h"
@@ -82,8 +85,7 @@ base::Status export_witness(const ExportWitnessArguments& arguments,
                             const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.json, Kind::json, base::kPrivateFileMode}},
                                       {arguments.witness}, environment.stop));
-  ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
+  ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
   return out.save_pieces(
       [&](std::size_t, const base::Append& append) { return write_witness_json(witness, append); });
 }
@@ -92,15 +94,41 @@ struct CheckArguments {
   std::string r1cs = "circuit.r1cs", witness = "witness.wtns";
 };
 
+void say_circuit_as_snarkjs(const prover::circuit::ConstraintSystem& system) {
+  constexpr const char* kRule = "----------------------------";
+  say_as_snarkjs(
+      stdout, {"WITNESS CHECKING STARTED", "> Reading r1cs file", "> Reading witness file", kRule,
+               "  WITNESS CHECK", "  Curve:          bn128",
+               fmt::format("  Vars (wires):   {}", system.wire_count),
+               fmt::format("  Outputs:        {}", system.public_output_count),
+               fmt::format("  Public Inputs:  {}", system.public_input_count),
+               fmt::format("  Private Inputs: {}", system.private_input_count),
+               fmt::format("  Labels:         {}", system.label_count),
+               fmt::format("  Constraints:    {}", system.constraint_count()),
+               "  Custom Gates:   false", kRule, "> Checking witness correctness"});
+}
+
 base::Status check(const CheckArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto witness, arguments.witness, formats::read_wtns(wtns.bytes()));
-  if (auto status = prover::circuit::check_satisfied(system, witness); !status.ok()) {
-    return about_file(arguments.witness, std::move(status).error());
+  ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
+  if (witness.size() > system.wire_count && system.label_count == system.wire_count) {
+    warn({arguments.witness,
+          "if it comes from ZoKrates, remove the private inputs that the program does not use"});
   }
-  fmt::print("OK: the witness satisfies all {} constraints\n", system.constraint_count());
+  ZKP_TRY_FILE(const auto broken, arguments.witness,
+               prover::circuit::find_unsatisfied(system, witness));
+  say_circuit_as_snarkjs(system);
+  if (broken) {
+    say_as_snarkjs(stdout,
+                   {fmt::format("··· aborting checking process at constraint {}", *broken),
+                    "WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
+                   Level::warn);
+    return about_file(arguments.witness, prover::circuit::unsatisfied(system, *broken));
+  }
+  say_as_zkp(stdout, {fmt::format("OK: the witness satisfies all {} constraints",
+                                  system.constraint_count())});
+  say_as_snarkjs(stdout, {"WITNESS IS CORRECT", "WITNESS CHECKING FINISHED SUCCESSFULLY"});
   return {};
 }
 

@@ -4,9 +4,12 @@
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/key_warnings.h"
+#include "cli/output/voice.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/json_values.h"
 #include "prover/solidity/contract.h"
+#include "prover/systems/plonkish/system.h"
 
 namespace zkp::apps {
 namespace {
@@ -18,26 +21,36 @@ struct ExportArguments {
 };
 
 base::Status export_key(const std::string& zkey, const Output& output,
-                        std::string (*text_of)(std::string_view verification_key_json),
                         const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({output}, {zkey}, environment.stop));
   ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
-  ZKP_TRY_FILE(const std::string key, zkey,
-               engine::system_of_key(file.bytes()).verification_key_json(file.bytes()));
-  return out.save({base::as_bytes(text_of(key))});
+  const prover::ProofSystem& system = engine::system_of_key(file.bytes());
+  ZKP_TRY_FILE(std::string text, zkey, system.verification_key_json(file.bytes()));
+  const prover::judge::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
+  warn_of(zkey, flaws);
+  const bool is_contract = output.kind == Kind::solidity;
+  if (is_contract) text = prover::solidity::contract_for(text, prover::judge::texts_of(flaws));
+  ZKP_CHECK(out.save({base::as_bytes(text)}));
+  say_as_snarkjs(out.messages(), {"EXPORT VERIFICATION KEY STARTED",
+                                  fmt::format("> Detected protocol: {}", system.name()),
+                                  "EXPORT VERIFICATION KEY FINISHED"});
+  if (is_contract && system.name() == "fflonk") {
+    say_as_snarkjs(out.messages(), {"FFLONK EXPORT SOLIDITY VERIFIER STARTED",
+                                    "FFLONK EXPORT SOLIDITY VERIFIER FINISHED"});
+  }
+  return {};
 }
 
 base::Status export_verification_key(const ExportArguments& arguments,
                                      const Environment& environment) {
-  return export_key(
-      arguments.zkey, {.path = arguments.out, .kind = Kind::json, .is_verification_key = true},
-      [](std::string_view key) { return std::string(key); }, environment);
+  return export_key(arguments.zkey,
+                    {.path = arguments.out, .kind = Kind::json, .is_verification_key = true},
+                    environment);
 }
 
 base::Status export_solidity_verifier(const ExportArguments& arguments,
                                       const Environment& environment) {
-  return export_key(arguments.zkey, {arguments.out, Kind::solidity}, prover::solidity::contract_for,
-                    environment);
+  return export_key(arguments.zkey, {arguments.out, Kind::solidity}, environment);
 }
 
 struct CalldataArguments {
@@ -58,6 +71,9 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   const statement::Proof proof{.proof_json = std::string(second.text()),
                                .public_signals_json = std::string(first.text())};
   auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
+  if (calldata.ok() && Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
+    warn({arguments.proof, prover::plonkish::kProofBeforeSnarkjs07});
+  }
   return calldata.ok() ? calldata : about_file(arguments.proof, calldata.error());
 }
 

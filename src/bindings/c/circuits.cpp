@@ -1,4 +1,8 @@
 // zkp.h: keys, witness programs and verifiers
+#include <algorithm>
+
+#include <fmt/format.h>
+
 #include "bindings/c/handles.h"
 #include "files/about_file.h"
 #include "prover/engine/systems.h"
@@ -39,7 +43,24 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   ZKP_TRY(auto verifier,
           prover::engine::system_of_json(file.text())
               .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
-  return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier)});
+  ZKP_TRY(auto flaws, prover::judge::judge_key({.verification_key_json = file.text()}));
+  return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
+}
+
+// `flaws` is null if the handle `name` is.
+zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name) {
+  namespace judge = prover::judge;
+  const auto is_development = [](const judge::Flaw& flaw) {
+    return flaw.kind == judge::Flaw::Kind::development;
+  };
+  const auto work = [&]() -> base::Status {
+    ZKP_CHECK(require(flaws, name));
+    if (flaws->empty()) return {};
+    return base::Error{base::ErrorCode::failed_precondition,
+                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))};
+  };
+  const bool is_unsafe = flaws != nullptr && !std::ranges::all_of(*flaws, is_development);
+  return call(is_unsafe ? ZKP_UNSAFE_KEY : ZKP_DEVELOPMENT_KEY, work);
 }
 
 template <class Handle>
@@ -110,6 +131,10 @@ zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json
   return call(ZKP_INTERNAL, work, json);
 }
 
+zkp_error* zkp_key_check_safety(const zkp_key* key) {
+  return error_for(key == nullptr ? nullptr : &key->held.flaws, "key");
+}
+
 uint64_t zkp_key_memory_bytes(const zkp_key* key) {
   return key == nullptr ? 0 : key->held.key->memory_bytes();
 }
@@ -137,6 +162,10 @@ zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier) {
 
 zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier** verifier) {
   return from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
+}
+
+zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier) {
+  return error_for(verifier == nullptr ? nullptr : &verifier->flaws, "verifier");
 }
 
 void zkp_verifier_free(zkp_verifier* verifier) { delete verifier; }

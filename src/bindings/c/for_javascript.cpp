@@ -56,6 +56,21 @@ zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer
   return call(ZKP_INVALID_ARGUMENT, work, completed_json);
 }
 
+zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, const void* contributions,
+                            size_t contributions_size, zkp_buffer** lines) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_TRY(const auto flaws,
+            zkp::prover::judge::judge_key(
+                {.verification_key_json = zkp::base::as_text(range(key_json, key_size)),
+                 .contributions = range(contributions, contributions_size)}));
+    std::string text;
+    for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
+    *lines = buffer_of(zkp::base::as_bytes(text)).release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, lines);
+}
+
 zkp_error* zkp_js_split(const void* r1cs, size_t r1cs_size, const void* wtns, size_t wtns_size,
                         zkp_buffer** shares) {
   const auto work = [&]() -> zkp::base::Status {

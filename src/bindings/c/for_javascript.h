@@ -19,6 +19,12 @@ extern "C" {
 ZKP_FOR_JAVASCRIPT(zkp_js_complete_key)
 zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer** completed_json);
 
+// judge::judge_key() of a verification key, and of section 10 of its .zkey, which may have no bytes.
+// Each flaw is a line that begins with the name of its kind and a space.
+ZKP_FOR_JAVASCRIPT(zkp_js_judge_key)
+zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, const void* contributions,
+                            size_t contributions_size, zkp_buffer** lines);
+
 // private_proving::split(): the three shares, one after the other. No bytes if the witness does not
 // satisfy the constraints.
 ZKP_FOR_JAVASCRIPT(zkp_js_split)

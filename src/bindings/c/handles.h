@@ -39,6 +39,7 @@ struct zkp_program {
 
 struct zkp_verifier {
   std::shared_ptr<const zkp::prover::Verifier> verifier;
+  zkp::prover::judge::Flaws flaws;
 };
 
 namespace zkp::bindings {

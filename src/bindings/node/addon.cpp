@@ -16,7 +16,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Grows when the functions change, because the addon and its client are in two packages.
-constexpr std::uint32_t kInterfaceVersion = 3;
+constexpr std::uint32_t kInterfaceVersion = 4;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -204,6 +204,14 @@ napi_value check_cache(Arguments& arguments) {
   return to_javascript(arguments.env(), Failure{zkp_error_message(error.get())});
 }
 
+napi_value check_safety(Arguments& arguments) {
+  const auto key = arguments.resource<zkp_key>(0);
+  if (!arguments.ok()) return nullptr;
+  const Error error(zkp_key_check_safety(key.get()), zkp_error_free);
+  if (zkp_error_code(error.get()) != ZKP_UNSAFE_KEY) return to_javascript(arguments.env(), true);
+  return to_javascript(arguments.env(), Failure{zkp_error_message(error.get())});
+}
+
 napi_value save_cache(Arguments& arguments) {
   return start(arguments,
                [key = arguments.resource<zkp_key>(0), path = arguments.path(1)](const zkp_job*) {
@@ -321,12 +329,14 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<prepare>("prepare"),
       method<prepare_in_idle_time>("prepareInIdleTime"),
       method<check_cache>("checkCache"),
+      method<check_safety>("checkSafety"),
       method<save_cache>("saveCache"),
       method<calculate_witness>("calculateWitness"),
       method<prove>("prove"),
       method<full_prove>("fullProve"),
       method<verify>("verify"),
       method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
+      method<with_ranges<zkp_js_judge_key, 2>>("zkp_js_judge_key"),
       method<with_ranges<zkp_js_split, 2>>("zkp_js_split"),
       method<with_ranges<zkp_js_combine, 5>>("zkp_js_combine"),
   };

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
+#include "cli/command/snarkjs_name.h"
 #include "cli/command/snarkjs_words.h"
 #include "cli/output/table.h"
 #include "cli/program/command_line.h"
@@ -34,7 +35,7 @@ std::string refuse_empty(const std::string& argument) {
 }
 
 void warn(const base::ErrorDetail& warning) {
-  fmt::print(stderr, "warning: {}: {}\n", printable(warning.pointer), printable(warning.detail));
+  say_warning("warning: ", printable(warning.pointer) + ": " + printable(warning.detail));
 }
 
 int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chosen&)>& declare,
@@ -51,15 +52,24 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     fmt::print("{}", completion_text(complete(app, {argv + 2, argv + argc}, names_of)));
     return 0;
   }
-  auto translation = translate_snarkjs({argv + 1, argv + argc});
-  for (const std::string& option : translation.ignored) warn({option, "this option has no effect"});
+  const bool is_snarkjs = is_named_snarkjs(argv[0]);
+  auto translation = translate_snarkjs({argv + 1, argv + argc}, is_snarkjs);
+  if (!is_snarkjs) {
+    for (const std::string& option : translation.ignored)
+      warn({option, "this option has no effect"});
+  } else if (translation.is_of_snarkjs) {
+    speak_as_snarkjs(snarkjs_streams_for(translation.words));
+  }
   std::vector<char*> words = {argv[0]};
   for (std::string& word : translation.words) words.push_back(word.data());
   const int count = static_cast<int>(words.size());
   try {
     app.parse(count, words.data());
   } catch (const CLI::ParseError& error) {
-    return end_parsing(app, count, words.data(), error);
+    // Scripts take the version from the first line of snarkjs' help.
+    if (is_snarkjs && !translation.is_of_snarkjs) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
+    const int status = end_parsing(app, count, words.data(), error);
+    return is_snarkjs && status != 0 ? kWrongSnarkjsCommandLine : status;
   }
 
   std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
@@ -68,7 +78,9 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   base::SystemRandom random;
   const SignalStop signals;
   const auto status = chosen.run({.kernels = **kernels, .random = random, .stop = signals.token()});
-  return status.ok() ? 0 : report_error("zkp", status.error());
+  if (status.ok()) return 0;
+  const int usual = report_error("zkp", status.error());
+  return chosen.status_of ? chosen.status_of(status.error()) : usual;
 }
 
 }  // namespace zkp::apps

@@ -27,6 +27,8 @@ using Run = std::function<base::Status(const Environment&)>;
 // The command that was selected on the command line.
 struct Chosen {
   Run run;
+  // Set by a command whose exit status depends on the kind of its error.
+  std::function<int(const base::Error&)> status_of = {};
 };
 
 // Adds a command that only has subcommands.
@@ -56,7 +58,7 @@ void add_file_argument(CLI::App& command, const std::string& name, std::string& 
 // For CLI::Option::check(). An empty part of a URL's path would lead to another operation.
 std::string refuse_empty(const std::string& argument);
 
-// Writes "warning: POINTER: DETAIL" to standard error.
+// Writes "warning: POINTER: DETAIL" to standard error, or an entry of snarkjs' log: see voice.h.
 void warn(const base::ErrorDetail& warning);
 
 // The main() of both programs: `declare` adds the commands, and the one that `argv` selects runs.

@@ -71,7 +71,7 @@ constexpr SnarkjsCommand kCommands[] = {
     {.names = "zkey import bellman|zkib", .options = "name|n"},
     {.names = "zkey verify"},
     // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
-    {.names = "zkey verify --allow-insecure-setup|zkey verify r1cs|zkv|zkvr"},
+    {.names = "zkey verify --allow-first-key|zkey verify r1cs|zkv|zkvr"},
     {.names = "zkey verify init|zkvi"},
 };
 
@@ -163,7 +163,7 @@ Words with_files(Words arguments, const std::map<std::size_t, std::string>& file
 }
 
 Translation translate(const SnarkjsCommand& command, const Words& rest) {
-  Translation result{parts_of(first_of(command.names), ' ')};
+  Translation result{.words = parts_of(first_of(command.names), ' '), .is_of_snarkjs = true};
   Words arguments;
   std::map<std::size_t, std::string> values, files;  // of a repeated option, the last counts
   std::set<std::size_t> flags;
@@ -207,10 +207,13 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
 
 }  // namespace
 
-Translation translate_snarkjs(const Words& words) {
+Translation translate_snarkjs(const Words& words, bool is_named_snarkjs) {
   if (is_own_proof_command(words)) return {words};
-  const Match match = find_match(words);
-  return match.command == nullptr ? Translation{words} : translate(*match.command, match.rest);
+  Match match = find_match(words);
+  if (match.command == nullptr) return {words};
+  if (is_named_snarkjs && match.command->names == "zkey verify")
+    match.command = find_match({"zkv"}).command;
+  return translate(*match.command, match.rest);
 }
 
 }  // namespace zkp::apps

@@ -14,7 +14,7 @@ std::string translated(const std::string& line) {
 TEST(SnarkjsWords, FindsCommandsByAliasesInAnyCase) {
   EXPECT_EQ(translated("G16S A.r1cs"), "groth16 setup A.r1cs");
   EXPECT_EQ(translated("-v zkey --verbose export verificationKey"), "zkey export verificationkey");
-  EXPECT_EQ(translated("zkey verify r1cs a b c"), "zkey verify --allow-insecure-setup a b c");
+  EXPECT_EQ(translated("zkey verify r1cs a b c"), "zkey verify --allow-first-key a b c");
   EXPECT_EQ(translated("proof a.zkey -"), "groth16 prove a.zkey -");
   EXPECT_EQ(translated("wc -help"), "wtns calculate --help");
 }

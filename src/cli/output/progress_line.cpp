@@ -11,6 +11,7 @@
 #include <sys/ioctl.h>
 
 #include "cli/output/answer.h"
+#include "cli/output/voice.h"
 
 namespace zkp::apps {
 
@@ -68,6 +69,7 @@ void ProgressLine::repeat(const std::stop_token& stop, std::chrono::milliseconds
 
 void ProgressLine::print() {
   if (!terminal_) {
+    if (snarkjs_voice() != nullptr) return;  // scripts for snarkjs take any text there for an error
     std::fputs((text_ + "\n").c_str(), stderr);  // fmt would throw if the log's disk is full
     return;
   }

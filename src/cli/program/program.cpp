@@ -9,10 +9,10 @@
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 
 #include "base/log/log.h"
+#include "base/os/core_dumps.h"
 #include "cli/output/compatibility.h"
 #include "cli/program/command_line.h"
 #include "cli/program/version.h"
@@ -45,8 +45,7 @@ void begin_service(bool core_dumps) {
     files.rlim_cur = files.rlim_max;
     setrlimit(RLIMIT_NOFILE, &files);
   }
-  // RLIMIT_CORE is not enough, because it does not apply if core dumps are piped to a program.
-  if (!core_dumps) prctl(PR_SET_DUMPABLE, 0);
+  if (!core_dumps) base::forbid_core_dumps();
 }
 
 void add_core_dumps_switch(CLI::App& app, bool& core_dumps) {

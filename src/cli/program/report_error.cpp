@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
+#include "cli/output/voice.h"
 #include "cli/program/program.h"
 
 namespace zkp::apps {
@@ -10,7 +11,13 @@ namespace zkp::apps {
 int report_error(const std::string& program, const base::Error& error) {
   std::vector<std::string> lines = base::lines_of(error);
   for (std::string& line : lines) line = printable(line);  // a server may have written it
-  fmt::print(stderr, "{}: {}\n", program, fmt::join(lines, "\n"));
+  const std::string text = fmt::format("{}", fmt::join(lines, "\n"));
+  if (const SnarkjsStreams* streams = snarkjs_voice()) {
+    std::fflush(stdout);
+    say_as_snarkjs(streams->error, {"Error: " + text}, Level::error);
+  } else {
+    fmt::print(stderr, "{}: {}\n", program, text);
+  }
   return EXIT_FAILURE;
 }
 

@@ -78,6 +78,9 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   table.add_value("Versions", joined(list_at(circuit, "versions")));
   table.add_value("Proof system", text_at(circuit, "proof_system"));
   table.add_value("Key", meaning_of(text_at(circuit, "setup")));
+  for (const Json& warning : list_at(circuit, "key_warnings")) {
+    if (warning.is_string()) table.add_value("Warning", warning.get<std::string>());
+  }
   table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
   table.add_value("Constraints", count_at(circuit, "constraint_count"));
   table.add_value("Not checked", text_at(circuit, "not_checked"));

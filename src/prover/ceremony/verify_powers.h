@@ -21,7 +21,8 @@ struct PowersReport {
 //   - Each point is on its curve and in its subgroup.
 //   - The points are powers of the last contribution's tau, alpha and beta, and their Lagrange
 //     bases. This uses random linear combinations, which miss a wrong point with a probability
-//     below 2^-128.
+//     below 2^-128. The largest basis of section 12 is checked only up to one direction: as in
+//     snarkjs, adding w^i G to each point i is not noticed. No quotient of a proof uses that direction.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
 // used, cancelled. Uses the threads of the calling tbb arena.
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "base/log/log.h"
@@ -5,6 +7,7 @@
 #include "prover/checking/universal_key.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
+#include "prover/judge/judge_key.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
 #include "prover/witness/circom/input_names.h"
 #include "prover/witness/machine/image.h"
@@ -24,6 +27,13 @@ Error in_file(const std::string& pointer, Error error) {
   for (base::ErrorDetail& detail : error.details) detail.pointer = pointer + detail.pointer;
   if (error.details.empty()) error.details = {{pointer, error.message}};
   return error;
+}
+
+// Tools make repeatable development keys with a beacon alone, and their users must still be able to
+// register these and prove by name (docs/decisions/0056-one-judge-for-keys.md).
+bool makes_insecure(const judge::Flaw& flaw) {
+  return flaw.kind != judge::Flaw::Kind::development &&
+         flaw.kind != judge::Flaw::Kind::only_beacons;
 }
 
 struct ProgramFacts {
@@ -63,10 +73,8 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
 }
 
 Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
-                                                 std::uint32_t contribution_count,
                                                  const CheckOptions& options) const {
   const bool is_universal = is_universal_key(files.key);
-  if (contribution_count == 0 && !is_universal) return SetupKind::development;
   if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
   const auto verify = [&]() -> base::Status {
     if (is_universal) return check_same_tau(files.key, options_.trusted_powers);
@@ -77,7 +85,11 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
     return {};
   };
   const base::Status verified = verify();
-  if (verified.ok()) return SetupKind::verified;
+  if (verified.ok()) {
+    ZKP_TRY(const auto flaws,
+            judge::judge_key({.zkey = files.key, .ptau = options_.trusted_powers}));
+    return judge::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
+  }
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
   base::log_info("A key was not made from the trusted powers of tau: {}", verified.error().message);
   return SetupKind::contributed;
@@ -94,9 +106,17 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .forget = options.forget},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
-  // Errors of the files' readers begin with the kind of the file.
+  const auto flaws = judge::judge_key({.zkey = files.key});
   if (!facts.ok()) {
-    return in_file(facts.error().message.starts_with("r1cs") ? "/r1cs" : "/zkey", facts.error());
+    Error error = std::move(facts).error();
+    // Powers without a contribution give points at infinity, which alone would not tell the cause.
+    if (flaws.ok() &&
+        std::ranges::count(*flaws, judge::Flaw::Kind::no_phase_1, &judge::Flaw::kind) > 0) {
+      error.message += "; " + flaws->front().text;
+    }
+    // Errors of the files' readers begin with the kind of the file.
+    const char* const pointer = error.message.starts_with("r1cs") ? "/r1cs" : "/zkey";
+    return in_file(pointer, std::move(error));
   }
   if (program && program->witness_size != facts->wire_count) {
     return in_file("/wasm",
@@ -106,16 +126,20 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                                 program->witness_size, facts->wire_count)});
   }
 
+  if (!flaws.ok()) return in_file("/zkey", flaws.error());
   CheckedKey checked{.proof_system = std::string(system.name()),
                      .verification_key_json = std::move(facts->verification_key_json),
                      .constraint_count = facts->constraint_count,
                      .proof_memory_bytes = facts->proof_memory_bytes,
                      .public_signal_count = facts->public_count,
-                     .setup_kind = SetupKind::insecure,
-                     .forgeable = std::move(facts->forgeable)};
+                     .setup_kind = SetupKind::development,
+                     .forgeable = {}};
   if (program) checked.inputs = std::move(program->inputs);
-  if (checked.forgeable.empty()) {
-    ZKP_TRY(checked.setup_kind, find_setup_kind(files, facts->contribution_count, options));
+  if (const auto flaw = std::ranges::find_if(*flaws, makes_insecure); flaw != flaws->end()) {
+    checked.setup_kind = SetupKind::insecure;
+    checked.forgeable = flaw->text;
+  } else if (flaws->empty()) {
+    ZKP_TRY(checked.setup_kind, find_setup_kind(files, options));
   }
   return checked;
 }

@@ -8,6 +8,8 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
+#include "prover/judge/judge_key.h"
+#include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/witness/circom/input_names.h"
 
@@ -134,6 +136,27 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
                                                         .batches = &counters_});
   if (verifier.ok()) return verifier;
   return base::Error{base::ErrorCode::data_loss, verifier.error().message};
+}
+
+Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
+  ZKP_TRY(const judge::Flaws flaws, judge::judge_key({.zkey = zkey}));
+  return judge::texts_of(flaws);
+}
+
+Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view verification_key_json,
+                                                             statement::SetupKind label) const {
+  const auto flaws = judge::judge_key({.verification_key_json = verification_key_json});
+  if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
+  if (!flaws->empty() || label >= statement::SetupKind::contributed) return judge::texts_of(*flaws);
+  if (label == statement::SetupKind::development)
+    return std::vector{judge::development_flaw().text};
+  return std::vector<std::string>{"anyone can forge proofs with this key. `zkp audit` says why"};
+}
+
+Result<std::string> CircomChecker::solidity_contract(std::string_view verification_key_json,
+                                                     statement::SetupKind label) const {
+  ZKP_TRY(const auto warnings, key_warnings(verification_key_json, label));
+  return solidity::contract_for(verification_key_json, warnings);
 }
 
 Result<std::string> CircomChecker::solidity_calldata(const statement::Proof& proof) const {

@@ -40,6 +40,11 @@ class CircomChecker final : public Checker {
                                      const CheckOptions& options) const override;
   base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const override;
+  base::Result<std::vector<std::string>> key_warnings(base::ByteView zkey) const override;
+  base::Result<std::vector<std::string>> key_warnings(std::string_view verification_key_json,
+                                                      statement::SetupKind label) const override;
+  base::Result<std::string> solidity_contract(std::string_view verification_key_json,
+                                              statement::SetupKind label) const override;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override;
   [[nodiscard]] Counts counts() const override {
     return {counters_.waiting, counters_.verified, counters_.batches};
@@ -51,7 +56,6 @@ class CircomChecker final : public Checker {
                                                     statement::InputSignals inputs,
                                                     const CheckOptions& options) const;
   base::Result<statement::SetupKind> find_setup_kind(const CircuitFiles& files,
-                                                     std::uint32_t contribution_count,
                                                      const CheckOptions& options) const;
 
   const Options options_;

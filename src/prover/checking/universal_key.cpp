@@ -1,14 +1,14 @@
 #include "prover/checking/universal_key.h"
 
 #include "prover/engine/systems.h"
+#include "prover/engine/universal.h"
 #include "prover/formats/ptau_layout.h"
-#include "prover/systems/plonkish/system.h"
 
 namespace zkp::prover {
 namespace {
 
 const plonkish::System* universal_system_of(base::ByteView zkey) {
-  return dynamic_cast<const plonkish::System*>(&engine::system_of_key(zkey));
+  return engine::as_universal(engine::system_of_key(zkey));
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "prover/circuit/satisfaction.h"
+
 namespace zkp::prover::circuit {
 namespace {
 
@@ -23,7 +25,8 @@ Fr evaluate(std::span<const Term> row, std::span<const Fr> values) {
 
 }  // namespace
 
-base::Status check_satisfied(const ConstraintSystem& system, const Witness& witness) {
+base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem& system,
+                                                          const Witness& witness) {
   const std::size_t rows = system.a.row_count();
   if (system.b.row_count() != rows || system.c.row_count() != rows) {
     return Error{ErrorCode::invalid_argument,
@@ -59,12 +62,19 @@ base::Status check_satisfied(const ConstraintSystem& system, const Witness& witn
     const Fr a = evaluate(system.a.row(i), values.reveal());
     const Fr b = evaluate(system.b.row(i), values.reveal());
     const Fr c = evaluate(system.c.row(i), values.reveal());
-    if (a * b != c) {
-      return Error{ErrorCode::failed_precondition,
-                   fmt::format("witness: constraint {} of {} does not hold", i, rows)};
-    }
+    if (a * b != c) return std::optional(i);
   }
-  return {};
+  return std::optional<std::size_t>();
+}
+
+Error unsatisfied(const ConstraintSystem& system, std::size_t constraint) {
+  return {ErrorCode::failed_precondition, fmt::format("witness: constraint {} of {} does not hold",
+                                                      constraint, system.constraint_count())};
+}
+
+base::Status check_satisfied(const ConstraintSystem& system, const Witness& witness) {
+  ZKP_TRY(const auto broken, find_unsatisfied(system, witness));
+  return broken ? unsatisfied(system, *broken) : base::Status();
 }
 
 }  // namespace zkp::prover::circuit

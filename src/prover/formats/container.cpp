@@ -50,6 +50,10 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
   base::ByteView rest = file.subspan(kFileHeaderBytes);
   Container container(kind);
   for (std::uint32_t i = 0; i < count; ++i) {
+    // The compiler noname counts the labels of an .r1cs, but does not write them.
+    const bool lacks_labels =
+        kind.magic == kR1csFile.magic && count == 3 && container.has(1) && container.has(2);
+    if (rest.empty() && lacks_labels) break;
     if (rest.size() < kSectionHeaderBytes) {
       return container.error(fmt::format("file ends after {} sections, want {}: {}",
                                          container.sections_.size(), count, kIncomplete));

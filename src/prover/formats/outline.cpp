@@ -53,7 +53,8 @@ base::Result<Outline> outline_of(base::ByteView file) {
     if (outline.fault.empty()) outline.fault = section.fault;
     outline.sections.push_back(std::move(section));
   }
-  if (outline.fault.empty() && outline.sections.size() < count) {
+  if (outline.fault.empty() && outline.sections.size() < count &&
+      !Container::parse(file, kR1csFile).ok()) {  // which may count labels that it does not have
     outline.fault =
         fmt::format("file ends after {} sections, want {}", outline.sections.size(), count);
   }

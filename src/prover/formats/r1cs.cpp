@@ -33,6 +33,7 @@ base::Status read_constraints(const R1csLayout& layout, std::array<SparseMatrix*
 
 // Leaves wire_labels empty if each label equals its wire's index.
 void read_labels(const R1csLayout& layout, ConstraintSystem& system) {
+  if (layout.labels.empty()) return;
   std::vector<std::uint64_t> labels(layout.wire_count);
   std::memcpy(labels.data(), layout.labels.data(), layout.labels.size());
   bool identity = true;

@@ -169,7 +169,7 @@ base::Status write_constraints(const R1csLayout& layout, std::span<const std::st
       for (const auto& [wire, coefficient] : row) {
         if (wire != row.begin()->first) piece += " +";
         if (coefficient != "1") piece += coefficient;
-        piece += shown_name(names[wire]);
+        piece += wire < names.size() ? shown_name(names[wire]) : shown_name({});
         if (piece.size() >= kPieceBytes) ZKP_CHECK(out(base::as_bytes(std::exchange(piece, {}))));
       }
       piece += after;

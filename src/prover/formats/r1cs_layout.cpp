@@ -9,6 +9,7 @@ using field::Fr;
 base::Result<R1csLayout> R1csLayout::parse(base::ByteView bytes) {
   ZKP_TRY(R1csLayout layout, parse_with_custom_gates(bytes));
   ZKP_CHECK(layout.refuse_custom_gates());
+  layout.may_name_extra_wire = false;
   return layout;
 }
 
@@ -48,11 +49,21 @@ base::Status R1csLayout::parse_header() {
   return {};
 }
 
-// The size of the labels section also limits wire_count, before
-// anything is allocated for each wire.
+// The size of the file limits wire_count, before anything is allocated for each wire.
 base::Status R1csLayout::find_sections() {
-  ZKP_TRY(labels, file.section(r1cs_section::kLabels, std::uint64_t{wire_count} * 8));
+  constexpr std::uint64_t kMaxUnusedWires = 1 << 20;
   ZKP_TRY(constraints, file.section(r1cs_section::kConstraints));
+  const std::uint64_t max_wires = constraints.size() / kR1csTermBytes + kMaxUnusedWires;
+  // circom 2.0.0 wrote labels of 4 bytes, which are left out.
+  const bool has_short_labels =
+      file.section(r1cs_section::kLabels, std::uint64_t{wire_count} * 4).ok();
+  if (file.has(r1cs_section::kLabels) && !has_short_labels) {
+    ZKP_TRY(labels, file.section(r1cs_section::kLabels, std::uint64_t{wire_count} * 8));
+  } else if (!has_short_labels && wire_count > max_wires) {
+    return file.error(
+        fmt::format("header has {} wires, want at most {} in a file of this size without labels",
+                    wire_count, max_wires));
+  }
   if (constraint_count > constraints.size() / kLeastConstraintBytes) {
     return file.error(fmt::format(
         "section 2 has {} bytes, want at least {} for {} constraints", constraints.size(),
@@ -81,9 +92,11 @@ base::Result<std::uint32_t> R1csRows::begin_row() {
 
 base::Result<R1csTerm> R1csRows::take_term() {
   const R1csTerm term{base::load_le<std::uint32_t>(rest_.data()), load_limbs(&rest_[4])};
-  if (term.wire >= layout_.wire_count) {
-    return layout_.file.error(fmt::format("constraint {} names wire {} of {} wires", rows_ / 3,
-                                          term.wire, layout_.wire_count));
+  const bool is_extra = term.wire == layout_.wire_count;
+  if (term.wire >= layout_.wire_count && !(is_extra && layout_.may_name_extra_wire)) {
+    return layout_.file.error(fmt::format("constraint {} names wire {} of {} wires{}{}", rows_ / 3,
+                                          term.wire, layout_.wire_count, is_extra ? ": " : "",
+                                          is_extra ? kHeaderOneWireShort : ""));
   }
   if (!field::less_than(term.coefficient, Fr::kModulus)) {
     return layout_.file.error(
@@ -99,12 +112,15 @@ base::Status R1csRows::finish() const {
       fmt::format("section 2 has {} bytes after its last constraint", rest_.size()));
 }
 
-base::Status check_rows(const R1csLayout& layout) {
+base::Result<bool> check_rows(const R1csLayout& layout) {
   R1csRows rows(layout);
+  bool names_extra_wire = false;
   for (std::uint64_t i = 0; i < std::uint64_t{3} * layout.constraint_count; ++i) {
-    ZKP_CHECK(rows.next([](const R1csTerm&) {}));
+    ZKP_CHECK(rows.next(
+        [&](const R1csTerm& term) { names_extra_wire |= term.wire == layout.wire_count; }));
   }
-  return rows.finish();
+  ZKP_CHECK(rows.finish());
+  return names_extra_wire;
 }
 
 }  // namespace zkp::prover::formats

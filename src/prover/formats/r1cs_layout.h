@@ -16,18 +16,24 @@ inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
 inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Limbs);  // wire, coefficient
 inline constexpr std::size_t kLeastConstraintBytes = 3 * 4;              // three rows without terms
 
+inline constexpr const char* kHeaderOneWireShort =
+    "its header counts one wire too few, as circom 2.0.0 to 2.0.4 write it with --O0. For a setup, "
+    "compile the circuit with a later version";
+
 // The sections of an .r1cs. parse() allocates nothing that depends on the file's numbers. Holds
 // views into the file's bytes.
 struct R1csLayout {
   // Refuses a circuit that uses custom gates: its constraints alone prove less than it states.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
+  // For showing a file. Its constraints may also name the wire `wire_count`: see kHeaderOneWireShort.
   static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   Container file;
   std::uint32_t wire_count = 0, public_output_count = 0, public_input_count = 0,
                 private_input_count = 0, constraint_count = 0;
   std::uint64_t label_count = 0;
-  base::ByteView constraints, labels;
+  base::ByteView constraints, labels;  // no labels if the file has none of 8 bytes each
+  bool may_name_extra_wire = true;
 
   [[nodiscard]] std::uint32_t public_count() const {
     return public_output_count + public_input_count;
@@ -77,7 +83,7 @@ class R1csRows {
   std::uint64_t rows_ = 0;
 };
 
-// Reads all rows, for their errors.
-base::Status check_rows(const R1csLayout& layout);
+// Reads all rows, for their errors. Returns whether one names the wire `wire_count`.
+base::Result<bool> check_rows(const R1csLayout& layout);
 
 }  // namespace zkp::prover::formats

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "prover/formats/r1cs_layout.h"
 #include "prover/formats/test_files.h"
 #include "prover/formats/wtns.h"
 
@@ -173,6 +174,37 @@ TEST(R1cs, SurvivesDamage) {
       EXPECT_TRUE(again.ok() && equal(*again, *system));
     }
   });
+}
+
+// The last section of product.r1cs has the labels of its five wires.
+TEST(R1cs, NeedsNoLabels) {
+  const Bytes whole = test_file("product.r1cs");
+  const auto labels = whole.end() - 5 * 8;
+  const Bytes announced(whole.begin(), labels - 12);
+  Bytes two_sections = announced, short_labels(whole.begin(), labels + 5 * 4);
+  two_sections[8] = 2;
+  short_labels[announced.size() + 4] = 5 * 4;
+  ConstraintSystem want = read_r1cs(whole).value();
+  want.wire_labels.clear();
+  for (const Bytes& file : {announced, two_sections, short_labels}) {
+    ASSERT_EQ(error_of(file), "none");
+    EXPECT_TRUE(equal(read_r1cs(file).value(), want));
+  }
+  base::store_le<std::uint32_t>(&two_sections[kWires], 1U << 30);
+  EXPECT_THAT(error_of(two_sections), testing::HasSubstr("without labels"));
+  Bytes with_gates = announced;  // which a cut must not hide
+  with_gates[8] = 5;
+  EXPECT_THAT(error_of(with_gates), testing::HasSubstr("incomplete"));
+}
+
+TEST(R1cs, AHeaderThatIsOneWireShortIsOnlyForShowing) {
+  Bytes file = test_file("product.r1cs");
+  EXPECT_FALSE(check_rows(R1csLayout::parse_with_custom_gates(file).value()).value());
+  file[kFirstWire] = 5;
+  EXPECT_TRUE(check_rows(R1csLayout::parse_with_custom_gates(file).value()).value());
+  EXPECT_THAT(error_of(file), testing::HasSubstr("circom 2.0.0 to 2.0.4"));
+  file[kFirstWire] = 6;
+  EXPECT_FALSE(check_rows(R1csLayout::parse_with_custom_gates(file).value()).ok());
 }
 
 }  // namespace

@@ -2,8 +2,6 @@
 
 #include <array>
 
-#include <fmt/format.h>
-
 #include "prover/formats/container.h"
 #include "prover/formats/prime.h"
 
@@ -18,7 +16,7 @@ constexpr std::size_t kWtnsHeaderBytes = kPrimeBytes + 4;
 
 }  // namespace
 
-base::Result<circuit::Witness> read_wtns(base::ByteView bytes) {
+base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced) {
   ZKP_TRY(const Container file, Container::parse(bytes, kWtnsFile));
   ZKP_TRY(const base::ByteView header, header_section<Fr>(file, kWtnsHeader, kWtnsHeaderBytes));
   const auto count = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
@@ -29,7 +27,8 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes) {
   for (std::size_t i = 0; i < count; ++i) {
     out[i] = load_limbs(&values[i * sizeof(Limbs)]);
     if (!field::less_than(out[i], Fr::kModulus)) {
-      return file.error(fmt::format("value {} is not below the prime", i));
+      out[i] = Fr::montgomery_multiply(Fr::kR, out[i]);
+      if (was_reduced != nullptr) *was_reduced = true;
     }
   }
   return witness;

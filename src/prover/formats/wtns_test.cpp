@@ -48,12 +48,18 @@ TEST(Wtns, ReadsAnyWitnessAsWritten) {
   }));
 }
 
-TEST(Wtns, RefusesAValueThatIsNotReducedWithoutShowingIt) {
+TEST(Wtns, ReducesValuesLikeSnarkjs) {
   Bytes file = test_file("product.wtns");
+  bool was_reduced = false;
+  ASSERT_TRUE(read_wtns(file, &was_reduced).ok());
+  EXPECT_FALSE(was_reduced);
   std::memcpy(&file[kValues + 2 * sizeof(Limbs)], Fr::kModulus.data(), sizeof(Limbs));
-  EXPECT_EQ(error_of(file), "wtns: value 2 is not below the prime");
-  file[kValues + 2 * sizeof(Limbs)] -= 1;
-  EXPECT_EQ(error_of(file), "none");
+  file[kValues + 2 * sizeof(Limbs)] += 5;
+  std::memset(&file[kValues + 3 * sizeof(Limbs)], 0xff, sizeof(Limbs));
+  const auto witness = read_wtns(file, &was_reduced).value();
+  EXPECT_TRUE(was_reduced);
+  EXPECT_EQ(witness.reveal()[2], (Limbs{5, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[3], (Fr::from_u64(2).power(256) - Fr::one()).to_standard());
 }
 
 TEST(Wtns, RefusesACountThatDoesNotMatchTheFile) {

@@ -12,7 +12,8 @@
 
 namespace zkp::prover::solidity {
 
-std::string contract_for(std::string_view verification_key_json) {
+std::string contract_for(std::string_view verification_key_json,
+                         std::span<const std::string> warnings) {
   // In the order of templates().
   constexpr std::array<std::string_view, 3> kProtocols = {"fflonk", "groth16", "plonk"};
   ZKP_ASSERT(templates().size() == kProtocols.size());
@@ -22,7 +23,9 @@ std::string contract_for(std::string_view verification_key_json) {
   const auto index = static_cast<std::size_t>(
       std::ranges::find(kProtocols, key.value("protocol", "")) - kProtocols.begin());
   ZKP_ASSERT(index < kProtocols.size());
-  return render_ejs(templates()[index], key);
+  std::string text;
+  for (const std::string& warning : warnings) text += "// WARNING: " + warning + ".\n";
+  return text + render_ejs(templates()[index], key);
 }
 
 }  // namespace zkp::prover::solidity

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cstddef>
+#include <cstdint>
 #include <utility>
 
 #include "base/assert.h"
@@ -64,6 +65,7 @@ class Renderer {
 
   // Values are kept as they are printed: most are too large for a number.
   std::string expression() {
+    if (accept("2 ** ")) return std::to_string(std::uint64_t{1} << std::stoul(operand()));
     std::string left = operand();
     if (accept(" * ")) left = std::to_string(std::stoul(left) * std::stoul(operand()));
     if (accept(" + ")) left = std::to_string(std::stoul(left) + std::stoul(operand()));
@@ -77,6 +79,11 @@ class Renderer {
   }
 
   std::string operand() {
+    if (accept("\"")) {
+      std::string quoted(take_until("\""));
+      expect("\"");
+      return quoted;
+    }
     const auto end = std::ranges::find_if(
         rest_, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '_'; });
     std::string word(rest_.begin(), end);

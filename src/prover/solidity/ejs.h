@@ -13,9 +13,9 @@ namespace zkp::prover::solidity {
 //   <% if (COMPARISON) { -%> ... <% } else { -%> ... <% } -%>
 //   <% for (let i = 0; i < EXPRESSION; i++) { -%> ... <% } -%>
 //
-// An operand is a number, `i`, or a member of `data` with any number of [EXPRESSION] after it.
-// An expression is an operand, `A * B + C` of small numbers or a part of that, the comparison
-// `A == B`, or `A == B ? C : D`. The spaces are as shown, and "-%>" ends a line.
+// An operand is a number, which may be in double quotes, `i`, or a member of `data` with any number of [EXPRESSION] after it.
+// An expression is an operand, `2 ** A`, `A * B + C` of small numbers or a part of that, the
+// comparison `A == B`, or `A == B ? C : D`. The spaces are as shown, and "-%>" ends a line.
 //
 // REQUIRES: the template keeps to this, its loops are not nested, and each operand is a number or a
 // string of digits.

@@ -96,8 +96,6 @@ struct KeyFacts {
   std::string verification_key_json;
   std::uint64_t wire_count = 0, public_count = 0, constraint_count = 0;
   std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof
-  std::uint32_t contribution_count = 0;  // of a ceremony for this circuit
-  std::string forgeable = {};            // why anybody can forge proofs; empty if not
 };
 
 struct KeyFiles {
@@ -141,7 +139,7 @@ class ProofSystem {
   // invalid_argument: this is not a verification key.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const = 0;
-  // The arguments for Verifier::solidity_contract(). invalid_argument: this is not a proof.
+  // The arguments for the contract of solidity/contract.h. invalid_argument: this is not a proof.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
 };
 

@@ -29,7 +29,6 @@ class SquareVerifier final : public prover::Verifier {
     if (proof.public_signals_json == right.public_signals_json) return proof;
     return base::Error{base::ErrorCode::failed_precondition, "that is not a root of it"};
   }
-  [[nodiscard]] std::string solidity_contract() const override { return ""; }
 };
 
 class SquareChecker final : public prover::Checker {
@@ -54,6 +53,17 @@ class SquareChecker final : public prover::Checker {
   [[nodiscard]] Counts counts() const override { return {}; }
 
   // Only gateways call these.
+  base::Result<std::vector<std::string>> key_warnings(base::ByteView) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<std::vector<std::string>> key_warnings(std::string_view,
+                                                      statement::SetupKind) const override {
+    ZKP_ASSERT(false);
+  }
+  base::Result<std::string> solidity_contract(std::string_view,
+                                              statement::SetupKind) const override {
+    ZKP_ASSERT(false);
+  }
   [[nodiscard]] std::span<const prover::Family> families() const override { ZKP_ASSERT(false); }
   base::Result<prover::FamilyRequest> read_request(std::string_view,
                                                    const nlohmann::json&) const override {

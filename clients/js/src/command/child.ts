@@ -11,11 +11,19 @@ const isWindows = process.platform === "win32";
 /** An exit status, or the signal that has ended a process. */
 export type Ending = number | NodeJS.Signals;
 
-/** Runs a program with the streams and signals of this process. `onError` gets the lines of its standard error instead. */
-export async function run(program: string, args: string[], onError?: (line: string) => void): Promise<Ending> {
+interface RunOptions {
+  /** Gets the lines of standard error, which then is not that of this process. */
+  onError?: (line: string) => void;
+  /** Are added to the environment. */
+  variables?: Record<string, string>;
+}
+
+/** Runs a program with the streams and signals of this process. */
+export async function run(program: string, args: string[], { onError, variables }: RunOptions = {}): Promise<Ending> {
   const pass = (signal: NodeJS.Signals): boolean => !isWindows && child.kill(signal);
   for (const signal of SIGNALS) process.on(signal, pass);
-  const child = start(program, args, { stdio: ["inherit", "inherit", onError ? "pipe" : "inherit"] });
+  const env = { ...process.env, ...variables };
+  const child = start(program, args, { env, stdio: ["inherit", "inherit", onError ? "pipe" : "inherit"] });
   if (onError) createInterface({ input: child.stderr! }).on("line", onError);
   try {
     const [status, signal] = await once(child, "close");

@@ -13,11 +13,9 @@ function runSnarkjs({ folder, manifest: { bin } }: Package, args: string[]): Pro
   return run(process.execPath, [...process.execArgv, join(folder, script), ...args]);
 }
 
-// `zkp zkey verify` refuses a key without contributions. Its other name accepts that, as snarkjs does.
-function forZkp(args: string[]): string[] {
-  const isVerify = /^zkey verify (?!(r1cs|init) )/i.test(`${args.join(" ")} `);
-  return isVerify ? ["zkv", ...args.slice(2)] : args;
-}
+// With this variable, zkp prints what snarkjs prints. Only its error comes on standard error, so that it can be held back here.
+const AS_SNARKJS = { ZKP_SNARKJS_COMMAND: "true" };
+const ERROR_ENTRY = "\x1b[31;22m[ERROR]";
 
 async function main(args: string[]): Promise<Ending> {
   // In a project that has not replaced snarkjs, this command has only won a clash of names.
@@ -28,10 +26,14 @@ async function main(args: string[]): Promise<Ending> {
   const zkp = await findCommands();
   if (zkp) {
     lack = "";
-    const ending = await run(zkp, forZkp(args), (line) => {
+    const error: string[] = [];
+    const onError = (line: string) => {
       if (ZKP_LACKS.test(line)) lack = line;
+      else if (error.length > 0 || line.startsWith(ERROR_ENTRY)) error.push(line);
       else console.error(line);
-    });
+    };
+    const ending = await run(zkp, args, { onError, variables: AS_SNARKJS });
+    if (error.length > 0) console.log(error.join("\n"));
     if (!lack || ending === 0 || typeof ending === "string") return ending;
   }
   const real = locateSnarkjs();

@@ -38,6 +38,8 @@ function catchSignals(): void {
     commands._zkp_request_stop!();
   };
   process.on("SIGINT", stop).on("SIGTERM", stop).on("SIGHUP", endBy);
+  // To end by this signal would dump the memory, which has secrets.
+  process.on("SIGQUIT", () => endBy("SIGTERM"));
 }
 
 /** Returns the size of the value, also if it does not fit. */

@@ -5,7 +5,7 @@ import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 3;
+const INTERFACE_VERSION = 4;
 
 /** Stands for something in the memory of the addon. */
 export interface Handle<Kind extends string = string> {
@@ -50,6 +50,8 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   prepareInIdleTime(key: Handle<"key">, stop: Handle<"stop">, memoryBytes: number): Promise<unknown>;
   /** Whether the key has a cache, or why it has ignored or dropped one. */
   checkCache(key: Handle<"key">): boolean | Error;
+  /** An error has a line for each flaw of an unsafe key. */
+  checkSafety(key: Handle<"key">): true | Error;
   saveCache(key: Handle<"key">, path: string): Promise<unknown>;
 
   calculateWitness(program: Handle<"program">, inputs: string, log: Log): Promise<Bytes>;

@@ -159,7 +159,8 @@ export class InProcess implements NativeProver, Library {
     if (typeof cache !== "boolean") warnOfCache(cache.message);
     // A preparation that was asked for may make a better cache, which must not be replaced.
     if (cache !== true && this.limits.preparesUnasked && this.preparations.isIdle) this.idle.count(key);
-    return proof;
+    const safety = this.addon.checkSafety(key);
+    return safety === true ? proof : { ...proof, flaws: safety.message };
   }
 
   // The cache is trimmed when a call has its files, and when no call is left. Between two calls, it would lose a key

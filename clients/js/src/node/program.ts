@@ -5,10 +5,8 @@ import type { System } from "../systems.js";
 import { anchoredCommand, execute } from "./command.js";
 import type { Limits } from "./limits.js";
 
-// The client has given the other warnings, about inputs, itself.
-function warnOfCache(warning: string): void {
-  if (warning.includes(".prepared is not used: ")) warnOnce(warning);
-}
+// These words are in the text of each flaw of a key.
+const FLAW = /^.*?: ([^:]* so (?:anyone can forge|proofs do not hide) .*)/;
 
 const keyIn = (zkey: NativeFile): Word => ({ input: zkey, name: "the .zkey in memory" });
 
@@ -36,14 +34,19 @@ export class Program implements NativeProver {
   async release(): Promise<void> {} // nothing is cached
 
   private async prover({ words, ...rest }: Command): Promise<NativeProof> {
-    const made = { proof: "", publicSignals: "" };
-    const into = (part: keyof NativeProof): Word => ({
+    const made: NativeProof = { proof: "", publicSignals: "" };
+    const into = (part: "proof" | "publicSignals"): Word => ({
       output: (bytes) => (made[part] = new TextDecoder().decode(bytes)),
     });
     const command = anchoredCommand({
       ...rest,
       words: [...words, into("proof"), into("publicSignals")],
-      onWarning: warnOfCache,
+      // The client has given the other warnings, about inputs, itself.
+      onWarning(warning) {
+        const flaw = FLAW.exec(warning)?.[1];
+        if (flaw) made.flaws = made.flaws ? `${made.flaws}\n${flaw}` : flaw;
+        if (warning.includes(".prepared is not used: ")) warnOnce(warning);
+      },
     });
     await this.proofs.run(() => execute(this.program, command));
     return made;

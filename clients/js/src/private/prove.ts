@@ -1,6 +1,7 @@
 import { bytesOf, jsonOf } from "../artifact.js";
 import { Client } from "../client.js";
 import { ZkpError } from "../errors.js";
+import { flawsOfVerificationKey, warnOfKey } from "../flaws.js";
 import type { Connection } from "../network.js";
 import { Reader } from "../sections.js";
 import { titleOf } from "../systems.js";
@@ -114,6 +115,7 @@ export async function provePrivately(
       `private proving is only for Groth16, and '${circuit}' has a key for ${system}`,
     );
   }
+  warnOfKey(await flawsOfVerificationKey(JSON.stringify(key)));
   const witness = await calculateWitness(inputs, program);
   const plainShares = await split(constraints, toWtns(witness));
 

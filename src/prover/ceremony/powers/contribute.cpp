@@ -116,6 +116,12 @@ base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generat
     return reader.read_points<AffinePoint<Params>>(
         {layout.file, section.id, 0, section.count},
         [&](std::span<AffinePoint<Params>> points, std::size_t first) -> base::Status {
+          const auto zero = std::ranges::find_if(points, &AffinePoint<Params>::is_infinity);
+          if (zero != points.end()) {
+            return layout.file.error(
+                fmt::format("section {}[{}] is infinity", section.id,
+                            first + static_cast<std::size_t>(zero - points.begin())));
+          }
           ZKP_CHECK(multiplier.multiply(section, first, points));
           return next.add<Params>(section, first, points, encode<Params>(points, Form::compressed));
         });

@@ -95,5 +95,13 @@ TEST(ImportResponse, RefusesTheAnswerToAnotherChallenge) {
       << result.error().message;
 }
 
+TEST(Contribute, RefusesInfinity) {
+  Bytes ptau = new_ptau(2);
+  std::fill_n(&ptau[offset_of(ptau, 4) + sizeof(G1Affine)], sizeof(G1Affine), 0);
+  const auto made = with_beacon(ptau);
+  ASSERT_FALSE(made.ok());
+  EXPECT_EQ(made.error().message, "ptau: section 4[1] is infinity");
+}
+
 }  // namespace
 }  // namespace zkp::prover::ceremony::powers::contribute_test

@@ -51,6 +51,7 @@ constexpr plonkish::Dialect kDialect = {
     .powers_section = 16,
     .powers_per_row = 9,
     .more_powers = 18,
+    .blinded_at = {4, 3},
     .key_members = kKeyMembers,
     .commitment_pointers = kCommitments,
     .value_pointers = kValues,
@@ -70,9 +71,9 @@ class Fflonk final : public plonkish::System {
   }
 
  private:
-  [[nodiscard]] bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+  base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                               const Proof& proof) const override {
-    return fflonk::is_valid(key, public_signals, proof);
+    return fflonk::check_equation(key, public_signals, proof);
   }
 
   base::Result<std::vector<G1Affine>> commit_to_circuit(

@@ -65,6 +65,7 @@ Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges&
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
                                          const Job& job);
-bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
+base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
+                            const Proof& proof);
 
 }  // namespace zkp::prover::fflonk

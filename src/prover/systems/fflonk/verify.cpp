@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "prover/systems/fflonk/protocol.h"
+#include "prover/systems/plonkish/system.h"
 
 namespace zkp::prover::fflonk {
 namespace {
@@ -37,7 +38,8 @@ std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& a
 }  // namespace
 
 // snarkjs ignores the hint outside of contracts. Here, a proof is valid only if it is on chain too.
-bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof) {
+base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
+                            const Proof& proof) {
   const auto& sent = proof.commitments;
   Challenges challenges;
   challenges.after_c1(key, public_signals, proof);
@@ -45,8 +47,8 @@ bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const
   challenges.after_values(proof);
   challenges.after_w1(proof);
   const plonkish::TableAt at = key.table.at(challenges.xi, public_signals);
-  const Fr& hint = proof.values[kHint];
-  if (hint.is_zero() || hint != hint_of(key.table, at, challenges)) return false;
+  const Fr hint = hint_of(key.table, at, challenges);
+  if (hint.is_zero()) return plonkish::wrong_equation();
 
   const auto [r0, r1, r2] = remainders_at_y(key.table, at, proof.values, challenges);
   const auto [c1, c2, f] = opening_at_y(challenges);
@@ -56,7 +58,13 @@ bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const
                                         {sent[kW1], f},
                                         {curve::g1_generator(), -(r0 + c1 * r1 + c2 * r2)},
                                         {sent[kW2], challenges.y}};
-  return plonkish::is_tau_times(sent[kW2], sum_of(product), key.tau);
+  if (!plonkish::is_tau_times(sent[kW2], sum_of(product), key.tau))
+    return plonkish::wrong_equation();
+  if (proof.values[kHint] == hint) return {};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "the statement is true, but contracts would refuse the proof's inv, as in "
+                     "proofs of snarkjs 0.6. Prove again with the same key, or set inv to " +
+                         hint.to_decimal()};
 }
 
 }  // namespace zkp::prover::fflonk

@@ -62,7 +62,7 @@ TEST(Setup, GivesAFitKeyOfTheRightSizes) {
   const Instance made = random_instance(5, 9, 2);
   const auto key = setup(made.system, {.kernels = kernels(), .random = random});
   ASSERT_TRUE(key.ok());
-  EXPECT_TRUE(check_key(key->verifying).ok());
+  EXPECT_TRUE(check_key_points(key->verifying).ok());
   EXPECT_EQ(key->verifying.gamma2, curve::g2_generator());
   EXPECT_EQ(key->domain_log, 4U);
   EXPECT_EQ(key->a.size(), made.system.wire_count);

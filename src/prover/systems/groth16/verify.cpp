@@ -154,14 +154,4 @@ base::Status check_key_points(const VerifyingKey& key) {
   return {};
 }
 
-base::Status check_key(const VerifyingKey& key) {
-  ZKP_CHECK(check_key_points(key));
-  if (key.gamma2 == key.delta2) return unfit("gamma equals delta, so anyone could forge proofs");
-  if (key.gamma2 == -key.delta2) return unfit("gamma equals -delta, so anyone could forge proofs");
-  if (key.delta2 == curve::g2_generator()) {
-    return unfit("delta is the generator (no contribution was made), so anyone could forge proofs");
-  }
-  return {};
-}
-
 }  // namespace zkp::prover::groth16

@@ -48,10 +48,7 @@ struct Statement {
 bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
                   base::Random& random, const backend::Kernels& kernels);
 
-// Error: failed_precondition if a point is infinity or not in its group, or if anybody could forge
-// proofs, because delta is gamma, -gamma or the generator.
-base::Status check_key(const VerifyingKey& key);
-// Checks only the points.
+// Error: failed_precondition if a point is infinity or not in its group.
 base::Status check_key_points(const VerifyingKey& key);
 
 }  // namespace zkp::prover::groth16

@@ -38,6 +38,7 @@ constexpr plonkish::Dialect kDialect = {
     .powers_section = 14,
     .powers_per_row = 1,
     .more_powers = 6,
+    .blinded_at = {1, 1},
     .key_members = kKeyMembers,
     .commitment_pointers = kCommitments,
     .value_pointers = kValues,
@@ -57,9 +58,10 @@ class Plonk final : public plonkish::System {
   }
 
  private:
-  [[nodiscard]] bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+  base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                               const Proof& proof) const override {
-    return plonk::is_valid(key, public_signals, proof);
+    return plonk::is_valid(key, public_signals, proof) ? base::Status()
+                                                       : plonkish::wrong_equation();
   }
 
   base::Result<std::vector<G1Affine>> commit_to_circuit(

@@ -71,7 +71,7 @@ std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
 base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) const {
   const Forget forget = files.forget ? files.forget : [](base::ByteView) {};
   ZKP_TRY(const Key key, Key::parse(files.key, dialect_));
-  ZKP_CHECK(key.check_elements(forget));
+  ZKP_CHECK(key.check_elements(dialect_, forget));
   const std::uint64_t constraint_count =
       key.gate_count() - key.additions.size() - key.table().public_count;
   if (files.constraints) {
@@ -96,8 +96,7 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
                   .wire_count = key.wire_count,
                   .public_count = key.table().public_count,
                   .constraint_count = constraint_count,
-                  .proof_memory_bytes = predicted_proof_bytes(key, dialect_),
-                  .forgeable = why_forgeable(key.verifying.tau)};
+                  .proof_memory_bytes = predicted_proof_bytes(key, dialect_)};
 }
 
 }  // namespace zkp::prover::plonkish

@@ -18,10 +18,14 @@ struct VerifyingKey {
   std::vector<curve::G1Affine> commitments = {};  // to the circuit, in the order of the files
 };
 
+// Whether tau is 1 or -1. A ceremony without contributions has tau = 1.
+inline bool has_unit_tau(const VerifyingKey& key) { return key.tau.x == curve::g2_generator().x; }
+
 // In the order of the files.
 struct Proof {
   std::vector<curve::G1Affine> commitments;
   std::vector<Fr> values;
+  bool is_before_snarkjs_0_7 = false;  // its file has a member that only those proofs have
 };
 
 // Of a verification key, after k1 and k2.
@@ -49,6 +53,8 @@ struct Dialect {
   std::array<Place, kFixedCount> places;  // in the order of the file
   std::uint32_t lagrange_section, powers_section;
   std::size_t powers_per_row, more_powers;
+  // The wires and the grand product are committed to at these powers of tau.
+  std::array<std::size_t, 2> blinded_at;
   std::span<const KeyMember> key_members;
 
   // The JSON pointers of a proof, and a member at its top.

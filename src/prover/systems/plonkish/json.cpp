@@ -35,6 +35,7 @@ base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialec
   for (const char* pointer : dialect.value_pointers) {
     proof.values.push_back(reader.at<Fr>(document, pointer));
   }
+  proof.is_before_snarkjs_0_7 = document.contains("eval_r");
   const base::Status status = reader.status(kName);
   if (status.ok()) return proof;
   ZKP_CHECK(formats::check_curve(document, kName));

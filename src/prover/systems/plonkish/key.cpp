@@ -163,7 +163,8 @@ base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   return key;
 }
 
-base::Status Key::check_elements(const std::function<void(base::ByteView)>& forget) const {
+base::Status Key::check_elements(const Dialect& dialect,
+                                 const std::function<void(base::ByteView)>& forget) const {
   ZKP_CHECK(check_wires(*this));
   for (const FixedPolynomial& polynomial : fixed) {
     if (!are_reduced(polynomial.coefficients) || !are_reduced(polynomial.values)) {
@@ -172,12 +173,21 @@ base::Status Key::check_elements(const std::function<void(base::ByteView)>& forg
     if (forget) forget(polynomial.values.bytes());
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
-  // Blinding adds multiples of X^n - 1. A ceremony without contributions has tau = 1, which shows
-  // only the first row. That is for tests, and check_key() reports it.
-  if (powers[table().size()] == powers[0] && verifying.tau != curve::g2_generator()) {
+  // A ceremony without contributions has tau = 1, which shows only the first row. Tests use such
+  // keys, and get the warning of judge::judge_key().
+  if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }
   return {};
+}
+
+// Blinding changes a polynomial only outside of the circuit's rows.
+bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
+                      const Dialect& dialect) {
+  return std::ranges::any_of(dialect.blinded_at, [&](std::size_t exponent) {
+    const std::size_t index = exponent * table.size();
+    return index < powers.size() && powers[index] == powers[0];
+  });
 }
 
 std::uint64_t Key::used_bytes() const {

@@ -39,7 +39,7 @@ struct Key {
   // Checks each number and point by itself, on the threads of the calling tbb arena, and that proofs
   // will hide their witness. `forget`: see KeyFiles. invalid_argument.
   [[nodiscard]] base::Status check_elements(
-      const std::function<void(base::ByteView)>& forget = {}) const;
+      const Dialect& dialect, const std::function<void(base::ByteView)>& forget = {}) const;
 
   [[nodiscard]] const Table& table() const { return verifying.table; }
   [[nodiscard]] ReferenceString srs() const { return {powers, verifying.tau}; }
@@ -60,5 +60,9 @@ struct Key {
   std::array<FixedPolynomial, kFixedCount> fixed = {};
   base::UnalignedSpan<G1Affine> powers = {};
 };
+
+// Whether these powers tau^i G1 show that a commitment is the value of a polynomial in one row.
+bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
+                      const Dialect& dialect);
 
 }  // namespace zkp::prover::plonkish

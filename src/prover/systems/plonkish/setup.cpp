@@ -8,6 +8,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/poly/domain.h"
 #include "prover/systems/plonkish/fixed_values.h"
+#include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
 namespace zkp::prover::plonkish {
@@ -155,7 +156,7 @@ base::Result<NewKey> System::setup(const circuit::ConstraintSystem& constraints,
   VerifyingKey key{.table = circuit.table, .tau = srs.tau};
   ZKP_TRY(key.commitments, commit_to_circuit(fixed, committer));
   ZKP_CHECK(file.write_section(kHeaderSection, header_of(circuit.gates, key, dialect_)));
-  return NewKey{circuit.gates.rows.size(), n, why_forgeable(srs.tau)};
+  return NewKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
 }
 
 }  // namespace zkp::prover::plonkish

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "prover/solidity/contract.h"
 #include "prover/systems/claim.h"
 #include "prover/systems/plonkish/json.h"
 
@@ -117,10 +116,6 @@ class PlonkishVerifier final : public Verifier {
     return texts_of(claim.proof, claim.public_signals, system_.dialect());
   }
 
-  [[nodiscard]] std::string solidity_contract() const override {
-    return solidity::contract_for(write_verification_key_json(key_, system_.dialect()));
-  }
-
  private:
   const System& system_;
   VerifyingKey key_;
@@ -136,18 +131,27 @@ base::Status System::verify(const VerifyingKey& key, std::span<const Fr> public_
                  fmt::format("{} public signals, the key wants {}", public_signals.size(),
                              key.table.public_count)};
   }
+  // Blinding makes infinity as unlikely as any other point, and contracts refuse it. With tau = 1,
+  // honest proofs have it, and the contract of such a key accepts it.
   for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
-    if (proof.commitments[i].is_on_curve()) continue;
+    const G1Affine& point = proof.commitments[i];
+    if (point.is_infinity() ? has_unit_tau(key) : point.is_on_curve()) continue;
     return Error{ErrorCode::failed_precondition,
-                 fmt::format("{} is not on the curve", dialect_.commitment_pointers[i] + 1)};
+                 fmt::format("{} is {}", dialect_.commitment_pointers[i] + 1,
+                             point.is_infinity() ? "infinity" : "not on the curve")};
   }
-  if (is_valid(key, public_signals, proof)) return {};
-  return Error{ErrorCode::failed_precondition, "the verification equation does not hold"};
+  base::Status verdict = check_equation(key, public_signals, proof);
+  if (verdict.ok() || !proof.is_before_snarkjs_0_7) return verdict;
+  return Error{ErrorCode::failed_precondition, kProofBeforeSnarkjs07};
+}
+
+Error wrong_equation() {
+  return {ErrorCode::failed_precondition, "the verification equation does not hold"};
 }
 
 Result<std::unique_ptr<const LoadedKey>> System::load_key(base::ByteView zkey) const {
   ZKP_TRY(Key key, Key::parse(zkey, dialect_));
-  ZKP_CHECK(key.check_elements());
+  ZKP_CHECK(key.check_elements(dialect_));
   return std::unique_ptr<const LoadedKey>(
       std::make_unique<PlonkishKey>(*this, std::move(key), zkey));
 }
@@ -168,11 +172,6 @@ Result<std::string> System::solidity_calldata(const statement::Proof& proof) con
   ZKP_TRY(const Proof read, read_proof_json(proof.proof_json, dialect_));
   ZKP_TRY(const auto signals, formats::read_public_json(proof.public_signals_json));
   return write_calldata(read, signals, dialect_);
-}
-
-std::string why_forgeable(const G2Affine& tau) {
-  if (tau != curve::g2_generator() && tau != -curve::g2_generator()) return {};
-  return "its powers of tau have no contribution, so anyone can forge proofs";
 }
 
 }  // namespace zkp::prover::plonkish

@@ -13,7 +13,7 @@ namespace zkp::prover::plonkish {
 // What a setup has made.
 struct NewKey {
   std::size_t gate_count, row_count;
-  std::string forgeable;  // why anybody can forge proofs; empty if not
+  std::string verification_key_json;
 };
 
 // A proof system for tables of gates, with one reference string for all circuits. PLONK and FFLONK
@@ -47,7 +47,7 @@ class System : public ProofSystem {
 
  private:
   // REQUIRES: the number of signals is the key's, and the points are on the curve.
-  [[nodiscard]] virtual bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals,
+  virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                                       const Proof& proof) const = 0;
   // Those of a verification key. They commit to each coefficient once.
   virtual base::Result<std::vector<G1Affine>> commit_to_circuit(const FixedCoefficients& fixed,
@@ -61,7 +61,12 @@ class System : public ProofSystem {
   const Dialect& dialect_;
 };
 
-// For NewKey and KeyFacts.
-std::string why_forgeable(const G2Affine& tau);
+// The usual reason why a proof is invalid.
+base::Error wrong_equation();
+
+// The reason for a proof with Proof::is_before_snarkjs_0_7.
+inline constexpr const char* kProofBeforeSnarkjs07 =
+    "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
+    "contract accept. Prove again with the same key, and export the contract again";
 
 }  // namespace zkp::prover::plonkish

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "prover/formats/json_values.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/test_files.h"
 #include "prover/formats/wtns.h"
@@ -185,7 +186,6 @@ TEST_P(BothSystems, ProvesRandomCircuitsOfAllShapes) {
     ASSERT_EQ(message_of(facts), "no error");
     EXPECT_EQ(facts->constraint_count, constraint_count);
     EXPECT_EQ(facts->wire_count, instance.values.size());
-    EXPECT_EQ(facts->forgeable, "");
     const auto proof = prove(file, instance.witness());
     ASSERT_EQ(message_of(proof), "no error");
     EXPECT_TRUE(verify(facts->verification_key_json, *proof).ok());
@@ -308,12 +308,39 @@ TEST_P(BothSystems, ChecksThePowersOfTau) {
   EXPECT_THAT(message_of(set_up(constraints, swapped)), HasSubstr("powers of one tau"));
 
   const Bytes for_tests = set_up(constraints, known_powers(Fr::one(), 6)).value();
-  EXPECT_THAT(system.check_key({r1cs, for_tests}, job).value().forgeable,
-              HasSubstr("no contribution"));
   EXPECT_TRUE(prove(for_tests, witness).ok());
 
   const Bytes revealing = set_up(constraints, known_powers(Table{}.root(), 6)).value();
   EXPECT_THAT(message_of(prove(revealing, witness)), HasSubstr("would not hide the witness"));
+}
+
+// FFLONK commits to the wires at tau^4, and to the grand product at tau^3.
+TEST_P(BothSystems, RefusesATauWhosePowerIsARow) {
+  const auto constraints = formats::read_r1cs(r1cs).value();
+  const Fr cube_root =
+      Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
+  const Fr row = Table{}.root();
+  for (const Fr& tau : {Table{.domain_log = Table{}.domain_log + 2}.root(), row * cube_root}) {
+    const Bytes key = set_up(constraints, known_powers(tau, 6)).value();
+    EXPECT_THAT(message_of(prove(key, witness)),
+                HasSubstr(name == "plonk" ? "no error" : "would not hide"));
+  }
+}
+
+// Its verifier has the contract's rule, which test/interop/forgeable.mjs checks on chain.
+TEST_P(BothSystems, RefusesInfinityUnlessTauIsOne) {
+  const Dialect& dialect = system.dialect();
+  const auto key =
+      read_verification_key_json(test_text(name + "_verification_key.json"), dialect).value();
+  const auto signals = formats::read_public_json(test_text("public.json")).value();
+  for (std::size_t i = 0; i < dialect.commitment_pointers.size(); ++i) {
+    Proof proof = read_proof_json(test_text(name + "_proof.json"), dialect).value();
+    proof.commitments[i] = G1Affine::infinity();
+    EXPECT_THAT(message_of(system.verify(key, signals, proof)), HasSubstr("is infinity"));
+    VerifyingKey for_tests = key;
+    for_tests.tau = curve::g2_generator();
+    EXPECT_THAT(message_of(system.verify(for_tests, signals, proof)), HasSubstr("equation"));
+  }
 }
 
 TEST_P(BothSystems, ReportsProgressAndStops) {

@@ -135,6 +135,9 @@ CircuitHandler::Reply CircuitHandler::registered(const Request& request, const s
   ZKP_TRY(const auto circuit, directory_.find_registered(project_of(request), name));
   ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
   ordered_json json = circuit_json(circuit, compatibility_);
+  ZKP_TRY(const auto warnings,
+          proofs_.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+  if (!warnings.empty()) json["key_warnings"] = warnings;
   json["input_schema"] = input_schema(circuit.inputs);
   json["versions"] = ordered_json::array();
   for (const Circuit& version : versions) json["versions"].push_back(version.id.id_in_project());
@@ -149,7 +152,7 @@ CircuitHandler::Reply CircuitHandler::verification_key(const Request& request) {
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) {
   ZKP_TRY(const auto circuit, find_ready(request));
-  return solidity_of(circuit.verification_key_json);
+  return solidity_of(circuit.verification_key_json, circuit.setup_kind);
 }
 
 CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& request) {
@@ -158,15 +161,19 @@ CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& 
 }
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request& request) {
+  const auto circuit = store_.find_circuit_by_key(project_of(request), request.parameter("digest"));
+  if (circuit.ok()) return solidity_of(circuit->verification_key_json, circuit->setup_kind);
+  if (circuit.error().code != base::ErrorCode::not_found) return circuit.error();
+  // Of a deleted circuit, only the key is left. It is judged without a label.
   ZKP_TRY(const auto key,
           store_.verification_key(project_of(request), request.parameter("digest")));
-  return solidity_of(key);
+  return solidity_of(key, statement::SetupKind::contributed);
 }
 
-CircuitHandler::Reply CircuitHandler::solidity_of(const std::string& key_json) const {
-  ZKP_TRY(const auto verifier, proofs_.verifier(key_json));
-  return http::Response{.content_type = "text/plain; charset=utf-8",
-                        .body = verifier->solidity_contract()};
+CircuitHandler::Reply CircuitHandler::solidity_of(const std::string& key_json,
+                                                  statement::SetupKind label) const {
+  ZKP_TRY(std::string contract, proofs_.solidity_contract(key_json, label));
+  return http::Response{.content_type = "text/plain; charset=utf-8", .body = std::move(contract)};
 }
 
 }  // namespace zkp::services::gateway

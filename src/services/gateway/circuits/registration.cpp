@@ -57,7 +57,7 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
 base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
   if (!key.forgeable.empty() && !allow_insecure) {
-    problem = key.forgeable + "; for tests, allow_insecure_setup=true accepts such a key";
+    problem = key.forgeable + ". For tests, allow_insecure_setup=true accepts such a key";
   } else if (key.public_signal_count > statement::kMostPublicSignals) {
     problem = fmt::format("the circuit has {} public signals, want at most {}",
                           key.public_signal_count, statement::kMostPublicSignals);
@@ -105,6 +105,8 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   ZKP_CHECK(store_files(upload, stop));
 
   Registration registration;
+  ZKP_TRY(const MappedFile zkey, upload.zkey->map());
+  ZKP_TRY(registration.key_warnings, ports_.proofs.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, ports_.store.register_circuit({upload.caller.project, upload.name},
                                                               circuit, upload.caller.author()));
   // Somebody may have deleted another circuit with the same files meanwhile, and these with it.

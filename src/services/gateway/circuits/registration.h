@@ -30,6 +30,7 @@ struct CircuitUpload {
 struct Registration {
   network::store::Circuit circuit;
   bool is_new = false;  // false if a version with the same files exists
+  std::vector<std::string> key_warnings;
   // If there is an example: the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.
   std::optional<base::Result<network::task::Task>> trial;

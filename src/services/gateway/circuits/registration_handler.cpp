@@ -236,6 +236,7 @@ RegistrationHandler::Reply RegistrationHandler::registered(const CircuitUpload& 
   ZKP_CHECK(ports_.registry.check_quota(upload));
   ZKP_TRY(const Registration registration, ports_.registry.add(upload, stop_.get_token()));
   auto json = circuit_json(registration.circuit, options_.compatibility);
+  if (!registration.key_warnings.empty()) json["key_warnings"] = registration.key_warnings;
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {
     json["trial_task"] = registration.trial->value().id.to_string();

@@ -76,6 +76,14 @@ base::Result<Circuit> find_registered(const std::string& name, const KnownCircui
   return below("/circuit_type", std::move(found).error());
 }
 
+std::vector<base::ErrorDetail> warnings_about(const Circuit& circuit) {
+  if (circuit.id.registered() == nullptr || circuit.setup_kind != statement::SetupKind::insecure) {
+    return {};
+  }
+  return {{"/circuit_type",
+           "anyone can forge proofs with this circuit's key. `zkp circuit show` says why"}};
+}
+
 // Reads the member `inputs`: the values of the circuit's input signals, like circom's input.json.
 base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit,
                                         const prover::Checker& proofs) {
@@ -90,8 +98,9 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
   if (!checked.ok()) return below("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
           make_request(circuit, InputKind::signals, std::move(signals), proofs));
-  request.warnings = std::move(checked->warnings);
-  for (base::ErrorDetail& warning : request.warnings) warning.pointer.insert(0, "/inputs");
+  for (auto& [pointer, detail] : checked->warnings) {
+    request.warnings.push_back({"/inputs" + pointer, std::move(detail)});
+  }
   if (checked->signals != circuit.inputs) {
     request.named_inputs = std::move(checked->signals);
     for (statement::InputSignal& signal : request.named_inputs) signal.dimensions.reset();
@@ -125,7 +134,8 @@ base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
                       .key_digest = circuit.key_digest,
                       .program_digest = circuit.program_digest,
                       .inputs = std::move(inputs),
-                      .expected = std::move(expected)};
+                      .expected = std::move(expected),
+                      .warnings = warnings_about(circuit)};
 }
 
 base::Result<ProofRequest> parse_proof_request(std::string_view text,
@@ -192,6 +202,7 @@ ProofRequest request_with_upload(const WitnessTask& task, network::store::Upload
                        .expected = upload.expected,
                        .options = task.options};
   request.upload = std::move(upload);
+  request.warnings = warnings_about(task.circuit);
   return request;
 }
 

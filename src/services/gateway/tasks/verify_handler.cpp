@@ -50,11 +50,15 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
   if (!verified.ok() && verified.error().code != ErrorCode::failed_precondition) {
     return verified.error();
   }
-  return json_reply(
-      200, {{"verified", verified.ok()},
-            {"circuit", circuit->id.id_in_project()},
-            {"proof_system", circuit->proof_system},
-            {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}});
+  nlohmann::ordered_json verdict{
+      {"verified", verified.ok()},
+      {"circuit", circuit->id.id_in_project()},
+      {"proof_system", circuit->proof_system},
+      {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}};
+  ZKP_TRY(const auto warnings,
+          proofs.key_warnings(circuit->verification_key_json, circuit->setup_kind));
+  if (!warnings.empty()) verdict["key_warnings"] = warnings;
+  return json_reply(200, verdict);
 }
 
 }  // namespace zkp::services::gateway

@@ -1,7 +1,7 @@
 import { ZkpError } from "../../errors.js";
 import type { LibraryFunction, NativeProof } from "../../platform.js";
 import { transferOf, type Held, type RemoteFile, type TeamMessage } from "../messages.js";
-import { INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, type Block, type Instance } from "./instance.js";
+import { INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, UNSAFE_KEY, type Block, type Instance } from "./instance.js";
 import { isSame, receive, type Read } from "./pieces.js";
 
 const CACHE_IN_MEMORY = /^the cache in memory: /; // the library's name for all of them
@@ -108,7 +108,7 @@ export class Operations {
     let made = await this.withFile(witness, (wtns) => instance.call("zkp_wasm_begin_proof", [key, wtns, helpers], 2));
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));
-    return { proof, publicSignals, cacheProblem: this.problemOfCache(key) };
+    return { proof, publicSignals, ...this.flawsOf(key), cacheProblem: this.problemOfCache(key) };
   }
 
   // --- short calls ---
@@ -150,6 +150,16 @@ export class Operations {
         this.onAnswer = undefined;
       };
     });
+  }
+
+  private flawsOf(key: number): Pick<NativeProof, "flaws"> {
+    try {
+      this.instance.call("zkp_key_check_safety", [key]);
+      return {};
+    } catch (error) {
+      if (!(error instanceof LibraryError)) throw error;
+      return error.number === UNSAFE_KEY ? { flaws: error.message } : {};
+    }
   }
 
   private problemOfCache(key: number): string | undefined {

@@ -11,6 +11,7 @@
 #include "prover/formats/container_stream.h"
 #include "prover/poly/point_ntt.h"
 #include "prover/poly/roots.h"
+#include "prover/systems/groth16/ceremony/verify_key.h"
 
 namespace zkp::prover::ceremony {
 namespace {
@@ -234,6 +235,16 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
   ZKP_TRY(std::vector<KeyContribution> added, new_contributions(key, parameters));
   for (KeyContribution& contribution : added) contribution.parameters.name = name;
   ZKP_CHECK(check_list_sizes(key, parameters));
+  if (!added.empty()) {
+    const KeyContributions& all = parameters.contributions;
+    base::Status chain =
+        verify_chain(all, all.list.size() - added.size(), parameters.delta, job.stop);
+    if (!chain.ok()) {
+      base::Error error = std::move(chain).error();
+      error.message += ", in the parameters";
+      return error;
+    }
+  }
 
   // The sections are in the order of snarkjs.
   formats::ContainerStream file(out);

@@ -122,5 +122,15 @@ TEST(VerifyKeyFromFirst, RefusesAnotherFirstKey) {
   EXPECT_THAT(verdict(first), HasSubstr("a point of C"));
 }
 
+TEST(Bellman, ImportChecksTheNewContributions) {
+  const Bytes zkey = test_file("product.zkey"), response = *response_to(exported(zkey));
+  Bytes other_transcript = response, other_delta = response;
+  other_transcript.back() ^= 1;
+  EXPECT_THAT(error_of(imported(zkey, other_transcript)),
+              HasSubstr("contribution 3: its transcript"));
+  std::copy_n(&exported(zkey)[kDelta2], sizeof(G2Affine), &other_delta[kDelta2]);
+  EXPECT_THAT(error_of(imported(zkey, other_delta)), HasSubstr("delta2 is not the same multiple"));
+}
+
 }  // namespace
 }  // namespace zkp::prover::ceremony::bellman_test

@@ -2,6 +2,8 @@
 
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
@@ -26,6 +28,23 @@ G1Affine load_point(const std::uint8_t* from) {
   const auto reduced = [](const Limbs& any) { return Fq{Fq::montgomery_multiply(Fq::kR, any)}; };
   const RawPoint raw = load_raw(from);
   return {reduced(raw.x), reduced(raw.y)};
+}
+
+template <class Point>
+base::Status add_list(ceremony::Transcript& hash, const ZkeyLayout& key, base::ByteView section,
+                      HashedInfinity infinity) {
+  constexpr std::uint8_t kInfinityFlag = 0x40;
+  hash.add_u32(static_cast<std::uint32_t>(section.size() / sizeof(Point)));
+  base::Bytes bytes;
+  while (!section.empty()) {
+    ZKP_TRY(const auto point,
+            formats::take_point<Point>(key.file, section, formats::PointChecks::none, "a point"));
+    bytes.clear();
+    ceremony::append_uncompressed(bytes, point);
+    if (point.is_infinity() && infinity == HashedInfinity::flag) bytes[0] = kInfinityFlag;
+    hash.add(bytes);
+  }
+  return {};
 }
 
 }  // namespace
@@ -56,6 +75,37 @@ void add_monomial_h(ceremony::Transcript& hash, base::ByteView powers, std::size
   }
   const auto points = curve::to_affine_batch<curve::G1Params>(differences);
   hash.add_points(std::span<const G1Affine>(points));
+}
+
+base::Result<base::ByteView> hashed_powers(base::ByteView ptau, const formats::PtauLayout& layout,
+                                           std::size_t domain_size) {
+  const auto offset = static_cast<std::size_t>(layout.tau_g1.data() - ptau.data());
+  const std::size_t size_bytes = 2 * domain_size * sizeof(G1Affine);
+  if (ptau.size() - offset >= size_bytes) return ptau.subspan(offset, size_bytes);
+  return layout.file.error(fmt::format("section 2 and what follows have {} bytes, want {}",
+                                       ptau.size() - offset, size_bytes));
+}
+
+base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, base::ByteView ptau,
+                                                       HashedInfinity infinity) {
+  constexpr std::size_t kPiece = 1 << 14;
+  const std::size_t domain_size = std::size_t{1} << first.domain_log;
+  ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
+  ZKP_TRY(const base::ByteView powers, hashed_powers(ptau, layout, domain_size));
+  ZKP_TRY(const ProvingKeyHeader header, first.read_header(formats::PointChecks::curve));
+  ceremony::Transcript hash;
+  add_header_points(hash, header);
+  ZKP_CHECK(add_list<G1Affine>(hash, first, first.ic, infinity));
+  hash.add_u32(static_cast<std::uint32_t>(domain_size - 1));
+  const std::size_t h_count = hashed_h_count(domain_size);
+  for (std::size_t done = 0; done < h_count; done += kPiece) {
+    add_monomial_h(hash, powers, done, std::min(kPiece, h_count - done));
+  }
+  for (const base::ByteView section : {first.c, first.a, first.b1}) {
+    ZKP_CHECK(add_list<G1Affine>(hash, first, section, infinity));
+  }
+  ZKP_CHECK(add_list<G2Affine>(hash, first, first.b2, infinity));
+  return hash.finish();
 }
 
 base::Bytes without_contributions(const ceremony::TranscriptHash& circuit_hash) {

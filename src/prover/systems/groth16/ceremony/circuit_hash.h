@@ -1,7 +1,8 @@
 #pragma once
 
 #include "prover/ceremony/transcript.h"
-#include "prover/systems/groth16/keys.h"
+#include "prover/formats/ptau_layout.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 
 // The circuit hash of snarkjs: the transcript of a key before its first contribution. It covers the
 // header's points, and then the lists IC, H, C, A, B1 and B2.
@@ -19,6 +20,17 @@ std::size_t hashed_h_count(std::size_t domain_size);
 // section 2 of a .ptau. They are not checked.
 void add_monomial_h(ceremony::Transcript& hash, base::ByteView powers, std::size_t first,
                     std::size_t count);
+
+// The bytes for add_monomial_h(). invalid_argument if the file ends before them.
+base::Result<base::ByteView> hashed_powers(base::ByteView ptau, const formats::PtauLayout& layout,
+                                           std::size_t domain_size);
+
+// Before version 0.7, snarkjs hashed infinity like bellman: as the byte 0x40 and zeros.
+enum class HashedInfinity : std::uint8_t { zeros, flag };
+
+// Of the first key of a ceremony, which was made from these powers. invalid_argument for a damaged file.
+base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, base::ByteView ptau,
+                                                       HashedInfinity infinity);
 
 // Section 10 of a key with this hash and no contributions.
 base::Bytes without_contributions(const ceremony::TranscriptHash& circuit_hash);

@@ -246,13 +246,8 @@ class FirstKeyWriter {
   }
 
   base::Status hash_h(std::size_t domain_size) {
-    const auto offset = static_cast<std::size_t>(ptau_.tau_g1.data() - files_.ptau.data());
-    const std::size_t half_bytes = domain_size * sizeof(G1Affine);
-    if (files_.ptau.size() - offset < 2 * half_bytes) {
-      return ptau_.file.error(fmt::format("section 2 and what follows have {} bytes, want {}",
-                                          files_.ptau.size() - offset, 2 * half_bytes));
-    }
-    const ByteView powers = files_.ptau.subspan(offset, 2 * half_bytes);
+    ZKP_TRY(const ByteView powers, hashed_powers(files_.ptau, ptau_, domain_size));
+    const std::size_t half_bytes = powers.size() / 2;
     Trail lower(powers.first(half_bytes), files_), upper(powers.last(half_bytes), files_);
     hash_.add_u32(static_cast<std::uint32_t>(domain_size - 1));
     const std::size_t total = hashed_h_count(domain_size);

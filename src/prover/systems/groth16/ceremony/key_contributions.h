@@ -28,6 +28,7 @@ struct KeyContribution {
 struct KeyContributions {
   TranscriptHash circuit_hash{};
   std::vector<KeyContribution> list;
+  bool is_before_snarkjs_0_7 = false;  // set by verify_key() if the circuit hash shows it
 };
 
 // The error for a key that must not be used: failed_precondition.

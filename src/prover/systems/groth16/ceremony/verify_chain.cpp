@@ -7,7 +7,6 @@ namespace {
 
 using base::Error;
 using base::ErrorCode;
-using formats::PointChecks;
 
 // Recomputes the key pair of a beacon contribution.
 base::Status check_beacon(const KeyContribution& contribution, const std::string& who,
@@ -40,27 +39,29 @@ base::Status check_contribution(const KeyContribution& contribution, const G1Aff
   return {};
 }
 
-base::Status check_delta(const groth16::ZkeyLayout& layout, const G1Affine& delta) {
-  constexpr std::size_t kBytes = sizeof(G2Affine) + sizeof(G1Affine) + sizeof(G2Affine);
-  base::ByteView rest = layout.header_points.last(kBytes);
-  const auto& file = layout.file;
-  ZKP_TRY(const G2Affine gamma2,
-          formats::take_point<G2Affine>(file, rest, PointChecks::subgroup, "gamma2"));
-  ZKP_TRY(const G1Affine delta1,
-          formats::take_point<G1Affine>(file, rest, PointChecks::subgroup, "delta1"));
-  ZKP_TRY(const G2Affine delta2,
-          formats::take_point<G2Affine>(file, rest, PointChecks::subgroup, "delta2"));
-  if (delta1 != delta) return invalid_key("delta1 does not match the last contribution");
-  if (!same_ratio({curve::g1_generator(), delta1}, {curve::g2_generator(), delta2})) {
-    return invalid_key("delta2 is not the same multiple of its generator as delta1");
+}  // namespace
+
+base::Status verify_chain(const KeyContributions& contributions, std::size_t first,
+                          const Delta& delta, const std::stop_token& stop,
+                          const Progress& progress) {
+  KeyTranscript transcript(contributions.circuit_hash);
+  G1Affine last = curve::g1_generator();
+  for (std::size_t i = 0; i < contributions.list.size(); ++i) {
+    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the verification was cancelled"};
+    const KeyContribution& contribution = contributions.list[i];
+    if (i >= first) {
+      ZKP_CHECK(check_contribution(contribution, last, transcript,
+                                   fmt::format("contribution {}", i + 1), stop, progress));
+    }
+    transcript.add(contribution);
+    last = contribution.delta_after;
   }
-  if (delta2 == curve::g2_generator() || delta2 == gamma2) {
-    return invalid_key("delta is the generator or gamma, so anyone can forge proofs with this key");
+  if (delta.g1 != last) return invalid_key("delta1 does not match the last contribution");
+  if (!same_ratio({curve::g1_generator(), delta.g1}, {curve::g2_generator(), delta.g2})) {
+    return invalid_key("delta2 is not the same multiple of its generator as delta1");
   }
   return {};
 }
-
-}  // namespace
 
 base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop,
                                                     const Progress& progress) {
@@ -69,17 +70,8 @@ base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::st
   if (contributions.list.empty()) {
     return invalid_key("there is no contribution, so anyone can forge proofs with this key");
   }
-  KeyTranscript transcript(contributions.circuit_hash);
-  G1Affine delta = curve::g1_generator();
-  for (std::size_t i = 0; i < contributions.list.size(); ++i) {
-    if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the verification was cancelled"};
-    const KeyContribution& contribution = contributions.list[i];
-    ZKP_CHECK(check_contribution(contribution, delta, transcript,
-                                 fmt::format("contribution {}", i + 1), stop, progress));
-    transcript.add(contribution);
-    delta = contribution.delta_after;
-  }
-  ZKP_CHECK(check_delta(layout, delta));
+  ZKP_TRY(const Delta delta, read_delta(layout));
+  ZKP_CHECK(verify_chain(contributions, 0, delta, stop, progress));
   return contributions;
 }
 

@@ -10,7 +10,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
 #include "prover/poly/roots.h"
-#include "prover/systems/groth16/ceremony/delta.h"
+#include "prover/systems/groth16/ceremony/circuit_hash.h"
 #include "prover/systems/groth16/ceremony/first_key.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 
@@ -24,28 +24,6 @@ using formats::PointChecks;
 using groth16::ZkeyLayout;
 
 constexpr double kInitialKeyShare = 0.8;  // of the total time
-
-// Makes the first key of the ceremony again, in the file format.
-base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, ByteView ptau,
-                                      const Job& options) {
-  ZKP_TRY(const groth16::KeySizes sizes, groth16::key_sizes_of(system));
-  Job setup = options;
-  if (options.progress) {
-    setup.progress = [&options](double fraction, const char* stage) {
-      options.progress(kInitialKeyShare * fraction, stage);
-    };
-  }
-  base::Bytes key;
-  const base::Append append = [&](ByteView bytes) -> base::Status {
-    key.reserve(base::to_size(std::min<std::uint64_t>(groth16::zkey_bytes(sizes), SIZE_MAX)));
-    key.insert(key.end(), bytes.begin(), bytes.end());
-    return {};
-  };
-  ZKP_CHECK(groth16::write_first_key(
-      {.r1cs = formats::write_r1cs(system), .ptau = ptau},
-      groth16::SetupPieces::within(groth16::SetupPieces::kUsualMemoryBytes), append, setup));
-  return key;
-}
 
 // Compares two lists of entries. The error names the first entry that differs.
 base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
@@ -89,12 +67,20 @@ base::Status check_unchanged(const ZkeyLayout& key, const ZkeyLayout& initial) {
                        "the coefficients"));
   ZKP_CHECK(check_same(key.a, initial.a, sizeof(G1Affine), "A"));
   ZKP_CHECK(check_same(key.b1, initial.b1, sizeof(G1Affine), "B1"));
-  ZKP_CHECK(check_same(key.b2, initial.b2, sizeof(G2Affine), "B2"));
-  if (!std::ranges::equal(key.contributions.first(sizeof(TranscriptHash)),
-                          initial.contributions.first(sizeof(TranscriptHash)))) {
-    return invalid_key("the circuit hash does not match the circuit and the powers of tau");
+  return check_same(key.b2, initial.b2, sizeof(G2Affine), "B2");
+}
+
+// The first key may come from another version of snarkjs than the key.
+base::Status check_circuit_hash(const ZkeyLayout& initial, ByteView ptau,
+                                KeyContributions& contributions) {
+  const TranscriptHash& hash = contributions.circuit_hash;
+  if (std::ranges::equal(hash, initial.contributions.first(hash.size()))) return {};
+  for (const auto infinity : {groth16::HashedInfinity::flag, groth16::HashedInfinity::zeros}) {
+    ZKP_TRY(const TranscriptHash want, groth16::circuit_hash_of(initial, ptau, infinity));
+    contributions.is_before_snarkjs_0_7 = infinity == groth16::HashedInfinity::flag;
+    if (hash == want) return {};
   }
-  return {};
+  return invalid_key("the circuit hash does not match the circuit and the powers of tau");
 }
 
 // Checks delta * of_key == initial.
@@ -187,13 +173,14 @@ base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey,
 }
 
 base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, ByteView ptau,
-                          const Job& options) {
+                          KeyContributions& contributions, const Job& options) {
   ZKP_CHECK(check_unchanged(key, initial));
   ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
   if (powers.power < key.domain_log) {
     return powers.file.error(
         fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log));
   }
+  ZKP_CHECK(check_circuit_hash(initial, ptau, contributions));
   ZKP_TRY(const Delta delta, read_delta(key));
   ZKP_CHECK(check_c(key, initial, delta.g2, options));
   if (options.progress) options.progress(kInitialKeyShare + (1 - kInitialKeyShare) / 2, "C");
@@ -202,13 +189,34 @@ base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, Byte
 
 }  // namespace
 
+base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, ByteView ptau,
+                                      const Job& options) {
+  ZKP_TRY(const groth16::KeySizes sizes, groth16::key_sizes_of(system));
+  Job setup = options;
+  if (options.progress) {
+    setup.progress = [&options](double fraction, const char* stage) {
+      options.progress(kInitialKeyShare * fraction, stage);
+    };
+  }
+  base::Bytes key;
+  const base::Append append = [&](ByteView bytes) -> base::Status {
+    key.reserve(base::to_size(std::min<std::uint64_t>(groth16::zkey_bytes(sizes), SIZE_MAX)));
+    key.insert(key.end(), bytes.begin(), bytes.end());
+    return {};
+  };
+  ZKP_CHECK(groth16::write_first_key(
+      {.r1cs = formats::write_r1cs(system), .ptau = ptau},
+      groth16::SetupPieces::within(groth16::SetupPieces::kUsualMemoryBytes), append, setup));
+  return key;
+}
+
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system, ByteView ptau,
                                           ByteView zkey, const Job& options, FirstKey first_key) {
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
   ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
   ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, options));
   ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
-  ZKP_CHECK(check_points(key, initial, ptau, options));
+  ZKP_CHECK(check_points(key, initial, ptau, contributions, options));
   return contributions;
 }
 
@@ -221,7 +229,7 @@ base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView pt
   }
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
   ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
-  ZKP_CHECK(check_points(key, initial, ptau, options));
+  ZKP_CHECK(check_points(key, initial, ptau, contributions, options));
   return contributions;
 }
 

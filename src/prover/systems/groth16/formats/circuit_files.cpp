@@ -284,7 +284,6 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
   CircuitFacts facts;
   ZKP_TRY(facts.verifying, read_zkey_verifying_key(zkey_file));
   ZKP_TRY(facts.sizes, read_zkey_sizes(zkey_file));
-  facts.contribution_count = zkey.contribution_count();
 
   const Checker checker(zkey, options);
   ZKP_TRY(facts.constraint_count, check_matrices(checker, zkey, r1cs));

@@ -44,8 +44,6 @@ TEST_F(CircuitFilesTest, AcceptsFilesOfSnarkjs) {
   EXPECT_EQ(facts->sizes.public_count, system.public_count());
   EXPECT_EQ(facts->verifying, read_zkey_verifying_key(zkey_).value());
   EXPECT_EQ(facts->sizes.wire_count, system.wire_count);
-  EXPECT_EQ(facts->contribution_count, 2U);
-  EXPECT_EQ(check(r1cs_, formats::test_file("product_0000.zkey")).value().contribution_count, 0U);
 }
 
 // A changed byte moves an entry, makes a number too large, or changes the fingerprint.
@@ -80,7 +78,6 @@ TEST_F(CircuitFilesTest, AcceptsAKeyWithoutItsConstraints) {
   ASSERT_TRUE(without.ok()) << without.error().message;
   EXPECT_EQ(without->constraint_count, with->constraint_count);
   EXPECT_EQ(without->verifying, with->verifying);
-  EXPECT_EQ(without->contribution_count, with->contribution_count);
 }
 
 // Without these rows, the prover can change public signals that no constraint uses.

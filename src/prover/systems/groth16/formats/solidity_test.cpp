@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "prover/formats/test_files.h"
+#include "prover/solidity/contract.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
@@ -17,6 +18,10 @@ VerifyingKey product_key() {
   auto key = read_zkey_verifying_key(formats::test_file("product.zkey"));
   EXPECT_TRUE(key.ok());
   return std::move(key).value();
+}
+
+std::string write_solidity_verifier(const VerifyingKey& key) {
+  return solidity::contract_for(write_verification_key_json(key));
 }
 
 // test/interop/solidity.mjs runs the contract.
@@ -39,7 +44,7 @@ TEST(Solidity, HasATermForTheLastOfManySignals) {
   key.ic.resize(41, key.ic[1]);
   key.ic.back().y = -key.ic.back().y;
   const std::string text = write_solidity_verifier(key);
-  EXPECT_THAT(text, HasSubstr("uint256[40] calldata signals"));
+  EXPECT_THAT(text, HasSubstr("uint256[40] calldata _pubSignals"));
   EXPECT_THAT(text, HasSubstr(key.ic.back().y.to_decimal()));
 }
 
@@ -47,8 +52,8 @@ TEST(Solidity, ACircuitWithoutPublicSignalsHasNoSignalsParameter) {
   VerifyingKey key = product_key();
   key.ic.resize(1);
   const std::string text = write_solidity_verifier(key);
-  EXPECT_THAT(text, HasSubstr("calldata c\n    ) public"));
-  EXPECT_THAT(text, Not(HasSubstr("(signals,")));
+  EXPECT_THAT(text, HasSubstr("calldata _pC\n    ) public"));
+  EXPECT_THAT(text, Not(HasSubstr("(_pubSignals,")));
 }
 
 TEST(Solidity, WritesTheCalldataOfSnarkjs) {

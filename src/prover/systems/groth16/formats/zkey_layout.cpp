@@ -74,6 +74,23 @@ base::Status ZkeyLayout::find_sections() {
   return {};
 }
 
+base::Result<ProvingKeyHeader> ZkeyLayout::read_header(formats::PointChecks checks) const {
+  ProvingKeyHeader header;
+  header.wire_count = wire_count;
+  header.public_count = public_count;
+  header.domain_log = domain_log;
+  VerifyingKey& key = header.verifying;
+  base::ByteView rest = header_points;
+  ZKP_TRY(key.alpha1, formats::take_point<G1Affine>(file, rest, checks, "alpha1"));
+  ZKP_TRY(header.beta1, formats::take_point<G1Affine>(file, rest, checks, "beta1"));
+  ZKP_TRY(key.beta2, formats::take_point<G2Affine>(file, rest, checks, "beta2"));
+  ZKP_TRY(key.gamma2, formats::take_point<G2Affine>(file, rest, checks, "gamma2"));
+  ZKP_TRY(header.delta1, formats::take_point<G1Affine>(file, rest, checks, "delta1"));
+  ZKP_TRY(key.delta2, formats::take_point<G2Affine>(file, rest, checks, "delta2"));
+  ZKP_TRY(key.ic, formats::read_points<G1Affine>(file, ic, checks, "IC"));
+  return header;
+}
+
 ZkeyTerm ZkeyLayout::term(std::size_t index) const {
   const std::uint8_t* from = &coefficients[index * kZkeyTermBytes];
   return {base::load_le<std::uint32_t>(from), base::load_le<std::uint32_t>(from + 4),

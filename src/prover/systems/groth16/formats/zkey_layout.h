@@ -41,6 +41,8 @@ struct ZkeyLayout {
   base::ByteView ic, coefficients, a, b1, b2, c, h;
   base::ByteView contributions;  // circuit hash (64 bytes), count u32, records
 
+  // Sections 2 and 3. Each point is checked by itself, and may be infinity.
+  [[nodiscard]] base::Result<ProvingKeyHeader> read_header(formats::PointChecks checks) const;
   // REQUIRES: index < coefficient_count.
   [[nodiscard]] ZkeyTerm term(std::size_t index) const;
   // Checks that the entry lies within its matrix, and that its coefficient is below the prime.

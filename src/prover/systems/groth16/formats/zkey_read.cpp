@@ -15,50 +15,29 @@ using base::UnalignedSpan;
 // them: the prover adds random multiples of delta1 to A and of delta2 to B, which makes A and B
 // uniformly random. C is then determined by A, B and the public signals, because the prover
 // verifies its own proof.
-struct HeaderPoints {
-  G1Affine alpha1, beta1, delta1;
-  G2Affine beta2, gamma2, delta2;
-};
-
-// Reads a point and rejects infinity.
-template <class Point>
-base::Result<Point> take_finite(const formats::Container& file, base::ByteView& bytes,
-                                std::string_view name) {
-  ZKP_TRY(const Point point,
-          formats::take_point<Point>(file, bytes, formats::PointChecks::subgroup, name));
-  if (point.is_infinity()) return file.error(fmt::format("{} is the point at infinity", name));
-  return point;
-}
-
-base::Result<HeaderPoints> read_header_points(const ZkeyLayout& layout) {
-  const formats::Container& file = layout.file;
-  base::ByteView rest = layout.header_points;
-  HeaderPoints points;
-  ZKP_TRY(points.alpha1, take_finite<G1Affine>(file, rest, "alpha1"));
-  ZKP_TRY(points.beta1, take_finite<G1Affine>(file, rest, "beta1"));
-  ZKP_TRY(points.beta2, take_finite<G2Affine>(file, rest, "beta2"));
-  ZKP_TRY(points.gamma2, take_finite<G2Affine>(file, rest, "gamma2"));
-  ZKP_TRY(points.delta1, take_finite<G1Affine>(file, rest, "delta1"));
-  ZKP_TRY(points.delta2, take_finite<G2Affine>(file, rest, "delta2"));
-  return points;
+base::Result<ProvingKeyHeader> read_finite_header(const ZkeyLayout& layout) {
+  ZKP_TRY(ProvingKeyHeader header, layout.read_header(formats::PointChecks::subgroup));
+  const VerifyingKey& key = header.verifying;
+  for (const auto& [name, is_infinity] :
+       {std::pair("alpha1", key.alpha1.is_infinity()),
+        std::pair("beta1", header.beta1.is_infinity()), std::pair("beta2", key.beta2.is_infinity()),
+        std::pair("gamma2", key.gamma2.is_infinity()),
+        std::pair("delta1", header.delta1.is_infinity()),
+        std::pair("delta2", key.delta2.is_infinity())}) {
+    if (is_infinity) return layout.file.error(fmt::format("{} is the point at infinity", name));
+  }
+  return header;
 }
 
 // Checks with pairings that beta and delta have the same value in G1 and G2.
-base::Status check_multiples(const formats::Container& file, const HeaderPoints& points) {
+base::Status check_multiples(const formats::Container& file, const ProvingKeyHeader& header) {
   const auto check = [&](std::string_view name, const G1Affine& g1,
                          const G2Affine& g2) -> base::Status {
     if (curve::same_ratio({curve::g1_generator(), g1}, {curve::g2_generator(), g2})) return {};
     return file.error(fmt::format("{0}1 and {0}2 are different multiples of the generators", name));
   };
-  ZKP_CHECK(check("beta", points.beta1, points.beta2));
-  return check("delta", points.delta1, points.delta2);
-}
-
-base::Result<VerifyingKey> read_verifying_key(const ZkeyLayout& layout, const HeaderPoints& points,
-                                              formats::PointChecks checks) {
-  VerifyingKey key = {points.alpha1, points.beta2, points.gamma2, points.delta2, {}};
-  ZKP_TRY(key.ic, formats::read_points<G1Affine>(layout.file, layout.ic, checks, "IC"));
-  return key;
+  ZKP_CHECK(check("beta", header.beta1, header.verifying.beta2));
+  return check("delta", header.delta1, header.verifying.delta2);
 }
 
 // Sets key.terms. They are in the order of rows in files of snarkjs. Others are sorted in memory.
@@ -87,14 +66,8 @@ base::Result<VerifyingKey> read_verifying_key(const ZkeyLayout& layout, const He
 
 base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointChecks checks) {
   ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  ZKP_TRY(const HeaderPoints points, read_header_points(layout));
   ProvingKeyView key;
-  ZKP_TRY(key.verifying, read_verifying_key(layout, points, checks));
-  key.beta1 = points.beta1;
-  key.delta1 = points.delta1;
-  key.wire_count = layout.wire_count;
-  key.public_count = layout.public_count;
-  key.domain_log = layout.domain_log;
+  ZKP_TRY(static_cast<ProvingKeyHeader&>(key), read_finite_header(layout));
   ZKP_CHECK(find_terms(layout, key));
   const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
                                             UnalignedSpan<Point>& list) {
@@ -106,7 +79,7 @@ base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointCheck
   ZKP_CHECK(find_points(layout.b2, "B2", key.b2));
   ZKP_CHECK(find_points(layout.c, "C", key.c));
   ZKP_CHECK(find_points(layout.h, "H", key.h));
-  ZKP_CHECK(check_multiples(layout.file, points));
+  ZKP_CHECK(check_multiples(layout.file, key));
   return key;
 }
 
@@ -127,9 +100,9 @@ base::Result<ProvingKey> read_zkey(base::ByteView bytes, formats::PointChecks ch
 
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView bytes) {
   ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  ZKP_TRY(const HeaderPoints points, read_header_points(layout));
-  ZKP_CHECK(check_multiples(layout.file, points));
-  return read_verifying_key(layout, points, formats::PointChecks::subgroup);
+  ZKP_TRY(ProvingKeyHeader header, read_finite_header(layout));
+  ZKP_CHECK(check_multiples(layout.file, header));
+  return std::move(header.verifying);
 }
 
 base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {

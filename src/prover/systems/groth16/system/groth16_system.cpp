@@ -31,14 +31,11 @@ class Groth16System final : public ProofSystem {
     if (const base::Status usable = check_key_points(facts.verifying); !usable.ok()) {
       return base::Error{base::ErrorCode::invalid_argument, "zkey: " + usable.error().message};
     }
-    const base::Status secure = groth16::check_key(facts.verifying);
     return KeyFacts{.verification_key_json = write_verification_key_json(facts.verifying),
                     .wire_count = facts.sizes.wire_count,
                     .public_count = facts.verifying.public_count(),
                     .constraint_count = facts.constraint_count,
-                    .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMostThreads),
-                    .contribution_count = facts.contribution_count,
-                    .forgeable = secure.ok() ? "" : secure.error().message};
+                    .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMostThreads)};
   }
 
   base::Result<std::string> verification_key_json(base::ByteView zkey) const override {

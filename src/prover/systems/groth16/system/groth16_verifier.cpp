@@ -2,7 +2,6 @@
 
 #include "prover/systems/claim.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
 
 namespace zkp::prover::groth16 {
 
@@ -17,10 +16,6 @@ Result<statement::Proof> Groth16Verifier::verify(const statement::Proof& proof) 
   if (!verdict.valid) return Error{ErrorCode::failed_precondition, verdict.reason};
   return statement::Proof{.proof_json = write_proof_json(claim.proof),
                           .public_signals_json = write_public_json(claim.public_signals)};
-}
-
-std::string Groth16Verifier::solidity_contract() const {
-  return write_solidity_verifier(verifier_.key());
 }
 
 }  // namespace zkp::prover::groth16

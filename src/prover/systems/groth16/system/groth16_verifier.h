@@ -11,7 +11,6 @@ class Groth16Verifier final : public Verifier {
       : verifier_(std::move(key), options) {}
 
   base::Result<statement::Proof> verify(const statement::Proof& proof) const override;
-  [[nodiscard]] std::string solidity_contract() const override;
 
  private:
   mutable BatchVerifier verifier_;

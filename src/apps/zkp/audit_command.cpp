@@ -1,0 +1,156 @@
+// zkp audit
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "apps/zkp/commands.h"
+#include "apps/zkp/streamed_output.h"
+#include "cli/output/table.h"
+#include "prover/audit/audit.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace audit = prover::audit;
+using audit::Severity;
+
+constexpr int kFoundFaults = 1, kCannotAudit = 2;  // exit statuses
+
+struct AuditArguments {
+  std::vector<std::string> paths;
+  bool json = false, strict = false, trust_powers = false;
+};
+
+base::Error wrong_file(const std::string& path, std::string message) {
+  return about_file(path, {base::ErrorCode::invalid_argument, std::move(message)});
+}
+
+// A contract's pragma can come after a long comment, where no kind is looked for.
+base::Result<Kind> kind_to_audit(const std::string& path) {
+  if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
+    return wrong_file(path, "want a regular file");
+  }
+  ZKP_TRY(const Kind kind, files::kind_of_file(path));
+  return kind == Kind::unknown || kind == Kind::javascript ? Kind::solidity : kind;
+}
+
+base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
+  const auto only = [&](std::optional<audit::File>& place) -> base::Status {
+    if (place) {
+      return wrong_file(file.name, fmt::format("{} is {} too: give the files of one circuit",
+                                               place->name, files::describe(kind)));
+    }
+    place = file;
+    return {};
+  };
+  if (kind == Kind::r1cs) return only(files.r1cs);
+  if (kind == Kind::ptau) return only(files.ptau);
+  if (kind == Kind::sym) return only(files.sym);
+  if (kind == Kind::wasm) return only(files.wasm);
+  if (kind != Kind::zkey && kind != Kind::json && kind != Kind::solidity) {
+    return wrong_file(
+        file.name,
+        fmt::format("want a key, a contract, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
+                    files::describe(kind)));
+  }
+  (kind == Kind::zkey   ? files.zkeys
+   : kind == Kind::json ? files.verification_keys
+                        : files.contracts)
+      .push_back(std::move(file));
+  return {};
+}
+
+const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
+
+void print_json(const audit::Report& report, bool has_passed) {
+  nlohmann::ordered_json json = {{"passed", has_passed},
+                                 {"findings", nlohmann::ordered_json::array()},
+                                 {"checked", report.checked},
+                                 {"not_checked", report.not_checked}};
+  for (const audit::Finding& finding : report.findings) {
+    json["findings"].push_back({{"severity", name_of(finding.severity)},
+                                {"kind", finding.kind},
+                                {"file", finding.file},
+                                {"message", finding.text}});
+  }
+  fmt::print("{}\n", json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+}
+
+void print_text(const audit::Report& report) {
+  for (const audit::Finding& finding : report.findings) {
+    fmt::print("{}: {}: {}\n", name_of(finding.severity), printable(finding.file),
+               printable(finding.text));
+  }
+  bool is_first = report.findings.empty();
+  for (const auto& [title, lines] :
+       {std::pair("Checked", &report.checked), std::pair("Not checked", &report.not_checked)}) {
+    if (!lines->empty()) fmt::print("{}{}:\n", std::exchange(is_first, false) ? "" : "\n", title);
+    for (const std::string& line : *lines) fmt::print("  {}\n", printable(line));
+  }
+}
+
+base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
+                                        const Environment& environment) {
+  std::vector<UserFile> opened;
+  audit::Files files;
+  for (const std::string& path : arguments.paths) {
+    ZKP_TRY(const Kind kind, kind_to_audit(path));
+    ZKP_TRY(UserFile file, UserFile::open(path, kind));
+    ZKP_CHECK(add_file({path, file.bytes()}, kind, files));
+    opened.push_back(std::move(file));
+  }
+  ProgressLine progress("audit");
+  return audit::audit(files, arguments.trust_powers ? audit::Powers::trust : audit::Powers::verify,
+                      watched_job(environment, progress));
+}
+
+// Only faults of the files are failed_precondition.
+base::Status audit_files(const AuditArguments& arguments, const Environment& environment) {
+  const auto report = audit_paths(arguments, environment);
+  if (!report.ok())
+    return base::Error{base::ErrorCode::invalid_argument, report.error().message,
+                       report.error().details};
+  const std::size_t errors = report->count(Severity::error),
+                    warnings = report->count(Severity::warning);
+  const bool has_passed = errors == 0 && (warnings == 0 || !arguments.strict);
+  if (arguments.json) {
+    print_json(*report, has_passed);
+  } else {
+    print_text(*report);
+    if (has_passed)
+      fmt::print("\nNo error was found in what was checked. Warnings: {}.\n", warnings);
+  }
+  std::fflush(stdout);
+  if (has_passed) return {};
+  return base::Error{
+      base::ErrorCode::failed_precondition,
+      fmt::format("do not ship these files. Errors: {}. Warnings: {}", errors, warnings)};
+}
+
+}  // namespace
+
+void add_audit_command(CLI::App& app, Chosen& chosen) {
+  add_command<AuditArguments>(
+      app, chosen, "audit",
+      "Say whether a key or a verifier is safe to ship; exit status 1 if not, and 2 if a file "
+      "cannot be read",
+      [](CLI::App& command, AuditArguments& arguments) {
+        command
+            .add_option("files", arguments.paths,
+                        "Of one circuit, in any order: .zkey, verification key, Solidity verifier, "
+                        ".r1cs, .ptau, .sym, .wasm")
+            ->type_name("FILE")
+            ->required();
+        command.add_flag("--json", arguments.json, "Print the report as JSON");
+        command.add_flag("--strict", arguments.strict, "Also fail because of a warning");
+        command.add_flag("--trust-ptau", arguments.trust_powers,
+                         "Do not verify the powers of tau, which takes long for a large file");
+      },
+      [&chosen](const AuditArguments& arguments, const Environment& environment) {
+        chosen.status_of = [](const base::Error& error) {
+          return error.code == base::ErrorCode::failed_precondition ? kFoundFaults : kCannotAudit;
+        };
+        return audit_files(arguments, environment);
+      });
+}
+
+}  // namespace zkp::apps

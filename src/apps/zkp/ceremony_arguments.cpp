@@ -1,0 +1,49 @@
+#include "apps/zkp/ceremony_arguments.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+
+#include "base/hex.h"
+
+namespace zkp::apps {
+namespace {
+
+bool take_hex_prefix(std::string_view& text) {
+  const bool has_prefix = text.starts_with("0x") || text.starts_with("0X");
+  if (has_prefix) text.remove_prefix(2);
+  return has_prefix;
+}
+
+}  // namespace
+
+std::string read_as_parse_int(const std::string& argument) {
+  std::string_view text = argument;
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\n\v\f\r"), text.size()));
+  if (text.starts_with('+')) text.remove_prefix(1);
+  const int radix = take_hex_prefix(text) ? 16 : 10;
+  std::uint64_t number = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), number, radix);
+  return read.ec == std::errc() ? std::to_string(number) : argument;
+}
+
+void BeaconWords::declare(CLI::App& command) {
+  using prover::ceremony::Beacon;
+  command.add_option("value", value, "Random value (hexadecimal)")->required();
+  command.add_option("iterations", iterations_log, "log2 of the number of hashes")
+      ->required()
+      ->transform(read_as_parse_int)
+      ->check(CLI::Range(Beacon::kLeastIterationsLog, Beacon::kMostIterationsLog));
+}
+
+base::Result<prover::ceremony::Beacon> BeaconWords::read() const {
+  std::string_view digits = value;
+  take_hex_prefix(digits);
+  auto bytes = base::from_hex(digits);
+  if (!bytes.ok()) {
+    return base::Error{bytes.error().code, "the beacon's value: " + bytes.error().message};
+  }
+  return prover::ceremony::Beacon{*std::move(bytes), static_cast<std::uint8_t>(iterations_log)};
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,33 @@
+#include "cli/command/snarkjs_name.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+
+namespace zkp::apps {
+namespace {
+
+// The npm package's command sets this variable. It reads the error from standard error, because it
+// passes files of other curves on to the real snarkjs. It prints all other errors to standard output.
+bool is_run_by_npm_command() { return std::getenv("ZKP_SNARKJS_COMMAND") != nullptr; }
+
+bool puts_data_on_standard_output(const std::string& word) {
+  return word == "-" || word == "/dev/stdout" || word.ends_with("/fd/1") ||
+         word == "soliditycalldata";
+}
+
+}  // namespace
+
+bool is_named_snarkjs(const char* argv0) {
+  return is_run_by_npm_command() ||
+         (argv0 != nullptr && std::filesystem::path(argv0).filename() == "snarkjs");
+}
+
+SnarkjsStreams snarkjs_streams_for(const std::vector<std::string>& words) {
+  const bool is_taken = std::ranges::any_of(words, puts_data_on_standard_output);
+  const bool is_calldata = std::ranges::count(words, "soliditycalldata") > 0;
+  return {.warnings = is_taken ? stderr : stdout,
+          .error = (is_taken && !is_calldata) || is_run_by_npm_command() ? stderr : stdout};
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,54 @@
+#include "cli/output/voice.h"
+
+#include <optional>
+
+#include <fmt/format.h>
+
+namespace zkp::apps {
+namespace {
+
+std::optional<SnarkjsStreams>& chosen_voice() {
+  static std::optional<SnarkjsStreams> streams;
+  return streams;
+}
+
+}  // namespace
+
+void speak_as_snarkjs(const SnarkjsStreams& streams) { chosen_voice() = streams; }
+
+const SnarkjsStreams* snarkjs_voice() {
+  const auto& streams = chosen_voice();
+  return streams ? &*streams : nullptr;
+}
+
+std::string snarkjs_entry(Level level, std::string_view text) {
+  const char* const label = level == Level::info   ? "32;22m[INFO] "
+                            : level == Level::warn ? "33;22m[WARN] "
+                                                   : "31;22m[ERROR]";
+  return fmt::format("\x1b[{} \x1b[39;1msnarkJS\x1b[0m: {}\n", label, text);
+}
+
+void say(std::FILE* stream, const Entries& entries) {
+  say_as_zkp(stream, entries);
+  say_as_snarkjs(stream, entries);
+}
+
+void say_as_zkp(std::FILE* stream, const Entries& entries) {
+  if (snarkjs_voice() != nullptr) return;
+  for (const std::string& entry : entries) fmt::print(stream, "{}\n", entry);
+}
+
+void say_as_snarkjs(std::FILE* stream, const Entries& entries, Level level) {
+  if (snarkjs_voice() == nullptr) return;
+  for (const std::string& entry : entries) fmt::print(stream, "{}", snarkjs_entry(level, entry));
+}
+
+void say_warning(std::string_view own_prefix, std::string_view text) {
+  if (const SnarkjsStreams* streams = snarkjs_voice()) {
+    say_as_snarkjs(streams->warnings, {std::string(text)}, Level::warn);
+  } else {
+    fmt::print(stderr, "{}{}\n", own_prefix, text);
+  }
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,174 @@
+#include "prover/audit/audit.h"
+
+#include <fmt/format.h>
+
+#include "prover/audit/contract_code.h"
+#include "prover/audit/origin.h"
+#include "prover/audit/unused_signals.h"
+#include "prover/ceremony/verify_powers.h"
+#include "prover/formats/ptau_layout.h"
+#include "prover/formats/r1cs_layout.h"
+#include "prover/judge/ceremony_record.h"
+#include "prover/judge/judge_key.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+
+namespace zkp::prover::audit {
+namespace {
+
+using judge::Flaw;
+
+// Otherwise, a damaged circuit would look like that of another key.
+base::Status check_readable(const File& r1cs) {
+  const auto layout = formats::R1csLayout::parse(r1cs.bytes);
+  const auto rows = layout.ok() ? formats::check_rows(*layout) : layout.error();
+  return rows.ok() ? base::Status() : r1cs.blame(rows.error());
+}
+
+// Returns the flaws, which the report has got.
+base::Result<judge::Flaws> audit_flaws(const File& file, judge::Evidence evidence, Report& report) {
+  evidence.is_thorough = true;
+  auto flaws = judge::judge_key(evidence);
+  if (!flaws.ok()) return file.blame(std::move(flaws).error());
+  for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
+  if (flaws->empty()) {
+    report.checked.push_back(
+        fmt::format("{} shows none of the known ways to forge proofs.", file.name));
+  }
+  return flaws;
+}
+
+void audit_record(const File& file, const judge::CeremonyRecord& record, Report& report) {
+  if (record.secret_count == 1) {
+    report.warning(
+        "single_contributor", file,
+        "it has only one contribution with a secret. Its contributor could forge proofs");
+  } else if (record.secret_count > 1) {
+    report.not_checked.push_back(fmt::format(
+        "Whether one of the {} contributors to {} has destroyed their secret. No file shows that.",
+        record.secret_count, file.name));
+  }
+}
+
+base::Status audit_powers(const File& ptau, Powers powers, const Job& job, Report& report) {
+  const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
+  if (!layout.ok()) return ptau.blame(layout.error());
+  const auto record = judge::read_phase_1_record(layout->contributions);
+  if (!record.ok()) return ptau.blame(record.error());
+  if (record->secret_count == 0) return {};  // a flaw, which the report has
+  audit_record(ptau, *record, report);
+  if (powers == Powers::trust) {
+    report.not_checked.push_back(
+        fmt::format("Whether {} is the result of its contributions.", ptau.name));
+    return {};
+  }
+  const auto verified = ceremony::verify_powers(ptau.bytes, job);
+  if (verified.ok()) {
+    report.checked.push_back(fmt::format("{} is the result of its contributions.", ptau.name));
+  } else if (verified.error().code == base::ErrorCode::cancelled) {
+    return verified.error();
+  } else {
+    report.error("invalid_ceremony", ptau, verified.error().message);
+  }
+  return {};
+}
+
+// Returns the powers if they are those of the key, and null otherwise.
+base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
+  if (!files.ptau) return nullptr;
+  ZKP_TRY(const bool fits, has_secrets_of(key, *files.ptau));
+  if (!fits) {
+    report.error("mismatch", key.file,
+                 "it was made from other powers of tau than " + files.ptau->name);
+    return nullptr;
+  }
+  report.checked.push_back(
+      fmt::format("{} has the secrets of {}.", key.file.name, files.ptau->name));
+  return &*files.ptau;
+}
+
+// Returns whether this is an intact .zkey.
+base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job, Report& report) {
+  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.universal_system() == nullptr;
+  ZKP_TRY(const File* ptau, powers_of(key, files, report));
+  ZKP_TRY(const judge::Flaws flaws,
+          audit_flaws(key.file,
+                      {.zkey = is_zkey ? key.file.bytes : base::ByteView(),
+                       .verification_key_json = key.json,
+                       .ptau = ptau != nullptr ? ptau->bytes : base::ByteView()},
+                      report));
+  if (is_groth16 && is_zkey) {
+    const auto layout = groth16::ZkeyLayout::parse(key.file.bytes).value();
+    audit_record(key.file, judge::read_phase_2_record(layout.contributions).value(), report);
+  } else if (is_groth16) {
+    report.not_checked.push_back(fmt::format(
+        "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",
+        key.file.name));
+  }
+  if (std::ranges::count(flaws, Flaw::Kind::leak, &Flaw::kind) >
+      0) {  // the provers refuse to read it
+    report.not_checked.push_back(fmt::format("The rest of {}.", key.file.name));
+    return false;
+  }
+  if (is_zkey) {
+    ZKP_TRY(const bool is_intact, audit_zkey(key, files, job, report));
+    if (!is_intact) return false;
+  }
+  ZKP_CHECK(audit_origin(key, files, ptau, job, report));
+  return is_zkey;
+}
+
+// Returns the first intact .zkey, or null.
+base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& files,
+                                    const Job& job, Report& report) {
+  const Key* intact = nullptr;
+  for (const Key& key : keys) {
+    const Key& first = keys.front();
+    const std::string members = differences(first.json, key.json);
+    if (!members.empty()) {
+      report.error(
+          "mismatch", key.file,
+          fmt::format("it has another key than {}: they differ in {}", first.file.name, members));
+    } else if (&key != &first) {
+      report.checked.push_back(
+          fmt::format("{} has the verification key of {}.", key.file.name, first.file.name));
+    }
+    if (key.form == Key::Form::contract) audit_contract_code(key, report);
+    if (&key != &first && members.empty() && key.form != Key::Form::zkey) continue;
+    ZKP_TRY(const bool is_intact, audit_key(key, files, job, report));
+    if (is_intact && intact == nullptr) intact = &key;
+  }
+  return intact;
+}
+
+}  // namespace
+
+base::Result<Report> audit(const Files& files, Powers powers, const Job& job) {
+  ZKP_TRY(const std::vector<Key> keys, read_keys(files));
+  if (keys.empty() && !files.ptau && !files.r1cs) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "want a .zkey, a verification key or a Solidity verifier"};
+  }
+  if (files.r1cs) ZKP_CHECK(check_readable(*files.r1cs));
+  Report report;
+  ZKP_TRY(const Key* zkey, audit_keys(keys, files, job, report));
+  if (keys.empty()) {
+    if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
+    report.not_checked.emplace_back(
+        "Any key: give the .zkey, the verification key or the contract.");
+  }
+  if (files.ptau) {
+    ZKP_CHECK(audit_powers(*files.ptau, powers, job, report));
+  } else {
+    report.not_checked.emplace_back(
+        "Whether the powers of tau come from a ceremony: give the .ptau.");
+  }
+  if (files.wasm && zkey == nullptr) {
+    report.not_checked.push_back(fmt::format("{}: give the .zkey.", files.wasm->name));
+  }
+  ZKP_CHECK(audit_public_signals(files, zkey, report));
+  report.not_checked.emplace_back(
+      "Whether the constraints say what you mean. That needs a review of the circuit.");
+  return report;
+}
+
+}  // namespace zkp::prover::audit

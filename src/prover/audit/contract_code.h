@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/audit/keys.h"
+
+namespace zkp::prover::audit {
+
+// Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs' contracts.
+void audit_contract_code(const Key& contract, Report& report);
+
+}  // namespace zkp::prover::audit

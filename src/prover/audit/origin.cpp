@@ -1,0 +1,174 @@
+#include "prover/audit/origin.h"
+
+#include <fmt/format.h>
+
+#include "prover/engine/program.h"
+#include "prover/formats/ptau_layout.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/r1cs_layout.h"
+#include "prover/systems/groth16/ceremony/verify_key.h"
+#include "prover/systems/groth16/formats/circuit_files.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/plonkish/json.h"
+
+namespace zkp::prover::audit {
+namespace {
+
+using base::UnalignedSpan;
+using curve::G1Affine;
+using curve::G2Affine;
+
+// Turns the result of a check into a line of the report. Returns whether it has passed.
+base::Result<bool> record(const base::Status& check, const char* kind, const File& file,
+                          std::string passed, Report& report) {
+  if (check.ok()) {
+    report.checked.push_back(std::move(passed));
+    return true;
+  }
+  if (check.error().code == base::ErrorCode::cancelled) return check.error();
+  report.error(kind, file, check.error().message);
+  return false;
+}
+
+base::Error mismatch(std::string message) {
+  return {base::ErrorCode::failed_precondition, std::move(message)};
+}
+
+// Returns the number of wires. For Groth16, this leaves points at infinity to judge::judge_key().
+base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::ByteView> r1cs,
+                                        const Job& job) {
+  if (key.universal_system() != nullptr) {
+    ZKP_TRY(const KeyFacts facts, key.system.check_key({r1cs, key.file.bytes}, job));
+    return facts.wire_count;
+  }
+  ZKP_TRY(const auto facts,
+          groth16::check_circuit_files(r1cs, key.file.bytes, {job.kernels, job.random, job.stop}));
+  return facts.sizes.wire_count;
+}
+
+base::Status audit_program(const File& wasm, std::uint64_t wire_count, const File& other,
+                           Report& report) {
+  const auto program = engine::Program::read(wasm.bytes, {});
+  if (!program.ok()) return wasm.blame(program.error());
+  const std::uint64_t size = program->code().image().witness_size;
+  if (size == wire_count) {
+    report.checked.push_back(fmt::format("{} has as many wires as {}.", wasm.name, other.name));
+  } else {
+    report.error("mismatch", wasm,
+                 fmt::format("it has {} wires, but {} has {}", size, other.name, wire_count));
+  }
+  return {};
+}
+
+// The verification key that a setup makes. For Groth16, it gets the delta of `key`.
+base::Result<std::string> key_made_again(const Key& key, const circuit::ConstraintSystem& system,
+                                         const File& ptau, const Job& job) {
+  if (const plonkish::System* universal = key.universal_system()) {
+    const base::Append discard = [](base::ByteView) { return base::Status(); };
+    ZKP_TRY(plonkish::NewKey made, universal->setup(system, ptau.bytes, job, discard));
+    return std::move(made.verification_key_json);
+  }
+  ZKP_TRY(const base::Bytes first, ceremony::initial_key(system, ptau.bytes, job));
+  ZKP_TRY(groth16::VerifyingKey made, groth16::read_zkey_verifying_key(first));
+  made.delta2 = groth16::read_verification_key_json(key.json).value().delta2;
+  return write_verification_key_json(made);
+}
+
+base::Status check_made_from(const Key& key, const circuit::ConstraintSystem& system,
+                             const File& ptau, const Job& job, bool has_chain) {
+  if (has_chain) {
+    ZKP_CHECK(ceremony::verify_key(system, ptau.bytes, key.file.bytes, job));
+    return {};
+  }
+  ZKP_TRY(const std::string made, key_made_again(key, system, ptau, job));
+  const std::string members = differences(key.json, made);
+  if (members.empty()) return {};
+  return mismatch("it was not made from this circuit: a setup gives other values of " + members);
+}
+
+// What can be said without a setup.
+base::Status audit_without_setup(const Key& key, const Files& files, bool has_chain, const Job& job,
+                                 Report& report) {
+  if (has_chain) {
+    const auto chain = ceremony::verify_contributions(key.file.bytes, job.stop, job.progress);
+    ZKP_CHECK(record(chain.ok() ? base::Status() : chain.error(), "invalid_ceremony", key.file,
+                     fmt::format("The contributions to {} lead to its delta.", key.file.name),
+                     report));
+  }
+  if (!files.r1cs || key.form == Key::Form::zkey) return {};
+  const auto layout = formats::R1csLayout::parse(files.r1cs->bytes);
+  if (!layout.ok()) return files.r1cs->blame(layout.error());
+  if (layout->public_count() != key.public_count()) {
+    report.error("mismatch", key.file,
+                 fmt::format("it has {} public signals, but {} has {}", key.public_count(),
+                             files.r1cs->name, layout->public_count()));
+  }
+  return {};
+}
+
+}  // namespace
+
+base::Result<bool> has_secrets_of(const Key& key, const File& ptau) {
+  const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
+  if (!layout.ok()) return ptau.blame(layout.error());
+  if (const plonkish::System* system = key.universal_system()) {
+    return plonkish::read_verification_key_json(key.json, system->dialect()).value().tau ==
+           UnalignedSpan<G2Affine>::of_bytes(layout->tau_g2)[1];
+  }
+  const auto points = groth16::read_verification_key_json(key.json).value();
+  return points.alpha1 == UnalignedSpan<G1Affine>::of_bytes(layout->alpha_tau_g1)[0] &&
+         points.beta2 == UnalignedSpan<G2Affine>::of_bytes(layout->beta_g2)[0];
+}
+
+base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report) {
+  const auto with_circuit =
+      files.r1cs ? std::optional(check_whole(key, files.r1cs->bytes, job)) : std::nullopt;
+  const auto wires = with_circuit && with_circuit->ok() ? *with_circuit : check_whole(key, {}, job);
+  const auto status_of = [](const auto& result) {
+    return result.ok() ? base::Status() : result.error();
+  };
+  ZKP_TRY(
+      const bool is_intact,
+      record(status_of(wires), "damaged", key.file,
+             fmt::format("Each number and point of {} is well-formed.", key.file.name), report));
+  if (!is_intact) return false;
+  if (with_circuit) {
+    ZKP_CHECK(record(status_of(*with_circuit), "mismatch", key.file,
+                     fmt::format("{} has the {} of {}.", key.file.name,
+                                 key.universal_system() != nullptr ? "gates" : "matrices A and B",
+                                 files.r1cs->name),
+                     report));
+  }
+  if (files.wasm) ZKP_CHECK(audit_program(*files.wasm, *wires, key.file, report));
+  return true;
+}
+
+base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
+                          Report& report) {
+  const bool is_groth16 = key.universal_system() == nullptr, is_zkey = key.form == Key::Form::zkey;
+  const bool has_chain =
+      is_groth16 && is_zkey &&
+      groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
+  if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared all of it
+  const bool can_set_up = files.r1cs && ptau != nullptr &&
+                          (!is_groth16 || formats::PtauLayout::parse_prepared(ptau->bytes).ok());
+  if (!can_set_up) {
+    report.not_checked.push_back(fmt::format(
+        "Whether {} proves your circuit and nothing weaker: give the .r1cs{}.", key.file.name,
+        is_groth16 ? " and the prepared .ptau"
+        : is_zkey  ? ""
+                   : ", and the .ptau or the .zkey"));
+    return audit_without_setup(key, files, has_chain, job, report);
+  }
+  const auto system = formats::read_r1cs(files.r1cs->bytes);
+  if (!system.ok()) return files.r1cs->blame(system.error());
+  ZKP_CHECK(
+      record(check_made_from(key, *system, *ptau, job, has_chain), "mismatch", key.file,
+             fmt::format("{} was made from {} and {}{}.", key.file.name, files.r1cs->name,
+                         ptau->name, has_chain ? ", and each contribution to it is valid" : ""),
+             report));
+  return {};
+}
+
+}  // namespace zkp::prover::audit

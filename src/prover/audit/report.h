@@ -1,0 +1,49 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/result.h"
+
+namespace zkp::prover::audit {
+
+struct File {
+  std::string name;
+  base::ByteView bytes;
+
+  // Puts the name before the message of an error that the content has caused.
+  [[nodiscard]] base::Error blame(base::Error error) const {
+    if (error.code != base::ErrorCode::cancelled) error.message = name + ": " + error.message;
+    return error;
+  }
+};
+
+// An error must keep the files from production. A warning needs a decision.
+enum class Severity : std::uint8_t { error, warning };
+
+struct Finding {
+  Severity severity;
+  std::string kind;  // for programs; docs/guides/audit.md lists all
+  std::string file, text;
+};
+
+// Each text is one line.
+struct Report {
+  std::vector<Finding> findings;
+  std::vector<std::string> checked, not_checked;
+
+  void error(std::string kind, const File& file, std::string text) {
+    findings.push_back({Severity::error, std::move(kind), file.name, std::move(text)});
+  }
+  void warning(std::string kind, const File& file, std::string text) {
+    findings.push_back({Severity::warning, std::move(kind), file.name, std::move(text)});
+  }
+  [[nodiscard]] std::size_t count(Severity severity) const {
+    return static_cast<std::size_t>(std::ranges::count(findings, severity, &Finding::severity));
+  }
+};
+
+}  // namespace zkp::prover::audit

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <cstdint>
+
+#include "base/bytes.h"
+#include "base/result.h"
+
+// What the list of contributions in a file claims. Only the verification of a ceremony shows that it is true.
+namespace zkp::prover::judge {
+
+struct CeremonyRecord {
+  std::uint32_t secret_count = 0;  // contributions that have changed the file with a secret
+  std::uint32_t beacon_count = 0;
+};
+
+// Of section 7 of a .ptau, and of section 10 of a .zkey. invalid_argument if it is truncated.
+base::Result<CeremonyRecord> read_phase_1_record(base::ByteView section);
+base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section);
+
+}  // namespace zkp::prover::judge

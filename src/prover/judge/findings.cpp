@@ -1,0 +1,96 @@
+#include "prover/judge/findings.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "prover/judge/guessing.h"
+
+namespace zkp::prover::judge {
+namespace {
+
+using curve::G1Affine;
+using curve::G2Affine;
+using Kind = Flaw::Kind;
+
+const char* only_beacons_in(Phase phase) {
+  return phase == Phase::key ? "phase 2 has only a beacon, whose secret is public"
+                             : "the powers of tau have only a beacon, whose secret is public";
+}
+
+}  // namespace
+
+void Findings::add_known_secret(Phase phase, Kind kind, std::string_view cause) {
+  if (std::exchange(is_known_[static_cast<int>(phase)], true)) return;
+  const char* const remedy = phase == Phase::key
+                                 ? "Add a contribution with `zkp zkey contribute`"
+                                 : "Make the key from the powers of tau of a public ceremony";
+  add({kind, fmt::format("{}, so anyone can forge proofs. {}", cause, remedy), phase});
+}
+
+void Findings::add_root_of_unity() {
+  add_known_secret(Phase::powers_of_tau, Kind::guessed_secret, "tau is a root of unity");
+}
+
+void Findings::add_small_secret(Phase phase, std::string_view name, std::uint64_t secret) {
+  if (secret != 1) {
+    add_known_secret(phase, Kind::guessed_secret,
+                     fmt::format("the secret {} is the small number {}", name, secret));
+  } else if (phase == Phase::key) {
+    add_known_secret(phase, Kind::no_phase_2, "phase 2 has no contribution");
+  } else {
+    add_known_secret(phase, Kind::no_phase_1, "the powers of tau have no contribution");
+  }
+}
+
+void Findings::guess_secret(Phase phase, std::string_view name, const G1Affine& point) {
+  if (is_known(phase)) return;
+  if (const auto secret = find_small_ratio(point, curve::g1_generator(), guessed_bits())) {
+    add_small_secret(phase, name, *secret);
+  }
+}
+
+void Findings::guess_secret(Phase phase, std::string_view name, const G2Affine& point) {
+  if (is_known(phase)) return;
+  if (const auto secret = find_small_ratio(point, curve::g2_generator(), guessed_bits())) {
+    add_small_secret(phase, name, *secret);
+  } else if (is_of_known_beacon(point)) {
+    add_known_secret(phase, Kind::only_beacons, only_beacons_in(phase));
+  }
+}
+
+void Findings::guess_ratio(Phase phase, std::string_view names, const G2Affine& first,
+                           const G2Affine& second) {
+  if (is_known(phase) || first.is_infinity() || second.is_infinity()) return;
+  auto ratio = find_small_ratio(first, second, guessed_bits());
+  if (!ratio) ratio = find_small_ratio(second, first, guessed_bits());
+  if (!ratio) return;
+  add_known_secret(phase, Kind::guessed_secret,
+                   *ratio == 1 ? fmt::format("{} are equal or opposite", names)
+                               : fmt::format("{} differ by the small factor {}", names, *ratio));
+}
+
+// The provers use domains whose size is a power of two, or three times that.
+void Findings::check_powers(base::UnalignedSpan<G1Affine> powers) {
+  for (const std::size_t first : {2U, 3U}) {
+    for (std::size_t i = first; i < powers.size(); i *= 2) {
+      if (powers[i].x == powers[0].x) add_root_of_unity();
+    }
+  }
+}
+
+void Findings::check_record(Phase phase, const CeremonyRecord& record) {
+  if (record.secret_count > 0 || is_known(phase)) return;
+  if (record.beacon_count > 0) {
+    add_known_secret(phase, Kind::only_beacons, only_beacons_in(phase));
+  } else if (phase == Phase::key) {
+    add(development_flaw());
+  } else {
+    add({Kind::development,
+         "the powers of tau list no contribution, so whoever made them can forge proofs. Make the "
+         "key from the powers of tau of a public ceremony",
+         phase});
+  }
+}
+
+}  // namespace zkp::prover::judge

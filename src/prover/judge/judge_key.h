@@ -1,0 +1,67 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/result.h"
+
+// Decides whether a key is unsafe. Every command, library and service asks here, so that all say the
+// same. A key without a flaw is not thereby safe: no file shows whether a contributor has kept a secret.
+namespace zkp::prover::judge {
+
+enum class Phase : std::uint8_t { powers_of_tau, key };
+
+struct Flaw {
+  enum class Kind : std::uint8_t {
+    no_phase_1,      // the powers of tau have no contribution
+    no_phase_2,      // a Groth16 key has no contribution
+    only_beacons,    // all contributions of a phase are beacons, whose secrets are public
+    guessed_secret,  // a secret is a small number or a root of unity, or follows from another one
+    unbound_signal,  // a proof stays valid if its public signals are changed
+    leak,            // proofs show private values
+    development,     // there is no record of a ceremony, so the key's maker could forge proofs
+  };
+
+  Kind kind;
+  std::string text;                       // one line with the cause, the danger and the remedy
+  std::optional<Phase> repaired_in = {};  // by a contribution with a secret
+};
+using Flaws = std::vector<Flaw>;
+
+// The enumerator's name, for programs.
+const char* name_of(Flaw::Kind kind);
+
+// Whatever is known of a key. Each part may be empty. More parts can show more flaws.
+struct Evidence {
+  base::ByteView zkey = {};
+  // These two stand in for the .zkey. The second is section 10 of a key for Groth16.
+  std::string_view verification_key_json = {};
+  base::ByteView contributions = {};
+  // The name of the proof system that the caller uses the verification key with, whatever that says.
+  std::string_view system = {};
+  // The powers that the key was made from. Without a key, they are judged for all proof systems.
+  base::ByteView ptau = {};
+  // Guesses secrets up to 2^24 and not only up to 2^8, and more roots of unity. That can take a second.
+  bool is_thorough = false;
+};
+
+// Reads only a few pages of each file, and does not check the rest. invalid_argument for a damaged one.
+base::Result<Flaws> judge_key(const Evidence& evidence);
+
+// The flaw of a key that has no record of a ceremony.
+Flaw development_flaw();
+
+// The flaws that remain of `before` after a contribution to `phase`. A beacon repairs nothing.
+Flaws after_contribution(Flaws before, Phase phase, bool is_beacon);
+
+// Leaves out the flaw of a development key. Such a key is made for proving, so provers do not warn about it.
+Flaws public_flaws(Flaws flaws);
+
+std::vector<std::string> texts_of(std::span<const Flaw> flaws);
+
+}  // namespace zkp::prover::judge

@@ -1,0 +1,89 @@
+// `zkp audit`: whether files belong together, unused public signals, and its exit status. forgeable.mjs has the unsafe keys.
+import { strict as assert } from "node:assert";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import * as snarkjs from "snarkjs";
+import { check, circuitPath, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
+import { r1cs, testdata, wasm } from "./unsafe_keys.mjs";
+
+function audit(...paths) {
+  const { status, stdout, stderr } = zkp("audit", "--json", ...paths);
+  assert.ok(status === 0 || status === 1, stderr);
+  const report = JSON.parse(stdout);
+  assert.equal(report.passed, status === 0);
+  const findings = report.findings.filter(({ kind }) => kind !== "single_contributor");
+  return { ...report, findings, kinds: findings.map(({ kind }) => kind).join(" ") };
+}
+
+/** Returns the paths of the key in its three forms. */
+function makeKey(system, circuit, name) {
+  const [zkey, json, sol] = ["zkey", "json", "sol"].map((kind) => file(`${name}.${kind}`));
+  zkpOk(system, "setup", circuit, file("honest.ptau"), zkey);
+  if (system === "groth16") zkpOk("zkey", "contribute", zkey, zkey);
+  zkpOk("zkey", "export", "verificationkey", zkey, json);
+  zkpOk("zkey", "export", "solidityverifier", zkey, sol);
+  return { zkey, json, sol };
+}
+
+function changed(path, name, change) {
+  writeFileSync(file(name), change(readFileSync(path)));
+  return file(name);
+}
+
+async function checkBelonging(system) {
+  const ptau = file("honest.ptau");
+  const { zkey, json, sol } = makeKey(system, r1cs, "audited");
+  const all = audit(ptau, sol, json, wasm, r1cs, zkey);
+  assert.deepEqual([all.passed, all.kinds], [true, ""]);
+  assert.match(all.checked.join("\n"), /has the code that zkp exports/);
+  assert.match(audit(json).not_checked.join("\n"), /give the \.r1cs[^]*give the \.ptau/);
+
+  // A coefficient of the first constraint's C, which a key for Groth16 has only in its points.
+  const otherCircuit = changed(r1cs, "other.r1cs", (bytes) => ((bytes[112] ^= 1), bytes));
+  for (const key of [zkey, sol]) assert.equal(audit("--trust-ptau", key, otherCircuit, ptau).kinds, "mismatch", key);
+  assert.equal(audit("--trust-ptau", json, r1cs, ptau).kinds, "");
+  assert.equal(audit(zkey, testdata("powers6.ptau")).kinds, "mismatch");
+  assert.equal(audit(zkey, makeKey(system, otherCircuit, "other").sol).kinds, "mismatch");
+
+  const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
+  const theirs = await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template });
+  assert.equal(audit(json, changed(sol, "theirs.sol", () => theirs)).kinds, system === "groth16" ? "" : "aliased_signals");
+  const tampered = changed(sol, "tampered.sol", (bytes) => `${bytes}`.replace("return valid;", "return true;"));
+  assert.match(audit(json, tampered).not_checked.join("\n"), /The code of .*tampered\.sol/);
+}
+
+function checkUnusedSignals() {
+  compileCircuit(circuitPath("loose"));
+  const { findings } = audit(file("loose.r1cs"), file("loose.sym"));
+  assert.deepEqual(findings.map(({ severity, kind }) => `${severity} ${kind}`), ["error unused_output", "warning unused_signal"]);
+  assert.match(findings[0].message, /: 2 \(main\.loose\)\./);
+  assert.match(findings[1].message, /: 4 \(main\.recipient\)\./);
+  for (const system of ["groth16", "plonk", "fflonk"]) {
+    const { zkey } = makeKey(system, file("loose.r1cs"), "loose");
+    assert.match(audit(zkey).findings[0].message, /these public signals: 2, 4\./, system);
+  }
+}
+
+function checkStatuses() {
+  const key = testdata("product.zkey");
+  assert.equal(zkp("audit", key).status, 0);
+  assert.equal(zkp("audit", "--strict", key).status, 1); // it has one contributor
+  zkpOk("groth16", "setup", r1cs, file("development.zkey"));
+  assert.equal(audit(file("development.zkey")).kinds, "development");
+  assert.equal(audit(changed(key, "damaged.zkey", (bytes) => ((bytes[1200] ^= 1), bytes))).kinds, "damaged");
+  assert.equal(audit(changed(key, "chain.zkey", (bytes) => ((bytes[2920] ^= 1), bytes))).kinds, "invalid_ceremony");
+  const unreadable = [[file("missing")], [testdata("proof.json")], [testdata("product.wtns")], [testdata("product.circom")], [key, r1cs, r1cs]];
+  for (const paths of unreadable) {
+    const { status, stderr } = zkp("audit", ...paths);
+    assert.deepEqual([status, stderr.includes(paths.at(-1))], [2, true], stderr);
+  }
+}
+
+/** REQUIRES: the scratch folder has honest.ptau. */
+export async function checkAudit() {
+  for (const system of ["groth16", "plonk", "fflonk"]) {
+    await check(`audit, ${system}: files of one circuit belong together, and others do not`, () => checkBelonging(system));
+  }
+  await check("audit: public signals that no constraint uses", checkUnusedSignals);
+  await check("audit: exit statuses", checkStatuses);
+}

@@ -1,0 +1,164 @@
+// Each way to make an unsafe key, against each command and interface. Prints the table of what they say.
+//
+//   ZKP=build/release/bin/zkp node test/interop/forgeable.mjs
+import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import * as snarkjs from "snarkjs";
+import { checkAudit } from "./audit.mjs";
+import { compile, deploy, wordsOf } from "./evm.mjs";
+import { startDev } from "./network.mjs";
+import { linkNamedSnarkjs } from "./output.mjs";
+import { check, file, here, readJson, runChecks, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { forgeGroth16, forgeOpening, makeUnsafeKeys, r1cs, wasm, witness } from "./unsafe_keys.mjs";
+
+const client = await import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
+const INPUTS = { x: 5, y: 7 };
+const INVENTED = ["123"];
+const DANGER = /anyone can forge/;
+
+// A verification key shows less than the .zkey, and that less than the powers of tau.
+const FILES = ["key", "zkey", "ptau"];
+
+const succeeding = ({ status, stdout, stderr }) => (assert.equal(status, 0, stderr), stdout + stderr);
+const run = (program, ...words) => spawnSync(program, words, { encoding: "utf8" });
+const [zkey, key, contract, proof, signals] = ["k.zkey", "k.json", "k.sol", "proof.json", "public.json"].map((name) => () => file(name));
+
+/** What a function of the client tells its logger. */
+async function logged(call) {
+  const warnings = [];
+  await call({ info() {}, debug() {}, warn: (line) => warnings.push(line), error: (line) => warnings.push(line) });
+  return warnings.join("\n");
+}
+
+const templateOf = (system) => ({ [system]: readFileSync(join(here, `../../api/solidity/verifier_${system}.sol.ejs`), "utf8") });
+
+// Each has its title, the file that it sees, and what it says. They run in this order.
+const interfacesOf = ({ system, ptau }) => [
+  ["prove", "zkey", () => succeeding(zkp(system, "prove", zkey(), witness, proof(), signals()))],
+  ["fullprove", "zkey", () => succeeding(zkp(system, "fullprove", file("input.json"), wasm, zkey(), proof(), signals()))],
+  ["export key", "zkey", () => succeeding(zkp("zkey", "export", "verificationkey", zkey(), key()))],
+  ["export contract", "zkey", () => succeeding(zkp("zkey", "export", "solidityverifier", zkey(), contract()))],
+  ["the contract", "zkey", () => readFileSync(contract(), "utf8").split("pragma")[0]],
+  ["verify", "key", () => succeeding(zkp(system, "verify", key(), signals(), proof()))],
+  ["snarkjs verify", "key", () => succeeding(run(linkNamedSnarkjs(), system, "verify", key(), signals(), proof()))],
+  ["audit .sol", "key", () => zkp("audit", contract()).stdout],
+  ["audit all", "ptau", () => zkp("audit", zkey(), r1cs, ptau).stdout],
+  ["JS prove", "zkey", () => logged((logger) => client[system].fullProve(INPUTS, wasm, zkey(), logger))],
+  ["JS verify", "key", () => logged((logger) => client[system].verify(readJson("k.json"), readJson("public.json"), readJson("proof.json"), logger))],
+  ["JS export", "zkey", () => logged((logger) => client.zKey.exportVerificationKey(zkey(), logger))],
+  ["JS contract", "zkey", () => client.zKey.exportSolidityVerifier(zkey(), templateOf(system), { warn() {} })],
+  ...(system === "groth16" ? ofGroth16(ptau) : []),
+];
+
+const ofGroth16 = (ptau) => [
+  ["prover", "zkey", () => succeeding(run(join(dirname(zkpProgram), "prover"), zkey(), witness, proof(), signals()))],
+  ["zkey prepare", "zkey", () => succeeding(zkp("zkey", "prepare", zkey(), "-o", file("cache")))],
+  ["zkey verify", "ptau", () => zkp("zkey", "verify", r1cs, ptau, zkey()).stderr],
+  ["JS zkey verify", "ptau", () => logged((logger) => client.zKey.verifyFromR1cs(r1cs, ptau, zkey(), logger))],
+];
+
+/** Returns what the commands have said that make the key. The first key of Groth16 is always unsafe, so that is left out. */
+function makeKey({ system, ptau, steps }) {
+  const said = [zkp(system, "setup", r1cs, ptau, zkey())];
+  for (const [command, value] of steps) said.push(zkp("zkey", command, zkey(), zkey(), ...(value ? [value, "10"] : [])));
+  const text = said.map(succeeding).join("");
+  return steps.length === 0 ? text : text.replace(/.*has no contributions yet.*/, "");
+}
+
+async function networkSays(url, name) {
+  const add = (...more) => zkp("circuit", "add", name, "--url", url, "--wasm", wasm, "--zkey", zkey(), "--json", ...more);
+  const [plain, allowed] = [add(), add("--allow-insecure-setup")];
+  const said = { "circuit add": plain.stdout + plain.stderr };
+  if (allowed.status !== 0) return said;
+  const { circuit, verifier, setup } = JSON.parse(allowed.stdout);
+  const body = JSON.stringify({ circuit_type: circuit, proof: readJson("proof.json"), public_signals: readJson("public.json") });
+  const text = async (path, request) => (await fetch(url + path, request)).text();
+  said["circuit show"] = zkpOk("circuit", "show", circuit, "--url", url, "--json");
+  said["verifier.sol"] = await text(verifier);
+  said["POST verify"] = await text("/api/v1/verify", { method: "POST", headers: { "Content-Type": "application/json" }, body });
+  if (setup === "insecure") {
+    said["proof submit"] = succeeding(zkp("proof", "submit", circuit, "--url", url, "--inputs", file("input.json")));
+  }
+  return said;
+}
+
+async function checkInterfaces(unsafe, url, name) {
+  const sees = (given) => unsafe.flaw !== undefined && FILES.indexOf(given) >= FILES.indexOf(unsafe.shownBy);
+  const row = [];
+  const expect = (title, given, text, danger = DANGER) => {
+    assert.equal(sees(given) ? danger.test(text) : / can forge/.test(text), sees(given), `${title}: ${text}`);
+    row.push(`${title}: ${sees(given) ? "warns" : unsafe.flaw ? `needs the .${unsafe.shownBy}` : "quiet"}`);
+  };
+  expect("making it", "ptau", makeKey(unsafe));
+  for (const [title, given, says] of interfacesOf(unsafe)) expect(title, given, await says());
+  // The network keeps only the label of a flaw that the verification key does not show.
+  for (const [title, text] of Object.entries(await networkSays(url, name))) {
+    expect(title, "zkey", text, title === "circuit add" || sees("key") ? DANGER : /whoever made it can forge/);
+  }
+  console.log(`${unsafe.system}, ${unsafe.title}\n  ${row.join("; ")}`);
+
+  const { status, stdout } = zkp("audit", "--json", zkey(), key(), contract(), r1cs, unsafe.ptau);
+  const errors = JSON.parse(stdout).findings.filter(({ severity }) => severity === "error");
+  assert.deepEqual([status, errors[0]?.kind], [unsafe.flaw ? 1 : 0, unsafe.flaw]);
+  if (unsafe.system !== "groth16") return;
+  const verify = (...words) => zkp(...words, r1cs, unsafe.ptau, zkey()).status;
+  assert.equal(verify("zkey", "verify"), unsafe.flaw ? 1 : 0);
+  assert.equal(verify("zkv"), unsafe.flaw && unsafe.flaw !== "no_phase_2" ? 1 : 0);
+  assert.equal(verify("zkey", "verify", "--allow-insecure-setup"), 0);
+}
+
+async function checkForgery({ system, secrets }, isOnChain) {
+  const honest = readJson("proof.json");
+  const forged =
+    system === "groth16"
+      ? forgeGroth16(readJson("k.json"), INVENTED, secrets)
+      : await forgeOpening(snarkjs, system, readJson("k.json"), INVENTED, honest, secrets.tau);
+  assert.ok(await snarkjs[system].verify(readJson("k.json"), INVENTED, forged), "snarkjs refuses the forged proof");
+  if (!isOnChain) return;
+  // With tau = 1, an honest proof of PLONK has the point at infinity. zkp accepts it, so the contract must too.
+  const call = await deploy(compile(readFileSync(contract(), "utf8")));
+  assert.ok((await call(wordsOf(zkpOk("zkey", "export", "soliditycalldata", signals(), proof())))).valid);
+}
+
+function checkLeaks(revealingPowers) {
+  assert.match(succeeding(zkp("fflonk", "setup", r1cs, revealingPowers, zkey())), /do not hide the witness/);
+  assert.match(zkp("fflonk", "prove", zkey(), witness, proof(), signals()).stderr, /^zkp: .*would not hide/);
+  assert.match(zkp("audit", zkey()).stdout, /root of unity[^]*do not hide/);
+  zkpOk("plonk", "setup", r1cs, file("none.ptau"), zkey());
+  assert.match(succeeding(zkp("plonk", "prove", zkey(), witness, proof(), signals())), /do not hide the witness/);
+}
+
+// The addon has proved so far. The client's other provers have their own ways to pass the warning on.
+function checkOtherProvers() {
+  zkpOk("groth16", "setup", r1cs, file("honest.ptau"), zkey());
+  const script = `const { groth16 } = await import(${JSON.stringify(pathToFileURL(join(here, "../../clients/js/dist/node.js")))});
+    for (const _ of [1, 2]) await groth16.prove(...process.argv.slice(1));`;
+  for (const variables of [{ ZKP_WASM: "1" }, { ZKP_PROGRAM: zkpProgram }]) {
+    const env = { ...process.env, ...variables };
+    const said = succeeding(spawnSync(process.execPath, ["--input-type=module", "-e", script, zkey(), witness], { env, encoding: "utf8" }));
+    assert.equal(said.match(/anyone can forge/g)?.length, 1, said);
+  }
+}
+
+await runChecks("forgeable", async () => {
+  writeFileSync(file("input.json"), JSON.stringify(INPUTS));
+  const { cases, revealingPowers } = makeUnsafeKeys();
+  const { child, url } = await startDev(file("network"));
+  try {
+    for (const [index, unsafe] of cases.entries()) {
+      const title = `${unsafe.system}, ${unsafe.title}`;
+      await check(`${title}: what each interface says`, () => checkInterfaces(unsafe, url, `key${index}`));
+      if (unsafe.flaw) await check(`${title}: a forged proof is valid`, () => checkForgery(unsafe, unsafe.flaw === "no_phase_1"));
+    }
+  } finally {
+    child.kill();
+    await once(child, "close");
+  }
+  await check("a key whose proofs show private values", () => checkLeaks(revealingPowers));
+  await check("WebAssembly and the program warn through the client, once", checkOtherProvers);
+  await checkAudit();
+});
