@@ -8,6 +8,7 @@ navigation:
     large-circuits: docs/guides/large-circuits.md
     ceremony: docs/guides/ceremony.md
     plonk: docs/PLONK.md
+    audit: docs/guides/audit.md
     witness-programs: docs/guides/witness-programs.md
     troubleshooting: docs/guides/troubleshooting.md
   Your application:
