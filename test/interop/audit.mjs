@@ -49,6 +49,7 @@ async function checkBelonging(system) {
   const theirs = await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template });
   assert.equal(audit(json, changed(sol, "theirs.sol", () => theirs)).kinds, system === "groth16" ? "" : "aliased_signals");
   const tampered = changed(sol, "tampered.sol", (bytes) => `${bytes}`.replace("return valid;", "return true;"));
+  assert.equal(audit(json, tampered).kinds, "changed_code");
   assert.match(audit(json, tampered).not_checked.join("\n"), /The code of .*tampered\.sol/);
 }
 

@@ -45,7 +45,7 @@ const interfacesOf = ({ system, ptau }) => [
   ["the contract", "zkey", () => readFileSync(contract(), "utf8").split("pragma")[0]],
   ["verify", "key", () => succeeding(zkp(system, "verify", key(), signals(), proof()))],
   ["snarkjs verify", "key", () => succeeding(run(linkNamedSnarkjs(), system, "verify", key(), signals(), proof()))],
-  ["audit .sol", "key", () => zkp("audit", contract()).stdout],
+  ["audit .sol", "zkey", () => zkp("audit", contract()).stdout],
   ["audit all", "ptau", () => zkp("audit", zkey(), r1cs, ptau).stdout],
   ["JS prove", "zkey", () => logged((logger) => client[system].fullProve(INPUTS, wasm, zkey(), logger))],
   ["JS verify", "key", () => logged((logger) => client[system].verify(readJson("k.json"), readJson("public.json"), readJson("proof.json"), logger))],

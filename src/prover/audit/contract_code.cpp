@@ -56,14 +56,31 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
   }
 }
 
+// The export has seen the .zkey, which shows more flaws than the numbers in the contract.
+void audit_exported_warnings(const File& contract, Report& report) {
+  constexpr std::string_view kMark = "// WARNING: ";
+  std::string_view text = base::as_text(contract.bytes);
+  while (text.starts_with(kMark)) {
+    const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
+    report.error("exported_warning", contract,
+                 fmt::format("it says: {}", line.substr(kMark.size())));
+    text.remove_prefix(std::min(text.find_first_not_of("\r\n", line.size()), text.size()));
+  }
+}
+
 }  // namespace
 
 void audit_contract_code(const Key& contract, Report& report) {
+  audit_exported_warnings(contract.file, report);
   const Tokens code(base::as_text(contract.file.bytes));
   const std::string exported = solidity::contract_for(contract.json);
   if (code.has_code_of(Tokens(exported))) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));
     return;
+  }
+  if (code.has("bool valid; assembly {")) {
+    report.warning("changed_code", contract.file,
+                   "it looks like a contract of zkp, but its code differs");
   }
   if (contract.universal_system() == nullptr) {
     audit_range_of_groth16_signals(contract, code, report);

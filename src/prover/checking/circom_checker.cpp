@@ -148,8 +148,11 @@ Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view ve
   const auto flaws = judge::judge_key({.verification_key_json = verification_key_json});
   if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
   if (!flaws->empty() || label >= statement::SetupKind::contributed) return judge::texts_of(*flaws);
-  if (label == statement::SetupKind::development)
-    return std::vector{judge::development_flaw().text};
+  if (label == statement::SetupKind::development) {
+    return std::vector<std::string>{
+        "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "
+        "whoever has it can"};
+  }
   return std::vector<std::string>{"anyone can forge proofs with this key. `zkp audit` says why"};
 }
 

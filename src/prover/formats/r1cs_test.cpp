@@ -112,7 +112,7 @@ TEST(R1cs, RefusesAnotherField) {
 TEST(R1cs, RefusesAnUnknownWire) {
   Bytes file = test_file("product.r1cs");
   file[kFirstWire] = 5;
-  EXPECT_EQ(error_of(file), "r1cs: constraint 0 names wire 5 of 5 wires");
+  EXPECT_THAT(error_of(file), testing::StartsWith("r1cs: constraint 0 names wire 5 of 5 wires"));
 }
 
 TEST(R1cs, RefusesACoefficientThatIsNotReduced) {
@@ -166,8 +166,10 @@ TEST(R1cs, RefusesCustomGates) {
 
 TEST(R1cs, SurvivesDamage) {
   const Bytes file = test_file("product.r1cs");
-  for_each_truncation(file,
-                      [](base::ByteView cut) { EXPECT_FALSE(read_r1cs(cut).ok()) << cut.size(); });
+  const std::size_t without_labels = file.size() - (12 + 5 * 8);
+  for_each_truncation(file, [&](base::ByteView cut) {
+    EXPECT_EQ(read_r1cs(cut).ok(), cut.size() == without_labels) << cut.size();
+  });
   for_each_flip(file, [](base::ByteView changed) {
     if (const auto system = read_r1cs(changed)) {
       const auto again = read_r1cs(write_r1cs(*system));

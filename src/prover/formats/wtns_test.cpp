@@ -83,7 +83,8 @@ TEST(Wtns, SurvivesDamage) {
   for_each_truncation(file,
                       [](base::ByteView cut) { EXPECT_FALSE(read_wtns(cut).ok()) << cut.size(); });
   for_each_flip(file, [](base::ByteView changed) {
-    if (const auto witness = read_wtns(changed)) {
+    bool was_reduced = false;
+    if (const auto witness = read_wtns(changed, &was_reduced); witness && !was_reduced) {
       EXPECT_THAT(write_wtns(*witness).reveal(), testing::ElementsAreArray(changed));
     }
   });

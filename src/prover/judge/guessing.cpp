@@ -51,6 +51,12 @@ std::vector<AffinePoint<Params>> walk(JacobianPoint<Params> first, const AffineP
   return curve::to_affine_batch<Params>(points);
 }
 
+// Of the order 3 * 2^log.
+Fr root_of_order_3_times(unsigned log) {
+  return poly::root_of_order(log) *
+         Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
+}
+
 // point, factor * point, factor^2 * point, ...
 std::vector<G2Affine> multiples_by_powers(const G2Affine& point, const Fr& factor,
                                           std::size_t count) {
@@ -87,13 +93,21 @@ template std::optional<std::uint64_t> find_small_ratio(const curve::G1Affine&,
 template std::optional<std::uint64_t> find_small_ratio(const G2Affine&, const G2Affine&, unsigned);
 
 bool is_root_of_unity(const G2Affine& point, unsigned log) {
-  const Fr cube_root =
-      Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
-  const Fr root = poly::root_of_order(log) * cube_root;
+  const Fr root = root_of_order_3_times(log);
   const std::size_t m = std::size_t{2} << log / 2, order = std::size_t{3} << log;
   return find_meeting(multiples_by_powers(curve::g2_generator(), root, m),
                       multiples_by_powers(point, root.power(m), order / m + 1))
       .has_value();
+}
+
+// The other six roots are the negatives of these.
+bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
+  const Fr root = root_of_order_3_times(2);
+  curve::G1 multiple = curve::G1::from_affine(curve::g1_generator());
+  for (int i = 0; i < 6; ++i, multiple = multiple * root) {
+    if (multiple.to_affine().x == point.x) return true;
+  }
+  return false;
 }
 
 // A beacon's first secret is tau or delta, and its third one beta. Each was hashed 2^10 times.

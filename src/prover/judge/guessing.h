@@ -18,6 +18,9 @@ std::optional<std::uint64_t> find_small_ratio(const curve::AffinePoint<Params>& 
 // Whether the secret of `point` is a root of unity whose order divides 3 * 2^log. REQUIRES: log <= 28.
 bool is_root_of_unity(const curve::G2Affine& point, unsigned log);
 
+// The same for the order 12, in half a millisecond.
+bool is_twelfth_root_of_unity(const curve::G1Affine& point);
+
 // Whether one beacon whose value is in tutorials and tools has made the point from the generator. This
 // recognises such keys in files that do not list their contributions.
 bool is_of_known_beacon(const curve::G2Affine& tau_beta_or_delta);

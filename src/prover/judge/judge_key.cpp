@@ -98,6 +98,8 @@ base::Status judge_plonkish(const Evidence& evidence, const plonkish::Dialect& d
   }
   findings.guess_secret(Phase::powers_of_tau, "tau", key.tau);
   findings.check_powers(powers);
+  const std::size_t rows = key.table.size();
+  if (rows < powers.size() && is_twelfth_root_of_unity(powers[rows])) findings.add_root_of_unity();
   if (findings.is_thorough() && is_root_of_unity(key.tau, key.table.domain_log + 2)) {
     findings.add_root_of_unity();
   }

@@ -165,7 +165,7 @@ TEST(JudgeKey, FindsATauThatIsARootOfUnity) {
                                       append_to(zkey));
       const std::string forgeable = log == 0 ? "no_phase_1" : "guessed_secret";
       const bool leaks = log <= 3 || system->name() == "fflonk";
-      EXPECT_EQ(verdict({.zkey = zkey, .is_thorough = !leaks}), forgeable + (leaks ? " leak" : ""));
+      EXPECT_EQ(verdict({.zkey = zkey}), forgeable + (leaks ? " leak" : ""));
       EXPECT_THAT(
           verdict({.verification_key_json = made->verification_key_json, .is_thorough = true}),
           testing::StartsWith(forgeable));

@@ -66,6 +66,7 @@ TEST(Tokens, ComparesCodeWithoutNamesOfContracts) {
   const Tokens code("pragma solidity ^0.8.0; contract A { uint x = 1; }");
   EXPECT_TRUE(code.has_code_of(Tokens("// B\ncontract  B {uint x=1;}")));
   EXPECT_FALSE(code.has_code_of(Tokens("contract A { uint x = 2; }")));
+  EXPECT_FALSE(code.has_code_of(Tokens("contract A { pragma() back_door(); uint x = 1; }")));
   EXPECT_FALSE(code.has_code_of(Tokens("contract A is Evil { uint x = 1; }")));
 }
 

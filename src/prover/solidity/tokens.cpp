@@ -65,13 +65,17 @@ std::optional<Tokens::Match> match(std::span<const std::string_view> tokens, con
   return found;
 }
 
+// In assembly, `pragma` and `contract` are ordinary names, so they count only outside of all braces.
 Words code_in(const Words& tokens) {
   Words code;
+  std::ptrdiff_t depth = 0;
   for (auto token = tokens.begin(); token != tokens.end(); ++token) {
-    if (*token == "pragma") {
+    const bool is_name = depth == 0 && token != tokens.begin() && token[-1] == "contract";
+    if (depth == 0 && *token == "pragma") {
       token = std::find(token, tokens.end() - 1, ";");
-    } else if (token == tokens.begin() || token[-1] != "contract") {
+    } else if (!is_name) {
       code.push_back(*token);
+      depth += (*token == "{" ? 1 : 0) - (*token == "}" ? 1 : 0);
     }
   }
   return code;

@@ -204,6 +204,8 @@ TEST_F(AccountsTest, TheTasksOfADeletedCircuitKeepTheirProofsAndKeys) {
     before[path] = reply.body;
   }
   ASSERT_EQ(remove("vote").status, 200U);
+  std::string& contract = before[key + "/verifier.sol"];
+  contract.erase(0, contract.find("// SPDX"));  // the warning of the circuit's label goes with it
   for (const auto& [path, body] : before) EXPECT_EQ(client().get(path).body, body);
   for (const std::string& name : {std::string("vote"), std::string("vote@1"), circuit.key_digest}) {
     const json request{{"circuit_type", name}, {"inputs", {{"x", 1}}}};

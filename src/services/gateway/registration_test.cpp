@@ -177,14 +177,16 @@ TEST_F(RegistrationTest, RejectsForgeableKeys) {
   };
   constexpr std::size_t kGamma2 = 2 * 64 + 128;
   const std::string gamma_is_delta = with_header_point(kGamma2, bytes(key.delta2));
-  EXPECT_NE(refusal(files("zkey", gamma_is_delta), "zkey").find("gamma equals delta"),
+  EXPECT_NE(refusal(files("zkey", gamma_is_delta), "zkey").find("gamma and delta are equal"),
             std::string::npos);
   const std::string no_delta = test_file("testdata/product_0000.zkey");
-  EXPECT_NE(refusal(files("zkey", no_delta), "zkey").find("could forge"), std::string::npos);
+  EXPECT_NE(refusal(files("zkey", no_delta), "zkey").find("anyone can forge"), std::string::npos);
   const auto allowed =
       put("/api/v1/circuits/product?allow_insecure_setup=true", files("zkey", no_delta));
   EXPECT_EQ(allowed.status, 201U) << allowed.body;
   EXPECT_EQ(allowed.json()["setup"], "insecure");
+  EXPECT_NE(allowed.json()["key_warnings"].dump().find("phase 2 has no contribution"),
+            std::string::npos);
 }
 
 TEST_F(RegistrationTest, RejectsKeysWithoutZeroKnowledge) {

@@ -33,7 +33,8 @@ async function main(args: string[]): Promise<Ending> {
       else console.error(line);
     };
     const ending = await run(zkp, args, { onError, variables: AS_SNARKJS });
-    if (error.length > 0) console.log(error.join("\n"));
+    const hasData = args.some((word) => /^(-|\/dev\/stdout)$|\/fd\/1$/.test(word));
+    if (error.length > 0) console[hasData ? "error" : "log"](error.join("\n"));
     if (!lack || ending === 0 || typeof ending === "string") return ending;
   }
   const real = locateSnarkjs();

@@ -207,7 +207,7 @@ TEST_F(VerifyTest, CheckKeyFindsWhatMakesAKeyUnfit) {
             "verifying key: has no points for public signals");
 }
 
-// The forgery that check_key_points() prevents: with delta = gamma, C can cancel the public part, so the
+// The forgery that judge::judge_key() warns of: with delta = gamma, C can cancel the public part, so the
 // verifying key is enough to forge a proof of any public signals.
 TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
   VerifyingKey weak = key.verifying;
@@ -217,11 +217,8 @@ TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
     signals_point = signals_point + curve::G1::from_affine(weak.ic[i + 1]) * signals[i];
   }
   EXPECT_TRUE(verify(weak, signals, {weak.alpha1, weak.beta2, (-signals_point).to_affine()}).valid);
-  EXPECT_FALSE(check_key_points(weak).ok());
   weak.delta2 = -weak.gamma2;
   EXPECT_TRUE(verify(weak, signals, {weak.alpha1, weak.beta2, signals_point.to_affine()}).valid);
-  EXPECT_EQ(check_key_points(weak).error().message,
-            "verifying key: gamma equals -delta, so anyone could forge proofs");
 }
 
 }  // namespace

@@ -286,7 +286,8 @@ TEST(Zkey, ChecksTheCurveOfEveryPoint) {
       {"beta2", [&](ProvingKey& key) { key.verifying.beta2 = off2; }},
       {"gamma2", [&](ProvingKey& key) { key.verifying.gamma2 = off2; }},
       {"delta1", [&](ProvingKey& key) { key.delta1 = off1; }},
-      {"delta2", [&](ProvingKey& key) { key.verifying.delta2 = off2; }}};
+      {"delta2", [&](ProvingKey& key) { key.verifying.delta2 = off2; }},
+      {"IC[1]", [&](ProvingKey& key) { key.verifying.ic[1] = off1; }}};
   for (const auto& [name, change] : of_header) {
     ProvingKey key = product_key();
     change(key);
@@ -296,7 +297,6 @@ TEST(Zkey, ChecksTheCurveOfEveryPoint) {
     }
   }
   const std::vector<std::pair<std::string, std::function<void(ProvingKey&)>>> changes = {
-      {"IC[1]", [&](ProvingKey& key) { key.verifying.ic[1] = off1; }},
       {"A[4]", [&](ProvingKey& key) { key.a[4] = off1; }},
       {"B1[0]", [&](ProvingKey& key) { key.b1[0] = off1; }},
       {"B2[2]", [&](ProvingKey& key) { key.b2[2] = off2; }},
