@@ -39,7 +39,7 @@ async function checkBelonging(system) {
   assert.match(audit(json).not_checked.join("\n"), /give the \.r1cs[^]*give the \.ptau/);
 
   // A coefficient of the first constraint's C, which a key for Groth16 has only in its points.
-  const otherCircuit = changed(r1cs, "other.r1cs", (bytes) => ((bytes[112] ^= 1), bytes));
+  const otherCircuit = changed(r1cs, "other.r1cs", (bytes) => ((bytes[143] ^= 0x10), bytes));
   for (const key of [zkey, sol]) assert.equal(audit("--trust-ptau", key, otherCircuit, ptau).kinds, "mismatch", key);
   assert.equal(audit("--trust-ptau", json, r1cs, ptau).kinds, "");
   assert.equal(audit(zkey, testdata("powers6.ptau")).kinds, "mismatch");

@@ -137,7 +137,7 @@ function checkOtherProvers() {
   zkpOk("groth16", "setup", r1cs, file("honest.ptau"), zkey());
   const script = `const { groth16 } = await import(${JSON.stringify(pathToFileURL(join(here, "../../clients/js/dist/node.js")))});
     for (const _ of [1, 2]) await groth16.prove(...process.argv.slice(1));`;
-  for (const variables of [{ ZKP_WASM: "1" }, { ZKP_PROGRAM: zkpProgram }]) {
+  for (const variables of [{ ZKP_WASM: "true" }, { ZKP_PROGRAM: zkpProgram }]) {
     const env = { ...process.env, ...variables };
     const said = succeeding(spawnSync(process.execPath, ["--input-type=module", "-e", script, zkey(), witness], { env, encoding: "utf8" }));
     assert.equal(said.match(/anyone can forge/g)?.length, 1, said);

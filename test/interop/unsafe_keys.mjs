@@ -102,9 +102,9 @@ export function forgeGroth16(key, signals, secrets) {
 }
 
 /**
- * Turns a proof of PLONK or FFLONK into one of other signals. The last opening W enters the verifier's equation as
- * e(P + k (x - tau) W, 1) = 1, and no challenge but PLONK's u depends on it. So this watches snarkjs' verifier for P, and
- * solves for W.
+ * Turns a proof of PLONK or FFLONK into one of other signals. With a known tau, the verifier's equation is linear in the last
+ * openings, and no challenge but PLONK's u depends on them. So this watches snarkjs' verifier for the residue of its equation,
+ * and moves the openings until that is zero.
  */
 export async function forgeOpening(snarkjs, system, key, signals, honest, tau) {
   const curve = await snarkjs.curves.getCurveFromName("bn128");
@@ -126,9 +126,19 @@ export async function forgeOpening(snarkjs, system, key, signals, honest, tau) {
     curve.pairingEq = pairingEq;
     return { residue, ...challenges };
   };
-  const moved = (point, residue, factor) => textOf(G1, G1.sub(pointOf(G1, point), G1.timesFr(residue, Fr.inv(factor))));
-  const { residue, xi, y } = await residueOf(honest);
-  if (system === "plonk") return { ...honest, Wxi: moved(honest.Wxi, residue, Fr.sub(xi, tau)) };
-  const W2 = moved(honest.polynomials.W2, residue, Fr.sub(tau, y));
-  return { ...honest, polynomials: { ...honest.polynomials, W2 } };
+  const moved = (point, residue, factor) => textOf(G1, G1.add(pointOf(G1, point), G1.timesFr(residue, Fr.neg(Fr.inv(factor)))));
+  const { residue, xi, u, y } = await residueOf(honest);
+  if (system === "fflonk") {
+    const W2 = moved(honest.polynomials.W2, residue, Fr.sub(tau, y));
+    return { ...honest, polynomials: { ...honest.polynomials, W2 } };
+  }
+  // PLONK's residue is that of one opening plus u times that of the other. A second u separates them.
+  const shifted = await residueOf({ ...honest, Wxi: textOf(G1, G1.add(pointOf(G1, honest.Wxi), G1.g)) });
+  const change = G1.sub(G1.sub(shifted.residue, residue), G1.timesFr(G1.g, Fr.sub(xi, tau)));
+  const second = G1.timesFr(change, Fr.inv(Fr.sub(shifted.u, u)));
+  return {
+    ...honest,
+    Wxi: moved(honest.Wxi, G1.sub(residue, G1.timesFr(second, u)), Fr.sub(xi, tau)),
+    Wxiw: moved(honest.Wxiw, second, Fr.sub(Fr.mul(xi, Fr.w[key.power]), tau)),
+  };
 }
