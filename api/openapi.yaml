@@ -1506,7 +1506,8 @@ components:
             message: {type: string}
         warnings:
           description: >-
-            Only in the answer to a submission: the first 20 inputs that may not be what was meant, such as reduced ones.
+            Only in the answer to a submission: the first 20 inputs that may not be what was meant,
+            such as reduced ones.
             If the circuit's key is insecure, the first one says so
           type: array
           items: {$ref: "#/components/schemas/Detail"}
@@ -1646,7 +1647,7 @@ components:
         reason: {type: string}
         key_warnings: {$ref: "#/components/schemas/KeyWarnings"}
     KeyWarnings:
-      description: Why somebody could forge proofs with the key, or read secrets from them. Missing if no reason is known
+      description: Why somebody could forge proofs or read secrets from them. Missing if no reason is known
       type: array
       items: {type: string}
     Family:

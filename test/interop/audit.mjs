@@ -40,7 +40,11 @@ async function checkBelonging(system) {
 
   // A coefficient of the first constraint's C, which a key for Groth16 has only in its points.
   const otherCircuit = changed(r1cs, "other.r1cs", (bytes) => ((bytes[143] ^= 0x10), bytes));
-  for (const key of [zkey, sol]) assert.equal(audit("--trust-ptau", key, otherCircuit, ptau).kinds, "mismatch", key);
+  assert.equal(audit("--trust-ptau", zkey, otherCircuit, ptau).kinds, "mismatch");
+  // Its wire is private, so Groth16's verification key cannot show the change.
+  const ofContract = audit("--trust-ptau", sol, otherCircuit, ptau);
+  if (system === "groth16") assert.match(ofContract.not_checked.join("\n"), /nothing weaker: give the \.zkey/);
+  else assert.equal(ofContract.kinds, "mismatch");
   assert.equal(audit("--trust-ptau", json, r1cs, ptau).kinds, "");
   assert.equal(audit(zkey, testdata("powers6.ptau")).kinds, "mismatch");
   assert.equal(audit(zkey, makeKey(system, otherCircuit, "other").sol).kinds, "mismatch");

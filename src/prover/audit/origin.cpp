@@ -163,11 +163,19 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   }
   const auto system = formats::read_r1cs(files.r1cs->bytes);
   if (!system.ok()) return files.r1cs->blame(system.error());
-  ZKP_CHECK(
-      record(check_made_from(key, *system, *ptau, job, has_chain), "mismatch", key.file,
-             fmt::format("{} was made from {} and {}{}.", key.file.name, files.r1cs->name,
-                         ptau->name, has_chain ? ", and each contribution to it is valid" : ""),
-             report));
+  std::string passed =
+      fmt::format("{} was made from {} and {}{}.", key.file.name, files.r1cs->name, ptau->name,
+                  has_chain ? ", and each contribution to it is valid" : "");
+  if (is_groth16 &&
+      !has_chain) {  // the constraints on private wires are only in the points of a .zkey
+    passed = fmt::format("The public signals of {} fit {} and {}.", key.file.name, files.r1cs->name,
+                         ptau->name);
+    report.not_checked.push_back(fmt::format(
+        "Whether {} proves your circuit and nothing weaker: give the .zkey of the ceremony.",
+        key.file.name));
+  }
+  ZKP_CHECK(record(check_made_from(key, *system, *ptau, job, has_chain), "mismatch", key.file,
+                   std::move(passed), report));
   return {};
 }
 
