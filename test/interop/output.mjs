@@ -50,8 +50,8 @@ async function runSnarkjs(line, cwd) {
 }
 
 // docs/guides/from-snarkjs.md lists these differences.
-const ONLY_OF_SNARKJS = /^\[DEBUG\]|^l\w+: Power: |: Loading \w+: |snarkJS: (> (?!Detected|Reading witness file|Checking witness)|···  *[^a])/;
-const FFLONK_SETTINGS = /^\[INFO\] +snarkJS: (---|  |> |$|(buffer )?T0)/;
+const ONLY_OF_SNARKJS = /^\[DEBUG\]|^l\w+: Power: |: Loading \w+: |snarkJS: (> (?!Detected|Reading witness file|Checking witness)|··· [^a])/;
+const FFLONK_SETTINGS = /^\[INFO\] +snarkJS: (---| {2}|> |$|(buffer )?T0)/;
 const ONLY_OF_ZKP = /^\[WARN\] +snarkJS: .*can forge proofs|^\[ERROR\] snarkJS: Error: (?!Powers of Tau)/;
 
 /** The entries of the log that both should have. @param {string} line @param {string} text @param {RegExp} leftOut */

@@ -112,10 +112,9 @@ export async function forgeOpening(snarkjs, system, key, signals, honest, tau) {
   const residueOf = async (proof) => {
     let residue;
     const challenges = {};
-    curve.pairingEq = (withTau, _tau, withOne, _one) => {
+    curve.pairingEq = (first, _inG2, second) => {
       // FFLONK has its pairs in the other order.
-      const [first, second] = system === "plonk" ? [withTau, withOne] : [withOne, withTau];
-      residue = G1.add(G1.timesFr(first, tau), second);
+      residue = system === "plonk" ? G1.add(G1.timesFr(first, tau), second) : G1.add(first, G1.timesFr(second, tau));
       return false;
     };
     const note = (line) => {
