@@ -44,7 +44,7 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
     await assertSnarkjsAccepts(project.readProof());
   }
   await project.run(`${snarkjs} zkey verify product.r1cs product.ptau product_0000.zkey`);
-  assert.match((await project.run(`${snarkjs} groth16 prove product.zkey absent.wtns`, 1)).stderr, /absent\.wtns/);
+  assert.match((await project.run(`${snarkjs} groth16 prove product.zkey absent.wtns`, 1)).stdout, /absent\.wtns/);
 
   await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime bls12381`);
   const key = JSON.parse(project.read("verification_key.json"));
@@ -66,7 +66,8 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   assert.match(stdout, /snarkJS.*bls12-381/);
   assert.equal(stderr, "");
   project.write({ "public.json": ["1"] });
-  assert.doesNotMatch((await project.run(`${snarkjs} groth16 verify`, 1)).stdout, /snarkJS/, "a wrong proof is not tried again");
+  const refused = await project.run(`${snarkjs} groth16 verify`, 1);
+  assert.equal(refused.stdout.match(/Invalid proof/g).length, 1, "a wrong proof is not tried again");
 });
 
 test("the command snarkjs passes on arguments, input, the exit status and signals", async (t) => {
