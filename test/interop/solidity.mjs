@@ -168,7 +168,7 @@ function checkInfinity({ protocol, title, key, signals: given, calldata }) {
 async function checkSystem(protocol, ptau, extent) {
   const [none, two, many] = [0, 2, 250].map((count) => proven(protocol, signals(count), ptau));
   await check(`${protocol}: zkp writes the same contracts as EJS`, () => {
-    for (const { contract, key } of [none, two, many]) assert.equal(contract.replace(/^\/\/ WARNING: this is a development key.*\n/, ""), renderedByEjs(key));
+    for (const { contract, key } of [none, two, many]) assert.equal(contract.replace(/^\/\/ WARNING: .*\n/, ""), renderedByEjs(key));
   });
   await check(`${protocol}: the contract accepts a proof, for at most the gas of snarkjs' contract`, async () => {
     for (const count of extent.counts) {

@@ -108,8 +108,8 @@ export async function addBeacon(
   logger?: Logger,
 ) {
   const iterations = parseInt(String(exponent));
-  if (!/^(0x)?([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
-    tellRefusal("a beacon needs 1 to 255 bytes in hexadecimal digits, and an exponent from 10 to 63", logger);
+  if (!/^([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
+    tellRefusal("a beacon needs 1 to 255 bytes in hexadecimal digits without 0x, and an exponent from 10 to 63", logger);
     return false;
   }
   const isTruncated = refusal(/nobody can contribute/, false as const, logger);

@@ -145,6 +145,8 @@ test("the commands snarkjs and zkp-network need no program zkp", withWasm, () =>
   for (const name of ["cli.cjs", "command.cjs"]) {
     const { run } = workplace([process.execPath, join(dist, "cjs", name)]);
     const env = { ZKP_WASM: "true", ZKP_PROGRAM: "absent" };
-    assert.deepEqual(run(["groth16", "verify", ...files], { env }), { status: 0, stdout: "OK: the proof is valid\n", stderr: "" });
+    const { status, stdout, stderr } = run(["groth16", "verify", ...files], { env });
+    assert.deepEqual([status, stderr], [0, ""]);
+    assert.match(stdout, name === "cli.cjs" ? /snarkJS.*: OK!\n$/ : /^OK: the proof is valid\n$/);
   }
 });

@@ -10,6 +10,7 @@ const native = {
   fullProve: mock.fn(async () => ({ proof: "{}", publicSignals: '["1"]' })),
   calculateWitness: mock.fn(async () => Buffer.from("wtns")),
   verify: mock.fn(async () => true),
+  call: mock.fn(async () => new Uint8Array()),
   release: mock.fn(async () => {}),
 };
 globalThis.nativeOfTest = native;

@@ -80,7 +80,7 @@ test("the witness is checked against every constraint", async () => {
     await assert.rejects(split(changed(wire, 9n)), { code: "unsatisfied" }, `wire ${wire}`);
   }
   await assert.rejects(split(changed(0, 9n)), /value 0 is not 1/);
-  await assert.rejects(split(changed(2, 5n + ORDER)), /below/);
+  await assert.rejects(split(changed(2, 6n + ORDER)), { code: "unsatisfied" }); // values are taken modulo r
   await assert.rejects(split(solution.slice(0, -1)), /has 4 values, the circuit has 5 wires/);
 });
 

@@ -80,9 +80,9 @@ void say_why_powers_do_not_suit(const formats::R1csLayout& r1cs, base::ByteView 
     say_as_snarkjs(stream,
                    {fmt::format("circuit too big for this power of tau ceremony. {}*2 > 2**{}",
                                 r1cs.constraint_count, powers->power)},
-                   Level::error);
+                   EntryLevel::error);
   } else if (!powers->file.has(12)) {
-    say_as_snarkjs(stream, {"Powers of tau is not prepared."}, Level::error);
+    say_as_snarkjs(stream, {"Powers of tau is not prepared."}, EntryLevel::error);
   }
 }
 

@@ -55,14 +55,14 @@ void say_if_powers_are_too_few(const prover::plonkish::System& system,
     return say_as_snarkjs(
         stream,
         {"Error: Powers of Tau is not big enough for this circuit size. Section 2 too small."},
-        Level::error);
+        EntryLevel::error);
   }
   const std::size_t gates = circuit->gates.rows.size();
   say_as_snarkjs(stream, {"Reading r1cs", fmt::format("Plonk constraints: {}", gates)});
   say_as_snarkjs(stream,
                  {fmt::format("circuit too big for this power of tau ceremony. {} > 2**{}", gates,
                               powers->power)},
-                 Level::error);
+                 EntryLevel::error);
 }
 
 base::Status set_up_plonkish(const prover::plonkish::System& system,

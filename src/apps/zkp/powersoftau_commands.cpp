@@ -76,7 +76,7 @@ void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
     say_as_snarkjs(stdout,
                    {"this file does not contain phase2 precalculated values. Please run: \n"
                     "   snarkjs powersoftau prepare phase2"},
-                   Level::warn);
+                   EntryLevel::warn);
   }
   say_as_zkp(stdout,
              {is_safe ? "OK: the powers of tau are valid"

@@ -146,9 +146,9 @@ void say_verdict(std::string_view system, bool is_valid) {
   if (is_valid) {
     say_as_snarkjs(stdout, {is_fflonk ? "PROOF VERIFIED SUCCESSFULLY" : "OK!"});
   } else if (is_groth16) {
-    say_as_snarkjs(stdout, {"Invalid proof"}, Level::error);
+    say_as_snarkjs(stdout, {"Invalid proof"}, EntryLevel::error);
   } else {
-    say_as_snarkjs(stdout, {"Invalid Proof"}, Level::warn);
+    say_as_snarkjs(stdout, {"Invalid Proof"}, EntryLevel::warn);
   }
   if (is_fflonk) say_as_snarkjs(stdout, {"FFLONK VERIFIER FINISHED"});
 }

@@ -27,7 +27,7 @@ base::Result<bool> check_constraints(const std::string& path, const formats::R1c
 
 // Makes each line an entry of snarkjs' log. A line may come in several pieces.
 base::Append with_snarkjs_prefixes(const base::Append& out) {
-  std::string prefix = snarkjs_entry(Level::info, "");
+  std::string prefix = snarkjs_entry(EntryLevel::info, "");
   prefix.pop_back();
   return [&out, prefix, begins_line = true](base::ByteView piece) mutable {
     std::string text;

@@ -123,7 +123,7 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
     say_as_snarkjs(stdout,
                    {fmt::format("··· aborting checking process at constraint {}", *broken),
                     "WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
-                   Level::warn);
+                   EntryLevel::warn);
     return about_file(arguments.witness, prover::circuit::unsatisfied(system, *broken));
   }
   say_as_zkp(stdout, {fmt::format("OK: the witness satisfies all {} constraints",

@@ -21,10 +21,10 @@ const SnarkjsStreams* snarkjs_voice() {
   return streams ? &*streams : nullptr;
 }
 
-std::string snarkjs_entry(Level level, std::string_view text) {
-  const char* const label = level == Level::info   ? "32;22m[INFO] "
-                            : level == Level::warn ? "33;22m[WARN] "
-                                                   : "31;22m[ERROR]";
+std::string snarkjs_entry(EntryLevel level, std::string_view text) {
+  const char* const label = level == EntryLevel::info   ? "32;22m[INFO] "
+                            : level == EntryLevel::warn ? "33;22m[WARN] "
+                                                        : "31;22m[ERROR]";
   return fmt::format("\x1b[{} \x1b[39;1msnarkJS\x1b[0m: {}\n", label, text);
 }
 
@@ -38,14 +38,14 @@ void say_as_zkp(std::FILE* stream, const Entries& entries) {
   for (const std::string& entry : entries) fmt::print(stream, "{}\n", entry);
 }
 
-void say_as_snarkjs(std::FILE* stream, const Entries& entries, Level level) {
+void say_as_snarkjs(std::FILE* stream, const Entries& entries, EntryLevel level) {
   if (snarkjs_voice() == nullptr) return;
   for (const std::string& entry : entries) fmt::print(stream, "{}", snarkjs_entry(level, entry));
 }
 
 void say_warning(std::string_view own_prefix, std::string_view text) {
   if (const SnarkjsStreams* streams = snarkjs_voice()) {
-    say_as_snarkjs(streams->warnings, {std::string(text)}, Level::warn);
+    say_as_snarkjs(streams->warnings, {std::string(text)}, EntryLevel::warn);
   } else {
     fmt::print(stderr, "{}{}\n", own_prefix, text);
   }

@@ -20,17 +20,17 @@ void speak_as_snarkjs(const SnarkjsStreams& streams);
 // Null in zkp's own voice.
 const SnarkjsStreams* snarkjs_voice();
 
-enum class Level { info, warn, error };
+enum class EntryLevel { info, warn, error };
 
 // An entry of snarkjs' log, with its line feed. Like snarkjs, it has colours even in a pipe.
-std::string snarkjs_entry(Level level, std::string_view text);
+std::string snarkjs_entry(EntryLevel level, std::string_view text);
 
 using Entries = std::vector<std::string>;
 
 // Each function prints its entries in one voice or in both. An entry may have several lines.
 void say(std::FILE* stream, const Entries& entries);
 void say_as_zkp(std::FILE* stream, const Entries& entries);
-void say_as_snarkjs(std::FILE* stream, const Entries& entries, Level level = Level::info);
+void say_as_snarkjs(std::FILE* stream, const Entries& entries, EntryLevel level = EntryLevel::info);
 
 // A warning: `own_prefix` and the text on standard error, or an entry of snarkjs' log.
 void say_warning(std::string_view own_prefix, std::string_view text);

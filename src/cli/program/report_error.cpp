@@ -14,7 +14,7 @@ int report_error(const std::string& program, const base::Error& error) {
   const std::string text = fmt::format("{}", fmt::join(lines, "\n"));
   if (const SnarkjsStreams* streams = snarkjs_voice()) {
     std::fflush(stdout);
-    say_as_snarkjs(streams->error, {"Error: " + text}, Level::error);
+    say_as_snarkjs(streams->error, {"Error: " + text}, EntryLevel::error);
   } else {
     fmt::print(stderr, "{}: {}\n", program, text);
   }
