@@ -33,7 +33,7 @@ void BeaconWords::declare(CLI::App& command) {
   command.add_option("iterations", iterations_log, "log2 of the number of hashes")
       ->required()
       ->transform(read_as_parse_int)
-      ->check(CLI::Range(Beacon::kLeastIterationsLog, Beacon::kMostIterationsLog));
+      ->check(CLI::Range(Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog));
 }
 
 base::Result<prover::ceremony::Beacon> BeaconWords::read() const {

@@ -11,7 +11,7 @@
 namespace zkp::prover::audit {
 namespace {
 
-// Of the wires 0 to the last public signal.
+// Records which wires the constraints use, from wire 0 to the last public signal.
 struct Uses {
   std::vector<bool> is_used;
   std::uint32_t wire_count = 0;

@@ -40,11 +40,11 @@ base::Status check_beacon(const Beacon& beacon) {
     return Error{ErrorCode::invalid_argument, fmt::format("a beacon of {} bytes, want 1 to {}",
                                                           beacon.value.size(), kMostBytes)};
   }
-  if (beacon.iterations_log < Beacon::kLeastIterationsLog ||
-      beacon.iterations_log > Beacon::kMostIterationsLog) {
+  if (beacon.iterations_log < Beacon::kMinIterationsLog ||
+      beacon.iterations_log > Beacon::kMaxIterationsLog) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("a beacon of 2^{} hashes, want 2^{} to 2^{}", beacon.iterations_log,
-                             Beacon::kLeastIterationsLog, Beacon::kMostIterationsLog)};
+                             Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog)};
   }
   return {};
 }

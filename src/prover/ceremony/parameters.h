@@ -16,7 +16,7 @@ namespace zkp::prover::ceremony {
 // A public random value that nobody could choose. The secret of a beacon contribution is derived
 // from it by repeated hashing, so anybody can verify that contribution completely.
 struct Beacon {
-  static constexpr unsigned kLeastIterationsLog = 10, kMostIterationsLog = 63;
+  static constexpr unsigned kMinIterationsLog = 10, kMaxIterationsLog = 63;
 
   base::Bytes value;                // 1 to 255 bytes
   std::uint8_t iterations_log = 0;  // log2 of the number of hashes

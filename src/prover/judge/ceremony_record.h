@@ -13,7 +13,8 @@ struct CeremonyRecord {
   std::uint32_t beacon_count = 0;
 };
 
-// Of section 7 of a .ptau, and of section 10 of a .zkey. invalid_argument if it is truncated.
+// The first function reads section 7 of a .ptau, and the second one section 10 of a .zkey.
+// Both return invalid_argument if the section is truncated.
 base::Result<CeremonyRecord> read_phase_1_record(base::ByteView section);
 base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section);
 

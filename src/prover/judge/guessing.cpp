@@ -51,7 +51,7 @@ std::vector<AffinePoint<Params>> walk(JacobianPoint<Params> first, const AffineP
   return curve::to_affine_batch<Params>(points);
 }
 
-// Of the order 3 * 2^log.
+// Returns a root of unity whose order is 3 * 2^log.
 Fr root_of_order_3_times(unsigned log) {
   return poly::root_of_order(log) *
          Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();

@@ -164,7 +164,7 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request&
   const auto circuit = store_.find_circuit_by_key(project_of(request), request.parameter("digest"));
   if (circuit.ok()) return solidity_of(circuit->verification_key_json, circuit->setup_kind);
   if (circuit.error().code != base::ErrorCode::not_found) return circuit.error();
-  // Of a deleted circuit, only the key is left. It is judged without a label.
+  // A deleted circuit has lost its label, so only the flaws of its verification key are reported.
   ZKP_TRY(const auto key,
           store_.verification_key(project_of(request), request.parameter("digest")));
   return solidity_of(key, statement::SetupKind::contributed);

@@ -28,7 +28,8 @@ base::Result<base::ByteView> hashed_powers(base::ByteView ptau, const formats::P
 // Before version 0.7, snarkjs hashed infinity like bellman: as the byte 0x40 and zeros.
 enum class HashedInfinity : std::uint8_t { zeros, flag };
 
-// Of the first key of a ceremony, which was made from these powers. invalid_argument for a damaged file.
+// Calculates the circuit hash from the first key of a ceremony and the powers that it was made from.
+// Returns invalid_argument for a damaged file.
 base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, base::ByteView ptau,
                                                        HashedInfinity infinity);
 
