@@ -613,6 +613,12 @@ paths:
           in: query
           description: Accept a key with which everybody can forge proofs. The circuit is permanently labelled insecure
           schema: {type: boolean, default: false}
+        - name: unsafe_powers
+          in: query
+          description: >-
+            The key's powers of tau have no contribution with a secret, which the key does not show. A new version is then
+            labelled development at best
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:

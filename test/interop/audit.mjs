@@ -30,6 +30,12 @@ function changed(path, name, change) {
   return file(name);
 }
 
+async function contractOfSnarkjs(system, zkey) {
+  const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
+  writeFileSync(file("theirs.sol"), await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template }));
+  return file("theirs.sol");
+}
+
 async function checkBelonging(system) {
   const ptau = file("honest.ptau");
   const { zkey, json, sol } = makeKey(system, r1cs, "audited");
@@ -49,11 +55,14 @@ async function checkBelonging(system) {
   assert.equal(audit(zkey, testdata("powers6.ptau")).kinds, "mismatch");
   assert.equal(audit(zkey, makeKey(system, otherCircuit, "other").sol).kinds, "mismatch");
 
-  const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
-  const theirs = await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template });
-  assert.equal(audit(json, changed(sol, "theirs.sol", () => theirs)).kinds, system === "groth16" ? "" : "aliased_signals");
+  assert.equal(audit(json, await contractOfSnarkjs(system, zkey)).kinds, system === "groth16" ? "" : "aliased_signals");
   const tampered = changed(sol, "tampered.sol", (bytes) => `${bytes}`.replace("return valid;", "return true;"));
-  assert.equal(audit(json, tampered).kinds, "changed_code");
+  assert.equal(audit(json, tampered).kinds, "unknown_code");
+  const early = changed(sol, "early.sol", (bytes) => `${bytes}`.replace("bool valid;", "if (true) return true; bool valid = false;"));
+  assert.equal(audit(early).kinds, "unknown_code");
+  assert.match(audit("--strict", file("theirs.sol")).kinds, /unknown_code/);
+  const marked = (bytes) => `// WARNING: do not edit.\n${bytes}`.replace("assembly {", 'assembly ("memory-safe") {');
+  assert.equal(audit("--strict", changed(sol, "marked.sol", marked)).kinds, "");
   assert.match(audit(json, tampered).not_checked.join("\n"), /The code of .*tampered\.sol/);
 }
 
@@ -69,6 +78,35 @@ function checkUnusedSignals() {
   }
 }
 
+async function checkWithoutPublicSignals() {
+  writeFileSync(file("hidden.circom"), "pragma circom 2.0.0; template T() { signal input x; x * x === 9; } component main = T();");
+  compileCircuit(file("hidden.circom"));
+  const { zkey, sol } = makeKey("fflonk", file("hidden.r1cs"), "hidden");
+  assert.equal(audit(zkey, sol, await contractOfSnarkjs("fflonk", zkey)).kinds, "");
+}
+
+async function checkRemovedRangeCheck() {
+  const theirs = await contractOfSnarkjs("groth16", testdata("product.zkey"));
+  for (const [check, replacement] of [[/^ *checkField\(.*/m, ""], [/^ *checkField\(/m, "//$&"], ["lt(v, r)", "1"]]) {
+    const edited = changed(theirs, "unchecked.sol", (bytes) => `${bytes}`.replace(check, replacement));
+    assert.deepEqual(audit(edited).findings.map(({ severity, kind }) => `${severity} ${kind}`), ["error aliased_signals"]);
+  }
+}
+
+function checkOrdinaryFiles() {
+  const [zkey, json] = [testdata("product_plonk.zkey"), testdata("plonk_verification_key.json")];
+  const nameless = changed(json, "nameless.json", (bytes) => JSON.stringify({ ...JSON.parse(bytes), protocol: undefined }));
+  assert.equal(audit(zkey, nameless, r1cs, r1cs).kinds, "");
+  assert.match(audit(testdata("product.zkey"), r1cs).not_checked.join("\n"), /nothing weaker: give the prepared \.ptau/);
+}
+
+function checkMovedWarning() {
+  zkpOk("zkey", "beacon", testdata("product_0000.zkey"), file("beacon.zkey"), "aabb", "10");
+  zkpOk("zkey", "export", "solidityverifier", file("beacon.zkey"), file("beacon.sol"));
+  const flattened = changed(file("beacon.sol"), "flattened.sol", (bytes) => `// File: beacon.sol\r\n\r\n  ${bytes}`);
+  assert.equal(audit(flattened).kinds, "exported_warning");
+}
+
 function checkStatuses() {
   const key = testdata("product.zkey");
   assert.equal(zkp("audit", key).status, 0);
@@ -77,7 +115,7 @@ function checkStatuses() {
   assert.equal(audit(file("development.zkey")).kinds, "development");
   assert.equal(audit(changed(key, "damaged.zkey", (bytes) => ((bytes[1200] ^= 1), bytes))).kinds, "damaged");
   assert.equal(audit(changed(key, "chain.zkey", (bytes) => ((bytes[2920] ^= 1), bytes))).kinds, "invalid_ceremony");
-  const unreadable = [[file("missing")], [testdata("proof.json")], [testdata("product.wtns")], [testdata("product.circom")], [key, r1cs, r1cs]];
+  const unreadable = [[file("missing")], [testdata("proof.json")], [testdata("product.wtns")], [testdata("product.circom")], [key, r1cs, file("other.r1cs")], [changed(key, "empty", () => "")]];
   for (const paths of unreadable) {
     const { status, stderr } = zkp("audit", ...paths);
     assert.deepEqual([status, stderr.includes(paths.at(-1))], [2, true], stderr);
@@ -90,5 +128,9 @@ export async function checkAudit() {
     await check(`audit, ${system}: files of one circuit belong together, and others do not`, () => checkBelonging(system));
   }
   await check("audit: public signals that no constraint uses", checkUnusedSignals);
+  await check("audit: contracts for FFLONK without public signals", checkWithoutPublicSignals);
+  await check("audit: a contract's warning counts in any line", checkMovedWarning);
+  await check("audit: snarkjs' contract without its check of the signals", checkRemovedRangeCheck);
+  await check("audit: a key without its protocol, and a file twice", checkOrdinaryFiles);
   await check("audit: exit statuses", checkStatuses);
 }

@@ -5,7 +5,7 @@ import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
 import { checkAudit } from "./audit.mjs";
@@ -15,6 +15,8 @@ import { linkNamedSnarkjs } from "./output.mjs";
 import { check, file, here, readJson, runChecks, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 import { forgeGroth16, forgeOpening, makeUnsafeKeys, r1cs, wasm, witness } from "./unsafe_keys.mjs";
 
+// Without WebAssembly, the client needs the program to verify a ceremony. It still proves with the addon.
+process.env.PATH = resolve(dirname(zkpProgram)) + delimiter + process.env.PATH;
 const client = await import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
 const INPUTS = { x: 5, y: 7 };
 const INVENTED = ["123"];
@@ -86,6 +88,16 @@ async function networkSays(url, name) {
   return said;
 }
 
+// Only the client sees the powers of tau.
+function checkLabelWithPowers(url) {
+  for (const [powers, label] of [["beacon", "development"], ["honest", "contributed"]]) {
+    const ptau = file(`${powers}.ptau`);
+    zkpOk("plonk", "setup", r1cs, ptau, zkey());
+    const files = ["--wasm", wasm, "--zkey", zkey(), "--r1cs", r1cs, "--ptau", ptau];
+    assert.equal(JSON.parse(zkpOk("circuit", "add", powers, "--url", url, "--json", ...files)).setup, label);
+  }
+}
+
 async function checkInterfaces(unsafe, url, name) {
   const sees = (given) => unsafe.flaw !== undefined && FILES.indexOf(given) >= FILES.indexOf(unsafe.shownBy);
   const row = [];
@@ -124,23 +136,43 @@ async function checkForgery({ system, secrets }, isOnChain) {
   assert.ok((await call(wordsOf(zkpOk("zkey", "export", "soliditycalldata", signals(), proof())))).valid);
 }
 
-function checkLeaks(revealingPowers) {
+async function checkLeaks(revealingPowers) {
   assert.match(succeeding(zkp("fflonk", "setup", r1cs, revealingPowers, zkey())), /do not hide the witness/);
   assert.match(zkp("fflonk", "prove", zkey(), witness, proof(), signals()).stderr, /^zkp: .*would not hide/);
   assert.match(zkp("audit", zkey()).stdout, /root of unity[^]*do not hide/);
+  zkpOk("plonk", "setup", r1cs, revealingPowers, zkey());
+  assert.match(await logged((logger) => client.zKey.exportVerificationKey(zkey(), logger)), /root of unity/);
   zkpOk("plonk", "setup", r1cs, file("none.ptau"), zkey());
   assert.match(succeeding(zkp("plonk", "prove", zkey(), witness, proof(), signals())), /do not hide the witness/);
 }
 
-// The addon has proved so far. The client's other provers have their own ways to pass the warning on.
-function checkOtherProvers() {
-  zkpOk("groth16", "setup", r1cs, file("honest.ptau"), zkey());
-  const script = `const { groth16 } = await import(${JSON.stringify(pathToFileURL(join(here, "../../clients/js/dist/node.js")))});
-    for (const _ of [1, 2]) await groth16.prove(...process.argv.slice(1));`;
-  for (const variables of [{ ZKP_WASM: "true" }, { ZKP_PROGRAM: zkpProgram }]) {
-    const env = { ...process.env, ...variables };
-    const said = succeeding(spawnSync(process.execPath, ["--input-type=module", "-e", script, zkey(), witness], { env, encoding: "utf8" }));
-    assert.equal(said.match(/anyone can forge/g)?.length, 1, said);
+// It is as unsafe as a ceremony's first key, which some commands accept.
+async function checkCancelledContributions() {
+  const { Fr } = await snarkjs.curves.getCurveFromName("bn128");
+  const { fromRng } = Fr;
+  const [first, ptau] = [file("first.zkey"), file("honest.ptau")];
+  zkpOk("groth16", "setup", r1cs, ptau, first);
+  const secrets = [Fr.e(123456789123n), Fr.inv(Fr.e(123456789123n))];
+  Fr.fromRng = () => secrets.shift();
+  await snarkjs.zKey.contribute(first, file("second.zkey"), "", "any");
+  await snarkjs.zKey.contribute(file("second.zkey"), zkey(), "", "any");
+  Fr.fromRng = fromRng;
+  for (const words of [["zkv", r1cs], ["zkey", "verify", "init", first]]) {
+    const { status, stderr } = zkp(...words, ptau, zkey());
+    assert.deepEqual([status, /cancel each other, so anyone can forge/.test(stderr)], [1, true], stderr);
+  }
+}
+
+function checkBellman() {
+  const [parameters, response] = [file("k.mpcparams"), file("k.response")];
+  for (const [ptau, isUnsafe] of [["none.ptau", true], ["honest.ptau", false]]) {
+    zkpOk("groth16", "setup", r1cs, file(ptau), zkey());
+    const said = [
+      zkp("zkey", "export", "bellman", zkey(), parameters),
+      zkp("zkey", "bellman", "contribute", "bn128", parameters, response),
+      zkp("zkey", "import", "bellman", zkey(), response, zkey()),
+    ];
+    assert.deepEqual(said.map((one) => DANGER.test(succeeding(one))), [isUnsafe, isUnsafe, isUnsafe]);
   }
 }
 
@@ -154,11 +186,13 @@ await runChecks("forgeable", async () => {
       await check(`${title}: what each interface says`, () => checkInterfaces(unsafe, url, `key${index}`));
       if (unsafe.flaw) await check(`${title}: a forged proof is valid`, () => checkForgery(unsafe, unsafe.flaw === "no_phase_1"));
     }
+    await check("circuit add --ptau passes on what the powers show", () => checkLabelWithPowers(url));
   } finally {
     child.kill();
     await once(child, "close");
   }
   await check("a key whose proofs show private values", () => checkLeaks(revealingPowers));
-  await check("WebAssembly and the program warn through the client, once", checkOtherProvers);
+  await check("contributions that cancel each other", checkCancelledContributions);
+  await check("a ceremony in the format of bellman", checkBellman);
   await checkAudit();
 });

@@ -107,7 +107,18 @@ function checkOtherCompilers() {
 
   const key = readFileSync(testdata("verification_key.json"), "utf8");
   writeFileSync(file("0.1.json"), key.replace("vk_alpha_1", "vk_alfa_1").replace('"groth16"', '"groth"'));
-  zkpOk("groth16", "verify", file("0.1.json"), file("public.json"), file("proof.json"));
+  const verified = zkp("groth16", "verify", file("0.1.json"), file("public.json"), file("proof.json"));
+  assert.deepEqual([verified.status, /^warning: .*snarkjs 0\.1/.test(verified.stderr)], [0, true], verified.stderr);
+
+  const longer = Buffer.concat([readFileSync(witness), Buffer.alloc(32)]);
+  longer.writeUInt32LE(longer.readUInt32LE(60) + 1, 60); // the number of values
+  longer.writeUInt32LE(longer.readUInt32LE(68) + 32, 68); // the size of their section
+  writeFileSync(file("zokrates.wtns"), longer);
+  const labelled = Buffer.from(whole);
+  labelled.writeUInt32LE(5, whole.length - (12 + 5 * 8) - 12); // ZoKrates has as many labels as wires
+  writeFileSync(file("zokrates.r1cs"), labelled);
+  const checked = zkp("wtns", "check", file("zokrates.r1cs"), file("zokrates.wtns"));
+  assert.deepEqual([checked.status, /ZoKrates, remove the private inputs/.test(checked.stderr)], [1, true], checked.stderr);
 }
 
 if (process.argv[2] in VERSIONS) {

@@ -52,7 +52,7 @@ async function runSnarkjs(line, cwd) {
 // docs/guides/from-snarkjs.md lists these differences.
 const ONLY_OF_SNARKJS = /^\[DEBUG\]|^l\w+: Power: |: Loading \w+: |snarkJS: (> (?!Detected|Reading witness file|Checking witness)|··· [^a])/;
 const FFLONK_SETTINGS = /^\[INFO\] +snarkJS: (---| {2}|> |$|(buffer )?T0)/;
-const ONLY_OF_ZKP = /^\[WARN\] +snarkJS: .*can forge proofs|^\[ERROR\] snarkJS: Error: (?!Powers of Tau)/;
+const ONLY_OF_ZKP = /^\[WARN\] +snarkJS: .*(can forge proofs|as snarkjs reads it)|^\[ERROR\] snarkJS: Error: (?!Powers of Tau)/;
 
 /** The entries of the log that both should have. @param {string} line @param {string} text @param {RegExp} leftOut */
 function entriesOf(line, text, leftOut) {
@@ -67,6 +67,7 @@ function entriesOf(line, text, leftOut) {
       return !leftOut.test(plain) && !ONLY_OF_SNARKJS.test(plain) && !(hasSettings && FFLONK_SETTINGS.test(plain));
     })
     .map((entry) => entry.replace(/(Please run: )\n.*/, "$1").replace(/([Vv]ersion: +)\w+/, "$1"))
+    .map((entry) => entry.replace(/(INVALID: ).*/, "$1"))
     .map((entry) => (isRandom ? entry.replace(/[0-9a-f]{8}/g, "-") : entry));
 }
 
@@ -108,6 +109,17 @@ const FAILURES = [
   "groth16 verify verification_key.json other.json proof.json",
   "plonk verify plonk.json other.json plonk_proof.json",
   "fflonk verify fflonk.json other.json fflonk_proof.json",
+  ...[
+    ["groth16", "verification_key.json", "proof.json"],
+    ["plonk", "plonk.json", "plonk_proof.json"],
+    ["fflonk", "fflonk.json", "fflonk_proof.json"],
+  ].flatMap(([system, key, proof]) => [
+    `${system} verify ${key} large.json ${proof}`,
+    `${system} verify ${key} public.json off_curve_${proof}`,
+    ...(system === "groth16" ? [] : [`${system} verify ${key} none.json ${proof}`]),
+  ]),
+  "powersoftau verify small_0.ptau",
+  "zkvi circuit_0000.zkey pot_final.ptau other.zkey",
   "wtns check circuit.r1cs other.wtns",
   "groth16 setup circuit.r1cs small.ptau new.zkey",
   "groth16 setup circuit.r1cs pot_0003.ptau new.zkey",
@@ -125,6 +137,12 @@ function addFiles(folder) {
   for (const line of lines) assert.equal(runProgram(resolve(zkpProgram), line, folder).status, 0, line);
   const signals = JSON.parse(readFileSync(join(folder, "public.json"), "utf8"));
   writeFileSync(join(folder, "other.json"), JSON.stringify(signals.map(() => "1")));
+  writeFileSync(join(folder, "large.json"), JSON.stringify(signals.map(() => String(2n ** 254n))));
+  writeFileSync(join(folder, "none.json"), "[]");
+  for (const name of ["proof.json", "plonk_proof.json", "fflonk_proof.json"]) {
+    writeFileSync(join(folder, `off_curve_${name}`), readFileSync(join(folder, name), "utf8").replace(/"\d{60,}"/, '"5"'));
+  }
+  cpSync(join(here, "../../src/prover/testdata/product.zkey"), join(folder, "other.zkey"));
   const witness = readFileSync(join(folder, "witness.wtns"));
   witness[witness.length - 32] ^= 1;
   writeFileSync(join(folder, "other.wtns"), witness);

@@ -1,7 +1,7 @@
 // Warnings about unsafe keys. libzkp finds their flaws: see src/prover/judge/judge_key.h.
 import { warnOnce } from "./log.js";
 import { platform } from "./platform.js";
-import type { Logger } from "./types.js";
+import type { Logger, Untyped } from "./types.js";
 
 export interface Flaw {
   /** The key had no ceremony. Such a key is made for proving, so only exports warn about it. */
@@ -16,13 +16,25 @@ export function warnOfKey(texts: Iterable<string>, logger?: Logger): void {
   for (const text of texts) (logger?.warn?.bind(logger) ?? warnOnce)(text);
 }
 
+export function warnOfUnjudgedKey(logger?: Logger): void {
+  warnOfKey(["without the addon or WebAssembly, this does not check whether the key is safe. Run `zkp audit`"], logger);
+}
+
+/** The flaw that a warning of the program tells of, by the words of judge::tells_of_flaw(). */
+export const flawIn = (warning: string): string | undefined =>
+  /^.*?: ([^:]*(?: can forge proofs| so proofs do not hide ).*)/.exec(warning)?.[1];
+
 /**
- * `key` is a verification key as JSON, and `contributions` is section 10 of a .zkey for Groth16. Returns nothing if there is
- * no library, or if that cannot read the key. The caller's own use of the key then says what is wrong with it.
+ * `key` is a verification key as JSON. For a .zkey, `contributions` is its section 10, which is empty except for Groth16. Returns
+ * nothing if there is no library, or if that cannot read the key. The caller's own use of the key then says what is wrong with it.
  */
-export async function judge(key: string, contributions = new Uint8Array()): Promise<Flaw[] | undefined> {
+export async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
   const library = await platform().findLibrary();
-  const lines = await library?.call("zkp_js_judge_key", [new TextEncoder().encode(key), contributions]).catch(() => undefined);
+  const json = new TextEncoder().encode(key);
+  const call = contributions
+    ? library?.call("zkp_js_judge_zkey", [json, contributions])
+    : library?.call("zkp_js_judge_key", [json]);
+  const lines = await call?.catch(() => undefined);
   if (!lines) return undefined;
   const found = new TextDecoder().decode(lines).matchAll(/^(\w+) (.*)$/gm);
   return Array.from(found, ([, kind, text]) => ({ isDevelopment: kind === "development", text }));
@@ -31,8 +43,11 @@ export async function judge(key: string, contributions = new Uint8Array()): Prom
 const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
 
 /** Judges each key once, because a server verifies many proofs with it. */
-export async function flawsOfVerificationKey(key: string): Promise<string[]> {
-  const flaws = ofVerificationKeys.get(key) ?? judge(key);
+export async function flawsOfVerificationKey(given: Untyped): Promise<string[]> {
+  const key = JSON.stringify(given);
+  // Groth16 accepts a damaged point in IC as long as its signal is 0. The other points can still be judged.
+  const withoutSignals = () => judge(JSON.stringify({ ...given, nPublic: 0, IC: given.IC?.slice(0, 1) }));
+  const flaws = ofVerificationKeys.get(key) ?? judge(key).then((found) => found ?? withoutSignals());
   ofVerificationKeys.delete(key);
   ofVerificationKeys.set(key, flaws);
   if (ofVerificationKeys.size > MAX_REMEMBERED_KEYS) ofVerificationKeys.delete(ofVerificationKeys.keys().next().value!);

@@ -55,7 +55,7 @@ export interface NativeProver {
 }
 
 /** See src/bindings/c/for_javascript.h. */
-export type LibraryFunction = "zkp_js_complete_key" | "zkp_js_judge_key" | "zkp_js_split" | "zkp_js_combine";
+export type LibraryFunction = `zkp_js_${"complete_key" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
 
 /** The short calls of libzkp, in this process. What the library refuses fails with the code `native`. */
 export interface Library {

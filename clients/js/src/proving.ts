@@ -63,8 +63,11 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   const kind = await describeKey(zkey);
   expectSystem(system, kind.system);
   if (kind.isBls12381) return onOtherCurve();
-  warnOfKey(await publicFlawsOf(zkey), logger);
-  return withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, options, onServer);
+  const [result] = await Promise.all([
+    withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, options, onServer),
+    publicFlawsOf(zkey).then((flaws) => warnOfKey(flaws, logger)),
+  ]);
+  return result;
 }
 
 async function run(system: System, job: Job, given: unknown, logger?: Logger): Promise<Result> {

@@ -1,7 +1,8 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
-import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
+import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
+import { platform } from "./platform.js";
 import { toAffine } from "./jacobian.js";
 import { Fr } from "./montgomery.js";
 import type { System } from "./systems.js";
@@ -63,7 +64,8 @@ async function render(vk: Untyped, flaws: string[], templates: Templates, logger
 }
 
 export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger): Promise<string> {
-  const flaws = await flawsOfVerificationKey(JSON.stringify(withDecimals(vk)));
+  if (!(await platform().findLibrary())) warnOfUnjudgedKey(logger);
+  const flaws = await flawsOfVerificationKey(withDecimals(vk));
   warnOfKey(flaws, logger);
   return render(vk, flaws, templates, logger);
 }

@@ -106,7 +106,7 @@ export function verifierOf<Name extends System>(system: Name) {
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));
     const points = system === "groth16" ? pointsOf(key) : withDecimals(key);
-    warnOfKey(await flawsOfVerificationKey(JSON.stringify({ ...points, protocol: system })), logger);
+    warnOfKey(await flawsOfVerificationKey({ ...points, protocol: system }), logger);
     if (valid) logger?.info?.("OK!");
     else logger?.error?.("Invalid proof");
     return valid;

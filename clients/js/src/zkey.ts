@@ -2,10 +2,10 @@
 import { rangesOf, forSnarkjs, oncePerFile } from "./artifact.js";
 import type { ZkpError } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
-import { judge, warnOfKey, type Flaw } from "./flaws.js";
+import { flawIn, judge, warnOfKey, warnOfUnjudgedKey, type Flaw } from "./flaws.js";
 import { offerCurve } from "./global_curve.js";
 import { F1, Fr } from "./montgomery.js";
-import { platform, type Ranges } from "./platform.js";
+import { platform, type Library, type Ranges } from "./platform.js";
 import { Sections, type Reader } from "./sections.js";
 import { findSnarkjs, loadSnarkjs } from "./snarkjs.js";
 import type { System } from "./systems.js";
@@ -51,22 +51,32 @@ export async function kindOf(zkey: Ranges): Promise<KeyKind> {
   }
 }
 
-/** For a client that has neither the addon nor WebAssembly: the program's result, or else that of snarkjs. */
-function exportElsewhere(zkey: InputFile): Promise<Untyped> {
-  return jsonFrom(["zkey", "export", "verificationkey", input(zkey)]).catch(async (error: ZkpError) => {
-    const snarkjs = error.code === "no_prover" && (await findSnarkjs());
-    if (!snarkjs) throw error;
-    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey));
-  });
+/** Adds vk_alphabeta_12, which is e(alpha, beta), to a key for Groth16. Returns the key's flaws. */
+async function completeInLibrary(key: Untyped, file: Sections, library: Library): Promise<string[]> {
+  if (key.protocol === "groth16") {
+    const { vk_alpha_1: alpha, vk_beta_2: beta } = key;
+    const part = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
+    const completed = await library.call("zkp_js_complete_key", [new TextEncoder().encode(part)]);
+    key.vk_alphabeta_12 = JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;
+  }
+  return (await flawsIn(file, key)).map(({ text }) => text);
 }
 
-/** e(alpha, beta) of this key. */
-async function pair(alpha: string[], beta: string[][], zkey: InputFile): Promise<unknown> {
-  const library = await platform().findLibrary();
-  if (!library) return (await exportElsewhere(zkey)).vk_alphabeta_12;
-  const key = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
-  const completed = await library.call("zkp_js_complete_key", [new TextEncoder().encode(key)]);
-  return JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;
+/** The same for a client that has neither the addon nor WebAssembly. It asks the program, or else snarkjs. */
+async function completeElsewhere(key: Untyped, zkey: InputFile, logger?: Logger): Promise<string[]> {
+  const flaws: string[] = [];
+  const warn = (line: string) => (flawIn(line) ? flaws.push(flawIn(line)!) : warnOfKey([line], logger));
+  const withoutProgram = async (error: ZkpError) => {
+    if (error.code !== "no_prover") throw error;
+    warnOfUnjudgedKey(logger);
+    if (key.protocol !== "groth16") return key;
+    const snarkjs = await findSnarkjs();
+    if (!snarkjs) throw error;
+    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey));
+  };
+  const exported = await jsonFrom(["zkey", "export", "verificationkey", input(zkey)], { warn }).catch(withoutProgram);
+  if (key.protocol === "groth16") key.vk_alphabeta_12 = exported.vk_alphabeta_12;
+  return flaws;
 }
 
 function groth16Part(header: Reader, points: Reader, nPublic: number): object {
@@ -111,7 +121,7 @@ async function readKey(file: Sections): Promise<Untyped> {
 
 async function flawsIn(file: Sections, key: Untyped): Promise<Flaw[]> {
   const hasContributions = key.protocol === "groth16" && file.has(CONTRIBUTIONS);
-  const contributions = hasContributions ? new Uint8Array(await file.section(CONTRIBUTIONS)) : undefined;
+  const contributions = new Uint8Array(hasContributions ? await file.section(CONTRIBUTIONS) : []);
   return (await judge(JSON.stringify(key), contributions)) ?? [];
 }
 
@@ -135,8 +145,8 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger): Promise<{
     return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger), flaws: [] };
   }
   offerCurve();
-  if (key.protocol === "groth16") key.vk_alphabeta_12 = await pair(key.vk_alpha_1, key.vk_beta_2, zkeyName);
-  const flaws = (await flawsIn(file, key)).map(({ text }) => text);
+  const library = await platform().findLibrary();
+  const flaws = await (library ? completeInLibrary(key, file, library) : completeElsewhere(key, zkeyName, logger));
   warnOfKey(flaws, logger);
   return { key, flaws };
 }

@@ -5,6 +5,7 @@ import { hexToBytes } from "@noble/hashes/utils.js";
 import { INSTALL_SNARKJS, ZKP_LACKS, ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { artifactOf, pathIn, writerOf } from "./files.js";
+import { flawIn } from "./flaws.js";
 import { warnOnConsole } from "./inputs.js";
 import { logging, warnOnce } from "./log.js";
 import { platform, type Command, type Word } from "./platform.js";
@@ -82,7 +83,9 @@ export async function verdictOf(call: Promise<unknown>, logger?: Logger): Promis
     return true;
   } catch (error) {
     if (!isErrorOfZkp(error) || NO_VERDICT.test(error.message)) throw error;
-    logger?.error?.(error.message);
+    // snarkjs accepts an unsafe key, so without a reason this would look like a fault of the client.
+    if (flawIn(error.message)) tellRefusal(error.message, logger);
+    else logger?.error?.(error.message);
     return false;
   }
 }

@@ -1,4 +1,7 @@
 // zkp audit
+#include <filesystem>
+#include <set>
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -27,7 +30,7 @@ base::Error wrong_file(const std::string& path, std::string message) {
 // A contract's pragma can come after a long comment, where no kind is looked for.
 base::Result<Kind> kind_to_audit(const std::string& path) {
   if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
-    return wrong_file(path, "want a regular file");
+    return wrong_file(path, "want a regular file, got a pipe or a device");
   }
   ZKP_TRY(const Kind kind, files::kind_of_file(path));
   return kind == Kind::unknown || kind == Kind::javascript ? Kind::solidity : kind;
@@ -92,14 +95,17 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
                                         const Environment& environment) {
   std::vector<UserFile> opened;
   audit::Files files;
+  std::set<std::filesystem::path> seen;
   for (const std::string& path : arguments.paths) {
+    if (!seen.insert(std::filesystem::path(path).lexically_normal()).second) continue;
     ZKP_TRY(const Kind kind, kind_to_audit(path));
     ZKP_TRY(UserFile file, UserFile::open(path, kind));
     ZKP_CHECK(add_file({path, file.bytes()}, kind, files));
     opened.push_back(std::move(file));
   }
   ProgressLine progress("audit");
-  return audit::audit(files, arguments.trust_powers ? audit::Powers::trust : audit::Powers::verify,
+  return audit::audit(files,
+                      {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
                       watched_job(environment, progress));
 }
 

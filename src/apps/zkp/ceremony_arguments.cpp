@@ -4,7 +4,11 @@
 #include <charconv>
 #include <cstdint>
 
+#include <fmt/format.h>
+
 #include "base/hex.h"
+#include "cli/command/command.h"
+#include "cli/output/table.h"
 
 namespace zkp::apps {
 namespace {
@@ -24,7 +28,11 @@ std::string read_as_parse_int(const std::string& argument) {
   const int radix = take_hex_prefix(text) ? 16 : 10;
   std::uint64_t number = 0;
   const auto read = std::from_chars(text.data(), text.data() + text.size(), number, radix);
-  return read.ec == std::errc() ? std::to_string(number) : argument;
+  if (read.ec != std::errc()) return argument;
+  if (read.ptr != text.data() + text.size()) {
+    warn({printable(argument), fmt::format("this is read as {}, as snarkjs reads it", number)});
+  }
+  return std::to_string(number);
 }
 
 void BeaconWords::declare(CLI::App& command) {

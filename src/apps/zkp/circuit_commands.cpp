@@ -91,12 +91,16 @@ base::Result<Uploads> open_uploads(const CircuitOptions& options) {
 }
 
 base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& options,
-                              const Uploads& uploads, const Environment& environment) {
+                              const Uploads& uploads, bool has_unsafe_powers,
+                              const Environment& environment) {
   ApiClient::Request request{.method = "PUT",
                              .target = "/api/v1/circuits/" + encode_path(options.name),
                              .timeout_s = options.timeout_s,
                              .stop = environment.stop};
   if (options.allow_insecure_setup) request.target += "?allow_insecure_setup=true";
+  if (has_unsafe_powers) {
+    request.target += options.allow_insecure_setup ? "&unsafe_powers=true" : "?unsafe_powers=true";
+  }
   for (const auto& [name, file] : uploads) {
     request.parts.push_back({name, "application/octet-stream", file.text()});
     // The network checks the files before it answers: ten times as fast as this, on an idle machine.
@@ -119,14 +123,20 @@ base::Status check_tau(const CircuitOptions& options, const UserFile& zkey, cons
 }
 
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
-// which powers of tau the user trusts.
-base::Status check_ceremony(const CircuitOptions& options, const Uploads& uploads,
-                            const Environment& environment) {
+// which powers of tau the user trusts. Returns whether these are unsafe.
+base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
+                                  const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
   const auto flaws = prover::judge::judge_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
   if (flaws.ok()) warn_of(options.zkey, *flaws);
-  if (prover::is_universal_key(zkey.bytes())) return check_tau(options, zkey, ptau);
+  const bool has_unsafe_powers =
+      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::judge::Phase::powers_of_tau),
+                                       &prover::judge::Flaw::repaired_in) > 0;
+  if (prover::is_universal_key(zkey.bytes())) {
+    ZKP_CHECK(check_tau(options, zkey, ptau));
+    return has_unsafe_powers;
+  }
   ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
   ProgressLine progress("verify");
   ZKP_TRY_FILE(const auto contributions, options.zkey,
@@ -139,7 +149,7 @@ base::Status check_ceremony(const CircuitOptions& options, const Uploads& upload
   fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
              options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
              contributions.list.size());
-  return {};
+  return has_unsafe_powers;
 }
 
 // Uploads the files. With an example input, also waits for the trial proof.
@@ -147,8 +157,10 @@ base::Status add(const CircuitOptions& options, const Environment& environment) 
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Uploads uploads, open_uploads(options));
   if (!options.input.empty()) ZKP_CHECK(read_input_file(uploads.at("input"), options.input));
-  if (!options.ptau.empty()) ZKP_CHECK(check_ceremony(options, uploads, environment));
-  ZKP_TRY(const Json answer, send_files(api, options, uploads, environment));
+  ZKP_TRY(const bool has_unsafe_powers, options.ptau.empty()
+                                            ? base::Result<bool>(false)
+                                            : check_ceremony(options, uploads, environment));
+  ZKP_TRY(const Json answer, send_files(api, options, uploads, has_unsafe_powers, environment));
   print_answer(options.format, answer, describe_circuit);
   const std::string circuit = text_at(answer, "circuit");
   if (text_at(answer, "status") == "rejected") {

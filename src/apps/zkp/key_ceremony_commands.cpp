@@ -84,7 +84,8 @@ base::Result<std::string> judge_verified_key(const prover::judge::Evidence& evid
     const bool is_first = flaw.kind == prover::judge::Flaw::Kind::no_phase_2;
     if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
     return ceremony::invalid_key(flaw.text +
-                                 ", or accept it for tests with --allow-insecure-setup");
+                                 ", or accept it for tests with --allow-insecure-setup or "
+                                 "ZKP_ALLOW_INSECURE_SETUP=true");
   }
   warn_of(arguments.zkey, flaws);
   return std::string(
@@ -108,6 +109,15 @@ void report_contributions(const ceremony::KeyContributions& contributions) {
   say(stdout, {kRule});
 }
 
+// Passes a result on. If it refuses the key, snarkjs' voice says so in the word that scripts look for.
+template <class Value>
+base::Result<Value> saying_refusal(base::Result<Value> result) {
+  if (!result.ok() && result.error().code == base::ErrorCode::failed_precondition) {
+    say_as_snarkjs(stdout, {"INVALID:  The key must not be used"}, EntryLevel::error);
+  }
+  return result;
+}
+
 template <class Origin>
 base::Status verify_against(const Origin& origin, const VerifyKeyArguments& arguments,
                             const Environment& environment) {
@@ -115,11 +125,12 @@ base::Status verify_against(const Origin& origin, const VerifyKeyArguments& argu
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ProgressLine progress("verify");
   ZKP_TRY(const auto contributions,
-          ceremony::verify_key(origin, ptau.bytes(), zkey.bytes(),
-                               watched_job(environment, progress), ceremony::FirstKey::accept));
+          saying_refusal(ceremony::verify_key(origin, ptau.bytes(), zkey.bytes(),
+                                              watched_job(environment, progress),
+                                              ceremony::FirstKey::accept)));
   progress.end();
-  ZKP_TRY(const std::string verdict,
-          judge_verified_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments));
+  ZKP_TRY(const std::string verdict, saying_refusal(judge_verified_key(
+                                         {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
   if (contributions.is_before_snarkjs_0_7) {
     warn({arguments.zkey,
           "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "
@@ -158,8 +169,10 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
                        "Name of the contributor; published in the key");
   };
   const auto declare_insecure = [](CLI::App& command, VerifyKeyArguments& arguments) {
-    command.add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
-                     "Only warn if proofs can be forged with the key");
+    command
+        .add_flag("--allow-insecure-setup", arguments.allow_insecure_setup,
+                  "Only warn if proofs can be forged with the key")
+        ->envname("ZKP_ALLOW_INSECURE_SETUP");
   };
   add_command<ContributeArguments>(
       zkey, chosen, "contribute", "Add a contribution with a random secret, which is then deleted",

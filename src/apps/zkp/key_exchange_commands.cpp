@@ -13,6 +13,7 @@
 #include "cli/output/voice.h"
 #include "files/unpack.h"
 #include "prover/systems/groth16/ceremony/bellman.h"
+#include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey_json.h"
 
 namespace zkp::apps {
@@ -35,11 +36,17 @@ base::Status export_key_json(const KeyExportArguments& arguments, const Environm
                        [&](const base::Append& append) { return write_zkey_json(key, append); });
 }
 
+// Leaves out the flaws that the next contribution repairs.
+void warn_of_lasting_flaws(const std::string& path, const prover::judge::Evidence& evidence) {
+  warn_of(path, after_contribution(flaws_of(path, evidence), prover::judge::Phase::key, false));
+}
+
 base::Status export_key_bellman(const KeyExportArguments& arguments,
                                 const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out}}, {arguments.zkey}, environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
+  warn_of_lasting_flaws(arguments.zkey, {.zkey = zkey.bytes()});
   ProgressLine progress("export");
   return save_streamed(
       out, {{"zkey", arguments.zkey}}, environment, [&](const base::Append& append) {
@@ -82,6 +89,8 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
   // The response may replace the parameters: it has all their contributions.
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {}, environment.stop));
   ZKP_TRY(const BellmanFile parameters, open_bellman_file(arguments.in));
+  ZKP_TRY_FILE(const auto key, arguments.in, ceremony::read_bellman_key(parameters.layout));
+  warn_of_lasting_flaws(arguments.in, {.verification_key_json = write_verification_key_json(key)});
   ceremony::ChaCha generator = ceremony::generator_of(environment.random, arguments.entropy);
   ProgressLine progress("contribute");
   ceremony::TranscriptHash hash{};

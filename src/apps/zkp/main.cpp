@@ -53,8 +53,8 @@ void add_commands(CLI::App& app, Chosen& chosen) {
 
 int main(int argc, char** argv) {
   if (zkp::apps::is_network_command(argc, argv)) return zkp::apps::become_network_program(argv);
-  zkp::base::
-      forbid_core_dumps_by_default();  // commands hold inputs, witnesses and a ceremony's secrets
+  // Commands hold inputs, witnesses and a ceremony's secrets.
+  zkp::base::forbid_core_dumps_by_default();
   constexpr int kKeptBytes = 32 << 20;
   zkp::apps::return_freed_memory(kKeptBytes);
   return zkp::apps::run_command(argc, argv, add_commands, zkp::apps::names_in_network);

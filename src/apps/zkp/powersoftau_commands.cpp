@@ -11,6 +11,8 @@
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/verify_powers.h"
+#include "prover/formats/ptau_layout.h"
+#include "prover/judge/ceremony_record.h"
 
 namespace zkp::apps {
 namespace {
@@ -84,8 +86,19 @@ void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
   say_as_snarkjs(stdout, {"Powers of Tau Ok!"});
 }
 
+bool lists_no_contribution(base::ByteView ptau) {
+  const auto layout = prover::formats::PtauLayout::parse_powers(ptau);
+  if (!layout.ok()) return false;
+  const auto record = prover::judge::read_phase_1_record(layout->contributions);
+  return record.ok() && record->listed_count == 0;
+}
+
 base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  if (lists_no_contribution(ptau.bytes())) {
+    say_as_snarkjs(stdout, {"This file has no contribution! It cannot be used in production"},
+                   EntryLevel::error);
+  }
   ZKP_TRY_FILE(const auto report, arguments.ptau,
                ceremony::verify_powers(ptau.bytes(), run.job, run.pieces));
   run.progress.end();

@@ -8,6 +8,7 @@
 #include "apps/zkp/key_cache.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/plonkish_setup_command.h"
+#include "apps/zkp/proof_verdict.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/output/voice.h"
 #include "prover/parallel/threads.h"
@@ -138,19 +139,14 @@ struct VerifyArguments {
   std::string verification_key, public_signals = "public.json", proof = "proof.json";
 };
 
-void say_verdict(std::string_view system, bool is_valid) {
-  if (is_valid) say_as_zkp(stdout, {"OK: the proof is valid"});
-  const bool is_groth16 = system == "groth16", is_fflonk = system == "fflonk";
-  if (!is_groth16)
-    say_as_snarkjs(stdout, {is_fflonk ? "FFLONK VERIFIER STARTED" : "PLONK VERIFIER STARTED"});
-  if (is_valid) {
-    say_as_snarkjs(stdout, {is_fflonk ? "PROOF VERIFIED SUCCESSFULLY" : "OK!"});
-  } else if (is_groth16) {
-    say_as_snarkjs(stdout, {"Invalid proof"}, EntryLevel::error);
-  } else {
-    say_as_snarkjs(stdout, {"Invalid Proof"}, EntryLevel::warn);
-  }
-  if (is_fflonk) say_as_snarkjs(stdout, {"FFLONK VERIFIER FINISHED"});
+std::size_t public_count_of(const groth16::VerifyingKey& key) { return key.public_count(); }
+std::size_t public_count_of(const plonkish::VerifyingKey& key) { return key.table.public_count; }
+
+bool is_on_curve(const groth16::Proof& proof) {
+  return proof.a.is_on_curve() && proof.b.is_on_curve() && proof.c.is_on_curve();
+}
+bool is_on_curve(const plonkish::Proof& proof) {
+  return std::ranges::all_of(proof.commitments, &prover::curve::G1Affine::is_on_curve);
 }
 
 // `check` gives the reason why a proof is invalid.
@@ -160,20 +156,33 @@ base::Status verify_files(std::string_view system, const VerifyArguments& argume
                           const Check& check) {
   ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
   ZKP_TRY_FILE(const auto key, arguments.verification_key, read_key(key_file.text()));
+  if (key_file.text().find("\"vk_alfa_1\"") != std::string_view::npos) {
+    warn({arguments.verification_key, "snarkjs 0.1 wrote this key. Later versions cannot read it"});
+  }
   warn_if_unsafe(arguments.verification_key,
                  {.verification_key_json = key_file.text(), .system = system});
   ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
   ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
-  const base::Status verdict = [&]() -> base::Status {
-    ZKP_TRY_FILE(const auto signals, arguments.public_signals,
-                 formats::read_public_json(signals_file.text()));
-    ZKP_TRY_FILE(const auto proof, arguments.proof, read_proof(proof_file.text()));
-    const std::optional<std::string> reason = check(key, signals, proof);
-    if (!reason) return {};
-    return base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + *reason};
-  }();
-  say_verdict(system, verdict.ok());
-  return verdict;
+  const auto refuse = [system](ProofVerdict verdict, base::Error error) {
+    say_verdict(system, verdict);
+    return error;
+  };
+  const auto signals = formats::read_public_json(signals_file.text());
+  if (!signals.ok()) {
+    return refuse(ProofVerdict::bad_signals, about_file(arguments.public_signals, signals.error()));
+  }
+  const auto proof = read_proof(proof_file.text());
+  if (!proof.ok()) {
+    return refuse(ProofVerdict::bad_proof, about_file(arguments.proof, proof.error()));
+  }
+  if (const std::optional<std::string> reason = check(key, *signals, *proof)) {
+    return refuse(!is_on_curve(*proof)                      ? ProofVerdict::bad_proof
+                  : signals->size() != public_count_of(key) ? ProofVerdict::wrong_count
+                                                            : ProofVerdict::invalid,
+                  {base::ErrorCode::failed_precondition, "invalid proof: " + *reason});
+  }
+  say_verdict(system, ProofVerdict::valid);
+  return {};
 }
 
 base::Status verify_groth16(const VerifyArguments& arguments, const Environment& /*environment*/) {

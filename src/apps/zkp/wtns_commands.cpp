@@ -112,13 +112,18 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
   ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
   ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
-  if (witness.size() > system.wire_count && system.label_count == system.wire_count) {
-    warn({arguments.witness,
-          "if it comes from ZoKrates, remove the private inputs that the program does not use"});
-  }
-  ZKP_TRY_FILE(const auto broken, arguments.witness,
-               prover::circuit::find_unsatisfied(system, witness));
+  const auto found = prover::circuit::find_unsatisfied(system, witness);
   say_circuit_as_snarkjs(system);
+  if (!found.ok()) {
+    say_as_snarkjs(stdout, {"WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
+                   EntryLevel::warn);
+    base::Error error = found.error();
+    if (witness.size() > system.wire_count && system.label_count == system.wire_count) {
+      error.message += ". With ZoKrates, remove the private inputs that the program does not use";
+    }
+    return about_file(arguments.witness, std::move(error));
+  }
+  const auto& broken = *found;
   if (broken) {
     say_as_snarkjs(stdout,
                    {fmt::format("··· aborting checking process at constraint {}", *broken),

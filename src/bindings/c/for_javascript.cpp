@@ -39,6 +39,14 @@ std::unique_ptr<zkp_buffer> shares_of(const private_proving::Attempt& attempt) {
   return buffer;
 }
 
+zkp::base::Status list_flaws(const zkp::prover::judge::Evidence& evidence, zkp_buffer** lines) {
+  ZKP_TRY(const auto flaws, zkp::prover::judge::judge_key(evidence));
+  std::string text;
+  for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
+  *lines = buffer_of(zkp::base::as_bytes(text)).release();
+  return {};
+}
+
 }  // namespace
 }  // namespace zkp::bindings
 
@@ -56,17 +64,21 @@ zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer
   return call(ZKP_INVALID_ARGUMENT, work, completed_json);
 }
 
-zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, const void* contributions,
-                            size_t contributions_size, zkp_buffer** lines) {
-  const auto work = [&]() -> zkp::base::Status {
-    ZKP_TRY(const auto flaws,
-            zkp::prover::judge::judge_key(
-                {.verification_key_json = zkp::base::as_text(range(key_json, key_size)),
-                 .contributions = range(contributions, contributions_size)}));
-    std::string text;
-    for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
-    *lines = buffer_of(zkp::base::as_bytes(text)).release();
-    return {};
+zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines) {
+  const auto work = [&] {
+    return list_flaws({.verification_key_json = zkp::base::as_text(range(key_json, key_size))},
+                      lines);
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, lines);
+}
+
+zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
+                             size_t contributions_size, zkp_buffer** lines) {
+  const auto work = [&] {
+    return list_flaws({.verification_key_json = zkp::base::as_text(range(key_json, key_size)),
+                       .contributions = range(contributions, contributions_size),
+                       .is_thorough = contributions_size == 0},
+                      lines);
   };
   return call(ZKP_INVALID_ARGUMENT, work, lines);
 }

@@ -19,11 +19,16 @@ extern "C" {
 ZKP_FOR_JAVASCRIPT(zkp_js_complete_key)
 zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer** completed_json);
 
-// judge::judge_key() of a verification key, and of section 10 of its .zkey, which may have no bytes.
-// Each flaw is a line that begins with the name of its kind and a space.
+// judge::judge_key() of a verification key. Each flaw is a line that begins with the name of its kind
+// and a space.
 ZKP_FOR_JAVASCRIPT(zkp_js_judge_key)
-zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, const void* contributions,
-                            size_t contributions_size, zkp_buffer** lines);
+zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines);
+
+// The same for a .zkey, given its verification key and its section 10. Only Groth16 has that section.
+// For the others, a thorough search makes up for the powers of tau that are not given.
+ZKP_FOR_JAVASCRIPT(zkp_js_judge_zkey)
+zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
+                             size_t contributions_size, zkp_buffer** lines);
 
 // private_proving::split(): the three shares, one after the other. No bytes if the witness does not
 // satisfy the constraints.

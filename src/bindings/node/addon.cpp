@@ -336,7 +336,8 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<full_prove>("fullProve"),
       method<verify>("verify"),
       method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
-      method<with_ranges<zkp_js_judge_key, 2>>("zkp_js_judge_key"),
+      method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),
+      method<with_ranges<zkp_js_judge_zkey, 2>>("zkp_js_judge_zkey"),
       method<with_ranges<zkp_js_split, 2>>("zkp_js_split"),
       method<with_ranges<zkp_js_combine, 5>>("zkp_js_combine"),
   };

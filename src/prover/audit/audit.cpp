@@ -49,14 +49,14 @@ void audit_record(const File& file, const judge::CeremonyRecord& record, Report&
   }
 }
 
-base::Status audit_powers(const File& ptau, Powers powers, const Job& job, Report& report) {
+base::Status audit_powers(const File& ptau, Options options, const Job& job, Report& report) {
   const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
   if (!layout.ok()) return ptau.blame(layout.error());
   const auto record = judge::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.blame(record.error());
   if (record->secret_count == 0) return {};  // a flaw, which the report has
   audit_record(ptau, *record, report);
-  if (powers == Powers::trust) {
+  if (options.trusts_powers) {
     report.not_checked.push_back(
         fmt::format("Whether {} is the result of its contributions.", ptau.name));
     return {};
@@ -104,8 +104,8 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",
         key.file.name));
   }
-  if (std::ranges::count(flaws, Flaw::Kind::leak, &Flaw::kind) >
-      0) {  // the provers refuse to read it
+  // The provers refuse to read a key that leaks.
+  if (std::ranges::count(flaws, Flaw::Kind::leak, &Flaw::kind) > 0) {
     report.not_checked.push_back(fmt::format("The rest of {}.", key.file.name));
     return false;
   }
@@ -119,7 +119,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
 
 // Returns the first intact .zkey, or null.
 base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& files,
-                                    const Job& job, Report& report) {
+                                    Options options, const Job& job, Report& report) {
   const Key* intact = nullptr;
   for (const Key& key : keys) {
     const Key& first = keys.front();
@@ -132,7 +132,7 @@ base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& f
       report.checked.push_back(
           fmt::format("{} has the verification key of {}.", key.file.name, first.file.name));
     }
-    if (key.form == Key::Form::contract) audit_contract_code(key, report);
+    if (key.form == Key::Form::contract) audit_contract_code(key, options.is_strict, report);
     if (&key != &first && members.empty() && key.form != Key::Form::zkey) continue;
     ZKP_TRY(const bool is_intact, audit_key(key, files, job, report));
     if (is_intact && intact == nullptr) intact = &key;
@@ -142,7 +142,7 @@ base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& f
 
 }  // namespace
 
-base::Result<Report> audit(const Files& files, Powers powers, const Job& job) {
+base::Result<Report> audit(const Files& files, Options options, const Job& job) {
   ZKP_TRY(const std::vector<Key> keys, read_keys(files));
   if (keys.empty() && !files.ptau && !files.r1cs) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -150,14 +150,14 @@ base::Result<Report> audit(const Files& files, Powers powers, const Job& job) {
   }
   if (files.r1cs) ZKP_CHECK(check_readable(*files.r1cs));
   Report report;
-  ZKP_TRY(const Key* zkey, audit_keys(keys, files, job, report));
+  ZKP_TRY(const Key* zkey, audit_keys(keys, files, options, job, report));
   if (keys.empty()) {
     if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
     report.not_checked.emplace_back(
         "Any key: give the .zkey, the verification key or the contract.");
   }
   if (files.ptau) {
-    ZKP_CHECK(audit_powers(*files.ptau, powers, job, report));
+    ZKP_CHECK(audit_powers(*files.ptau, options, job, report));
   } else {
     report.not_checked.emplace_back(
         "Whether the powers of tau come from a ceremony: give the .ptau.");

@@ -16,10 +16,13 @@ struct Files {
   std::optional<File> r1cs, ptau, sym, wasm;
 };
 
-enum class Powers : std::uint8_t { verify, trust };
+struct Options {
+  bool trusts_powers = false;  // The ceremony of the .ptau is not verified.
+  bool is_strict = false;      // Any contract whose code cannot be compared gets a warning.
+};
 
 // Takes as long as the verification of the ceremony, if the files allow that. Uses the threads of the
 // calling tbb arena. Errors: invalid_argument, which names a file that cannot be read; cancelled.
-base::Result<Report> audit(const Files& files, Powers powers, const Job& job);
+base::Result<Report> audit(const Files& files, Options options, const Job& job);
 
 }  // namespace zkp::prover::audit

@@ -1,7 +1,10 @@
 #include "prover/audit/contract_code.h"
 
+#include <set>
+
 #include <fmt/format.h>
 
+#include "prover/judge/judge_key.h"
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
 
@@ -12,6 +15,21 @@ using solidity::Tokens;
 
 constexpr const char* kExportAgain = "Export it again with `zkp zkey export solidityverifier`";
 
+// Since 0.7, snarkjs checks each signal in a call of its own. Before, it checked them in a loop.
+bool omits_range_check(const Key& key, const Tokens& code) {
+  if (code.has("vk.alfa1 =")) return !code.has("input[i] <") && !code.has("input[i] >=");
+  if (!code.has("function checkField(") && !code.has("g1_mulAccC(")) return false;
+  if (!code.has("lt(v, r)") && !code.has("lt(v, q)")) return true;
+  std::set<std::string_view> offsets;
+  for (const Tokens::Match& call : code.find_all("checkField(calldataload(add(@, #)))")) {
+    offsets.insert(call[1]);
+  }
+  for (std::size_t i = key.public_count(); i-- > 0;) {
+    if (!offsets.contains(std::to_string(32 * i))) return true;
+  }
+  return false;
+}
+
 // The verifier calculates modulo r, so x + r passes for x. A contract that stores x as a nullifier
 // then takes it for a new one.
 void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& report) {
@@ -20,11 +38,11 @@ void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& 
   constexpr const char* kOrderInHex =
       "0x30644e72e131a029b85045b68181585d2833e84879b9709143e1f593f0000001";
   if (key.public_count() == 0) return;
-  if (!code.has(kOrder) && !code.has(kOrderInHex)) {
+  if ((!code.has(kOrder) && !code.has(kOrderInHex)) || omits_range_check(key, code)) {
     report.error(
         "aliased_signals", key.file,
-        fmt::format("like contracts of snarkjs up to 0.1.14, it does not check that public "
-                    "signals are below r, so a nullifier can be spent twice. {}",
+        fmt::format("it does not check that each public signal is below r, so a nullifier can be "
+                    "spent twice. It was edited, or comes from snarkjs 0.1.14 or older. {}",
                     kExportAgain));
   } else if (code.has("function checkField(v) { if iszero(lt(v, q))")) {
     report.warning(
@@ -51,7 +69,7 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
     report.warning(
         "aliased_signals", key.file,
         fmt::format("snarkjs' contracts for this proof system do not check that public signals "
-                    "are below r, so the calling contract must. Or: {}",
+                    "are below r. {}, or check that in the calling contract",
                     kExportAgain));
   }
 }
@@ -60,17 +78,19 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
 void audit_exported_warnings(const File& contract, Report& report) {
   constexpr std::string_view kMark = "// WARNING: ";
   std::string_view text = base::as_text(contract.bytes);
-  while (text.starts_with(kMark)) {
+  for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
+    text.remove_prefix(at + kMark.size());
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
-    report.error("exported_warning", contract,
-                 fmt::format("it says: {}", line.substr(kMark.size())));
-    text.remove_prefix(std::min(text.find_first_not_of("\r\n", line.size()), text.size()));
+    if (judge::tells_of_flaw(line)) {
+      report.error("exported_warning", contract, fmt::format("it says: {}", line));
+    }
+    text.remove_prefix(line.size());
   }
 }
 
 }  // namespace
 
-void audit_contract_code(const Key& contract, Report& report) {
+void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
   audit_exported_warnings(contract.file, report);
   const Tokens code(base::as_text(contract.file.bytes));
   const std::string exported = solidity::contract_for(contract.json);
@@ -78,9 +98,12 @@ void audit_contract_code(const Key& contract, Report& report) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));
     return;
   }
-  if (code.has("bool valid; assembly {")) {
-    report.warning("changed_code", contract.file,
-                   "it looks like a contract of zkp, but its code differs");
+  const bool is_from_zkp = code.has("bool valid") || code.has("are_scalars(");
+  if (is_from_zkp || is_strict) {
+    report.warning("unknown_code", contract.file,
+                   fmt::format("its code is not what this version of zkp exports, so it may accept "
+                               "other proofs. {}, or review it",
+                               kExportAgain));
   }
   if (contract.universal_system() == nullptr) {
     audit_range_of_groth16_signals(contract, code, report);
@@ -89,8 +112,7 @@ void audit_contract_code(const Key& contract, Report& report) {
   }
   report.not_checked.push_back(
       fmt::format("The code of {}, apart from known faults. It is not what this version of zkp "
-                  "exports, and may "
-                  "not even use its key.",
+                  "exports, and may not even use its key.",
                   contract.file.name));
 }
 

@@ -4,16 +4,28 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "base/json/json_text.h"
 #include "prover/engine/systems.h"
 #include "prover/solidity/key_in_contract.h"
+#include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/plonk/plonk.h"
 #include "prover/systems/plonkish/json.h"
 
 namespace zkp::prover::audit {
 namespace {
 
+// As in `verify`, only the points of a key decide, and not its member `protocol`.
+const ProofSystem& system_by_points(std::string_view text) {
+  const auto document = base::parse_json(text);
+  const auto has = [&](const char* name) { return document.ok() && document->contains(name); };
+  if (has("Qm")) return plonk::proof_system();
+  if (has("C0")) return fflonk::proof_system();
+  return *engine::proof_systems().front();
+}
+
 base::Result<Key> key_of_json(const File& file, Key::Form form, std::string_view text) {
-  Key key{file, form, engine::system_of_json(text), {}};
+  Key key{file, form, system_by_points(text), {}};
   if (const plonkish::System* system = key.universal_system()) {
     ZKP_TRY(const auto points, plonkish::read_verification_key_json(text, system->dialect()));
     key.json = write_verification_key_json(points, system->dialect());

@@ -1,6 +1,7 @@
 #include "prover/audit/origin.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "prover/engine/program.h"
 #include "prover/formats/ptau_layout.h"
@@ -151,14 +152,16 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
       is_groth16 && is_zkey &&
       groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
   if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared all of it
-  const bool can_set_up = files.r1cs && ptau != nullptr &&
-                          (!is_groth16 || formats::PtauLayout::parse_prepared(ptau->bytes).ok());
-  if (!can_set_up) {
-    report.not_checked.push_back(fmt::format(
-        "Whether {} proves your circuit and nothing weaker: give the .r1cs{}.", key.file.name,
-        is_groth16 ? " and the prepared .ptau"
-        : is_zkey  ? ""
-                   : ", and the .ptau or the .zkey"));
+  const bool has_powers =
+      ptau != nullptr && (!is_groth16 || formats::PtauLayout::parse_prepared(ptau->bytes).ok());
+  if (!files.r1cs || !has_powers) {
+    std::vector<const char*> missing;
+    if (!files.r1cs) missing.push_back("the .r1cs");
+    if (is_groth16 && !has_powers) missing.push_back("the prepared .ptau");
+    if (!is_groth16 && !is_zkey && !has_powers) missing.push_back("the .ptau or the .zkey");
+    report.not_checked.push_back(
+        fmt::format("Whether {} proves your circuit and nothing weaker: give {}.", key.file.name,
+                    fmt::join(missing, ", and ")));
     return audit_without_setup(key, files, has_chain, job, report);
   }
   const auto system = formats::read_r1cs(files.r1cs->bytes);
@@ -166,8 +169,8 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   std::string passed =
       fmt::format("{} was made from {} and {}{}.", key.file.name, files.r1cs->name, ptau->name,
                   has_chain ? ", and each contribution to it is valid" : "");
-  if (is_groth16 &&
-      !has_chain) {  // the constraints on private wires are only in the points of a .zkey
+  // The constraints on private wires are only in the points of a .zkey.
+  if (is_groth16 && !has_chain) {
     passed = fmt::format("The public signals of {} fit {} and {}.", key.file.name, files.r1cs->name,
                          ptau->name);
     report.not_checked.push_back(fmt::format(

@@ -102,6 +102,8 @@ base::Status audit_public_signals(const Files& files, const Key* zkey, Report& r
     auto read = formats::read_wire_names(base::as_text(files.sym->bytes), uses->wire_count);
     if (!read.ok()) return files.sym->blame(std::move(read).error());
     names = *std::move(read);
+    report.not_checked.push_back(
+        fmt::format("Whether {} has the names of this circuit.", files.sym->name));
   }
   const std::string outputs = list_unused(*uses, 1, uses->output_count, names);
   const std::string others =

@@ -19,7 +19,7 @@ base::Result<CeremonyRecord> read_record(base::ByteView rest, std::size_t count_
   if (rest.size() < count_at + 4) return truncated;
   const auto count = base::load_le<std::uint32_t>(&rest[count_at]);
   rest = rest.subspan(count_at + 4);
-  CeremonyRecord record;
+  CeremonyRecord record{.listed_count = count};
   base::ByteView x_before = formats::bytes_of(std::span(&curve::g1_generator(), 1));
   x_before = x_before.first(sizeof(curve::Fq));
   for (std::uint32_t i = 0; i < count; ++i) {

@@ -9,6 +9,7 @@
 namespace zkp::prover::judge {
 
 struct CeremonyRecord {
+  std::uint32_t listed_count = 0;
   std::uint32_t secret_count = 0;  // contributions that have changed the file with a secret
   std::uint32_t beacon_count = 0;
 };

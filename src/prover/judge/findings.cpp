@@ -32,6 +32,11 @@ void Findings::add_root_of_unity() {
   add_known_secret(Phase::powers_of_tau, Kind::guessed_secret, "tau is a root of unity");
 }
 
+void Findings::add_cancelled_contributions() {
+  add_known_secret(Phase::key, Kind::guessed_secret,
+                   "the contributions to phase 2 cancel each other");
+}
+
 void Findings::add_small_secret(Phase phase, std::string_view name, std::uint64_t secret) {
   if (secret != 1) {
     add_known_secret(phase, Kind::guessed_secret,

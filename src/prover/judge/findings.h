@@ -26,6 +26,7 @@ class Findings {
   void check_record(Phase phase, const CeremonyRecord& record);
 
   void add_root_of_unity();
+  void add_cancelled_contributions();
   void add(Flaw flaw) { flaws_.push_back(std::move(flaw)); }
 
   [[nodiscard]] bool is_thorough() const { return is_thorough_; }

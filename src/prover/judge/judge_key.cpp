@@ -61,23 +61,33 @@ void judge_groth16_points(const groth16::VerifyingKey& key, Findings& findings) 
   judge_signal_points(key.ic, findings);
 }
 
+base::Status judge_groth16_key(const groth16::VerifyingKey& key, base::ByteView contributions,
+                               Findings& findings) {
+  if (contributions.empty()) {
+    judge_groth16_points(key, findings);
+    return {};
+  }
+  ZKP_TRY(const CeremonyRecord record, read_phase_2_record(contributions));
+  // Commands accept the first key of a ceremony, so this one must not pass for it.
+  if (record.listed_count > 0 && key.delta2.x == curve::g2_generator().x) {
+    findings.add_cancelled_contributions();
+  }
+  judge_groth16_points(key, findings);
+  findings.check_record(Phase::key, record);
+  return {};
+}
+
 base::Status judge_groth16(const Evidence& evidence, Findings& findings) {
-  base::ByteView contributions = evidence.contributions;
   if (evidence.zkey.empty()) {
     ZKP_TRY(const auto key, groth16::read_verification_key_json(evidence.verification_key_json));
-    judge_groth16_points(key, findings);
-  } else {
-    ZKP_TRY(const auto layout, groth16::ZkeyLayout::parse(evidence.zkey));
-    ZKP_TRY(const auto header, layout.read_header(PointChecks::curve));
-    judge_groth16_points(header.verifying, findings);
-    // H has Lagrange polynomials at tau, which are zero at the other points of their domain.
-    const auto h = UnalignedSpan<G1Affine>::of_bytes(layout.h);
-    if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
-    contributions = layout.contributions;
+    return judge_groth16_key(key, evidence.contributions, findings);
   }
-  if (contributions.empty()) return {};
-  ZKP_TRY(const CeremonyRecord record, read_phase_2_record(contributions));
-  findings.check_record(Phase::key, record);
+  ZKP_TRY(const auto layout, groth16::ZkeyLayout::parse(evidence.zkey));
+  ZKP_TRY(const auto header, layout.read_header(PointChecks::curve));
+  ZKP_CHECK(judge_groth16_key(header.verifying, layout.contributions, findings));
+  // H has Lagrange polynomials at tau, which are zero at the other points of their domain.
+  const auto h = UnalignedSpan<G1Affine>::of_bytes(layout.h);
+  if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
   return {};
 }
 
@@ -171,6 +181,11 @@ const char* name_of(Kind kind) {
       return "development";
   }
   ZKP_ASSERT(false);
+}
+
+bool tells_of_flaw(std::string_view text) {
+  return text.find(" can forge proofs") != std::string_view::npos ||
+         text.find(" so proofs do not hide ") != std::string_view::npos;
 }
 
 Flaw development_flaw() {

@@ -53,6 +53,10 @@ struct Evidence {
 // Reads only a few pages of each file, and does not check the rest. invalid_argument for a damaged one.
 base::Result<Flaws> judge_key(const Evidence& evidence);
 
+// Whether a text has the words that all flaws have. Only they mark a flaw in the comments of a contract,
+// and in the warnings that the JavaScript client reads from the program.
+bool tells_of_flaw(std::string_view text);
+
 // The flaw of a key that has no record of a ceremony.
 Flaw development_flaw();
 

@@ -12,8 +12,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         judge::Evidence{.verification_key_json = zkp::base::as_text(file)}}) {
     const auto flaws = judge::judge_key(evidence);
     if (!flaws.ok()) continue;
-    for (const judge::Flaw& flaw : *flaws)
-      ZKP_ASSERT(!zkp::base::has_control_characters(flaw.text));
+    for (const judge::Flaw& flaw : *flaws) {
+      ZKP_ASSERT(!zkp::base::has_control_characters(flaw.text) && judge::tells_of_flaw(flaw.text));
+    }
   }
   if (const auto record = judge::read_phase_2_record(file)) {
     ZKP_ASSERT(record->secret_count + record->beacon_count <= size);

@@ -39,8 +39,10 @@ curve::AffinePoint<Params> times(const curve::AffinePoint<Params>& point, const 
 
 std::string kinds_of(const Flaws& flaws) {
   std::string kinds;
-  for (const Flaw& flaw : flaws)
+  for (const Flaw& flaw : flaws) {
+    EXPECT_TRUE(tells_of_flaw(flaw.text)) << flaw.text;
     kinds += (kinds.empty() ? "" : " ") + std::string(name_of(flaw.kind));
+  }
   return kinds;
 }
 std::string verdict(const Evidence& evidence) { return kinds_of(judge_key(evidence).value()); }

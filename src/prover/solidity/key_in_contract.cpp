@@ -169,7 +169,8 @@ std::string_view public_count_in(const Tokens& contract, Constants& constants) {
   if (constants.has("nPublic") || constants.has("SIGNAL_COUNT") || sizes.empty()) {
     return constants.get("nPublic", "SIGNAL_COUNT");
   }
-  return sizes[0][0];
+  const bool hashes_no_signal = contract.has("pBeta), mod(keccak256(add(pMem, lastMem), 128)");
+  return hashes_no_signal ? "0" : sizes[0][0];
 }
 
 base::Result<json> plonkish_key_in(const Tokens& contract, Constants& constants, bool is_plonk) {
@@ -220,7 +221,12 @@ base::Result<json> find_key(const Tokens& contract) {
 
 base::Result<std::string> key_in_contract(const Tokens& contract) {
   ZKP_TRY(const json key, find_key(contract));
-  return key.dump();
+  // Solidity allows underscores between digits.
+  json values = key.flatten();
+  for (json& value : values) {
+    if (value.is_string()) std::erase(value.get_ref<std::string&>(), '_');
+  }
+  return values.unflatten().dump();
 }
 
 }  // namespace zkp::prover::solidity

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-// test/interop/older_files.mjs reads the real contracts of snarkjs, and test/releases those of zkp's releases.
+// test/interop/older_files.mjs reads the real contracts of snarkjs.
 namespace zkp::prover::solidity {
 namespace {
 
@@ -29,6 +29,7 @@ const std::string kInConstants = R"(
 
 TEST(KeyInContract, ReadsEachForm) {
   EXPECT_EQ(read(kInConstants), kKey);
+  EXPECT_EQ(read(std::string(kInConstants).insert(kInConstants.find("= 15") + 3, "_")), kKey);
   EXPECT_EQ(read(R"(
       vk.alfa1 = Pairing.G1Point(uint256(1), uint256(2)); vk.beta2 = Pairing.G2Point([3, 4], [5, 6]);
       vk.gamma2 = Pairing.G2Point([7, 8], [9, 10]); vk.delta2 = Pairing.G2Point([11, 12], [13, 14]);
@@ -68,6 +69,7 @@ TEST(Tokens, ComparesCodeWithoutNamesOfContracts) {
   EXPECT_FALSE(code.has_code_of(Tokens("contract A { uint x = 2; }")));
   EXPECT_FALSE(code.has_code_of(Tokens("contract A { pragma() back_door(); uint x = 1; }")));
   EXPECT_FALSE(code.has_code_of(Tokens("contract A is Evil { uint x = 1; }")));
+  EXPECT_TRUE(Tokens("assembly {}").has_code_of(Tokens(R"(assembly ("memory-safe") {})")));
 }
 
 }  // namespace

@@ -73,6 +73,9 @@ Words code_in(const Words& tokens) {
     const bool is_name = depth == 0 && token != tokens.begin() && token[-1] == "contract";
     if (depth == 0 && *token == "pragma") {
       token = std::find(token, tokens.end() - 1, ";");
+    } else if (!code.empty() && code.back() == "assembly" && *token == "(" &&
+               token + 1 != tokens.end() && token[1] == ")") {
+      ++token;  // These parentheses held the mark "memory-safe".
     } else if (!is_name) {
       code.push_back(*token);
       depth += (*token == "{" ? 1 : 0) - (*token == "}" ? 1 : 0);

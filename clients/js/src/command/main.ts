@@ -9,7 +9,7 @@ import { endAs, run, type Ending } from "./child.js";
 import { missingEdits } from "./edits.js";
 import { findProject, type Project } from "./project.js";
 
-const FILE_COMMANDS = ["groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file"];
+const FILE_COMMANDS = ["groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"];
 
 const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm or Yarn.
 

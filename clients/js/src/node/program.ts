@@ -1,12 +1,10 @@
+import { flawIn } from "../flaws.js";
 import { logging, warnOnce, type Log } from "../log.js";
 import type { Command, NativeFile, NativeProof, NativeProver, Word } from "../platform.js";
 import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
 import { anchoredCommand, execute } from "./command.js";
 import type { Limits } from "./limits.js";
-
-// These words are in the text of each flaw of a key.
-const FLAW = /^.*?: ([^:]* so (?:anyone can forge|proofs do not hide) .*)/;
 
 const keyIn = (zkey: NativeFile): Word => ({ input: zkey, name: "the .zkey in memory" });
 
@@ -43,7 +41,7 @@ export class Program implements NativeProver {
       words: [...words, into("proof"), into("publicSignals")],
       // The client has given the other warnings, about inputs, itself.
       onWarning(warning) {
-        const flaw = FLAW.exec(warning)?.[1];
+        const flaw = flawIn(warning);
         if (flaw) made.flaws = made.flaws ? `${made.flaws}\n${flaw}` : flaw;
         if (warning.includes(".prepared is not used: ")) warnOnce(warning);
       },

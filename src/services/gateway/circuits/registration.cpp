@@ -57,7 +57,9 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
 base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
   if (!key.forgeable.empty() && !allow_insecure) {
-    problem = key.forgeable + ". For tests, allow_insecure_setup=true accepts such a key";
+    problem = key.forgeable +
+              ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
+              "--allow-insecure-setup)";
   } else if (key.public_signal_count > statement::kMostPublicSignals) {
     problem = fmt::format("the circuit has {} public signals, want at most {}",
                           key.public_signal_count, statement::kMostPublicSignals);
@@ -93,7 +95,9 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   circuit.proof_system = std::move(key.proof_system);
   circuit.verification_key_json = std::move(key.verification_key_json);
   circuit.inputs = std::move(key.inputs);
-  circuit.setup_kind = key.setup_kind;
+  circuit.setup_kind = upload.has_unsafe_powers
+                           ? std::min(key.setup_kind, statement::SetupKind::development)
+                           : key.setup_kind;
   circuit.constraint_count = key.constraint_count;
   circuit.memory_bytes = key.proof_memory_bytes;
   return circuit;

@@ -25,6 +25,8 @@ struct CircuitUpload {
   std::vector<network::store::Upload> uploads;  // of files that were sent before this request
   // Accepts a key with which anybody can forge proofs. The circuit then has the set-up `insecure`.
   bool allow_insecure_setup = false;
+  // The client knows that the powers of tau are unsafe, so the set-up is `development` at best.
+  bool has_unsafe_powers = false;
 };
 
 struct Registration {

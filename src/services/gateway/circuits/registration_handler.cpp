@@ -93,6 +93,7 @@ http::Task<RegistrationHandler::Reply> RegistrationHandler::put(const Request& r
   const base::Status named = ports_.directory.check_new_name(upload.name);
   if (!named.ok()) co_return named.error();
   upload.allow_insecure_setup = request.query_value("allow_insecure_setup") == "true";
+  upload.has_unsafe_powers = request.query_value("unsafe_powers") == "true";
   auto parts = http::MultipartReader::open(request, body);
   if (!parts.ok()) {
     co_return unsupported_media_type(request, "multipart/form-data with wasm and zkey");

@@ -241,7 +241,8 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
         verify_chain(all, all.list.size() - added.size(), parameters.delta, job.stop);
     if (!chain.ok()) {
       base::Error error = std::move(chain).error();
-      error.message += ", in the parameters";
+      // The JavaScript client answers errors with these words as snarkjs does, with false.
+      if (error.code != base::ErrorCode::cancelled) error.message += ", in the parameters";
       return error;
     }
   }

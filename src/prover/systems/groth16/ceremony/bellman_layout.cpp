@@ -120,6 +120,18 @@ base::Result<BellmanLayout> BellmanLayout::parse(ByteView bytes) {
   return layout;
 }
 
+base::Result<groth16::VerifyingKey> read_bellman_key(const BellmanLayout& layout) {
+  groth16::VerifyingKey key;
+  BellmanReader constants(layout.constants);
+  ZKP_CHECK(constants.take_point(key.alpha1, "alpha1"));
+  ZKP_CHECK(constants.take(sizeof(G1Affine), "beta1"));
+  ZKP_CHECK(constants.take_point(key.beta2, "beta2"));
+  ZKP_CHECK(constants.take_point(key.gamma2, "gamma2"));
+  key.delta2 = layout.delta.g2;
+  ZKP_TRY(key.ic, read_bellman_points(layout.ic, 0, layout.ic.size() / sizeof(G1Affine), "IC"));
+  return key;
+}
+
 base::Result<std::vector<G1Affine>> read_bellman_points(ByteView list, std::size_t first,
                                                         std::size_t count, std::string_view name) {
   std::vector<G1Affine> points;

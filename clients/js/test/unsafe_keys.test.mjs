@@ -1,0 +1,61 @@
+// Each prover has its own way to pass on the flaws of a key. test/interop/forgeable.mjs has all kinds of unsafe keys.
+import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { dist, inProcess, program, runScript, scratchFolder, testdata } from "./native.mjs";
+import { withAddon, withCommands, withProgram, withWasm } from "./native.mjs";
+
+const [firstKey, witness, r1cs, ptau] = ["_0000.zkey", ".wtns", ".r1cs", ".ptau"].map((ending) =>
+  JSON.stringify(testdata(`product${ending}`)),
+);
+
+function succeeding(script, options) {
+  const outcome = runScript(script, options);
+  assert.equal(outcome.status, 0, outcome.stderr);
+  return outcome;
+}
+
+const countOfWarnings = ({ stderr }) => stderr.match(/anyone can forge/g)?.length ?? 0;
+
+for (const [prover, needs, env] of [
+  ["the addon", withAddon, {}],
+  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
+  ["the program", withProgram, { ZKP_PROGRAM: program }],
+]) {
+  test(`${prover} warns about an unsafe key, once`, needs, () => {
+    const script = `for (const _ of [1, 2]) await zkp.groth16.prove(${firstKey}, ${witness});`;
+    assert.equal(countOfWarnings(succeeding(script, { env })), 1);
+  });
+}
+
+test("verify warns although an unused point of the key is damaged", inProcess, () => {
+  const script = `const key = await zkp.zKey.exportVerificationKey(${firstKey}, { warn() {} });
+    key.IC[1] = ["1", "1", "1"];
+    await zkp.groth16.verify(key, ["0"], { pi_a: key.vk_alpha_1, pi_b: key.vk_beta_2, pi_c: key.IC[0] });`;
+  assert.equal(countOfWarnings(succeeding(script)), 1);
+});
+
+test("zKey.verifyFromR1cs says why it refuses a key with only a beacon, and a variable accepts it", withCommands, () => {
+  const script = `const key = { type: "mem" };
+    await zkp.zKey.beacon(${firstKey}, key, "", "5eed", 10, { warn() {} });
+    console.log(await zkp.zKey.verifyFromR1cs(${r1cs}, ${ptau}, key));`;
+  const env = withProgram.skip ? {} : { ZKP_PROGRAM: program };
+  const refused = succeeding(script, { env });
+  assert.deepEqual([refused.stdout, countOfWarnings(refused)], ["false\n", 1]);
+  assert.equal(succeeding(script, { env: { ...env, ZKP_ALLOW_INSECURE_SETUP: "true" } }).stdout, "true\n");
+});
+
+test("without the addon and WebAssembly, exports ask the program, or say that they have not judged", withProgram, () => {
+  const folder = scratchFolder();
+  cpSync(join(dist, "cjs"), join(folder, "cjs"), { recursive: true, filter: (path) => !/wasm|zkp\.cjs$/.test(path) });
+  const main = join(folder, "cjs/node.js");
+  const run = (script, env) => succeeding(`delete globalThis.WebAssembly; ${script}`, { main, env });
+  const script = `console.log(await zkp.zKey.exportSolidityVerifier(${firstKey}, { groth16: "contract" }));`;
+  const asked = run(script, { ZKP_PROGRAM: program });
+  assert.match(asked.stdout, /^\/\/ WARNING: phase 2 has no contribution/);
+  assert.equal(countOfWarnings(asked), 1);
+  const alone = run(`await zkp.zKey.exportVerificationKey(${JSON.stringify(testdata("product_plonk.zkey"))});`);
+  assert.match(alone.stderr, /does not check whether the key is safe/);
+});
