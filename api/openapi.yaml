@@ -616,8 +616,8 @@ paths:
         - name: unsafe_powers
           in: query
           description: >-
-            The key's powers of tau have no contribution with a secret, which the key does not show. A new version is then
-            labelled development at best
+            The key's powers of tau have no contribution with a secret, which the key does not show. A new version is
+            then labelled development at best
           schema: {type: boolean, default: false}
       requestBody:
         required: true

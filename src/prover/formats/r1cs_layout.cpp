@@ -42,9 +42,10 @@ base::Status R1csLayout::parse_header() {
   // A private input that no constraint uses has no wire, but is counted.
   const std::uint64_t public_signals = std::uint64_t{public_output_count} + public_input_count;
   if (public_signals + 1 > wire_count) {
+    const bool is_one_short = public_signals == wire_count;
     return file.error(
-        fmt::format("header has {} wires, want at least {}: 1, outputs and public inputs",
-                    wire_count, public_signals + 1));
+        fmt::format("header has {} wires, want at least {}: {}", wire_count, public_signals + 1,
+                    is_one_short ? kHeaderOneWireShort : "1, outputs and public inputs"));
   }
   return {};
 }

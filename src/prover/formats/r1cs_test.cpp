@@ -143,6 +143,9 @@ TEST(R1cs, RefusesMoreSignalsThanWires) {
   std::fill_n(file.begin() + kInputs - 8, 12, std::uint8_t{0xff});
   EXPECT_EQ(error_of(file),
             "r1cs: header has 5 wires, want at least 8589934591: 1, outputs and public inputs");
+  std::fill_n(file.begin() + kInputs - 8, 12, std::uint8_t{0});
+  file[kInputs - 8] = 5;
+  EXPECT_NE(error_of(file).find("circom 2.0.0 to 2.0.4"), std::string::npos);
 }
 
 // circom removes the wires of private inputs that no constraint uses, but still counts them.
