@@ -1498,6 +1498,8 @@ components:
             code:
               enum: [invalid_input, unsatisfied, witness_error, deadline_exceeded, attempts_exhausted,
                      out_of_memory, internal]
+            reason: {$ref: "#/components/schemas/Reason"}
+            subject: {$ref: "#/components/schemas/Subject"}
             message: {type: string}
             advice: {type: string, description: "What to do about it, in one sentence"}
         waiting:
@@ -1913,9 +1915,17 @@ components:
         status: {type: integer}
         detail: {type: string}
         request_id: {type: string}
+        reason: {$ref: "#/components/schemas/Reason"}
+        subject: {$ref: "#/components/schemas/Subject"}
         errors:
           type: array
           items: {$ref: "#/components/schemas/Detail"}
+    Reason:
+      description: What is wrong, such as wrong_input. The guide "Errors" lists the names. More may be added
+      type: string
+    Subject:
+      description: Which file or part of the request is at fault, such as inputs or zkey
+      type: string
     Detail:
       description: An error or a warning about one place of a request
       type: object

@@ -58,6 +58,11 @@ typedef struct zkp_error zkp_error;
 ZKP_API zkp_code zkp_error_code(const zkp_error* error);
 /* For people; "" for null. Contains no value of an input or a witness. Valid as long as the error. */
 ZKP_API const char* zkp_error_message(const zkp_error* error);
+/* What is wrong, such as "missing_file" or "wrong_input", and which file or argument is at fault,
+ * such as "zkey" or "inputs". Each is "" if the code says all that is known, and for null. The texts
+ * are valid forever, and their meanings never change: see docs/guides/errors.md. */
+ZKP_API const char* zkp_error_reason(const zkp_error* error);
+ZKP_API const char* zkp_error_subject(const zkp_error* error);
 ZKP_API void zkp_error_free(zkp_error* error);
 
 /* --- results --------------------------------------------------------------------------------- */

@@ -20,6 +20,7 @@ const unavailable = (details) => ({
 // Why nothing can be shown at present. Throws other errors on.
 export function problemOf(error) {
   if (error.status === 0) return unreachable;
+  // By text: this only keeps a full stop from standing twice.
   if (error.status === 503) return unavailable(error.message.replace(/\.$/, ""));
   throw error;
 }

@@ -24,6 +24,7 @@ navigation:
     prepared-keys: docs/PREPARED_KEYS.md
     files: docs/guides/files.md
     commands: docs/guides/commands.md
+    errors: docs/guides/errors.md
     limits: docs/guides/limits.md
     api: api/openapi.yaml
   Your cluster:

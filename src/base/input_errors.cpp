@@ -39,4 +39,8 @@ Status InputErrors::status(std::string_view subject) const {
   return Error{ErrorCode::invalid_argument, std::move(message), details_};
 }
 
+Status as_wrong_input(const Status& status) {
+  return status.ok() ? status : status.error().with(Reason::wrong_input, Subject::inputs);
+}
+
 }  // namespace zkp::base

@@ -32,4 +32,7 @@ class InputErrors {
   std::size_t count_ = 0;
 };
 
+// Says that an error is in the inputs of a circuit.
+Status as_wrong_input(const Status& status);
+
 }  // namespace zkp::base

@@ -2,11 +2,13 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include "base/assert.h"
+#include "base/reason.h"
 
 namespace zkp::base {
 
@@ -36,18 +38,35 @@ struct ErrorDetail {
 };
 
 // An expected failure. `message` tells a person what was expected and what was received. It never
-// contains a secret.
+// contains a secret. Programs decide by `code`, `reason` and `subject`, and never by `message`.
 struct Error {
   ErrorCode code = ErrorCode::internal;
   std::string message;
   std::vector<ErrorDetail> details = {};
   // Clients get this text if `message` names something internal, such as the database's address.
   std::string for_clients = {};
+  Reason reason = Reason::none;
+  Subject subject = Subject::none;
+  // Whether the message begins with the path of a file.
+  bool names_file = false;
 
+  // Returns a copy with this reason, and with this subject unless that is `none`.
+  [[nodiscard]] Error with(Reason new_reason, Subject new_subject = Subject::none) const;
   [[nodiscard]] const std::string& text_for_clients() const {
     return for_clients.empty() ? message : for_clients;
   }
 };
+
+// An error in the content of a file. Its message is the subject and the text, such as "zkey: has 3
+// bytes".
+Error fault_in(Subject subject, Reason reason, std::string_view text,
+               ErrorCode code = ErrorCode::invalid_argument);
+// The message without the subject that fault_in() has put before it.
+std::string_view text_after_subject(const Error& error);
+
+// Completes an error that has occurred while `subject` was read. It keeps a subject and a reason that it
+// already has. Without a reason, invalid_argument and data_loss become `malformed`.
+Error about(Subject subject, Error error);
 
 // The message, and those details that it does not contain.
 std::vector<std::string> lines_of(const Error& error);
@@ -117,6 +136,12 @@ class [[nodiscard]] Result<void> {
 };
 
 using Status = Result<void>;
+
+template <class T>
+Result<T> about(Subject subject, Result<T> result) {
+  if (result.ok()) return result;
+  return about(subject, std::move(result).error());
+}
 
 }  // namespace zkp::base
 

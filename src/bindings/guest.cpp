@@ -9,7 +9,8 @@ namespace zkp::bindings {
 
 base::Status require(const void* pointer, const char* name) {
   if (pointer != nullptr) return {};
-  return base::Error{base::ErrorCode::invalid_argument, fmt::format("{} is null", name)};
+  return base::Error{base::ErrorCode::invalid_argument, fmt::format("{} is null", name)}.with(
+      base::Reason::wrong_arguments);
 }
 
 base::Result<prover::engine::Options> default_options() {

@@ -10,6 +10,14 @@ namespace zkp::bindings {
 
 namespace engine = prover::engine;
 
+namespace {
+
+base::Error unusable(const std::string& name, const base::Error& error) {
+  return files::about_file(name, error.with(base::Reason::unusable_cache, base::Subject::cache));
+}
+
+}  // namespace
+
 base::Result<base::SharedBytes> KeyCache::read(const std::string& path) {
   ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::cache));
   return base::SharedBytes::of(std::move(file));
@@ -17,13 +25,14 @@ base::Result<base::SharedBytes> KeyCache::read(const std::string& path) {
 
 base::Status KeyCache::use(base::SharedBytes file, const std::string& name,
                            const engine::Options& options) {
-  ZKP_TRY_FILE(auto cache, name, engine::Cache::read(file, options.threads));
-  auto next = std::make_shared<const InUse>(InUse{std::move(file), std::move(cache), name});
+  auto cache = engine::Cache::read(file, options.threads);
+  if (!cache.ok()) return unusable(name, cache.error());
+  auto next = std::make_shared<const InUse>(InUse{std::move(file), *std::move(cache), name});
 
   const std::scoped_lock replacing(replacing_);
   if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
   const base::Status used = next->cache.use_for(key_, options.threads);
-  if (!used.ok()) return files::about_file(name, used.error());
+  if (!used.ok()) return unusable(name, used.error());
   decltype(in_use_) replaced = std::move(next);  // is freed after the lock
   const std::scoped_lock lock(mutex_);
   std::swap(in_use_, replaced);
@@ -47,8 +56,7 @@ void KeyCache::use_beside(const std::string& key_path, const engine::Options& op
 base::Result<std::shared_ptr<const KeyCache::InUse>> KeyCache::in_use() const {
   const std::scoped_lock lock(mutex_);
   if (in_use_.ok() && key_.cache_state() == prover::CacheState::refuted) {
-    in_use_ =
-        base::Error{base::ErrorCode::data_loss, (*in_use_)->name + ": it gave an invalid proof"};
+    in_use_ = unusable((*in_use_)->name, {base::ErrorCode::data_loss, "it gave an invalid proof"});
   }
   return in_use_;
 }

@@ -1,13 +1,15 @@
 #include "files/about_file.h"
 
+#include <fmt/format.h>
+
 namespace zkp::files {
 
 base::Error about_file(const std::string& path, base::Error error) {
-  if (error.message.find(path) != std::string::npos) return error;
-  const std::size_t colon = error.message.find(": ");
-  const bool names_format =
-      colon != std::string::npos && path.ends_with("." + error.message.substr(0, colon));
-  error.message = path + (names_format ? error.message.substr(colon) : ": " + error.message);
+  if (error.names_file) return error;
+  const bool names_format = path.ends_with(fmt::format(".{}", name_of(error.subject)));
+  error.message =
+      fmt::format("{}: {}", path, names_format ? text_after_subject(error) : error.message);
+  error.names_file = true;
   return error;
 }
 

@@ -6,7 +6,7 @@
 
 namespace zkp::files {
 
-// Puts the path before the message, unless the message already contains it. "zkey: has 3 bytes" about vote.zkey
+// Puts the path before the message, unless that already names a file. "zkey: has 3 bytes" about vote.zkey
 // becomes "vote.zkey: has 3 bytes".
 base::Error about_file(const std::string& path, base::Error error);
 

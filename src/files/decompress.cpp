@@ -137,7 +137,8 @@ template <class Decoder>
 base::Status decode(base::ByteView file, const Sink& sink) {
   const auto failure = [kind = kind_of(file)](std::string_view what) {
     return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("this is {}, but it {}", describe(kind), what)};
+                       fmt::format("this is {}, but it {}", describe(kind), what)}
+        .with(base::Reason::damaged_file);
   };
   base::SecretBytes piece(kPieceBytes);
   Room room = piece.reveal_mutable();

@@ -20,8 +20,9 @@ base::Error not_unpacked(Kind kind, int reason) {
   const char* what = "is damaged: download it again";
   if (reason == ENODATA) what = "is incomplete: download it again";
   if (reason == ENOSYS) what = "cannot be unpacked on this platform: unpack it first";
-  return {base::ErrorCode::invalid_argument,
-          fmt::format("this is {}, but it {}", describe(kind), what)};
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("this is {}, but it {}", describe(kind), what)}
+      .with(reason == ENOSYS ? base::Reason::wrong_file : base::Reason::damaged_file);
 }
 
 }  // namespace

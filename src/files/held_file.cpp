@@ -31,14 +31,14 @@ base::Status HeldFile::unpack_as(Kind wanted) {
     memory_ = std::move(content);
     return bytes_;
   };
-  return unpack(bytes_, {wanted, most_bytes}, keep);
+  return about(subject_of(wanted), unpack(bytes_, {wanted, most_bytes}, keep));
 }
 
 base::Result<HeldFile> HeldFile::read(const std::filesystem::path& path, Kind wanted) {
-  ZKP_TRY(const base::File file, base::File::open(path));
+  ZKP_TRY(const base::File file, about(subject_of(wanted), base::File::open(path)));
   HeldFile held;
   ZKP_TRY_FILE(const auto room, path, held.allocate(file.size_bytes()));
-  ZKP_TRY(const std::size_t size_bytes, file.read(0, room));
+  ZKP_TRY(const std::size_t size_bytes, about(subject_of(wanted), file.read(0, room)));
   held.bytes_ = room.first(size_bytes);
   const base::Status unpacked = held.unpack_as(wanted);
   if (!unpacked.ok()) return about_file(path, unpacked.error());

@@ -169,9 +169,33 @@ std::string_view describe(Kind kind) {
   return "a file of an unknown kind";
 }
 
+base::Subject subject_of(Kind kind) {
+  switch (kind) {
+    case Kind::ptau:
+      return base::Subject::ptau;
+    case Kind::zkey:
+      return base::Subject::zkey;
+    case Kind::r1cs:
+      return base::Subject::r1cs;
+    case Kind::wtns:
+      return base::Subject::wtns;
+    case Kind::wasm:
+      return base::Subject::wasm;
+    case Kind::sym:
+      return base::Subject::sym;
+    case Kind::cache:
+      return base::Subject::cache;
+    default:
+      return base::Subject::none;
+  }
+}
+
 base::Error wrong_kind(Kind found, Kind wanted) {
-  return {base::ErrorCode::invalid_argument,
-          fmt::format("want {}, got {}: {}", describe(wanted), describe(found), advice_for(found))};
+  return {.code = base::ErrorCode::invalid_argument,
+          .message = fmt::format("want {}, got {}: {}", describe(wanted), describe(found),
+                                 advice_for(found)),
+          .reason = base::Reason::wrong_file,
+          .subject = subject_of(wanted)};
 }
 
 base::Status expect_kind(base::ByteView file, Kind wanted) {

@@ -50,6 +50,9 @@ Kind kind_of(base::ByteView file);
 // For messages: "a proving key (.zkey)".
 std::string_view describe(Kind kind);
 
+// What errors about such a file are about. JSON has no subject of its own.
+base::Subject subject_of(Kind kind);
+
 // invalid_argument, with a message that says what the file is and what to do.
 base::Error wrong_kind(Kind found, Kind wanted);
 

@@ -46,7 +46,8 @@ base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& kee
     if (removed == kMostWrappings) {
       return base::Error{
           base::ErrorCode::invalid_argument,
-          fmt::format("it is compressed or encoded more than {} times: unpack it first", removed)};
+          fmt::format("it is compressed or encoded more than {} times: unpack it first", removed)}
+          .with(base::Reason::wrong_file);
     }
     ZKP_TRY(file, keep([&](const Sink& sink) { return unwrap_wanted(file, wanted, sink); }));
   }

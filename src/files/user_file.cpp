@@ -9,6 +9,7 @@
 
 #include "base/os/file_calls.h"
 #include "base/os/new_file.h"
+#include "files/about_file.h"
 
 namespace zkp::files {
 namespace {
@@ -76,23 +77,29 @@ base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
                    [&](const Sink& sink) { return read_stream(path, most_bytes_of(kind), sink); });
   }
   if (fs::is_directory(status)) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("{}: want {}, got a folder", path.native(), describe(kind))};
+    return about_file(path, {.code = base::ErrorCode::invalid_argument,
+                             .message = fmt::format("want {}, got a folder", describe(kind)),
+                             .reason = base::Reason::wrong_file});
   }
   ZKP_TRY(base::MappedFile content, base::MappedFile::open(path));
   return UserFile(std::move(content));
 }
 
 base::Result<UserFile> UserFile::open(const fs::path& path, Kind wanted) {
-  ZKP_TRY(UserFile file, read(path, wanted));
+  ZKP_TRY(UserFile file, about(subject_of(wanted), read(path, wanted)));
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
     ZKP_TRY(file, collect(wanted, produce));
     return file.bytes();
   };
   const base::Status unpacked = unpack(file.bytes(), {wanted, most_bytes_of(wanted)}, keep);
   if (unpacked.ok()) return file;
-  return base::Error{unpacked.error().code,
-                     fmt::format("{}: {}", name_of_file(path), unpacked.error().message)};
+  base::Error error = about(subject_of(wanted), unpacked.error());
+  error.names_file = false;  // It may name a temporary file.
+  return about_file(name_of_file(path), std::move(error));
+}
+
+base::Result<UserFile> UserFile::open_json(const fs::path& path, base::Subject subject) {
+  return about(subject, open(path, Kind::json));
 }
 
 base::ByteView UserFile::bytes() const {

@@ -21,6 +21,8 @@ class UserFile {
   // `path` may be a pipe, or "-" for standard input. Errors name the file: those of base/os/file.h
   // and of unpack.h.
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
+  // Opens a JSON file. Its errors are about `subject`.
+  static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
 
   [[nodiscard]] base::ByteView bytes() const;
   [[nodiscard]] std::string_view text() const { return base::as_text(bytes()); }

@@ -12,6 +12,8 @@ QUALITY = ["scripts/ci", "quality", "--only", "base"]
     [
         ("format", SOURCE, "int   planted ;", "clang-format"),
         ("layering", SOURCE, '#include "prover/field/field.h"', "may not include"),
+        ("messages", SOURCE, 'bool planted(Error e) { return e.message.starts_with("zkey"); }', "not by its text"),
+        ("messages", "clients/js/src/planted.ts", "export const is = (e: Error) => /full/.test(e.message);", "not by its text"),
         ("shellcheck", "scripts/setup", "echo $top", "SC2086"),
         ("workflows", WORKFLOW, "      - uses: actions/checkout@v4", "not pinned by commit"),
         ("workflows", WORKFLOW, "env: {PLANTED: '${{ secrets.PLANTED }}'}", "more than one step"),
@@ -36,7 +38,7 @@ def test_cppcheck_remembers_its_findings_too(copy):
 
 
 def test_the_linters_pass_without_a_fault(copy):
-    copy.passes(*QUALITY, "format", "layering", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
+    copy.passes(*QUALITY, "format", "layering", "messages", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
 
 
 def test_a_weak_symbol_in_a_kernel_is_found(copy):

@@ -15,7 +15,7 @@ export { Client } from "./client.js";
 export type { DeletedCircuit, RegisterOptions } from "./client.js";
 export { curves } from "./curves.js";
 export { ZkpError } from "./errors.js";
-export type { InputError } from "./errors.js";
+export type { InputError, Reason, Subject } from "./errors.js";
 export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
 export { configure, where } from "./place.js";
 export type { Place } from "./place.js";

@@ -1,6 +1,7 @@
 import { orAborted } from "./abort.js";
 import { contentOf, toBlob } from "./artifact.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
+import { reading, type Subject } from "./errors.js";
 import { Gateway, withJson } from "./gateway.js";
 import { toDecimals } from "./inputs.js";
 import { warnOnce } from "./log.js";
@@ -59,7 +60,7 @@ export class Client {
 
   /** The same with a witness (.wtns). A large one is read and sent in parts, and a repeated call sends what is missing. */
   async proveWitness(circuit: string, witness: InputFile | Blob, options: ProveOptions = {}): Promise<NetworkProof> {
-    return proofOf(await this.proveFile(circuit, "witness", await contentOf(witness), options));
+    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options));
   }
 
   /**
@@ -96,7 +97,10 @@ export class Client {
     const { signal, r1cs, sym } = options;
     const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
     const files = await Promise.all(
-      given.map(async ([kind, file]) => ({ kind: kind as FileToUpload["kind"], content: await contentOf(file!) })),
+      given.map(async ([kind, file]) => ({
+        kind: kind as FileToUpload["kind"],
+        content: await reading(kind as Subject, contentOf(file!)),
+      })),
     );
     const large: FileToUpload[] = [];
     for (const file of files.filter(({ content }) => content.size > MOST_INLINE_BYTES)) {

@@ -12,17 +12,13 @@ export interface Flaw {
 const MAX_REMEMBERED_KEYS = 64;
 
 /** Without a logger, the console gets each text once. */
-export function warnOfKey(texts: Iterable<string>, logger?: Logger): void {
+export function warnOfKey(texts: Iterable<string>, logger?: Logger | null): void {
   for (const text of texts) (logger?.warn?.bind(logger) ?? warnOnce)(text);
 }
 
-export function warnOfUnjudgedKey(logger?: Logger): void {
+export function warnOfUnjudgedKey(logger?: Logger | null): void {
   warnOfKey(["without the addon or WebAssembly, this does not check whether the key is safe. Run `zkp audit`"], logger);
 }
-
-/** The flaw that a warning of the program tells of, by the words of judge::tells_of_flaw(). */
-export const flawIn = (warning: string): string | undefined =>
-  /^.*?: ([^:]*(?: can forge proofs| so proofs do not hide ).*)/.exec(warning)?.[1];
 
 /**
  * `key` is a verification key as JSON. For a .zkey, `contributions` is its section 10, which is empty except for Groth16. Returns

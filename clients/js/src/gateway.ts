@@ -1,12 +1,12 @@
 import { pause } from "./abort.js";
-import { ZkpError, type InputError } from "./errors.js";
+import { ZkpError, type Blame, type InputError } from "./errors.js";
 import type { Connection } from "./network.js";
 
 const RETRIES_AFTER_MS = [100, 300, 1000, 2000, 4000, 8000];
 const PASSING_STATUSES = [408, 429, 502, 503, 504];
 
 /** An error as the API describes it. */
-export interface Problem {
+export interface Problem extends Blame {
   type: string;
   status: number;
   detail: string;
@@ -14,8 +14,16 @@ export interface Problem {
   request_id?: string;
 }
 
-export function errorOfProblem({ type, status, detail, errors, request_id: requestId }: Problem): ZkpError {
-  return new ZkpError(String(type).replace("urn:zkp:problem:", ""), detail, { errors, status, requestId });
+// By text: gateways up to release 3 send no reasons.
+function reasonInRelease({ status, detail }: Problem): Blame["reason"] {
+  if (status === 404 && detail?.startsWith("no such path")) return "unknown_route";
+  return status === 409 && detail === "another request has used this upload" ? "upload_lost" : undefined;
+}
+
+export function errorOfProblem(problem: Problem): ZkpError {
+  const { type, status, detail, errors, request_id: requestId, reason = reasonInRelease(problem), subject } = problem;
+  const code = String(type).replace("urn:zkp:problem:", "");
+  return new ZkpError(code, detail, { reason, subject, errors, status, requestId });
 }
 
 async function errorOf(response: Response): Promise<ZkpError> {
@@ -27,10 +35,6 @@ async function errorOf(response: Response): Promise<ZkpError> {
     return new ZkpError("unreachable", `${url}: status ${status}`, { status });
   }
 }
-
-/** Whether the gateway is older than the call. */
-export const isUnknownCall = (error: unknown): boolean =>
-  error instanceof ZkpError && error.status === 404 && error.message.startsWith("no such path");
 
 export const JSON_HEADERS = { "Content-Type": "application/json" };
 export const withJson = (value: unknown) => ({ body: JSON.stringify(value), headers: JSON_HEADERS });

@@ -1,5 +1,5 @@
 // What the two provers in this process share: the addon and the WebAssembly module.
-import { ZkpError } from "./errors.js";
+import { blamed, blameOf, ZkpError, type Subject } from "./errors.js";
 import { warnOnce } from "./log.js";
 import type { NativeFile } from "./platform.js";
 
@@ -14,14 +14,22 @@ export const nameOf = (kind: FileKind, file: NativeFile): string =>
 /** The text, its points, and the tables for pairings. */
 export const sizeOfVerifier = (json: string): number => 2 * json.length + 2 ** 16;
 
-/** Makes the error of a step name the file that it is about, once. One with a code of its own stays as it is. */
-export async function about<Result>(name: string, step: () => Promise<Result>): Promise<Result> {
+export const subjectOf = (kind: FileKind): Subject => (kind === "key" ? "zkey" : "wasm");
+
+/**
+ * Makes the error of a step name the file that it is about, once. One with a code of its own keeps its message. `subject`
+ * is for errors that have none.
+ */
+export async function about<Result>(name: string, step: () => Promise<Result>, subject?: Subject): Promise<Result> {
   try {
     return await step();
   } catch (error) {
-    if (error instanceof ZkpError && error.code !== "native") throw error;
+    const own = blameOf(error);
+    const blame = { reason: own.reason, subject: own.subject ?? (own.reason && subject) };
+    if (error instanceof ZkpError && error.code !== "native") throw blamed(error, blame);
     const { message } = error as Error;
-    throw new ZkpError("native", message.includes(name) ? message : `${name}: ${message}`);
+    // By text: this only keeps the name from standing twice.
+    throw new ZkpError("native", message.includes(name) ? message : `${name}: ${message}`, blame);
   }
 }
 

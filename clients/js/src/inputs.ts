@@ -1,5 +1,6 @@
 // Reads a circuit's inputs. The rules are those of src/prover/witness/circom/inputs.h. Errors and warnings contain no
 // values, because inputs are private.
+import { blamed } from "./errors.js";
 import { SCALAR_ORDER, reduce } from "./field.js";
 import { integerOf } from "./integer.js";
 import type { CircuitInputs, InputValue } from "./types.js";
@@ -11,6 +12,9 @@ export const warnOnConsole: Warn = (message) => console.warn(`zkp-network: ${mes
 
 const REDUCED = "a value outside the field, which was reduced modulo its prime";
 const UNSAFE = "a number that may have lost digits, because JavaScript rounds from 2^53 on: use a string or a BigInt";
+
+const wrongInput = (message: string): TypeError =>
+  blamed(new TypeError(message), { reason: "wrong_input", subject: "inputs" });
 
 // An object that converts itself to a number or a text is a value.
 export function isBus(value: unknown): value is Record<string, unknown> {
@@ -30,7 +34,7 @@ class InputReader {
     private readonly prime: bigint | undefined,
     private readonly warn: Warn,
   ) {
-    if (typeof inputs !== "object" || inputs === null) throw new TypeError("want an object with the inputs");
+    if (typeof inputs !== "object" || inputs === null) throw wrongInput("want an object with the inputs");
     this.decimals = this.fields("", inputs);
   }
 
@@ -43,18 +47,18 @@ class InputReader {
   private buses(name: string, value: unknown): InputValue {
     if (Array.isArray(value)) return Array.from(value, (element, i) => this.buses(`${name}[${i}]`, element));
     if (isBus(value)) return this.fields(`${name}.`, value);
-    throw new TypeError(`the input '${name}': want a list of values or a list of buses, got both`);
+    throw wrongInput(`the input '${name}': want a list of values or a list of buses, got both`);
   }
 
   private signal(name: string, nested: unknown): InputValue {
-    if (this.signals.has(name)) throw new TypeError(`the input '${name}' is given twice`);
+    if (this.signals.has(name)) throw wrongInput(`the input '${name}' is given twice`);
     const values: bigint[] = [];
     const warnings = new Set<string>();
     const read = (value: unknown): InputValue => {
       if (Array.isArray(value)) return Array.from(value, read);
       const integer = typeof value === "boolean" ? BigInt(value) : integerOf(value);
       if (typeof integer === "string") {
-        throw new TypeError(`the input '${name}' has a value that is not an integer, but ${integer}`);
+        throw wrongInput(`the input '${name}' has a value that is not an integer, but ${integer}`);
       }
       if (typeof value === "number" && !Number.isSafeInteger(value)) warnings.add(UNSAFE);
       if (this.prime && integer / this.prime !== 0n) warnings.add(REDUCED);

@@ -3,18 +3,16 @@
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
 import { addBeacon, curveName, hashIn, input, jsonFrom, named, output, refusal, verdictOf, zkp } from "./zkp.js";
 
-const HASH = "Contribution Hash";
-
 /** Returns the hash of the contribution. */
 export async function contribute(
   oldZkey: InputFile,
   newZkey: OutputFile,
   name?: string,
   entropy?: Untyped,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Uint8Array> {
   const words = ["zkey", "contribute", input(oldZkey), output(newZkey), ...named(name)];
-  return hashIn(await zkp(words, logger, { entropy }), HASH);
+  return hashIn(await zkp(words, logger, { entropy }), "contribution");
 }
 
 /** Returns the hash of the contribution, or false if the beacon is refused. */
@@ -24,11 +22,11 @@ export async function beacon(
   name: string | undefined,
   beaconHash: string,
   numIterationsExp: number | string,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Untyped> {
   const files = [...named(name), input(oldZkey), output(newZkey)];
-  const text = await addBeacon("zkey", files, beaconHash, numIterationsExp, logger);
-  return text && hashIn(text, HASH);
+  const report = await addBeacon("zkey", files, beaconHash, numIterationsExp, logger);
+  return report && hashIn(report, "contribution");
 }
 
 /** Returns false for an unsafe key. Like snarkjs, it accepts the first key of a ceremony, but warns that anyone can forge proofs. */
@@ -36,7 +34,7 @@ export async function verifyFromR1cs(
   r1cs: InputFile,
   ptau: InputFile,
   zkey: InputFile,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<boolean> {
   return verdictOf(zkp(["zkey", "verify", "r1cs", input(r1cs), input(ptau), input(zkey)], logger), logger);
 }
@@ -46,12 +44,12 @@ export async function verifyFromInit(
   first: InputFile,
   ptau: InputFile,
   zkey: InputFile,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<boolean> {
   return verdictOf(zkp(["zkey", "verify", "init", input(first), input(ptau), input(zkey)], logger), logger);
 }
 
-export async function exportBellman(zkey: InputFile, parameters: OutputFile, logger?: Logger): Promise<void> {
+export async function exportBellman(zkey: InputFile, parameters: OutputFile, logger?: Logger | null): Promise<void> {
   await zkp(["zkey", "export", "bellman", input(zkey), output(parameters)], logger);
 }
 
@@ -61,10 +59,10 @@ export async function bellmanContribute(
   challenge: InputFile,
   response: OutputFile,
   entropy?: Untyped,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Uint8Array> {
   const words = ["zkey", "bellman", "contribute", curveName(curve), input(challenge), output(response)];
-  return hashIn(await zkp(words, logger, { entropy }), HASH);
+  return hashIn(await zkp(words, logger, { entropy }), "contribution");
 }
 
 /** Returns false if the response does not continue the key. */
@@ -73,10 +71,10 @@ export async function importBellman(
   response: InputFile,
   newZkey: OutputFile,
   name?: string,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<boolean> {
   const words = ["zkey", "import", "bellman", input(oldZkey), input(response), output(newZkey), ...named(name)];
-  return zkp(words, logger).then(() => true, refusal(/ the parameters\b/, false, logger));
+  return zkp(words, logger).then(() => true, refusal(["mismatch", "invalid_ceremony"], false, logger));
 }
 
 export async function exportJson(zkey: InputFile): Promise<Untyped> {

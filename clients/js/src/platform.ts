@@ -1,4 +1,4 @@
-import { ZkpError } from "./errors.js";
+import { ZkpError, type Blame, type Reason } from "./errors.js";
 import type { Log } from "./log.js";
 import type { Receipt, Settings, SignedProof } from "./network.js";
 import type { System } from "./systems.js";
@@ -55,7 +55,7 @@ export interface NativeProver {
 }
 
 /** See src/bindings/c/for_javascript.h. */
-export type LibraryFunction = `zkp_js_${"complete_key" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
+export type LibraryFunction = `zkp_js_${"complete_key" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
 
 /** The short calls of libzkp, in this process. What the library refuses fails with the code `native`. */
 export interface Library {
@@ -78,10 +78,30 @@ export interface Command {
   secret?: string | Uint8Array;
   /** For a contribution. Other users of the machine cannot see it. */
   entropy?: string | Uint8Array;
-  /** These get the lines of standard error, except for the error itself. They must not throw. */
+  /** These get the lines of standard error. Other lines are those of circom's log() or of a wrapper. They must not throw. */
   onProgress?: Log;
-  onWarning?: Log;
   onOther?: Log;
+}
+
+export interface Warning {
+  reason?: Reason;
+  /** A file, an option or an input. */
+  about?: string;
+  message: string;
+}
+
+/** What zkp prints with --json: see src/cli/output/report.h. Some commands add members. */
+export interface Report {
+  messages: string[];
+  warnings: Warning[];
+  hashes?: Record<string, string | undefined>;
+  error?: Blame & { message: string };
+}
+
+export const textOfWarning = ({ about, message }: Warning): string => (about ? `${about}: ${message}` : message);
+
+export function checkReport({ error }: Report): void {
+  if (error) throw new ZkpError("native", `zkp: ${error.message}`, { reason: error.reason, subject: error.subject });
 }
 
 /** A file of which parts can be read, as of a Blob. */
@@ -130,8 +150,8 @@ export interface Platform {
   /** After either of them: why the addon is not used, if it is not. */
   whyNotInProcess?(): string | undefined;
   whyNoWasm(): string | undefined;
-  /** Resolves to the standard output, or to nothing if there is no program. Fails with the code `native`. */
-  runZkp(command: Command): Promise<string | undefined>;
+  /** Resolves to nothing if there is no program. Fails with the code `native` if the program ends without a report. */
+  runZkp(command: Command): Promise<Report | undefined>;
   /** As in receipt.ts, but throws at once. */
   verifyReceipt(proof: SignedProof, ca: string): Receipt;
   /** The functions of snarkjs, if it is installed. */

@@ -9,12 +9,9 @@ export async function newAccumulator(
   curve: Untyped,
   power: number,
   file: OutputFile,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Uint8Array> {
-  return hashIn(
-    await zkp([GROUP, "new", curveName(curve), `${Number(power)}`, output(file)], logger),
-    "First Contribution Hash",
-  );
+  return hashIn(await zkp([GROUP, "new", curveName(curve), `${Number(power)}`, output(file)], logger), "next_challenge");
 }
 
 /** Returns the hash of the response. */
@@ -23,10 +20,10 @@ export async function contribute(
   newPtau: OutputFile,
   name?: string,
   entropy?: Untyped,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Uint8Array> {
   const words = [GROUP, "contribute", input(oldPtau), output(newPtau), ...named(name)];
-  return hashIn(await zkp(words, logger, { entropy }), "Response Hash");
+  return hashIn(await zkp(words, logger, { entropy }), "response");
 }
 
 /** Returns the hash of the response, or false if the beacon or the file is refused. */
@@ -36,19 +33,16 @@ export async function beacon(
   name: string | undefined,
   beaconHash: string,
   numIterationsExp: number | string,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Untyped> {
   const files = [...named(name), input(oldPtau), output(newPtau)];
-  const text = await addBeacon(GROUP, files, beaconHash, numIterationsExp, logger);
-  return text && hashIn(text, "Response Hash");
+  const report = await addBeacon(GROUP, files, beaconHash, numIterationsExp, logger);
+  return report && hashIn(report, "response");
 }
 
 /** Returns the hash of the challenge. */
-export async function exportChallenge(ptau: InputFile, challenge: OutputFile, logger?: Logger): Promise<Uint8Array> {
-  return hashIn(
-    await zkp([GROUP, "export", "challenge", input(ptau), output(challenge)], logger),
-    "New Challenge Hash",
-  );
+export async function exportChallenge(ptau: InputFile, challenge: OutputFile, logger?: Logger | null): Promise<Uint8Array> {
+  return hashIn(await zkp([GROUP, "export", "challenge", input(ptau), output(challenge)], logger), "next_challenge");
 }
 
 export async function challengeContribute(
@@ -56,7 +50,7 @@ export async function challengeContribute(
   challenge: InputFile,
   response: OutputFile,
   entropy?: Untyped,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<void> {
   await zkp([GROUP, "challenge", "contribute", curveName(curve), input(challenge), output(response)], logger, {
     entropy,
@@ -73,24 +67,24 @@ export async function importResponse(
   newPtau: OutputFile,
   name?: string,
   importPoints?: boolean,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<Uint8Array> {
   const options = [...named(name), ...(importPoints ? [] : ["--nopoints"])];
   const words = [GROUP, "import", "response", input(oldPtau), input(response), output(newPtau), ...options];
-  const text = await zkp(words, logger);
-  return importPoints ? hashIn(text, "Next Challenge Hash") : new Uint8Array(64).fill(0xff);
+  const report = await zkp(words, logger);
+  return importPoints ? hashIn(report, "next_challenge") : new Uint8Array(64).fill(0xff);
 }
 
-export async function preparePhase2(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger): Promise<void> {
+export async function preparePhase2(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger | null): Promise<void> {
   await zkp([GROUP, "prepare", "phase2", input(oldPtau), output(newPtau)], logger);
 }
 
-export async function convert(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger): Promise<void> {
+export async function convert(oldPtau: InputFile, newPtau: OutputFile, logger?: Logger | null): Promise<void> {
   await zkp([GROUP, "convert", input(oldPtau), output(newPtau)], logger);
 }
 
 /** Writes a file for each smaller power: `${template}01.ptau`, `${template}02.ptau` and so on. */
-export async function truncate(ptau: InputFile, template: string, logger?: Logger): Promise<true> {
+export async function truncate(ptau: InputFile, template: string, logger?: Logger | null): Promise<true> {
   await zkp([GROUP, "truncate", "--prefix", output(template), input(ptau)], logger);
   return true;
 }

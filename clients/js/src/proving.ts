@@ -2,7 +2,7 @@
 import { orAborted } from "./abort.js";
 import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "./artifact.js";
 import type { Client } from "./client.js";
-import { ZKP_LACKS } from "./errors.js";
+import { blameOf, reading } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { artifactOf } from "./files.js";
 import { warnOfKey } from "./flaws.js";
@@ -15,6 +15,7 @@ import { describeKey, withCircuit } from "./registration.js";
 import { loadSnarkjs, type Snarkjs } from "./snarkjs.js";
 import { expectSystem, type ProofOf, type System } from "./systems.js";
 import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "./types.js";
+import { asErrorOfSnarkjs } from "./witness.js";
 import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
 import { kindOf, publicFlawsOf, type KeyKind } from "./zkey.js";
 
@@ -31,7 +32,7 @@ interface Job {
 
 const kindOfKey = oncePerFile(kindOf);
 
-async function inPlace(system: System, job: Job, options: ProverOptions, logger?: Logger): Promise<Result> {
+async function inPlace(system: System, job: Job, options: ProverOptions, logger?: Logger | null): Promise<Result> {
   const prover = await chooseProver();
   const isWasm = prover.place === "native" && prover.native.wasmThreads !== undefined;
   logger?.debug?.(`zkp-network: ${isWasm ? "wasm" : prover.place}`);
@@ -46,7 +47,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
       return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
     } catch (error) {
       // Only now, so that other keys are not read for it. For a page, that is another download.
-      if (options.signal?.aborted || (isWasm && !ZKP_LACKS.test((error as Error)?.message))) throw error;
+      if (options.signal?.aborted || (isWasm && blameOf(error).reason !== "unsupported_curve")) throw error;
       const kind = await kindOfKey(zkey).catch((): KeyKind => ({}));
       expectSystem(system, kind.system);
       if (kind.isBls12381) return onOtherCurve();
@@ -60,7 +61,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   };
   const named = typeof zkey === "string" ? prover.circuits[zkey] : undefined;
   if (named) return onServer(named);
-  const kind = await describeKey(zkey);
+  const kind = await reading("zkey", describeKey(zkey));
   expectSystem(system, kind.system);
   if (kind.isBls12381) return onOtherCurve();
   const [result] = await Promise.all([
@@ -70,7 +71,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   return result;
 }
 
-async function run(system: System, job: Job, given: unknown, logger?: Logger): Promise<Result> {
+async function run(system: System, job: Job, given: unknown, logger?: Logger | null): Promise<Result> {
   const { singleThread, signal, onProgress, onUpload } = (given ?? {}) as ProverOptions;
   signal?.throwIfAborted();
   let reached = -1;
@@ -91,7 +92,7 @@ async function fullProve(
   input: CircuitInputs,
   wasmFile: InputFile,
   zkeyFileName: InputFile,
-  logger?: Logger,
+  logger?: Logger | null,
   wtnsCalcOptions?: unknown,
   proverOptions?: unknown,
 ): Promise<Result> {
@@ -119,7 +120,8 @@ async function fullProve(
       return result;
     },
   };
-  return run(system, job, proverOptions, logger).finally(() => {
+  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
+  return result.finally(() => {
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
   });
 }
@@ -128,14 +130,15 @@ async function prove(
   system: System,
   zkeyFileName: InputFile,
   witnessFileName: InputFile,
-  logger?: Logger,
+  logger?: Logger | null,
   options?: unknown,
 ): Promise<Result> {
   const witness = artifactOf(witnessFileName); // at once: the caller may put the next witness into the same object
   const job: Job = {
     zkey: zkeyFileName,
-    natively: async (native, zkey, control) => native.prove(await bytesOf(witness), zkey, system, control),
-    onServer: async (client, circuit, control) => client.proveWitness(circuit, await plainFileOf(witness), control),
+    natively: async (native, zkey, control) => native.prove(await reading("wtns", bytesOf(witness)), zkey, system, control),
+    onServer: async (client, circuit, control) =>
+      client.proveWitness(circuit, await reading("wtns", plainFileOf(witness)), control),
     async withSnarkjs(snarkjs) {
       const functions = (await snarkjs)[system];
       return functions.prove(...(await Promise.all([zkeyFileName, witness].map(forSnarkjs))), logger, options);
@@ -149,14 +152,14 @@ export interface Provers<Proof> {
     input: CircuitInputs,
     wasmFile: InputFile,
     zkeyFileName: InputFile,
-    logger?: Logger,
+    logger?: Logger | null,
     wtnsCalcOptions?: unknown,
     proverOptions?: ProverOptions | object | null,
   ): Promise<ProofResult<Proof>>;
   prove(
     zkeyFileName: InputFile,
     witnessFileName: InputFile,
-    logger?: Logger,
+    logger?: Logger | null,
     options?: ProverOptions | object | null,
   ): Promise<ProofResult<Proof>>;
 }

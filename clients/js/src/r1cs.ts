@@ -1,7 +1,7 @@
 // Constraint systems as objects: https://github.com/iden3/r1csfile/blob/master/doc/r1cs_bin_format.md
 import { rangesOf } from "./artifact.js";
 import { curves } from "./curves.js";
-import { needsSnarkjs } from "./errors.js";
+import { faultIn, needsOtherCurve, reading } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { Sections, type Reader } from "./sections.js";
 import type { InputFile, Logger, R1CSInfoType, Untyped } from "./types.js";
@@ -10,11 +10,12 @@ const [HEADER, CONSTRAINTS, LABELS, GATES, USES_OF_GATES] = [1, 2, 3, 4, 5];
 const MOST_NUMBER_BYTES = 128;
 
 async function open(r1cs: InputFile) {
-  const file = await Sections.open(await rangesOf(r1cs), "r1cs");
+  const file = await Sections.open(await reading("r1cs", rangesOf(r1cs)), "r1cs");
   const reader = await file.reader(HEADER);
   const n8 = reader.uint32();
   if (n8 === 0 || n8 % 8 !== 0 || n8 > MOST_NUMBER_BYTES) {
-    throw new Error(`the numbers of the .r1cs file have ${n8} bytes, want a multiple of 8 up to ${MOST_NUMBER_BYTES}`);
+    const message = `the numbers of the .r1cs file have ${n8} bytes, want a multiple of 8 up to ${MOST_NUMBER_BYTES}`;
+    throw faultIn("r1cs", "malformed", message);
   }
   const header = {
     n8,
@@ -47,9 +48,9 @@ async function readCustomGates(file: Sections, areUsed: boolean, number: ReadNum
 }
 
 /** Coefficients are elements of `F`. Most callers want only the sizes, so `constraints` is made at its first use. */
-export async function info(r1csName: InputFile, logger?: Logger): Promise<R1CSInfoType> {
+export async function info(r1csName: InputFile, logger?: Logger | null): Promise<R1CSInfoType> {
   const { file, header } = await open(r1csName);
-  if (header.prime !== SCALAR_ORDER) throw needsSnarkjs("a circuit on another curve than BN254");
+  if (header.prime !== SCALAR_ORDER) throw needsOtherCurve("a circuit on another curve than BN254", "r1cs");
   const curve = await curves.getCurveFromR(header.prime);
   const element: ReadNumber = (reader) => curve.Fr.e(reader.integer(header.n8));
   const reader = await file.reader(CONSTRAINTS);
@@ -82,7 +83,7 @@ export async function info(r1csName: InputFile, logger?: Logger): Promise<R1CSIn
 }
 
 /** With decimal texts for numbers of the field, for any prime. */
-export async function exportJson(r1csFileName: InputFile, logger?: Logger): Promise<Untyped> {
+export async function exportJson(r1csFileName: InputFile, logger?: Logger | null): Promise<Untyped> {
   const { file, header } = await open(r1csFileName);
   logger?.debug?.(`zkp-network: reading ${header.nConstraints} constraints`);
   const decimal: ReadNumber = (reader) => String(reader.integer(header.n8));
@@ -99,7 +100,7 @@ export async function exportJson(r1csFileName: InputFile, logger?: Logger): Prom
 }
 
 /** Logs a line for each constraint of what info() has returned, at once. `syms.varIdx2Name` has the names of the wires. */
-export async function print(r1cs: Untyped, syms: Untyped, logger?: Logger): Promise<void> {
+export async function print(r1cs: Untyped, syms: Untyped, logger?: Logger | null): Promise<void> {
   const term = ([wire, element]: [string, unknown]) => {
     const [coefficient, name] = [r1cs.curve.Fr.toString(element), syms.varIdx2Name[wire]];
     return `${coefficient === "1" ? "" : coefficient}${name === "one" ? "1" : name}`;

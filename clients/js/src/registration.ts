@@ -1,7 +1,7 @@
 // A server knows a circuit by the SHA-256 of its key. The client registers a key that the server does not know.
 import { nameOf, oncePerFile, plainFileOf } from "./artifact.js";
 import type { Client } from "./client.js";
-import { ZkpError } from "./errors.js";
+import { reading, ZkpError } from "./errors.js";
 import { platform } from "./platform.js";
 import type { UploadOptions, ZKArtifact } from "./types.js";
 import { kindOf } from "./zkey.js";
@@ -39,7 +39,7 @@ function register(
   const start = async () => {
     await lastUploads.get(client.url)?.catch(() => {});
     const name = await nameFor(client, zkey, digest);
-    return client.register(name, await plainFileOf(wasm), await plainFileOf(zkey), { onUpload });
+    return client.register(name, await reading("wasm", plainFileOf(wasm)), await plainFileOf(zkey), { onUpload });
   };
   let upload = uploads.get(id);
   if (!upload) {

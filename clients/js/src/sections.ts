@@ -1,3 +1,4 @@
+import { blamed, faultIn, type Subject } from "./errors.js";
 import type { Ranges } from "./platform.js";
 
 /** Reads little-endian numbers one after the other. `what` names the bytes in errors. */
@@ -8,6 +9,7 @@ export class Reader {
   constructor(
     bytes: ArrayBuffer,
     private readonly what: string,
+    private readonly subject?: Subject,
   ) {
     this.view = new DataView(bytes);
   }
@@ -45,8 +47,10 @@ export class Reader {
   /** Returns where the bytes begin. */
   skip(size: number): number {
     const { byteLength } = this.view;
-    if (size > byteLength - this.at)
-      throw new Error(`${this.what} has ${byteLength} bytes, want at least ${this.at + size}`);
+    if (size > byteLength - this.at) {
+      const error = new Error(`${this.what} has ${byteLength} bytes, want at least ${this.at + size}`);
+      throw blamed(error, { reason: "malformed", subject: this.subject });
+    }
     this.at += size;
     return this.at - size;
   }
@@ -56,7 +60,7 @@ export class Reader {
 export class Sections {
   private constructor(
     private readonly file: Ranges,
-    private readonly type: string,
+    private readonly type: Subject,
     private readonly places: Map<number, { start: number; size: number }>,
   ) {}
 
@@ -64,7 +68,7 @@ export class Sections {
   static async open(file: Ranges, type: "zkey" | "r1cs" | "wtns"): Promise<Sections> {
     const header = await file.slice(0, 12).arrayBuffer();
     if (header.byteLength < 12 || new TextDecoder().decode(header.slice(0, 4)) !== type) {
-      throw new Error(`this is not a .${type} file`);
+      throw faultIn(type, "wrong_file", `this is not a .${type} file`);
     }
     const places = new Map();
     let start = 12;
@@ -72,7 +76,7 @@ export class Sections {
       const head = new DataView(await file.slice(start, start + 12).arrayBuffer());
       // The compiler noname counts the labels of an .r1cs, but does not write them.
       if (head.byteLength === 0 && type === "r1cs" && left === 1 && places.size === 2 && !places.has(3)) break;
-      if (head.byteLength < 12) throw new Error(`the .${type} file is shorter than its sections`);
+      if (head.byteLength < 12) throw faultIn(type, "damaged_file", `the .${type} file is shorter than its sections`);
       const size = Number(head.getBigUint64(4, true));
       places.set(head.getUint32(0, true), { start: start + 12, size });
       start += 12 + size;
@@ -85,12 +89,15 @@ export class Sections {
   }
 
   async reader(number: number): Promise<Reader> {
-    return new Reader(await this.section(number), `section ${number} of the .${this.type} file`);
+    return new Reader(await this.section(number), `section ${number} of the .${this.type} file`, this.type);
   }
 
   async section(number: number): Promise<ArrayBuffer> {
     const place = this.places.get(number);
-    if (!place) throw new Error(`the .${this.type} file has no section ${number}`);
+    if (!place) throw faultIn(this.type, "malformed", `the .${this.type} file has no section ${number}`);
+    if (place.start + place.size > this.file.size) {
+      throw faultIn(this.type, "damaged_file", `the .${this.type} file is shorter than its sections`);
+    }
     return this.file.slice(place.start, place.start + place.size).arrayBuffer();
   }
 }

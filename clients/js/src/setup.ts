@@ -1,19 +1,21 @@
 // The first key of each proof system, from a circuit and prepared powers of tau.
+import type { Reason } from "./errors.js";
+import type { Report } from "./platform.js";
 import type { System } from "./systems.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "./types.js";
 import { hashIn, input, output, refusal, zkp } from "./zkp.js";
 
 // @types/snarkjs allows a Uint8Array as the key, to which nothing can write.
-type Setup = [r1csName: InputFile, ptauName: InputFile, zkeyName: OutputFile | Uint8Array, logger?: Logger];
+type Setup = [r1csName: InputFile, ptauName: InputFile, zkeyName: OutputFile | Uint8Array, logger?: Logger | null];
 
-const UNSUITED = /a ceremony of 2\^|not prepared for phase 2/;
+const UNSUITED: Reason[] = ["too_few_powers", "unprepared_powers"];
 
-const setup = (system: System, ...[r1cs, ptau, zkey, logger]: Setup): Promise<string> =>
+const setup = (system: System, ...[r1cs, ptau, zkey, logger]: Setup): Promise<Report> =>
   zkp([system, "setup", input(r1cs), input(ptau), output(zkey as OutputFile)], logger);
 
 /** Returns the hash of the circuit, or -1 if the powers do not suit it. */
 export async function newZKey(...args: Setup): Promise<Untyped> {
-  return setup("groth16", ...args).then((text) => hashIn(text, "Circuit Hash"), refusal(UNSUITED, -1, args[3]));
+  return setup("groth16", ...args).then((report) => hashIn(report, "circuit"), refusal(UNSUITED, -1, args[3]));
 }
 
 /** Returns nothing, or -1 if the powers do not suit the circuit. */

@@ -1,5 +1,5 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
-import { ZkpError, needsSnarkjs } from "./errors.js";
+import { ZkpError, needsOtherCurve } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { platform } from "./platform.js";
@@ -40,7 +40,7 @@ export type Templates = Partial<Record<System, string>>;
 
 // Templates for FFLONK also get powers of the roots of unity: w4_3 is w4^3.
 function powersOfRoots(key: Untyped): Record<string, string> {
-  if (!namesBn254(key.curve ?? "bn128")) throw needsSnarkjs(`a contract for FFLONK on ${key.curve}`);
+  if (!namesBn254(key.curve ?? "bn128")) throw needsOtherCurve(`a contract for FFLONK on ${key.curve}`, "zkey");
   const powers: Record<string, string> = {};
   for (const order of [3, 4, 8]) {
     for (let i = 1; i < order; ++i) powers[`w${order}_${i}`] = Fr.toString(Fr.exp(Fr.e(key[`w${order}`]), i));
@@ -48,7 +48,7 @@ function powersOfRoots(key: Untyped): Record<string, string> {
   return powers;
 }
 
-async function render(vk: Untyped, flaws: string[], templates: Templates, logger?: Logger): Promise<string> {
+async function render(vk: Untyped, flaws: string[], templates: Templates, logger?: Logger | null): Promise<string> {
   const template = templates?.[vk.protocol as System];
   if (typeof template !== "string") {
     const file = `templates/verifier_${vk.protocol}.sol.ejs`;
@@ -63,7 +63,7 @@ async function render(vk: Untyped, flaws: string[], templates: Templates, logger
   return flaws.map((flaw) => `// WARNING: ${flaw}.\n`).join("") + ejs.render(template, fields, { async: false });
 }
 
-export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger): Promise<string> {
+export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger | null): Promise<string> {
   if (!(await platform().findLibrary())) warnOfUnjudgedKey(logger);
   const flaws = await flawsOfVerificationKey(withDecimals(vk));
   warnOfKey(flaws, logger);
@@ -73,7 +73,7 @@ export async function renderVerifier(vk: Untyped, templates: Templates, logger?:
 export async function exportSolidityVerifier(
   zKeyName: InputFile,
   templates: Templates,
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<string> {
   const { key, flaws } = await exportKey(zKeyName, logger);
   return render(key, flaws, templates, logger);

@@ -1,4 +1,4 @@
-import { ZkpError } from "./errors.js";
+import { ZkpError, type Subject } from "./errors.js";
 import type { FflonkProof, Groth16Proof, PlonkProof } from "./types.js";
 
 export interface ProofOf {
@@ -19,8 +19,8 @@ const TITLES = new Map<unknown, string>([
 export const titleOf = (protocol: unknown): string | undefined => TITLES.get(protocol);
 
 /** Throws if `protocol` is that of another system. */
-export function expectSystem(system: System, protocol: unknown): void {
+export function expectSystem(system: System, protocol: unknown, subject: Subject = "zkey"): void {
   if (protocol === system || !titleOf(protocol)) return;
   const message = `want a key for ${titleOf(system)}, got one for ${titleOf(protocol)}: use the functions of ${protocol}`;
-  throw new ZkpError("invalid_argument", message);
+  throw new ZkpError("invalid_argument", message, { reason: "wrong_file", subject });
 }

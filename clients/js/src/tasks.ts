@@ -1,6 +1,6 @@
 // A task from its submission to its end.
 import { orAborted } from "./abort.js";
-import { ZkpError } from "./errors.js";
+import { ZkpError, type Blame } from "./errors.js";
 import type { Gateway } from "./gateway.js";
 import type { NetworkProof } from "./network.js";
 import { warnOnce } from "./log.js";
@@ -36,7 +36,7 @@ export interface Task {
   progress: number;
   /** For a share, only `answer`. */
   result?: { proof: ProofResult["proof"]; public_signals: string[]; answer?: string; receipt?: string };
-  error?: { code: string; message: string };
+  error?: Blame & { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
   /** Only in the answer to a submission. */
@@ -63,7 +63,8 @@ export function proofOf({ result, circuit, task_id }: Task): NetworkProof {
 }
 
 export function failureOf({ error, task_id: taskId }: Task): ZkpError {
-  return new ZkpError(error?.code ?? "cancelled", error?.message ?? "the task was cancelled", { taskId });
+  const { code = "cancelled", message = "the task was cancelled", reason, subject } = error ?? {};
+  return new ZkpError(code, message, { reason, subject, taskId });
 }
 
 export async function waitForEnd(gateway: Gateway, task: Task, { signal, onProgress }: ProveOptions): Promise<Task> {

@@ -43,7 +43,7 @@ async function* gunzip(pieces: AsyncIterator<Uint8Array>, name: string): AsyncGe
     yield* piecesOf(packed.pipeThrough(new DecompressionStream("gzip")));
   } catch (cause) {
     const message = `${name} is compressed with gzip, but damaged or incomplete: download it again`;
-    throw unreadable ?? new ZkpError("invalid_argument", message, { cause });
+    throw unreadable ?? new ZkpError("invalid_argument", message, { cause, reason: "damaged_file" });
   }
 }
 
@@ -52,7 +52,7 @@ export function isPacked(bytes: Uint8Array, name: string): boolean {
   const head = String.fromCharCode(...bytes.subarray(0, HEAD_BYTES));
   if (head.startsWith(GZIP)) return true;
   const other = OTHER_FILES.find(([pattern]) => pattern.test(head));
-  if (other) throw new ZkpError("invalid_argument", `${name} is ${other[1]}`);
+  if (other) throw new ZkpError("invalid_argument", `${name} is ${other[1]}`, { reason: "wrong_file" });
   return false;
 }
 
@@ -81,6 +81,7 @@ export async function* unpacked(
       throw new ZkpError(
         "invalid_argument",
         `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`,
+        { reason: "wrong_file" },
       );
     }
     yield* unpacked(gunzip(whole(), name), name, removed + 1);

@@ -1,7 +1,7 @@
 // Large files go to a gateway in parts. The gateway knows an open upload by its file's SHA-256, and says which parts it
 // lacks. So an upload continues after an interruption, and the client stores nothing for that.
-import { ZkpError } from "./errors.js";
-import { isUnknownCall, withJson, type Gateway } from "./gateway.js";
+import { blameOf, ZkpError } from "./errors.js";
+import { withJson, type Gateway } from "./gateway.js";
 import type { Ranges } from "./platform.js";
 import { forEach } from "./queue.js";
 import type { UploadOptions } from "./types.js";
@@ -52,7 +52,7 @@ async function open(gateway: Gateway, files: FileToUpload[]): Promise<Upload[] |
     try {
       uploads.push(await gateway.call("/api/v1/uploads", { ...request, method: "POST" }));
     } catch (error) {
-      if (isUnknownCall(error)) return undefined;
+      if (blameOf(error).reason === "unknown_route") return undefined;
       throw error;
     }
   }
@@ -80,7 +80,7 @@ async function sendMissing(gateway: Gateway, files: FileToUpload[], uploads: Upl
 }
 
 const hasLostRace = (error: unknown) =>
-  error instanceof ZkpError && error.status === 409 && error.message.includes("another request has used this upload");
+  error instanceof ZkpError && error.status === 409 && error.reason === "upload_lost";
 
 /** Whether the error may come from an upload that has expired, or that another process has used or deleted. */
 async function isLost(gateway: Gateway, uploads: Upload[], error: unknown): Promise<boolean> {

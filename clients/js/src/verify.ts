@@ -1,5 +1,5 @@
 // Verification, always on this machine.
-import { ZkpError, needsSnarkjs } from "./errors.js";
+import { blameOf, needsOtherCurve } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
 import { isBus } from "./inputs.js";
@@ -8,6 +8,9 @@ import { platform } from "./platform.js";
 import { expectSystem, type ProofOf, type System } from "./systems.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "./types.js";
 import { zkp } from "./zkp.js";
+
+const isAboutClaim = (error: unknown): boolean => ["proof", "public_signals"].includes(blameOf(error).subject!);
+const isAboutKey = (error: unknown): boolean => blameOf(error).subject === "verification_key";
 
 /** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
 async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
@@ -22,7 +25,19 @@ async function isValid(protocol: System, key: object, publicSignals: unknown, pr
     await zkp([protocol, "verify", ...files]);
     return true;
   } catch (error) {
-    if (error instanceof ZkpError && /^zkp: (invalid proof|the signals|the proof)\b/.test(error.message)) return false;
+    if (isAboutClaim(error)) return false;
+    throw error;
+  }
+}
+
+/** Whether the proof and its signals are well-formed for Groth16. Without the library, that is not known. */
+async function isWellFormed(publicSignals: unknown, proof: object): Promise<boolean> {
+  const texts = [proof, publicSignals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
+  try {
+    await (await platform().findLibrary())?.call("zkp_js_check_proof", texts);
+    return true;
+  } catch (error) {
+    if (isAboutClaim(error)) return false;
     throw error;
   }
 }
@@ -37,9 +52,7 @@ function decimals(value: unknown, depth: number): Untyped {
   return Array.from(value as ArrayLike<unknown>, (part) => decimals(part, depth - 1));
 }
 
-// Points at infinity.
-const O1 = ["0", "0"];
-const O2 = [O1, O1];
+const INFINITY = ["0", "0"];
 
 const pointsOf = (key: VerificationKey): VerificationKey =>
   ({
@@ -53,7 +66,7 @@ const pointsOf = (key: VerificationKey): VerificationKey =>
 /** What a proof with these decimal signals uses of a key: not the points of signals that are 0, which may be wrong. */
 export function usedPartOf(key: VerificationKey, signals: string[]): VerificationKey {
   const points = pointsOf(key);
-  return { ...points, IC: points.IC?.map((point, i) => (signals[i - 1] === "0" ? O1 : point)) };
+  return { ...points, IC: points.IC?.map((point, i) => (signals[i - 1] === "0" ? INFINITY : point)) };
 }
 
 /** A key that is wrong is an error, but only if the proof is well-formed and uses the wrong part. */
@@ -65,18 +78,9 @@ async function isValidGroth16(given: VerificationKey, publicSignals: PublicSigna
   try {
     return await withKey(key); // the same for all signals, so it stays loaded
   } catch (error) {
-    if (!(error instanceof ZkpError) || error.code !== "native") throw error;
+    if (!isAboutKey(error)) throw error;
   }
-  try {
-    return await withKey(usedPartOf(key, signals));
-  } catch (error) {
-    // With this key, the equation is e(A, B) = e(A, B): it accepts the proof unless that is malformed.
-    const IC = [O1, ...signals.map(() => O1)];
-    const lenient = { vk_alpha_1: proof.pi_a, vk_beta_2: proof.pi_b, vk_gamma_2: O2, vk_delta_2: O2, IC };
-    const isRefused = (other: Error) => (/verification key/.test(other.message) ? false : Promise.reject(other));
-    if (await withKey(lenient).catch(isRefused)) throw error;
-    return false;
-  }
+  return (await isWellFormed(signals, proof)) && withKey(usedPartOf(key, signals));
 }
 
 /** A copy in which all numbers are decimal texts. */
@@ -98,10 +102,10 @@ export function verifierOf<Name extends System>(system: Name) {
     key: Untyped,
     publicSignals: PublicSignals,
     proof: ProofOf[Name],
-    logger?: Logger,
+    logger?: Logger | null,
   ): Promise<boolean> => {
-    expectSystem(system, key.protocol);
-    if (!namesBn254(key.curve ?? "bn128")) throw needsSnarkjs(`a proof on ${key.curve}`);
+    expectSystem(system, key.protocol, "verification_key");
+    if (!namesBn254(key.curve ?? "bn128")) throw needsOtherCurve(`a proof on ${key.curve}`, "verification_key");
     const valid = await (system === "groth16"
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));

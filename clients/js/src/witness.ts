@@ -1,8 +1,9 @@
+import { ZkpError } from "./errors.js";
 import { signalsOf } from "./inputs.js";
 import type { CircuitInputs } from "./types.js";
 import { startCircom05 } from "./witness/circom05.js";
 import { startCircom2 } from "./witness/circom2.js";
-import type { Program, ProgramOptions } from "./witness/program.js";
+import { noProgram, wrongInput, type Program, type ProgramOptions } from "./witness/program.js";
 
 /** A witness, as numbers of `bytes` bytes each, the lowest byte first. */
 export interface Witness {
@@ -11,29 +12,50 @@ export interface Witness {
   values: Uint8Array;
 }
 
+// Errors about inputs end with snarkjs' words, because the tests of applications look for them.
+const NOT_ALL = "(Not all inputs have been set.)";
+
 // Programs do not notice a value that is set twice, and old ones not even a wrong size.
 function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
   const buses = new Map<string, number>(); // with the number of values in their fields
   let count = 0;
   for (const [name, { length }] of signals) {
     const size = program.sizeOf(name) ?? length;
-    if (size === 0 && length > 0) throw new Error(`the circuit has no input '${name}'`);
-    if (length !== size) throw new Error(`the input '${name}' has ${length} values, want ${size}`);
+    if (length !== size) {
+      const what = size === 0 ? `the circuit has no input '${name}'` : `the input '${name}' has ${length} values, want ${size}`;
+      throw wrongInput(`${what} (${length < size ? "Not enough" : "Too many"} values for input signal ${name})`);
+    }
     count += length;
     const bus = name.replace(/[.[].*/, "");
     if (bus === name || length === 0) continue;
     if (signals.has(bus)) {
-      throw new Error(`the inputs '${bus}' and '${name}' overlap: give a bus as one list or by its fields`);
+      throw wrongInput(`the inputs '${bus}' and '${name}' overlap: give a bus as one list or by its fields`);
     }
     buses.set(bus, (buses.get(bus) ?? 0) + length);
   }
   for (const [bus, given] of buses) {
     const size = program.sizeOf(bus) ?? given;
-    if (given < size) throw new Error(`fields of the input '${bus}' are missing: got ${given} values, want ${size}`);
+    if (given < size) {
+      throw wrongInput(`fields of the input '${bus}' are missing: got ${given} values, want ${size} ${NOT_ALL}`);
+    }
   }
   if (count < program.inputCount) {
-    throw new Error(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing`);
+    throw wrongInput(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing ${NOT_ALL}`);
   }
+}
+
+const compile = (bytes: Uint8Array): Promise<WebAssembly.Module> =>
+  WebAssembly.compile(bytes as BufferSource).catch((error: Error) => {
+    throw error.name === "CompileError" && !WebAssembly.validate(bytes as BufferSource) ? noProgram(error) : error;
+  });
+
+/** snarkjs wraps the error of an assertion in another one, and applications look for the words that result. */
+export function asErrorOfSnarkjs(error: unknown): never {
+  if (error instanceof ZkpError && error.reason === "unsatisfied") {
+    // By text: this changes only the message.
+    error.message = error.message.replace(/(Error: )?(?=Assert Failed\.)/, "Error: ");
+  }
+  throw error;
 }
 
 /** Runs circom's witness program. Throws if the inputs do not fit or do not satisfy the circuit. */
@@ -42,7 +64,7 @@ export async function calculateWitness(
   code: Uint8Array | WebAssembly.Module,
   options: ProgramOptions = {},
 ): Promise<Witness> {
-  const module = code instanceof WebAssembly.Module ? code : await WebAssembly.compile(code as BufferSource);
+  const module = code instanceof WebAssembly.Module ? code : await compile(code);
   const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
   const program = await (importsMemory ? startCircom05 : startCircom2)(module, options);
   const { prime, words, witnessSize } = program;

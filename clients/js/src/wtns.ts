@@ -1,11 +1,12 @@
 import { blobOf, bytesOf } from "./artifact.js";
+import { blameOf, faultIn, reading } from "./errors.js";
 import { fromWords } from "./field.js";
 import { artifactOf, writerOf } from "./files.js";
 import { copyOf, toDecimals, warnOnConsole } from "./inputs.js";
 import { platform } from "./platform.js";
 import { Sections } from "./sections.js";
 import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "./types.js";
-import { calculateWitness, toWtns } from "./witness.js";
+import { asErrorOfSnarkjs, calculateWitness, toWtns } from "./witness.js";
 import { input, verdictOf, zkp } from "./zkp.js";
 
 /** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
@@ -21,20 +22,26 @@ export const printLog = (line: string): void => console.log(line);
 export const isTraced = (options?: WitnessOptions): boolean =>
   Boolean(options?.logGetSignal || options?.logSetSignal || options?.logStartComponent || options?.logFinishComponent);
 
-// Says nothing if it fails. JavaScript's calculator then knows the other primes, and has the same errors everywhere.
+// Returns nothing if it fails, except for an assertion. JavaScript's calculator then knows the other primes, for which
+// other inputs are right, and says the same everywhere.
 async function calculateNatively(inputs: CircuitInputs, wasm: ZKArtifact): Promise<Uint8Array | undefined> {
   const native = await platform().findNative();
   if (!native?.calculateWitness) return undefined;
   const [warnings, lines]: string[][] = [[], []];
+  const printAll = () => {
+    warnings.forEach(warnOnConsole);
+    lines.forEach(printLog);
+  };
   let file: Uint8Array;
   try {
     const json = JSON.stringify(toDecimals(inputs, (warning) => warnings.push(warning)));
     file = await native.calculateWitness(json, wasm, (line) => lines.push(line));
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (blameOf(error).reason !== "unsatisfied") return undefined;
+    printAll();
+    throw error;
   }
-  warnings.forEach(warnOnConsole);
-  lines.forEach(printLog);
+  printAll();
   return new Uint8Array(file.buffer, file.byteOffset, file.length); // not a Buffer, whose slice() does not copy
 }
 
@@ -45,7 +52,8 @@ export async function witnessOf(
   options?: WitnessOptions,
 ): Promise<Uint8Array> {
   const file = isTraced(options) ? undefined : await calculateNatively(inputs, wasm);
-  return file ?? toWtns(await calculateWitness(inputs, await bytesOf(wasm), { ...options, log: printLog }));
+  if (file) return file;
+  return toWtns(await calculateWitness(inputs, await reading("wasm", bytesOf(wasm)), { ...options, log: printLog }));
 }
 
 /** Writes a .wtns file, or sets `data` of a file in memory. */
@@ -56,7 +64,7 @@ export async function calculate(
   options?: WitnessOptions,
 ): Promise<void> {
   const write = writerOf(wtnsFileName);
-  await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options));
+  await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options).catch(asErrorOfSnarkjs));
 }
 
 /** What debug() tells its logger. Only programs of circom 0.5 report this. */
@@ -69,7 +77,7 @@ export interface DebugOptions extends WitnessOptions {
 // A line of a .sym file has the numbers of a signal, of its wire and of its component, and the signal's name.
 async function namesIn(sym: InputFile): Promise<Record<"signals" | "components", Map<number, string>>> {
   const [signals, components] = [new Map([[0, "one"]]), new Map<number, string>()];
-  const text = await (await blobOf(sym)).text();
+  const text = await (await reading("sym", blobOf(sym))).text();
   for (const [, signal, component, name] of text.matchAll(/^(\d+),-?\d+,(\d+),(.*)$/gm)) {
     signals.set(Number(signal), name);
     if (!components.has(Number(component))) components.set(Number(component), name.replace(/\.?[^.]*$/, ""));
@@ -84,7 +92,7 @@ export async function debug(
   wtnsFileName: OutputFile,
   symName: InputFile,
   options: DebugOptions = {},
-  logger?: Logger,
+  logger?: Logger | null,
 ): Promise<void> {
   const inputs = copyOf(input);
   const { signals, components } = await namesIn(symName);
@@ -99,7 +107,7 @@ export async function debug(
 }
 
 /** Whether the witness satisfies the constraints. */
-export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, logger?: Logger): Promise<boolean> {
+export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, logger?: Logger | null): Promise<boolean> {
   const witness = artifactOf(wtnsFilename);
   const [word, secret] = typeof witness === "string" ? [input(witness)] : ["-", witness];
   return verdictOf(zkp(["wtns", "check", input(r1csFilename), word], logger, { secret }), logger);
@@ -107,10 +115,12 @@ export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, lo
 
 /** The values of a .wtns file as BigInts, for any prime. */
 export async function exportJson(wtnsFileName: InputFile): Promise<Untyped> {
-  const file = await Sections.open(await blobOf(wtnsFileName), "wtns");
+  const file = await Sections.open(await reading("wtns", blobOf(wtnsFileName)), "wtns");
   const [header, values] = [new DataView(await file.section(1)), new DataView(await file.section(2))];
   const bytes = header.byteLength - 8; // the prime is between its size and the number of values
   const length = bytes > 0 && bytes % 4 === 0 ? header.getUint32(4 + bytes, true) : NaN;
-  if (length * bytes !== values.byteLength) throw new Error("the values of the .wtns file do not fit its header");
+  if (length * bytes !== values.byteLength) {
+    throw faultIn("wtns", "malformed", "the values of the .wtns file do not fit its header");
+  }
   return Array.from({ length }, (_, i) => fromWords(bytes / 4, (word) => values.getUint32(i * bytes + 4 * word, true)));
 }

@@ -1,8 +1,8 @@
 // What the first sections of a .zkey say.
 import { rangesOf, forSnarkjs, oncePerFile } from "./artifact.js";
-import type { ZkpError } from "./errors.js";
+import { faultIn, reading, type ZkpError } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
-import { flawIn, judge, warnOfKey, warnOfUnjudgedKey, type Flaw } from "./flaws.js";
+import { judge, warnOfKey, warnOfUnjudgedKey, type Flaw } from "./flaws.js";
 import { offerCurve } from "./global_curve.js";
 import { F1, Fr } from "./montgomery.js";
 import { platform, type Library, type Ranges } from "./platform.js";
@@ -63,9 +63,9 @@ async function completeInLibrary(key: Untyped, file: Sections, library: Library)
 }
 
 /** The same for a client that has neither the addon nor WebAssembly. It asks the program, or else snarkjs. */
-async function completeElsewhere(key: Untyped, zkey: InputFile, logger?: Logger): Promise<string[]> {
+async function completeElsewhere(key: Untyped, zkey: InputFile, logger?: Logger | null): Promise<string[]> {
   const flaws: string[] = [];
-  const warn = (line: string) => (flawIn(line) ? flaws.push(flawIn(line)!) : warnOfKey([line], logger));
+  const onFlaw = (flaw: string) => void flaws.push(flaw);
   const withoutProgram = async (error: ZkpError) => {
     if (error.code !== "no_prover") throw error;
     warnOfUnjudgedKey(logger);
@@ -74,7 +74,8 @@ async function completeElsewhere(key: Untyped, zkey: InputFile, logger?: Logger)
     if (!snarkjs) throw error;
     return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey));
   };
-  const exported = await jsonFrom(["zkey", "export", "verificationkey", input(zkey)], { warn }).catch(withoutProgram);
+  const words = ["zkey", "export", "verificationkey", input(zkey)];
+  const exported = await jsonFrom(words, logger, { onFlaw }).catch(withoutProgram);
   if (key.protocol === "groth16") key.vk_alphabeta_12 = exported.vk_alphabeta_12;
   return flaws;
 }
@@ -92,7 +93,8 @@ function groth16Part(header: Reader, points: Reader, nPublic: number): object {
 function plonkishPart(header: Reader, system: System, domainSize: number): object {
   const power = Math.log2(domainSize);
   if (!Number.isInteger(power) || power > MOST_POWER) {
-    throw new Error(`the domain of the .zkey file has ${domainSize} points, want a power of 2 up to 2^${MOST_POWER}`);
+    const message = `the domain of the .zkey file has ${domainSize} points, want a power of 2 up to 2^${MOST_POWER}`;
+    throw faultIn("zkey", "malformed", message);
   }
   const w = Fr.toString(Fr.exp(Fr.e(NON_SQUARE), (SCALAR_ORDER - 1n) >> BigInt(power))); // generates the domain
   header.skip(8); // the numbers of additions and of gates
@@ -106,8 +108,10 @@ function plonkishPart(header: Reader, system: System, domainSize: number): objec
 async function readKey(file: Sections): Promise<Untyped> {
   const number = (await file.reader(1)).uint32();
   const protocol = SYSTEMS[number];
-  if (!protocol)
-    throw new Error(`the .zkey file is for proof system ${number}, want Groth16 (1), PLONK (2) or FFLONK (10)`);
+  if (!protocol) {
+    const message = `the .zkey file is for proof system ${number}, want Groth16 (1), PLONK (2) or FFLONK (10)`;
+    throw faultIn("zkey", "malformed", message);
+  }
   const header = await file.reader(2);
   if (header.uint32() !== F1.n8 || header.integer() !== FIELD_ORDER) return undefined;
   header.skip(4 + Fr.n8 + 4); // the order of the scalar field after its size, and the number of signals
@@ -137,8 +141,8 @@ export const publicFlawsOf = oncePerFile(async (zkey): Promise<string[]> => {
 });
 
 /** Reads only what the verification key needs, and warns about the flaws that it returns. */
-export async function exportKey(zkeyName: InputFile, logger?: Logger): Promise<{ key: Untyped; flaws: string[] }> {
-  const file = await Sections.open(await rangesOf(zkeyName), "zkey");
+export async function exportKey(zkeyName: InputFile, logger?: Logger | null): Promise<{ key: Untyped; flaws: string[] }> {
+  const file = await Sections.open(await reading("zkey", rangesOf(zkeyName)), "zkey");
   const key = await readKey(file);
   if (!key) {
     const snarkjs = await loadSnarkjs("a key on another curve than BN254");
@@ -152,6 +156,6 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger): Promise<{
 }
 
 /** Returns snarkjs' verification_key.json, of any proof system. */
-export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger): Promise<Untyped> {
+export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger | null): Promise<Untyped> {
   return (await exportKey(zkeyName, logger)).key;
 }

@@ -20,7 +20,7 @@ constexpr int kFoundFaults = 1, kCannotAudit = 2;  // exit statuses
 
 struct AuditArguments {
   std::vector<std::string> paths;
-  bool json = false, strict = false, trust_powers = false;
+  bool strict = false, trust_powers = false;
 };
 
 base::Error wrong_file(const std::string& path, std::string message) {
@@ -64,18 +64,18 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
 
 const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
 
-void print_json(const audit::Report& report, bool has_passed) {
-  nlohmann::ordered_json json = {{"passed", has_passed},
-                                 {"findings", nlohmann::ordered_json::array()},
-                                 {"checked", report.checked},
-                                 {"not_checked", report.not_checked}};
-  for (const audit::Finding& finding : report.findings) {
-    json["findings"].push_back({{"severity", name_of(finding.severity)},
-                                {"kind", finding.kind},
-                                {"file", finding.file},
-                                {"message", finding.text}});
+void report_findings(const audit::Report& found, bool has_passed) {
+  auto findings = nlohmann::ordered_json::array();
+  for (const audit::Finding& finding : found.findings) {
+    findings.push_back({{"severity", name_of(finding.severity)},
+                        {"kind", finding.kind},
+                        {"file", finding.file},
+                        {"message", finding.text}});
   }
-  fmt::print("{}\n", json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+  report("passed", has_passed);
+  report("findings", std::move(findings));
+  report("checked", found.checked);
+  report("not_checked", found.not_checked);
 }
 
 void print_text(const audit::Report& report) {
@@ -112,14 +112,16 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
 // Only faults of the files are failed_precondition.
 base::Status audit_files(const AuditArguments& arguments, const Environment& environment) {
   const auto report = audit_paths(arguments, environment);
-  if (!report.ok())
-    return base::Error{base::ErrorCode::invalid_argument, report.error().message,
-                       report.error().details};
+  if (!report.ok()) {
+    base::Error error = report.error();
+    error.code = base::ErrorCode::invalid_argument;
+    return error;
+  }
   const std::size_t errors = report->count(Severity::error),
                     warnings = report->count(Severity::warning);
   const bool has_passed = errors == 0 && (warnings == 0 || !arguments.strict);
-  if (arguments.json) {
-    print_json(*report, has_passed);
+  if (has_report()) {
+    report_findings(*report, has_passed);
   } else {
     print_text(*report);
     if (has_passed)
@@ -129,7 +131,8 @@ base::Status audit_files(const AuditArguments& arguments, const Environment& env
   if (has_passed) return {};
   return base::Error{
       base::ErrorCode::failed_precondition,
-      fmt::format("do not ship these files. Errors: {}. Warnings: {}", errors, warnings)};
+      fmt::format("do not ship these files. Errors: {}. Warnings: {}", errors, warnings)}
+      .with(base::Reason::unsafe_key);
 }
 
 }  // namespace
@@ -146,7 +149,6 @@ void add_audit_command(CLI::App& app, Chosen& chosen) {
                         ".r1cs, .ptau, .sym, .wasm")
             ->type_name("FILE")
             ->required();
-        command.add_flag("--json", arguments.json, "Print the report as JSON");
         command.add_flag("--strict", arguments.strict, "Also fail because of a warning");
         command.add_flag("--trust-ptau", arguments.trust_powers,
                          "Do not verify the powers of tau, which takes long for a large file");

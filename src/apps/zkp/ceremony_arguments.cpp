@@ -49,7 +49,8 @@ base::Result<prover::ceremony::Beacon> BeaconWords::read() const {
   take_hex_prefix(digits);
   auto bytes = base::from_hex(digits);
   if (!bytes.ok()) {
-    return base::Error{bytes.error().code, "the beacon's value: " + bytes.error().message};
+    return base::Error{bytes.error().code, "the beacon's value: " + bytes.error().message}.with(
+        base::Reason::wrong_arguments);
   }
   return prover::ceremony::Beacon{*std::move(bytes), static_cast<std::uint8_t>(iterations_log)};
 }

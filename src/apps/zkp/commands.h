@@ -26,6 +26,10 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_r1cs_commands(app, chosen);
   add_file_commands(app, chosen);
   add_audit_command(app, chosen);
+  for (const char* name :
+       {"groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"}) {
+    add_report_option(*app.get_subcommand(name));
+  }
 }
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);  // of `zkp proof`

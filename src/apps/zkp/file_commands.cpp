@@ -14,22 +14,27 @@ struct FileInfoArguments {
   std::string path;
 };
 
-base::Status print_file_info(const FileInfoArguments& arguments, const Environment&) {
-  const std::string& path = arguments.path;
-  ZKP_TRY(const Kind kind, files::kind_of_file(path));
-  if (kind != Kind::zkey && kind != Kind::r1cs && kind != Kind::ptau && kind != Kind::wtns) {
-    return about_file(
-        path, {base::ErrorCode::invalid_argument,
-               fmt::format("want a .zkey, .r1cs, .ptau or .wtns, got {}", files::describe(kind))});
+void report_outline(const prover::formats::Outline& outline, std::size_t size_bytes) {
+  auto sections = nlohmann::ordered_json::array();
+  for (const auto& section : outline.sections) {
+    sections.push_back(
+        {{"id", section.id}, {"size_bytes", section.size_bytes}, {"offset", section.offset}});
   }
-  ZKP_TRY(const auto file, UserFile::open(path, kind));
-  ZKP_TRY_FILE(const auto outline, path, prover::formats::outline_of(file.bytes()));
+  report("type", outline.magic);
+  report("version", outline.version);
+  if (!outline.protocol.empty()) report("protocol", outline.protocol);
+  report("size_bytes", size_bytes);
+  report("sections", std::move(sections));
+}
+
+void print_outline(const std::string& path, const prover::formats::Outline& outline,
+                   std::size_t size_bytes) {
   fmt::print(
       "File info for    {}\n\n"
       "File size:       {} bytes\n"
       "File type:       {}\n"
       "Version:         {}\n",
-      printable(path), file.bytes().size(), outline.magic, outline.version);
+      printable(path), size_bytes, outline.magic, outline.version);
   if (snarkjs_voice() != nullptr) {
     fmt::print("Bin version:     {}\n", outline.version);
   } else if (!outline.protocol.empty()) {
@@ -40,8 +45,27 @@ base::Status print_file_info(const FileInfoArguments& arguments, const Environme
     fmt::print("section {:>5} {:2} size: {}\toffset: {:#x}\n", fmt::format("#{}", section.id),
                section.fault.empty() ? "" : "!!", section.size_bytes, section.offset);
   }
+}
+
+base::Status print_file_info(const FileInfoArguments& arguments, const Environment&) {
+  const std::string& path = arguments.path;
+  ZKP_TRY(const Kind kind, files::kind_of_file(path));
+  if (kind != Kind::zkey && kind != Kind::r1cs && kind != Kind::ptau && kind != Kind::wtns) {
+    return about_file(path, base::Error{base::ErrorCode::invalid_argument,
+                                        fmt::format("want a .zkey, .r1cs, .ptau or .wtns, got {}",
+                                                    files::describe(kind))}
+                                .with(base::Reason::wrong_file));
+  }
+  ZKP_TRY(const auto file, UserFile::open(path, kind));
+  ZKP_TRY_FILE(const auto outline, path, prover::formats::outline_of(file.bytes()));
+  if (has_report()) {
+    report_outline(outline, file.bytes().size());
+  } else {
+    print_outline(path, outline, file.bytes().size());
+  }
   if (outline.fault.empty()) return {};
-  return about_file(path, {base::ErrorCode::invalid_argument, outline.fault});
+  return about_file(path, base::Error{base::ErrorCode::invalid_argument, outline.fault}.with(
+                              base::Reason::damaged_file, subject_of(kind)));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "cli/output/progress_line.h"
+#include "cli/output/report.h"
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"
 #include "files/user_file.h"

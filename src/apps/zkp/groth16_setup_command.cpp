@@ -66,7 +66,8 @@ base::Status set_up_for_development(const std::string& r1cs_path, const std::str
   say(out.messages(), {sizes_text(zkey, layout)});
   say_warning("zkp: ",
               "this is a development key: whoever made it could forge proofs. For production, pass "
-              "the .ptau file of a ceremony");
+              "the .ptau file of a ceremony",
+              base::Reason::unsafe_key);
   return {};
 }
 
@@ -107,8 +108,9 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
   // Each thread takes memory.
   const base::Status saved =
       prover::parallel::run_on(static_cast<unsigned>(pieces.tasks.count), [&] {
-        return save_streamed(out, {{"r1cs", arguments.r1cs}, {"ptau", arguments.ptau}}, environment,
-                             write);
+        return save_streamed(
+            out, {{base::Subject::r1cs, arguments.r1cs}, {base::Subject::ptau, arguments.ptau}},
+            environment, write);
       });
   progress.end();
   if (!saved.ok()) say_why_powers_do_not_suit(layout, ptau.bytes(), out.messages());
@@ -117,7 +119,9 @@ base::Status setup(const SetupArguments& arguments, const Environment& environme
   warn_of(arguments.ptau, flaws_of(arguments.ptau, {.ptau = ptau.bytes()}));
   say_warning("zkp: ",
               "this key has no contributions yet, so anyone can forge proofs with it. Add one with "
-              "`zkp zkey contribute` before you use it");
+              "`zkp zkey contribute` before you use it",
+              base::Reason::unsafe_key);
+  report_hash("circuit", circuit_hash);
   say_as_zkp(out.messages(), {sizes_text(zkey, layout), hash_text("Circuit Hash: ", circuit_hash)});
   say_as_snarkjs(out.messages(), setup_entries(circuit_hash));
   return {};

@@ -39,8 +39,10 @@ void KeyCache::warn_if_refuted(const prover::LoadedKey& key) const {
 }
 
 void KeyCache::ignore(std::string_view reason) const {
-  say_warning("zkp: ", fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one",
-                                   cache_path_of(zkey_path_), reason));
+  say_warning("zkp: ",
+              fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one",
+                          cache_path_of(zkey_path_), reason),
+              base::Reason::unusable_cache);
 }
 
 }  // namespace zkp::apps

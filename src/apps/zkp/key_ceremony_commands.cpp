@@ -47,6 +47,8 @@ base::Status contribute(const ContributeArguments& arguments,
   progress.end();
   warn_of(arguments.out, after_contribution(flaws_of(arguments.in, {.zkey = zkey.bytes()}),
                                             prover::judge::Phase::key, beacon.has_value()));
+  report_hash("circuit", made.circuit_hash);
+  report_hash("contribution", made.contribution_hash);
   if (beacon) {
     say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
   } else {
@@ -85,7 +87,8 @@ base::Result<std::string> judge_verified_key(const prover::judge::Evidence& evid
     if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
     return ceremony::invalid_key(flaw.text +
                                  ", or accept it for tests with --allow-insecure-setup or "
-                                 "ZKP_ALLOW_INSECURE_SETUP=true");
+                                 "ZKP_ALLOW_INSECURE_SETUP=true")
+        .with(base::Reason::unsafe_key);
   }
   warn_of(arguments.zkey, flaws);
   return std::string(
@@ -98,6 +101,7 @@ base::Result<std::string> judge_verified_key(const prover::judge::Evidence& evid
 
 void report_contributions(const ceremony::KeyContributions& contributions) {
   constexpr const char* kRule = "-------------------------";
+  report_hash("circuit", contributions.circuit_hash);
   say(stdout, {hash_text("Circuit Hash: ", contributions.circuit_hash)});
   for (std::size_t i = contributions.list.size(); i-- > 0;) {
     const ceremony::KeyContribution& contribution = contributions.list[i];

@@ -32,7 +32,7 @@ base::Status export_key_json(const KeyExportArguments& arguments, const Environm
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  return save_streamed(out, {{"zkey", arguments.zkey}}, environment,
+  return save_streamed(out, {{base::Subject::zkey, arguments.zkey}}, environment,
                        [&](const base::Append& append) { return write_zkey_json(key, append); });
 }
 
@@ -49,7 +49,7 @@ base::Status export_key_bellman(const KeyExportArguments& arguments,
   warn_of_lasting_flaws(arguments.zkey, {.zkey = zkey.bytes()});
   ProgressLine progress("export");
   return save_streamed(
-      out, {{"zkey", arguments.zkey}}, environment, [&](const base::Append& append) {
+      out, {{base::Subject::zkey, arguments.zkey}}, environment, [&](const base::Append& append) {
         return ceremony::export_bellman(key, append, watched_job(environment, progress));
       });
 }
@@ -67,9 +67,11 @@ base::Result<BellmanFile> open_bellman_file(const std::string& path) {
     auto layout = ceremony::BellmanLayout::parse(file.bytes());
     if (layout.ok()) return BellmanFile{std::move(file), *std::move(layout)};
     if (const Kind kind = files::kind_of_content(file.bytes()); kind != Kind::unknown) {
-      return about_file(path, {base::ErrorCode::invalid_argument,
-                               fmt::format("want parameters from `zkey export bellman`, got {}",
-                                           files::describe(kind))});
+      return about_file(
+          path, base::Error{base::ErrorCode::invalid_argument,
+                            fmt::format("want parameters from `zkey export bellman`, got {}",
+                                        files::describe(kind))}
+                    .with(base::Reason::wrong_file));
     }
   }
   ZKP_TRY(auto file, UserFile::open(path, Kind::unknown));
@@ -88,7 +90,8 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
       arguments.out.empty() ? with_extension(arguments.in, "response") : arguments.out;
   // The response may replace the parameters: it has all their contributions.
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {}, environment.stop));
-  ZKP_TRY(const BellmanFile parameters, open_bellman_file(arguments.in));
+  ZKP_TRY(const BellmanFile parameters,
+          about(base::Subject::mpcparams, open_bellman_file(arguments.in)));
   ZKP_TRY_FILE(const auto key, arguments.in, ceremony::read_bellman_key(parameters.layout));
   warn_of_lasting_flaws(arguments.in, {.verification_key_json = write_verification_key_json(key)});
   ceremony::ChaCha generator = ceremony::generator_of(environment.random, arguments.entropy);
@@ -99,9 +102,12 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
                                                   watched_job(environment, progress)));
     return {};
   };
-  ZKP_CHECK(save_streamed(out, {{"mpcparams", arguments.in}, {"zkey", arguments.in}}, environment,
-                          write));
+  ZKP_CHECK(save_streamed(
+      out, {{base::Subject::mpcparams, arguments.in}, {base::Subject::zkey, arguments.in}},
+      environment, write));
   progress.end();
+  report_hash("circuit", parameters.layout.contributions.circuit_hash);
+  report_hash("contribution", hash);
   say_as_zkp(out.messages(),
              {hash_text("Circuit Hash: ", parameters.layout.contributions.circuit_hash)});
   say(out.messages(), {hash_text("Contribution Hash: ", hash)});
@@ -119,7 +125,8 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
                                       environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
-  ZKP_TRY(const BellmanFile parameters, open_bellman_file(arguments.parameters));
+  ZKP_TRY(const BellmanFile parameters,
+          about(base::Subject::mpcparams, open_bellman_file(arguments.parameters)));
   ProgressLine progress("import");
   std::vector<ceremony::KeyContribution> added;
   const auto write = [&](const base::Append& append) -> base::Status {
@@ -127,8 +134,10 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
                                             watched_job(environment, progress)));
     return {};
   };
-  ZKP_CHECK(save_streamed(out, {{"zkey", arguments.zkey}, {"mpcparams", arguments.parameters}},
-                          environment, write));
+  ZKP_CHECK(save_streamed(
+      out,
+      {{base::Subject::zkey, arguments.zkey}, {base::Subject::mpcparams, arguments.parameters}},
+      environment, write));
   progress.end();
   prover::judge::Flaws flaws = flaws_of(arguments.zkey, {.zkey = zkey.bytes()});
   if (added.empty()) {

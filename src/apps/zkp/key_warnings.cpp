@@ -14,7 +14,7 @@ judge::Flaws flaws_of(const std::string& path, const judge::Evidence& evidence) 
 }
 
 void warn_of(const std::string& path, std::span<const judge::Flaw> flaws) {
-  for (const judge::Flaw& flaw : flaws) warn({path, flaw.text});
+  for (const judge::Flaw& flaw : flaws) warn({path, flaw.text}, base::Reason::unsafe_key);
 }
 
 void warn_if_unsafe(const std::string& path, const judge::Evidence& evidence) {

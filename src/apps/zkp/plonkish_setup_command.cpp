@@ -7,6 +7,7 @@
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/r1cs_file.h"
+#include "apps/zkp/streamed_output.h"
 #include "cli/output/voice.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
@@ -87,9 +88,9 @@ base::Status set_up_plonkish(const prover::plonkish::System& system,
       return {};
     }
     say_if_powers_are_too_few(system, constraints, ptau.bytes(), out.messages());
-    if (key.error().message.starts_with("r1cs: ")) return about_file(arguments.r1cs, key.error());
-    if (key.error().message.starts_with("ptau: ")) return about_file(arguments.ptau, key.error());
-    return key.error();
+    return about_inputs(
+        {{base::Subject::r1cs, arguments.r1cs}, {base::Subject::ptau, arguments.ptau}},
+        key.error());
   }));
   progress.end();
   warn_of(arguments.zkey,

@@ -36,6 +36,7 @@ base::Status start_powers(const NewPowersArguments& arguments, const PowersRun& 
   }));
   run.progress.end();
   const ceremony::TranscriptHash hash = ceremony::first_challenge(arguments.power);
+  report_hash("next_challenge", hash);
   say_as_zkp(out.messages(), {hash_text("First Contribution Hash: ", hash)});
   say_as_snarkjs(out.messages(), {hash_text("First Contribution Hash:", hash)});
   return {};
@@ -104,6 +105,7 @@ base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersR
   run.progress.end();
   const prover::judge::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
   warn_of(arguments.ptau, flaws);
+  report_hash("next_challenge", report.next_challenge);
   report_contributions(report);
   report_verdict(report, flaws.empty());
   return {};
@@ -148,6 +150,8 @@ base::Status export_challenge(const ExportPowersArguments& arguments, const Powe
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.ptau, saved.error());
+  report_hash("response", hashes.last_response);
+  report_hash("next_challenge", hashes.challenge);
   say(out.messages(), {hash_text("Last Response Hash: ", hashes.last_response),
                        hash_text("New Challenge Hash: ", hashes.challenge)});
   return {};
@@ -177,7 +181,7 @@ void add_powers_export_commands(CLI::App& powersoftau, Chosen& chosen) {
       *group, chosen, "json", "Write a prepared file as snarkjs' JSON",
       [](CLI::App& command, ExportPowersArguments& arguments) {
         command.add_option("ptau", arguments.ptau, "Powers of tau, prepared (.ptau)")->required();
-        command.add_option("json", arguments.out, "File to write (.json)")->required();
+        command.add_option("out", arguments.out, "File to write (.json)")->required();
       },
       export_powers_json);
 }

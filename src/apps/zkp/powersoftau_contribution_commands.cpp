@@ -20,6 +20,8 @@ struct PowersContributionArguments {
 };
 
 void say_response_hash(std::FILE* stream, const ceremony::PowersContribution& made) {
+  report_hash("response", made.response);
+  report_hash("next_challenge", made.next_challenge);
   say_as_zkp(stream, {hash_text("Contribution Response Hash: ", made.response)});
   say_as_snarkjs(stream, {hash_text("Contribution Response Hash imported: ", made.response)});
 }
@@ -79,7 +81,8 @@ base::Status respond_to_challenge(const RespondArguments& arguments, const Power
   std::string path = arguments.response;
   if (path.empty()) path = std::filesystem::path(arguments.challenge).replace_extension("response");
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {arguments.challenge}, run.job.stop));
-  ZKP_TRY(const auto challenge, base::MappedFile::open(arguments.challenge));
+  ZKP_TRY(const auto challenge,
+          about(base::Subject::challenge, base::MappedFile::open(arguments.challenge)));
   ceremony::ChaCha generator = ceremony::generator_of(run.job.random, arguments.entropy);
   powers::ResponseHashes hashes{};
   const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
@@ -88,6 +91,7 @@ base::Status respond_to_challenge(const RespondArguments& arguments, const Power
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.challenge, saved.error());
+  report_hash("response", hashes.response);
   say(out.messages(), {hash_text("Claimed Previous Response Hash: ", hashes.last_response),
                        hash_text("Current Challenge Hash: ", hashes.challenge),
                        hash_text("Contribution Response Hash: ", hashes.response)});
@@ -106,7 +110,8 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   if (arguments.no_points) inputs.push_back(arguments.in);
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, inputs, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
-  ZKP_TRY(const auto response, base::MappedFile::open(arguments.response));
+  ZKP_TRY(const auto response,
+          about(base::Subject::response, base::MappedFile::open(arguments.response)));
   const powers::Import import = {.ptau = ptau.bytes(),
                                  .response = response.bytes(),
                                  .name = arguments.name,
@@ -119,7 +124,7 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   });
   run.progress.end();
   if (!saved.ok()) {
-    const bool is_of_response = saved.error().message.starts_with("response: ");
+    const bool is_of_response = saved.error().subject == base::Subject::response;
     return about_input(is_of_response ? arguments.response : arguments.in, saved.error());
   }
   say_response_hash(out.messages(), made);

@@ -34,11 +34,11 @@ base::Result<double> prepare_into_file(const powers::Preparation& preparation,
   ZKP_TRY(auto notes, powers::WorkFile::open(notes_path));
   const auto found = preparation.run(part, notes);
   if (!found.ok()) {
-    const bool is_cancelled = found.error().code == base::ErrorCode::cancelled;
-    return base::Error{
-        found.error().code,
-        fmt::format("{}. The same command continues from {}",
-                    is_cancelled ? "interrupted" : found.error().message, part_path.native())};
+    base::Error error = found.error();
+    const bool is_cancelled = error.code == base::ErrorCode::cancelled;
+    error.message = fmt::format("{}. The same command continues from {}",
+                                is_cancelled ? "interrupted" : error.message, part_path.native());
+    return error;
   }
   ZKP_CHECK(part.save_as(path));
   ZKP_CHECK(base::remove_file(notes_path));

@@ -42,7 +42,8 @@ base::Status check_curve_name(const std::string& name) {
   return base::Error{
       base::ErrorCode::invalid_argument,
       fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
-                  printable(name))};
+                  printable(name))}
+      .with(base::Reason::unsupported_curve);
 }
 
 base::Error about_input(const std::string& path, const base::Error& error) {

@@ -6,6 +6,7 @@
 #include "apps/zkp/key_cache.h"
 #include "apps/zkp/key_warnings.h"
 #include "base/os/resources.h"
+#include "cli/output/voice.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::apps {
@@ -81,17 +82,21 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
     return is_of_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();
   }
   ZKP_CHECK(out.save({cache->bytes}));
-  fmt::print(out.messages(), "{}: {:.1f} MiB\n", path, double(cache->bytes.size()) / (1 << 20));
+  say_as_zkp(out.messages(),
+             {fmt::format("{}: {:.1f} MiB", path, double(cache->bytes.size()) / (1 << 20))});
   constexpr std::size_t kEmptyCacheBytes = 1024;
   if (cache->bytes.size() < kEmptyCacheBytes) {
-    fmt::print(stderr, "zkp: nothing that fits into {} MiB makes this key's proofs faster\n",
-               arguments.memory_bytes() >> 20);
+    say_warning("zkp: ", fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
+                                     arguments.memory_bytes() >> 20));
   }
   if (program && !program->code().unrolled().steps) {
-    fmt::print(stderr, "zkp: {} is not in the cache, and remains interpreted: {}\n", arguments.wasm,
-               program->code().image().inputs_are_wires
-                   ? "it cannot be unrolled"
-                   : "not all of its inputs are in the witness, which a cache must not choose");
+    say_warning(
+        "zkp: ",
+        fmt::format(
+            "{} is not in the cache, and remains interpreted: {}", arguments.wasm,
+            program->code().image().inputs_are_wires
+                ? "it cannot be unrolled"
+                : "not all of its inputs are in the witness, which a cache must not choose"));
   }
   return {};
 }

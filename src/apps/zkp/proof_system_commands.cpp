@@ -39,7 +39,8 @@ struct ProofArguments {
   // A key of another proof system is an error.
   [[nodiscard]] base::Result<std::unique_ptr<const prover::LoadedKey>> load_key(
       const UserFile& file) const {
-    return prover::parallel::run_on(threads, [&] { return system->load_key(file.bytes()); });
+    return about(base::Subject::zkey,
+                 prover::parallel::run_on(threads, [&] { return system->load_key(file.bytes()); }));
   }
 };
 
@@ -58,7 +59,6 @@ base::Status save_proof(
     progress->show(fraction, "");
   };
   const auto proof = prove(options);
-  const bool has_begun = progress.has_value();
   progress.reset();
   if (proof.ok()) {
     ZKP_CHECK(
@@ -68,16 +68,14 @@ base::Status save_proof(
     }
     return {};
   }
-  const base::Error& error = proof.error();
-  if (has_begun && error.code == base::ErrorCode::failed_precondition) {
-    return base::Error{error.code,
-                       fmt::format("the witness of {} does not satisfy the circuit of {}", origin,
-                                   arguments.zkey)};
+  base::Error error = proof.error();
+  if (error.reason == base::Reason::unsatisfied && error.subject == base::Subject::wtns) {
+    error.message =
+        fmt::format("the witness of {} does not satisfy the circuit of {}", origin, arguments.zkey);
+    return error;
   }
-  if (has_begun && error.code == base::ErrorCode::data_loss)
-    return about_file(arguments.zkey, error);
-  const bool is_of_key = error.message.starts_with(arguments.zkey + ":");
-  return is_of_key || error.code == base::ErrorCode::cancelled ? error : about_file(origin, error);
+  if (error.code == base::ErrorCode::cancelled) return error;
+  return about_file(error.subject == base::Subject::zkey ? arguments.zkey : origin, error);
 }
 
 struct ProveArguments : ProofArguments {
@@ -154,15 +152,17 @@ template <class ReadKey, class ReadProof, class Check>
 base::Status verify_files(std::string_view system, const VerifyArguments& arguments,
                           const ReadKey& read_key, const ReadProof& read_proof,
                           const Check& check) {
-  ZKP_TRY(const auto key_file, UserFile::open(arguments.verification_key, Kind::json));
+  ZKP_TRY(const auto key_file,
+          UserFile::open_json(arguments.verification_key, base::Subject::verification_key));
   ZKP_TRY_FILE(const auto key, arguments.verification_key, read_key(key_file.text()));
   if (key_file.text().find("\"vk_alfa_1\"") != std::string_view::npos) {
     warn({arguments.verification_key, "snarkjs 0.1 wrote this key. Later versions cannot read it"});
   }
   warn_if_unsafe(arguments.verification_key,
                  {.verification_key_json = key_file.text(), .system = system});
-  ZKP_TRY(const auto signals_file, UserFile::open(arguments.public_signals, Kind::json));
-  ZKP_TRY(const auto proof_file, UserFile::open(arguments.proof, Kind::json));
+  ZKP_TRY(const auto signals_file,
+          UserFile::open_json(arguments.public_signals, base::Subject::public_signals));
+  ZKP_TRY(const auto proof_file, UserFile::open_json(arguments.proof, base::Subject::proof));
   const auto refuse = [system](ProofVerdict verdict, base::Error error) {
     say_verdict(system, verdict);
     return error;
@@ -176,10 +176,12 @@ base::Status verify_files(std::string_view system, const VerifyArguments& argume
     return refuse(ProofVerdict::bad_proof, about_file(arguments.proof, proof.error()));
   }
   if (const std::optional<std::string> reason = check(key, *signals, *proof)) {
-    return refuse(!is_on_curve(*proof)                      ? ProofVerdict::bad_proof
-                  : signals->size() != public_count_of(key) ? ProofVerdict::wrong_count
-                                                            : ProofVerdict::invalid,
-                  {base::ErrorCode::failed_precondition, "invalid proof: " + *reason});
+    return refuse(
+        !is_on_curve(*proof)                      ? ProofVerdict::bad_proof
+        : signals->size() != public_count_of(key) ? ProofVerdict::wrong_count
+                                                  : ProofVerdict::invalid,
+        base::Error{base::ErrorCode::failed_precondition, "invalid proof: " + *reason}.with(
+            base::Reason::invalid_proof, base::Subject::proof));
   }
   say_verdict(system, ProofVerdict::valid);
   return {};

@@ -45,6 +45,12 @@ base::Status info(const R1csArguments& arguments, const Environment& /*environme
   ZKP_TRY_FILE(const auto system, arguments.r1cs,
                formats::R1csLayout::parse_with_custom_gates(file.bytes()));
   ZKP_CHECK(check_constraints(arguments.r1cs, system));
+  report("counts", {{"wires", system.wire_count},
+                    {"constraints", system.constraint_count},
+                    {"private_inputs", system.private_input_count},
+                    {"public_inputs", system.public_input_count},
+                    {"labels", system.label_count},
+                    {"outputs", system.public_output_count}});
   say(stdout, {"Curve: bn-128", fmt::format("# of Wires: {}", system.wire_count),
                fmt::format("# of Constraints: {}", system.constraint_count),
                fmt::format("# of Private Inputs: {}", system.private_input_count),
@@ -67,7 +73,7 @@ base::Status print_constraints(const R1csArguments& arguments, const Environment
                formats::read_wire_names(sym.text(), layout.wire_count + (is_short ? 1 : 0)));
   std::fflush(stdout);
   return save_streamed(
-      out, {{"r1cs", arguments.r1cs}}, environment, [&](const base::Append& append) {
+      out, {{base::Subject::r1cs, arguments.r1cs}}, environment, [&](const base::Append& append) {
         return write_constraints(
             layout, names, snarkjs_voice() != nullptr ? with_snarkjs_prefixes(append) : append);
       });
@@ -81,7 +87,7 @@ base::Status export_constraints(const R1csArguments& arguments, const Environmen
   ZKP_TRY_FILE(const auto layout, arguments.r1cs,
                formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
   ZKP_CHECK(check_constraints(arguments.r1cs, layout));
-  return save_streamed(out, {{"r1cs", arguments.r1cs}}, environment,
+  return save_streamed(out, {{base::Subject::r1cs, arguments.r1cs}}, environment,
                        [&](const base::Append& append) { return write_r1cs_json(layout, append); });
 }
 

@@ -11,6 +11,13 @@ prover::Job watched_job(const Environment& environment, ProgressLine& progress) 
           .progress = progress.listener()};
 }
 
+base::Error about_inputs(std::initializer_list<NamedInput> inputs, const base::Error& error) {
+  for (const auto& [subject, path] : inputs) {
+    if (error.subject == subject) return about_file(path, error);
+  }
+  return error;
+}
+
 base::Status save_streamed(OutputFiles& out, std::initializer_list<NamedInput> inputs,
                            const Environment& environment,
                            const std::function<base::Status(const base::Append&)>& write) {
@@ -20,12 +27,7 @@ base::Status save_streamed(OutputFiles& out, std::initializer_list<NamedInput> i
       return base::Error{base::ErrorCode::cancelled, "interrupted"};
     });
   });
-  for (const auto& [format, path] : inputs) {
-    if (!saved.ok() && saved.error().message.starts_with(std::string(format) + ": ")) {
-      return about_file(path, saved.error());
-    }
-  }
-  return saved;
+  return saved.ok() ? saved : about_inputs(inputs, saved.error());
 }
 
 std::string with_extension(const std::string& path, std::string_view extension) {

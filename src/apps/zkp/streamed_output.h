@@ -15,11 +15,13 @@ namespace zkp::apps {
 // A job that shows its progress on this line, and stops at a signal.
 prover::Job watched_job(const Environment& environment, ProgressLine& progress);
 
-// An input, and the word with which the errors of its reader begin.
 struct NamedInput {
-  std::string_view format;
+  base::Subject subject;
   const std::string& path;
 };
+
+// Puts the path of the input that an error is about before its message.
+base::Error about_inputs(std::initializer_list<NamedInput> inputs, const base::Error& error);
 
 // Saves the only file of `out`. The next piece after a signal is refused. Errors about an input name
 // its file.

@@ -1,7 +1,5 @@
 #include "apps/zkp/witness_files.h"
 
-#include <fmt/format.h>
-
 #include "apps/zkp/files.h"
 #include "cli/output/voice.h"
 #include "prover/formats/wtns.h"
@@ -34,7 +32,7 @@ base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& fil
 }
 
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files) {
-  ZKP_TRY(const auto input, UserFile::open(files.input, Kind::json));
+  ZKP_TRY(const auto input, UserFile::open_json(files.input, base::Subject::inputs));
   ZKP_TRY(auto inputs, read_input_file(input, files.input));
   ZKP_TRY(const auto wasm, UserFile::open(files.wasm, Kind::wasm));
   ZKP_TRY_FILE(auto program, files.wasm, prover::engine::Program::read(wasm.bytes(), {}));
@@ -45,10 +43,7 @@ prover::engine::Options engine_options(const Environment& environment) {
   return {.kernels = environment.kernels,
           .random = environment.random,
           .stop = environment.stop,
-          .log = [](std::string_view line) {
-            const SnarkjsStreams* const streams = snarkjs_voice();
-            fmt::print(streams != nullptr ? streams->warnings : stderr, "{}\n", line);
-          }};
+          .log = say_log};
 }
 
 base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,

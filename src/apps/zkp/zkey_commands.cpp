@@ -59,7 +59,7 @@ struct CalldataArguments {
 
 // snarkjs has a file for the public signals and one for the proof. Answers of the network have both.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
-  ZKP_TRY(const auto first, UserFile::open(arguments.first, Kind::json));
+  ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);
   if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
     return calldata_of(answer);
@@ -67,7 +67,7 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (const auto signals = prover::formats::read_public_json(first.text()); !signals.ok()) {
     return about_file(arguments.first, signals.error());
   }
-  ZKP_TRY(const auto second, UserFile::open(arguments.proof, Kind::json));
+  ZKP_TRY(const auto second, UserFile::open_json(arguments.proof, base::Subject::proof));
   const statement::Proof proof{.proof_json = std::string(second.text()),
                                .public_signals_json = std::string(first.text())};
   auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
@@ -79,7 +79,8 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const Environment&) {
   ZKP_TRY(const std::string calldata, calldata_of_files(arguments));
-  fmt::print("{}\n", calldata);
+  report("calldata", calldata);
+  if (!has_report()) fmt::print("{}\n", calldata);
   return {};
 }
 

@@ -18,9 +18,11 @@ std::atomic<const FileCalls*> injected_file_calls = nullptr;
 Error file_error(const std::filesystem::path& path, const char* step, int number) {
   // EFBIG: the process may not write larger files.
   const bool full = number == ENOSPC || number == EDQUOT || number == EFBIG;
-  return {full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
-          fmt::format("{}: cannot {}: {}", path.native(), step,
-                      std::generic_category().message(number))};
+  return {.code = full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
+          .message = fmt::format("{}: cannot {}: {}", path.native(), step,
+                                 std::generic_category().message(number)),
+          .reason = Reason::io_error,
+          .names_file = true};
 }
 
 Status sync_folder(const std::filesystem::path& folder) {
@@ -36,14 +38,17 @@ Result<File> File::open(const std::filesystem::path& path) {
   if (descriptor.get() < 0) {
     const bool is_missing = errno == ENOENT || errno == ENOTDIR;
     Error error = file_error(path, "open", errno);
-    if (is_missing) error.code = ErrorCode::not_found;
-    return error;
+    if (!is_missing) return error;
+    error.code = ErrorCode::not_found;
+    return error.with(Reason::missing_file);
   }
   struct stat status{};
   if (::fstat(descriptor.get(), &status) != 0) return file_error(path, "read", errno);
   if (!S_ISREG(status.st_mode)) {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("{}: want a regular file", path.native())};
+    return Error{.code = ErrorCode::invalid_argument,
+                 .message = fmt::format("{}: want a regular file", path.native()),
+                 .reason = Reason::wrong_file,
+                 .names_file = true};
   }
   return File(path, std::move(descriptor), static_cast<std::uint64_t>(status.st_size),
               status.st_mode & 07777);

@@ -48,7 +48,7 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
 }
 
 // `flaws` is null if the handle `name` is.
-zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name) {
+zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name, base::Subject subject) {
   namespace judge = prover::judge;
   const auto is_development = [](const judge::Flaw& flaw) {
     return flaw.kind == judge::Flaw::Kind::development;
@@ -57,10 +57,16 @@ zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name) {
     ZKP_CHECK(require(flaws, name));
     if (flaws->empty()) return {};
     return base::Error{base::ErrorCode::failed_precondition,
-                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))};
+                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))}
+        .with(base::Reason::unsafe_key, subject);
   };
   const bool is_unsafe = flaws != nullptr && !std::ranges::all_of(*flaws, is_development);
   return call(is_unsafe ? ZKP_UNSAFE_KEY : ZKP_DEVELOPMENT_KEY, work);
+}
+
+// The only JSON that becomes a handle is a verification key.
+base::Subject subject_of_handle(Kind kind) {
+  return kind == Kind::json ? base::Subject::verification_key : subject_of(kind);
 }
 
 template <class Handle>
@@ -68,7 +74,7 @@ zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_j
                      Handle** handle) {
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(path, "path"));
-    ZKP_TRY(HeldFile file, HeldFile::read(path, kind));
+    ZKP_TRY(HeldFile file, about(subject_of_handle(kind), HeldFile::read(path, kind)));
     ZKP_TRY_FILE(auto loaded, path, load(std::move(file), job));
     *handle = loaded.release();
     return {};
@@ -89,8 +95,9 @@ zkp_error* from_memory(const InMemory& source, Load<Handle> load, const zkp_job*
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(source.data, "the pointer to the file"));
     ZKP_TRY(HeldFile file,
-            source.hold({static_cast<const std::uint8_t*>(source.data), source.size_bytes},
-                        source.kind));
+            about(subject_of_handle(source.kind),
+                  source.hold({static_cast<const std::uint8_t*>(source.data), source.size_bytes},
+                              source.kind)));
     ZKP_TRY(auto loaded, load(std::move(file), job));
     *handle = loaded.release();
     return {};
@@ -132,7 +139,7 @@ zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json
 }
 
 zkp_error* zkp_key_check_safety(const zkp_key* key) {
-  return error_for(key == nullptr ? nullptr : &key->held.flaws, "key");
+  return error_for(key == nullptr ? nullptr : &key->held.flaws, "key", zkp::base::Subject::zkey);
 }
 
 uint64_t zkp_key_memory_bytes(const zkp_key* key) {
@@ -165,7 +172,8 @@ zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier*
 }
 
 zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier) {
-  return error_for(verifier == nullptr ? nullptr : &verifier->flaws, "verifier");
+  return error_for(verifier == nullptr ? nullptr : &verifier->flaws, "verifier",
+                   zkp::base::Subject::verification_key);
 }
 
 void zkp_verifier_free(zkp_verifier* verifier) { delete verifier; }

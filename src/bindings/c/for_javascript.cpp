@@ -64,6 +64,22 @@ zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer
   return call(ZKP_INVALID_ARGUMENT, work, completed_json);
 }
 
+zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
+                              size_t public_size, zkp_buffer** nothing) {
+  const auto work = [&]() -> zkp::base::Status {
+    using zkp::base::as_text;
+    ZKP_CHECK(zkp::prover::formats::read_public_json(as_text(range(public_json, public_size))));
+    ZKP_TRY(const auto proof, groth16::read_proof_json(as_text(range(proof_json, proof_size))));
+    if (!groth16::has_valid_points(proof)) {
+      return fault_in(zkp::base::Subject::proof, zkp::base::Reason::malformed,
+                      "a point is not in its group");
+    }
+    *nothing = buffer_of({}).release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, nothing);
+}
+
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines) {
   const auto work = [&] {
     return list_flaws({.verification_key_json = zkp::base::as_text(range(key_json, key_size))},

@@ -44,7 +44,8 @@ zkp_code code_of(ErrorCode code, zkp_code unmet) {
 zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept {
   if (status.ok()) return nullptr;
   try {
-    return new zkp_error{code_of(status.error().code, unmet), text_of(status.error())};
+    const base::Error& error = status.error();
+    return new zkp_error{code_of(error.code, unmet), text_of(error), error.reason, error.subject};
   } catch (const std::exception&) {
     return no_memory();
   }
@@ -54,6 +55,11 @@ base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, f
                                      const char* name) {
   ZKP_CHECK(require(data, name));
   return files::HeldFile::borrow({static_cast<const std::uint8_t*>(data), size_bytes}, kind);
+}
+
+base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_bytes,
+                                          base::Subject subject, const char* name) {
+  return about(subject, borrow(text, size_bytes, files::Kind::json, name));
 }
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
@@ -103,6 +109,14 @@ zkp_code zkp_error_code(const zkp_error* error) {
 const char* zkp_error_message(const zkp_error* error) {
   if (error == zkp::bindings::no_memory()) return "out of memory";
   return error == nullptr ? "" : error->message.c_str();
+}
+
+const char* zkp_error_reason(const zkp_error* error) {
+  return error == nullptr || error == zkp::bindings::no_memory() ? "" : name_of(error->reason);
+}
+
+const char* zkp_error_subject(const zkp_error* error) {
+  return error == nullptr || error == zkp::bindings::no_memory() ? "" : name_of(error->subject);
 }
 
 void zkp_error_free(zkp_error* error) {

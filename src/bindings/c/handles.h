@@ -11,6 +11,8 @@
 struct zkp_error {
   zkp_code code;
   std::string message;
+  zkp::base::Reason reason;
+  zkp::base::Subject subject;
 };
 
 struct zkp_buffer {
@@ -56,16 +58,19 @@ zkp_error* call(zkp_code unmet, const Work& work, Handles**... outputs) {
   (clear(outputs), ..., (void)clear);
   const auto checked = [&]() -> base::Status {
     if ((false || ... || (outputs == nullptr))) {
-      return base::Error{base::ErrorCode::invalid_argument, "an output is null"};
+      return base::Error{base::ErrorCode::invalid_argument, "an output is null"}.with(
+          base::Reason::wrong_arguments);
     }
     return work();
   };
   return to_handle(without_exceptions(checked), unmet);
 }
 
-// The caller's bytes, unpacked if they need it.
+// The caller's bytes, unpacked if they need it. The second function is for JSON.
 base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
                                      const char* name);
+base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_bytes,
+                                          base::Subject subject, const char* name);
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 

@@ -8,7 +8,7 @@ namespace {
 namespace engine = prover::engine;
 
 base::Result<prover::witness::Inputs> read_inputs(const char* json, std::size_t size_bytes) {
-  ZKP_TRY(const auto file, borrow(json, size_bytes, files::Kind::json, "inputs_json"));
+  ZKP_TRY(const auto file, borrow_json(json, size_bytes, base::Subject::inputs, "inputs_json"));
   return prover::witness::read_inputs_json(file.text());
 }
 
@@ -74,10 +74,11 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
 zkp_error* zkp_verify(const zkp_verifier* verifier, const char* proof_json, size_t proof_size,
                       const char* public_json, size_t public_size) {
   const auto work = [&]() -> zkp::base::Status {
-    constexpr auto kJson = zkp::files::Kind::json;
+    using zkp::base::Subject;
     ZKP_CHECK(require(verifier, "verifier"));
-    ZKP_TRY(const auto proof, borrow(proof_json, proof_size, kJson, "proof_json"));
-    ZKP_TRY(const auto signals, borrow(public_json, public_size, kJson, "public_json"));
+    ZKP_TRY(const auto proof, borrow_json(proof_json, proof_size, Subject::proof, "proof_json"));
+    ZKP_TRY(const auto signals,
+            borrow_json(public_json, public_size, Subject::public_signals, "public_json"));
     ZKP_CHECK(verifier->verifier->verify({.proof_json = std::string(proof.text()),
                                           .public_signals_json = std::string(signals.text())}));
     return {};

@@ -21,10 +21,11 @@ constexpr std::uint32_t kInterfaceVersion = 4;
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
 
-Failure failure_of(zkp_error* error) {
-  const Error owned(error, zkp_error_free);
-  return {zkp_error_message(error)};
+Failure failure_of(const Error& error) {
+  return {zkp_error_message(error.get()), zkp_error_reason(error.get()),
+          zkp_error_subject(error.get())};
 }
+Failure failure_of(zkp_error* error) { return failure_of(Error(error, zkp_error_free)); }
 
 std::string_view view_of(const Buffer& buffer) {
   return {zkp_buffer_data(buffer.get()), zkp_buffer_size(buffer.get())};
@@ -201,7 +202,7 @@ napi_value check_cache(Arguments& arguments) {
   const zkp_code code = zkp_error_code(error.get());
   if (code == ZKP_OK || code == ZKP_NOT_FOUND)
     return to_javascript(arguments.env(), code == ZKP_OK);
-  return to_javascript(arguments.env(), Failure{zkp_error_message(error.get())});
+  return to_javascript(arguments.env(), failure_of(error));
 }
 
 napi_value check_safety(Arguments& arguments) {
@@ -209,7 +210,7 @@ napi_value check_safety(Arguments& arguments) {
   if (!arguments.ok()) return nullptr;
   const Error error(zkp_key_check_safety(key.get()), zkp_error_free);
   if (zkp_error_code(error.get()) != ZKP_UNSAFE_KEY) return to_javascript(arguments.env(), true);
-  return to_javascript(arguments.env(), Failure{zkp_error_message(error.get())});
+  return to_javascript(arguments.env(), failure_of(error));
 }
 
 napi_value save_cache(Arguments& arguments) {
@@ -263,7 +264,7 @@ napi_value verify(Arguments& arguments) {
     const zkp_code code = zkp_error_code(error.get());
     if (code == ZKP_OK) return true;
     if (code == ZKP_INVALID_PROOF || code == ZKP_INVALID_ARGUMENT) return false;
-    return Failure{zkp_error_message(error.get())};
+    return failure_of(error);
   };
   return start(arguments, std::move(work));
 }
@@ -336,6 +337,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<full_prove>("fullProve"),
       method<verify>("verify"),
       method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
+      method<with_ranges<zkp_js_check_proof, 2>>("zkp_js_check_proof"),
       method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),
       method<with_ranges<zkp_js_judge_zkey, 2>>("zkp_js_judge_zkey"),
       method<with_ranges<zkp_js_split, 2>>("zkp_js_split"),

@@ -56,6 +56,10 @@ napi_value make_value(napi_env env, const Proof& proof) {
 napi_value make_value(napi_env env, const Failure& failure) {
   napi_value error = nullptr;
   napi_create_error(env, nullptr, make_text(env, failure.message), &error);
+  for (const auto& [name, text] :
+       {std::pair("reason", failure.reason), std::pair("subject", failure.subject)}) {
+    if (!text.empty()) napi_set_named_property(env, error, name, make_text(env, std::string(text)));
+  }
   return error;
 }
 

@@ -24,8 +24,11 @@ struct Proof {
   std::string public_signals;
 };
 
+// The last two are those of zkp.h.
 struct Failure {
   std::string message;
+  std::string_view reason = {};
+  std::string_view subject = {};
 };
 
 using Outcome = std::variant<bool, Resource, Proof, Failure>;

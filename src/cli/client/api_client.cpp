@@ -49,6 +49,17 @@ const char* advice_after(long status) {
   return "`zkp doctor` says more";
 }
 
+base::Reason reason_of(const Json& problem) {
+  if (problem.contains("reason")) return base::reason_named(text_at(problem, "reason"));
+  const std::string detail = text_at(problem, "detail");
+  for (const char* words :
+       {"there is no upload ", "another request has used this upload", "the upload lacks "}) {
+    // By text: gateways of release 3 send no reason.
+    if (detail.starts_with(words)) return base::Reason::upload_lost;
+  }
+  return base::Reason::none;
+}
+
 Error error_of(long status, const Json& problem) {
   std::string message = text_at(problem, "detail");
   if (message.empty()) message = text_at(problem, "title");
@@ -56,7 +67,10 @@ Error error_of(long status, const Json& problem) {
     message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
                           status, advice_after(status));
   }
-  Error error{code_of(status), message, {}};
+  Error error{.code = code_of(status),
+              .message = message,
+              .reason = reason_of(problem),
+              .subject = base::subject_named(text_at(problem, "subject"))};
   if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
     for (const Json& place : problem["errors"]) {
       error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});

@@ -24,11 +24,6 @@ constexpr unsigned kPartsAtATime = 3;
 constexpr int kBeginningsOfInputs = 64, kBeginningsOfCircuits = 3;
 
 bool is_input(const Part& file) { return file.name == "witness" || file.name == "share"; }
-// Another client with the same file may have used it up.
-bool has_lost_upload(const Error& error) {
-  return (error.code == ErrorCode::not_found || error.code == ErrorCode::conflict) &&
-         error.message.find("upload") != std::string::npos;
-}
 
 base::Result<std::string> sha256_of(std::string_view content, const std::stop_token& stop) {
   base::SecretBytes buffer(1 << 20);
@@ -214,7 +209,9 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& re
     auto changed = uploader.run();
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
-    if (answer.ok() || beginning == most || !has_lost_upload(answer.error())) return answer;
+    // Another client with the same file may have used the upload up.
+    if (answer.ok() || beginning == most || answer.error().reason != base::Reason::upload_lost)
+      return answer;
   }
 }
 

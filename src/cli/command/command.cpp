@@ -5,7 +5,9 @@
 #include "base/os/system_random.h"
 #include "cli/command/snarkjs_name.h"
 #include "cli/command/snarkjs_words.h"
+#include "cli/output/report.h"
 #include "cli/output/table.h"
+#include "cli/output_files/output_files.h"
 #include "cli/program/command_line.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
@@ -21,6 +23,19 @@ CLI::App* add_command_group(CLI::App& parent, const std::string& name,
   return group;
 }
 
+void add_report_option(CLI::App& command) {
+  for (CLI::App* below : command.get_subcommands([](CLI::App*) { return true; }))
+    add_report_option(*below);
+  if (command.get_require_subcommand_min() > 0) return;
+  const auto begin = [] {
+    begin_report();
+    OutputFiles::reserve_stdout();
+  };
+  // The report begins at once, so that it also gets the errors of the other arguments.
+  command.add_flag_callback("--json", begin, "Print the result or the error as JSON, for programs")
+      ->trigger_on_parse();
+}
+
 void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
                        const std::string& description) {
   command.add_option(name, path, description)
@@ -34,7 +49,8 @@ std::string refuse_empty(const std::string& argument) {
   return argument.empty() ? "must not be empty" : "";
 }
 
-void warn(const base::ErrorDetail& warning) {
+void warn(const base::ErrorDetail& warning, base::Reason reason) {
+  if (has_report()) return report_warning(warning, reason);
   say_warning("warning: ", printable(warning.pointer) + ": " + printable(warning.detail));
 }
 
@@ -78,7 +94,11 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   base::SystemRandom random;
   const SignalStop signals;
   const auto status = chosen.run({.kernels = **kernels, .random = random, .stop = signals.token()});
-  if (status.ok()) return 0;
+  if (status.ok()) {
+    if (has_report()) end_report(status);
+    return 0;
+  }
+  if (const auto left = leave_to_snarkjs(status.error())) return *left;
   const int usual = report_error("zkp", status.error());
   return chosen.status_of ? chosen.status_of(status.error()) : usual;
 }

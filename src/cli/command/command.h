@@ -51,6 +51,9 @@ void add_command(CLI::App& parent, Chosen& chosen, const std::string& name,
   });
 }
 
+// Gives a command and all commands below it the option --json: see cli/output/report.h.
+void add_report_option(CLI::App& command);
+
 // Adds an argument that may be missing or empty. `path` then keeps its value.
 void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
                        const std::string& description);
@@ -59,7 +62,7 @@ void add_file_argument(CLI::App& command, const std::string& name, std::string& 
 std::string refuse_empty(const std::string& argument);
 
 // Writes "warning: POINTER: DETAIL" to standard error, or an entry of snarkjs' log: see voice.h.
-void warn(const base::ErrorDetail& warning);
+void warn(const base::ErrorDetail& warning, base::Reason reason = base::Reason::none);
 
 // The main() of both programs: `declare` adds the commands, and the one that `argv` selects runs.
 // Returns the exit status: 0, 1 after an error, or 2 for an invalid command line.

@@ -4,12 +4,13 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "cli/program/program.h"
+
 namespace zkp::apps {
 namespace {
 
-// The npm package's command sets this variable. It reads the error from standard error, because it
-// passes files of other curves on to the real snarkjs. It prints all other errors to standard output.
-bool is_run_by_npm_command() { return std::getenv("ZKP_SNARKJS_COMMAND") != nullptr; }
+// The npm package's command sets this variable. It is "fallback" if the real snarkjs is installed too.
+const char* npm_command_setting() { return std::getenv("ZKP_SNARKJS_COMMAND"); }
 
 bool puts_data_on_standard_output(const std::string& word) {
   return word == "-" || word == "/dev/stdout" || word.ends_with("/fd/1") ||
@@ -19,7 +20,7 @@ bool puts_data_on_standard_output(const std::string& word) {
 }  // namespace
 
 bool is_named_snarkjs(const char* argv0) {
-  return is_run_by_npm_command() ||
+  return npm_command_setting() != nullptr ||
          (argv0 != nullptr && std::filesystem::path(argv0).filename() == "snarkjs");
 }
 
@@ -27,7 +28,14 @@ SnarkjsStreams snarkjs_streams_for(const std::vector<std::string>& words) {
   const bool is_taken = std::ranges::any_of(words, puts_data_on_standard_output);
   const bool is_calldata = std::ranges::count(words, "soliditycalldata") > 0;
   return {.warnings = is_taken ? stderr : stdout,
-          .error = (is_taken && !is_calldata) || is_run_by_npm_command() ? stderr : stdout};
+          .error = is_taken && !is_calldata ? stderr : stdout};
+}
+
+std::optional<int> leave_to_snarkjs(const base::Error& error) {
+  const char* const setting = npm_command_setting();
+  if (setting == nullptr || error.reason != base::Reason::unsupported_curve) return std::nullopt;
+  if (std::string_view(setting) != "fallback") report_error("zkp", error);
+  return kNeedsSnarkjs;
 }
 
 }  // namespace zkp::apps

@@ -5,12 +5,20 @@
 #include <fmt/format.h>
 
 #include "cli/output/compatibility.h"
+#include "cli/output/report.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
+namespace {
+
+// Whether --json was given, and no answer has been printed yet.
+bool owes_json = false;
+
+}  // namespace
 
 void add_answer_format(CLI::App& command, AnswerFormat& format) {
-  command.add_flag("--json", format.json, "Print JSON, for programs");
+  command.add_flag("--json", format.json, "Print JSON, for programs")
+      ->each([](const std::string& value) { owes_json = value != "false"; });
 }
 
 void add_api_answer_format(CLI::App& command, AnswerFormat& format) {
@@ -25,6 +33,11 @@ void print_answer(const AnswerFormat& format, const Json& answer, Describe* desc
                                : describe(answer, output_width());
   fmt::print("{}", text);
   std::fflush(stdout);
+  owes_json = false;
+}
+
+void print_error_as_answer(const base::Error& error) {
+  if (owes_json) print_answer({.json = true}, {{"error", error_json(error)}}, nullptr);
 }
 
 const Json& member_at(const Json& object, const char* name) {

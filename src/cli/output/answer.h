@@ -7,6 +7,8 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include "base/result.h"
+
 // What commands print on standard output. Messages about the work itself go to standard error.
 namespace zkp::apps {
 
@@ -26,6 +28,9 @@ using Describe = std::string(const Json& answer, std::size_t width);
 
 // Prints the answer as JSON for programs, or what `describe` makes of it.
 void print_answer(const AnswerFormat& format, const Json& answer, Describe* describe);
+
+// Prints {"error": ...} if the command has --json, and has failed before it had an answer.
+void print_error_as_answer(const base::Error& error);
 
 // Members of an object that another program has sent. Null, empty or false if one is missing or has another
 // type, or if this is no object.

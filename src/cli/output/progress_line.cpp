@@ -11,6 +11,7 @@
 #include <sys/ioctl.h>
 
 #include "cli/output/answer.h"
+#include "cli/output/report.h"
 #include "cli/output/voice.h"
 
 namespace zkp::apps {
@@ -47,7 +48,7 @@ ProgressLine::ProgressLine(std::string what, std::chrono::milliseconds period)
       text_(progress_text(what_, 0, {}, "started")),
       repeater_([this, period](const std::stop_token& stop) { repeat(stop, period); }) {}
 
-bool ProgressLine::has_terminal() { return isatty(STDERR_FILENO) == 1; }
+bool ProgressLine::has_terminal() { return !has_report() && isatty(STDERR_FILENO) == 1; }
 
 void ProgressLine::end() {
   repeater_ = {};
@@ -68,6 +69,7 @@ void ProgressLine::repeat(const std::stop_token& stop, std::chrono::milliseconds
 }
 
 void ProgressLine::print() {
+  if (has_report()) return print_event("progress", text_);
   if (!terminal_) {
     if (snarkjs_voice() != nullptr) return;  // scripts for snarkjs take any text there for an error
     std::fputs((text_ + "\n").c_str(), stderr);  // fmt would throw if the log's disk is full

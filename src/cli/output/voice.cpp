@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/output/report.h"
+
 namespace zkp::apps {
 namespace {
 
@@ -18,7 +20,7 @@ void speak_as_snarkjs(const SnarkjsStreams& streams) { chosen_voice() = streams;
 
 const SnarkjsStreams* snarkjs_voice() {
   const auto& streams = chosen_voice();
-  return streams ? &*streams : nullptr;
+  return streams && !has_report() ? &*streams : nullptr;
 }
 
 std::string snarkjs_entry(EntryLevel level, std::string_view text) {
@@ -35,7 +37,13 @@ void say(std::FILE* stream, const Entries& entries) {
 
 void say_as_zkp(std::FILE* stream, const Entries& entries) {
   if (snarkjs_voice() != nullptr) return;
-  for (const std::string& entry : entries) fmt::print(stream, "{}\n", entry);
+  for (const std::string& entry : entries) {
+    if (has_report()) {
+      report_message(entry);
+    } else {
+      fmt::print(stream, "{}\n", entry);
+    }
+  }
 }
 
 void say_as_snarkjs(std::FILE* stream, const Entries& entries, EntryLevel level) {
@@ -43,12 +51,20 @@ void say_as_snarkjs(std::FILE* stream, const Entries& entries, EntryLevel level)
   for (const std::string& entry : entries) fmt::print(stream, "{}", snarkjs_entry(level, entry));
 }
 
-void say_warning(std::string_view own_prefix, std::string_view text) {
-  if (const SnarkjsStreams* streams = snarkjs_voice()) {
+void say_warning(std::string_view own_prefix, std::string_view text, base::Reason reason) {
+  if (has_report()) {
+    report_warning({"", std::string(text)}, reason);
+  } else if (const SnarkjsStreams* streams = snarkjs_voice()) {
     say_as_snarkjs(streams->warnings, {std::string(text)}, EntryLevel::warn);
   } else {
     fmt::print(stderr, "{}{}\n", own_prefix, text);
   }
+}
+
+void say_log(std::string_view line) {
+  if (has_report()) return print_event("log", line);
+  const SnarkjsStreams* const streams = snarkjs_voice();
+  fmt::print(streams != nullptr ? streams->warnings : stderr, "{}\n", line);
 }
 
 }  // namespace zkp::apps

@@ -5,8 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "base/reason.h"
+
 // The commands for files have two voices. Under the name `snarkjs`, the program prints the lines that
 // scripts read from snarkjs' log, which is on standard output. Otherwise it has its own words.
+// With --json, those go into the report of report.h instead of their streams.
 namespace zkp::apps {
 
 // Where snarkjs' voice puts its warnings and its error.
@@ -33,6 +36,10 @@ void say_as_zkp(std::FILE* stream, const Entries& entries);
 void say_as_snarkjs(std::FILE* stream, const Entries& entries, EntryLevel level = EntryLevel::info);
 
 // A warning: `own_prefix` and the text on standard error, or an entry of snarkjs' log.
-void say_warning(std::string_view own_prefix, std::string_view text);
+void say_warning(std::string_view own_prefix, std::string_view text,
+                 base::Reason reason = base::Reason::none);
+
+// A line of circom's log().
+void say_log(std::string_view line);
 
 }  // namespace zkp::apps

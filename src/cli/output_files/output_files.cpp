@@ -13,6 +13,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+bool is_stdout_reserved = false;
+
 bool is_same_file(const fs::path& a, const fs::path& b) {
   std::error_code missing;
   return fs::equivalent(a, b, missing);
@@ -24,6 +26,8 @@ bool is_same_name(const fs::path& a, const fs::path& b) {
 }
 
 }  // namespace
+
+void OutputFiles::reserve_stdout() { is_stdout_reserved = true; }
 
 base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output) {
   if (output.path == "-") return Target{.path = "standard output", .descriptor = STDOUT_FILENO};
@@ -54,6 +58,11 @@ base::Result<OutputFiles> OutputFiles::open(const std::vector<Output>& outputs,
   opened.stop_ = std::move(stop);
   for (const Output& output : outputs) {
     ZKP_TRY(Target target, open_target(output));
+    if (target.descriptor == STDOUT_FILENO && is_stdout_reserved) {
+      return base::Error{base::ErrorCode::invalid_argument,
+                         "--json needs standard output for itself: name a file for the data"}
+          .with(base::Reason::wrong_arguments);
+    }
     const bool is_input = std::ranges::any_of(inputs, [&](const std::string& input) {
       return is_same_file(input == "-" ? "/dev/stdin" : input, target.path);
     });

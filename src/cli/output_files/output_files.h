@@ -14,6 +14,9 @@ namespace zkp::apps {
 // links are followed. Pipes, devices and /dev/stdout are written to, and not replaced. One thread.
 class OutputFiles {
  public:
+  // From now on, open() refuses standard output, which has the report of --json.
+  static void reserve_stdout();
+
   // Call this before the calculation. It changes no file. Errors: those of check_replaceable() and
   // base/os/file.h, and conflict if an output is another output or one of the `inputs`.
   static base::Result<OutputFiles> open(const std::vector<Output>& outputs,

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/similar_name.h"
+#include "cli/output/report.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
@@ -61,6 +62,7 @@ std::string explain_unknown(const Place& place) {
 std::string explain(const Place& place, const CLI::ParseError& error) {
   if (!place.unknown.empty()) return explain_unknown(place);
   if (place.option != nullptr) return place.option->get_name() + " needs a value";
+  // By text: CLI11's errors have their parts only there.
   const std::string message = error.what();
   const auto after = [&](std::string_view words) {
     const std::size_t at = message.find(words);
@@ -166,7 +168,10 @@ int end_parsing(const CLI::App& program, int argc, char** argv, const CLI::Parse
   const std::string name = command_name(*place.command);
   const bool lacks_command = place.unknown.empty() && place.option == nullptr &&
                              place.command->get_require_subcommand_min() > 0;
-  if (lacks_command) {
+  if (has_report()) {
+    end_report(base::Error{base::ErrorCode::invalid_argument, explain(place, error)}.with(
+        base::Reason::wrong_arguments));
+  } else if (lacks_command) {
     const CLI::App* const parent = place.command->get_parent();
     fmt::print(stderr, "{}", place.command->help(parent == nullptr ? "" : command_name(*parent)));
   } else {

@@ -50,7 +50,7 @@ void return_freed_memory(int kept_bytes = 128 << 10);
 void begin_service(bool core_dumps);
 void add_core_dumps_switch(CLI::App& app, bool& core_dumps);
 
-// Writes the error to standard error and returns the exit status.
+// Writes the error to standard error, or as JSON to standard output, and returns the exit status.
 int report_error(const std::string& program, const base::Error& error);
 
 // Declares a setting. Its value comes from the first of these sources that has one: --NAME on the

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/output/answer.h"
+#include "cli/output/report.h"
 #include "cli/output/table.h"
 #include "cli/output/voice.h"
 #include "cli/program/program.h"
@@ -9,6 +11,11 @@
 namespace zkp::apps {
 
 int report_error(const std::string& program, const base::Error& error) {
+  if (has_report()) {
+    end_report(error);
+    return EXIT_FAILURE;
+  }
+  print_error_as_answer(error);
   std::vector<std::string> lines = base::lines_of(error);
   for (std::string& line : lines) line = printable(line);  // a server may have written it
   const std::string text = fmt::format("{}", fmt::join(lines, "\n"));

@@ -301,7 +301,10 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
     if (only_probes_) co_return overloaded(request);
   }
   if (found->route == nullptr && found->allow.empty()) {
-    co_return problem(404, "not_found", "no such path: " + request.path, request.request_id);
+    co_return problem_of({.code = base::ErrorCode::not_found,
+                          .message = "no such path: " + request.path,
+                          .reason = base::Reason::unknown_route},
+                         request.request_id);
   }
   if (found->route == nullptr) {
     auto response =

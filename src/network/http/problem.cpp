@@ -9,17 +9,19 @@ namespace {
 
 using base::ErrorCode;
 
-Response problem_with(int status, const std::string& code, const std::string& detail,
-                      const std::string& request_id,
-                      const std::vector<base::ErrorDetail>& details) {
+// The error's own code is not used, because HTTP has some more.
+Response problem_with(int status, const std::string& code, const base::Error& error,
+                      const std::string& request_id) {
   const std::string_view title = boost::beast::http::obsolete_reason(
       boost::beast::http::int_to_status(static_cast<unsigned>(status)));
   nlohmann::ordered_json body{{"type", "urn:zkp:problem:" + code},
                               {"title", title},
                               {"status", status},
-                              {"detail", detail},
+                              {"detail", error.message},
                               {"request_id", request_id}};
-  for (const auto& place : details) {
+  if (error.reason != base::Reason::none) body["reason"] = name_of(error.reason);
+  if (error.subject != base::Subject::none) body["subject"] = name_of(error.subject);
+  for (const auto& place : error.details) {
     body["errors"].push_back({{"pointer", place.pointer}, {"detail", place.detail}});
   }
   Response response{.status = status, .content_type = "application/problem+json"};
@@ -61,19 +63,20 @@ int status_of(const base::Error& error) {
 Response problem_of(const base::Error& error, const std::string& request_id) {
   const int status = status_of(error);
   if (status != 500 && error.for_clients.empty()) {
-    return problem_with(status, base::name_of(error.code), error.message, request_id,
-                        error.details);
+    return problem_with(status, base::name_of(error.code), error, request_id);
   }
   const std::string what = error.for_clients.empty() ? "internal error" : error.for_clients;
-  Response response = problem_with(status, base::name_of(error.code),
-                                   what + "; the server's log says why", request_id, {});
+  const base::Error shown{
+      .message = what + "; the server's log says why",
+      .reason = error.reason == base::Reason::storage_failed ? error.reason : base::Reason::none};
+  Response response = problem_with(status, base::name_of(error.code), shown, request_id);
   response.log_error = fmt::format("{}: {}", base::name_of(error.code), error.message);
   return response;
 }
 
 Response problem(int status, const std::string& code, const std::string& detail,
                  const std::string& request_id) {
-  return problem_with(status, code, detail, request_id, {});
+  return problem_with(status, code, {.message = detail}, request_id);
 }
 
 }  // namespace zkp::network::http

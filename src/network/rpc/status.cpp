@@ -24,21 +24,31 @@ constexpr std::array kCodes{
     std::pair{ErrorCode::data_loss, grpc::StatusCode::DATA_LOSS},
 };
 
+// The details of a status are the name of its reason.
+base::Reason reason_of(const grpc::Status& status) {
+  if (!status.error_details().empty()) return base::reason_named(status.error_details());
+  // By text: coordinators of release 3 send no reason.
+  const bool is_of_storage = status.error_message().starts_with("object storage: ");
+  return is_of_storage ? base::Reason::storage_failed : base::Reason::none;
+}
+
 }  // namespace
 
 grpc::Status to_grpc(const base::Error& error) {
   for (const auto& [ours, theirs] : kCodes) {
-    if (ours == error.code) return {theirs, error.message};
+    if (ours == error.code) return {theirs, error.message, name_of(error.reason)};
   }
-  return {grpc::StatusCode::INTERNAL, error.message};
+  return {grpc::StatusCode::INTERNAL, error.message, name_of(error.reason)};
 }
 
 base::Error from_grpc(const grpc::Status& status) {
   ZKP_ASSERT(!status.ok());
   for (const auto& [ours, theirs] : kCodes) {
-    if (theirs == status.error_code()) return {ours, status.error_message()};
+    if (theirs == status.error_code())
+      return {.code = ours, .message = status.error_message(), .reason = reason_of(status)};
   }
-  return {ErrorCode::internal, status.error_message()};
+  return {
+      .code = ErrorCode::internal, .message = status.error_message(), .reason = reason_of(status)};
 }
 
 }  // namespace zkp::network::rpc

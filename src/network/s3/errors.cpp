@@ -11,7 +11,6 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr std::string_view kOfStorage = "object storage: ";
 constexpr std::chrono::minutes kNoticedSkew{4};  // a link lasts 5 minutes
 
 bool is_one_of(std::string_view code, std::initializer_list<std::string_view> codes) {
@@ -58,11 +57,14 @@ std::string explain(const Response& response, const Element& error, base::Time n
 
 base::Error storage_error(std::string_view cause) {
   return {.code = base::ErrorCode::unavailable,
-          .message = fmt::format("{}{}", kOfStorage, cause),
-          .for_clients = "the object storage does not work at present; `zkp doctor` says why"};
+          .message = fmt::format("object storage: {}", cause),
+          .for_clients = "the object storage does not work at present; `zkp doctor` says why",
+          .reason = base::Reason::storage_failed};
 }
 
-bool is_storage_error(const base::Error& error) { return error.message.starts_with(kOfStorage); }
+bool is_storage_error(const base::Error& error) {
+  return error.reason == base::Reason::storage_failed;
+}
 
 std::optional<Refusal> find_refusal(const Response& response, base::Time now) {
   const Element error = parse_xml(response.body).value_or(Element());

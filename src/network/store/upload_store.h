@@ -58,8 +58,9 @@ class UploadStore {
 };
 
 inline base::Error no_upload(const task::TaskId& id) {
-  return {base::ErrorCode::not_found,
-          "there is no upload " + id.to_string() + "; it may have expired or been used"};
+  return {.code = base::ErrorCode::not_found,
+          .message = "there is no upload " + id.to_string() + "; it may have expired or been used",
+          .reason = base::Reason::upload_lost};
 }
 
 }  // namespace zkp::network::store

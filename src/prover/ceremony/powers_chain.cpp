@@ -52,7 +52,8 @@ base::Status check_beacon(const PowersContribution& contribution, const Transcri
 }  // namespace
 
 Error invalid_powers(std::string_view message) {
-  return {ErrorCode::failed_precondition, fmt::format("ptau: {}", message)};
+  return fault_in(base::Subject::ptau, base::Reason::invalid_ceremony, message,
+                  ErrorCode::failed_precondition);
 }
 
 base::Status verify_powers_contribution(const PowersContribution& now,

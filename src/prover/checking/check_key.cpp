@@ -114,16 +114,16 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
         std::ranges::count(*flaws, judge::Flaw::Kind::no_phase_1, &judge::Flaw::kind) > 0) {
       error.message += "; " + flaws->front().text;
     }
-    // Errors of the files' readers begin with the kind of the file.
-    const char* const pointer = error.message.starts_with("r1cs") ? "/r1cs" : "/zkey";
+    const char* const pointer = error.subject == base::Subject::r1cs ? "/r1cs" : "/zkey";
     return in_file(pointer, std::move(error));
   }
   if (program && program->witness_size != facts->wire_count) {
     return in_file("/wasm",
-                   {ErrorCode::invalid_argument,
-                    fmt::format("the witness program has {} wires, the key has {}: they come "
-                                "from other circuits, or from circom with other --O levels",
-                                program->witness_size, facts->wire_count)});
+                   Error{ErrorCode::invalid_argument,
+                         fmt::format("the witness program has {} wires, the key has {}: they come "
+                                     "from other circuits, or from circom with other --O levels",
+                                     program->witness_size, facts->wire_count)}
+                       .with(base::Reason::mismatch, base::Subject::wasm));
   }
 
   if (!flaws.ok()) return in_file("/zkey", flaws.error());

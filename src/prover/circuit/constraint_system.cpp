@@ -43,10 +43,12 @@ base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem
   if (witness.size() != system.wire_count || witness.empty()) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("witness: has {} values, the circuit has {} wires", witness.size(),
-                             system.wire_count)};
+                             system.wire_count)}
+        .with(base::Reason::mismatch, base::Subject::wtns);
   }
   if (witness.reveal()[0] != field::Limbs{1, 0, 0, 0}) {
-    return Error{ErrorCode::invalid_argument, "witness: value 0 is not 1"};
+    return Error{ErrorCode::invalid_argument, "witness: value 0 is not 1"}.with(
+        base::Reason::malformed, base::Subject::wtns);
   }
 
   base::SecretVector<Fr> values(witness.size());
@@ -54,7 +56,8 @@ base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem
     const field::Limbs& value = witness.reveal()[i];
     if (!field::less_than(value, Fr::kModulus)) {
       return Error{ErrorCode::invalid_argument,
-                   fmt::format("witness: value {} is not below the field's modulus", i)};
+                   fmt::format("witness: value {} is not below the field's modulus", i)}
+          .with(base::Reason::malformed, base::Subject::wtns);
     }
     values.reveal_mutable()[i] = Fr::from_standard(value);
   }
@@ -68,8 +71,10 @@ base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem
 }
 
 Error unsatisfied(const ConstraintSystem& system, std::size_t constraint) {
-  return {ErrorCode::failed_precondition, fmt::format("witness: constraint {} of {} does not hold",
-                                                      constraint, system.constraint_count())};
+  return Error{ErrorCode::failed_precondition,
+               fmt::format("witness: constraint {} of {} does not hold", constraint,
+                           system.constraint_count())}
+      .with(base::Reason::unsatisfied, base::Subject::wtns);
 }
 
 base::Status check_satisfied(const ConstraintSystem& system, const Witness& witness) {

@@ -7,6 +7,20 @@
 #include "prover/parallel/threads.h"
 
 namespace zkp::prover::engine {
+namespace {
+
+base::Error with_blame(const base::Error& error) {
+  switch (error.code) {
+    case base::ErrorCode::invalid_argument:
+      return error.with(base::Reason::wrong_input, base::Subject::inputs);
+    case base::ErrorCode::failed_precondition:
+      return error.with(base::Reason::unsatisfied, base::Subject::inputs);
+    default:
+      return about(base::Subject::wasm, error);
+  }
+}
+
+}  // namespace
 
 struct Program::State {
   State(witness::Program its_code, const Digest& its_digest, Options its_options)
@@ -19,7 +33,8 @@ struct Program::State {
 };
 
 base::Result<Program> Program::read(base::ByteView wasm, const Options& options) {
-  ZKP_TRY(witness::Program code, witness::Program::read(wasm, options.limits));
+  ZKP_TRY(witness::Program code,
+          about(base::Subject::wasm, witness::Program::read(wasm, options.limits)));
   const Digest digest = parallel::run_on(1, [wasm] { return digest_of(wasm); });
   return Program(std::make_shared<State>(std::move(code), digest, options));
 }
@@ -29,7 +44,8 @@ const Digest& Program::digest() const { return state_->digest; }
 
 base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
                                                   const witness::CalculateOptions& options) const {
-  ZKP_TRY(circuit::Witness values, witness::calculate(code(), inputs, options));
+  auto values = witness::calculate(code(), inputs, options);
+  if (!values.ok()) return with_blame(values.error());
   const bool is_served =
       options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
   if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);

@@ -45,17 +45,20 @@ base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
   return Error{
       ErrorCode::conflict,
       fmt::format("the witness program is of another circuit: it has {} wires, the key has {}",
-                  wires, key.wire_count())};
+                  wires, key.wire_count())}
+      .with(base::Reason::mismatch, base::Subject::wasm);
 }
 
 base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
   if (witness.size() == key.wire_count()) return {};
   return Error{ErrorCode::conflict, fmt::format("the witness has {} values, the circuit {} wires",
-                                                witness.size(), key.wire_count())};
+                                                witness.size(), key.wire_count())}
+      .with(base::Reason::mismatch, base::Subject::wtns);
 }
 
 Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
-  return parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); });
+  return about(base::Subject::zkey,
+               parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); }));
 }
 
 Result<circuit::Witness> calculate_witness(const Program& program, const witness::Inputs& inputs,
@@ -67,7 +70,19 @@ Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& wit
                                const Options& options) {
   ZKP_CHECK(enter(Stage::proof, options));
   ZKP_CHECK(check_size(key, witness));
-  return parallel::run_on(options.threads, [&] { return key.prove(witness, job_of(options)); });
+  auto proof =
+      parallel::run_on(options.threads, [&] { return key.prove(witness, job_of(options)); });
+  if (proof.ok()) return proof;
+  switch (const Error& error = proof.error(); error.code) {
+    case ErrorCode::failed_precondition:
+      return error.with(base::Reason::unsatisfied, base::Subject::wtns);
+    case ErrorCode::invalid_argument:
+      return about(base::Subject::wtns, error);
+    case ErrorCode::data_loss:
+      return about(base::Subject::zkey, error);
+    default:
+      return error;
+  }
 }
 
 Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program,

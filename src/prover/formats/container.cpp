@@ -11,7 +11,7 @@ namespace zkp::prover::formats {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
+using base::Reason;
 
 constexpr std::size_t kFileHeaderBytes = 12;     // magic, version, number of sections
 constexpr std::size_t kSectionHeaderBytes = 12;  // id, size
@@ -19,24 +19,23 @@ constexpr std::size_t kSectionHeaderBytes = 12;  // id, size
 constexpr std::uint32_t kMostSections = 64;
 constexpr const char* kIncomplete = "it is incomplete, so download or make it again";
 
-Error error_of(const FileKind& kind, std::string_view message) {
-  return {ErrorCode::invalid_argument, fmt::format("{}: {}", kind.magic, message)};
-}
-
 base::Status check_file_header(base::ByteView file, const FileKind& kind) {
   if (file.size() < kFileHeaderBytes) {
-    return error_of(
-        kind, fmt::format("file has {} bytes, want at least {}", file.size(), kFileHeaderBytes));
+    return fault_in(
+        kind.subject, Reason::damaged_file,
+        fmt::format("file has {} bytes, want at least {}", file.size(), kFileHeaderBytes));
   }
   if (base::as_text(file.first(4)) != kind.magic) {
-    return error_of(kind, fmt::format("not such a file: does not begin with \"{}\"", kind.magic));
+    return fault_in(kind.subject, Reason::wrong_file,
+                    fmt::format("not such a file: does not begin with \"{}\"", kind.magic));
   }
   if (const auto version = base::load_le<std::uint32_t>(&file[4]);
       version == 0 || version > kind.version) {
-    return error_of(kind, fmt::format("file has version {}, want {}", version, kind.version));
+    return fault_in(kind.subject, Reason::malformed,
+                    fmt::format("file has version {}, want {}", version, kind.version));
   }
   if (const auto count = base::load_le<std::uint32_t>(&file[8]); count > kMostSections) {
-    return error_of(kind,
+    return fault_in(kind.subject, Reason::malformed,
                     fmt::format("file has {} sections, want at most {}", count, kMostSections));
   }
   return {};
@@ -56,14 +55,16 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
     if (rest.empty() && lacks_labels) break;
     if (rest.size() < kSectionHeaderBytes) {
       return container.error(fmt::format("file ends after {} sections, want {}: {}",
-                                         container.sections_.size(), count, kIncomplete));
+                                         container.sections_.size(), count, kIncomplete),
+                             Reason::damaged_file);
     }
     const auto id = base::load_le<std::uint32_t>(rest.data());
     const auto size = base::load_le<std::uint64_t>(rest.data() + 4);
     rest = rest.subspan(kSectionHeaderBytes);
     if (size > rest.size()) {
       return container.error(fmt::format("section {} has {} bytes left of the file, want {}: {}",
-                                         id, rest.size(), size, kIncomplete));
+                                         id, rest.size(), size, kIncomplete),
+                             Reason::damaged_file);
     }
     if (container.has(id)) return container.error(fmt::format("section {} comes twice", id));
     container.sections_.push_back({id, rest.first(base::to_size(size))});
@@ -91,7 +92,9 @@ base::Result<base::ByteView> Container::section(std::uint32_t id, std::uint64_t 
   return bytes;
 }
 
-Error Container::error(std::string_view message) const { return error_of(kind_, message); }
+Error Container::error(std::string_view message, Reason reason) const {
+  return fault_in(kind_.subject, reason, message);
+}
 
 std::size_t ContainerWriter::file_size(std::span<const std::size_t> section_sizes) {
   std::size_t size = kFileHeaderBytes;

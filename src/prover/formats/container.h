@@ -21,11 +21,12 @@ namespace zkp::prover::formats {
 struct FileKind {
   std::string_view magic;  // 4 characters
   std::uint32_t version;
+  base::Subject subject;
 };
-inline constexpr FileKind kR1csFile = {"r1cs", 1};
-inline constexpr FileKind kWtnsFile = {"wtns", 2};
-inline constexpr FileKind kZkeyFile = {"zkey", 1};
-inline constexpr FileKind kPtauFile = {"ptau", 1};
+inline constexpr FileKind kR1csFile = {"r1cs", 1, base::Subject::r1cs};
+inline constexpr FileKind kWtnsFile = {"wtns", 2, base::Subject::wtns};
+inline constexpr FileKind kZkeyFile = {"zkey", 1, base::Subject::zkey};
+inline constexpr FileKind kPtauFile = {"ptau", 1, base::Subject::ptau};
 
 // The sections of a file, which may be in any order. Holds views into the file's bytes.
 class Container {
@@ -42,7 +43,8 @@ class Container {
                                                      std::uint64_t size_bytes) const;
 
   // Prefixes a message with the format: "section 4 ..." becomes "zkey: section 4 ...".
-  [[nodiscard]] base::Error error(std::string_view message) const;
+  [[nodiscard]] base::Error error(std::string_view message,
+                                  base::Reason reason = base::Reason::malformed) const;
 
  private:
   struct Section {

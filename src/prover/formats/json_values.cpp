@@ -61,32 +61,39 @@ std::string describe_document(const json& document, const DocumentKind& wanted) 
   return document.is_object() ? "another object" : "a single value";
 }
 
+Error in_document(base::Subject subject, base::Reason reason, const Error& error) {
+  Error whole = fault_in(subject, reason, error.message, error.code);
+  whole.details = error.details;
+  return whole;
+}
+
 }  // namespace
 
-base::Status check_curve(const json& document, const char* name) {
+base::Status JsonReader::status(base::Subject subject) const {
+  const base::Status status = errors_.status();
+  return status.ok() ? status : in_document(subject, base::Reason::malformed, status.error());
+}
+
+base::Status check_curve(const json& document, base::Subject subject) {
   const std::string label = label_of(document, "curve");
+  if (!document.contains("curve") || label == "BN128" || label == "BN254" || label == "ALTBN128")
+    return {};
   base::InputErrors errors;
-  if (document.contains("curve") && label != "BN128" && label != "BN254" && label != "ALTBN128") {
-    errors.add("/curve", fmt::format("want bn128 (BN254), got {}",
-                                     label == "BLS12381" ? "BLS12-381: use snarkjs for it"
-                                                         : "another curve"));
-  }
-  return errors.status(name);
+  errors.add("/curve",
+             fmt::format("want bn128 (BN254), got {}",
+                         label == "BLS12381" ? "BLS12-381: use snarkjs for it" : "another curve"));
+  return in_document(subject, base::Reason::unsupported_curve, errors.status().error());
 }
 
 base::Result<json> parse_document(std::string_view text, const DocumentKind& kind) {
   auto document = base::parse_json(text);
-  if (!document.ok()) {
-    Error error = std::move(document).error();
-    error.message = fmt::format("{}: {}", kind.name, error.message);
-    return error;
-  }
+  if (!document.ok()) return in_document(kind.subject, base::Reason::malformed, document.error());
   if (kind.member == nullptr ? document->is_array() : document->contains(kind.member))
     return document;
   const std::string wanted =
       kind.member == nullptr ? "a list" : fmt::format("an object with {}", kind.member);
-  return Error{ErrorCode::invalid_argument, fmt::format("{}: want {}, got {}", kind.name, wanted,
-                                                        describe_document(*document, kind))};
+  return fault_in(kind.subject, base::Reason::wrong_file,
+                  fmt::format("want {}, got {}", wanted, describe_document(*document, kind)));
 }
 
 template <class Field>
@@ -155,15 +162,15 @@ template G2Affine JsonReader::at(const json&, const std::string&, Check);
 template G1Affine JsonReader::point(const json&, const std::string&, Check);
 
 base::Result<std::vector<Fr>> read_public_json(std::string_view text) {
-  constexpr const char* kName = "public signals";
-  ZKP_TRY(const json document, parse_document(text, {kName}));
+  constexpr auto kSubject = base::Subject::public_signals;
+  ZKP_TRY(const json document, parse_document(text, {kSubject}));
   JsonReader reader;
   std::vector<Fr> signals;
   signals.reserve(document.size());
   for (std::size_t i = 0; i < document.size(); ++i) {
     signals.push_back(reader.element<Fr>(document[i], fmt::format("/{}", i)));
   }
-  ZKP_CHECK(reader.status(kName));
+  ZKP_CHECK(reader.status(kSubject));
   return signals;
 }
 

@@ -19,16 +19,16 @@ namespace zkp::prover::formats {
 base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
 std::string write_public_json(std::span<const field::Fr> public_signals);
 
-// What a reader expects. `name` begins its errors.
+// What a reader expects. Its errors are about `subject`.
 struct DocumentKind {
-  const char* name;
+  base::Subject subject;
   const char* member = nullptr;  // that such an object has. Null: it is a list.
   std::string_view protocol = {};
 };
 // If the text is another document, the error says what it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
 // Refuses a member "curve" that does not name BN254.
-base::Status check_curve(const nlohmann::json& document, const char* name);
+base::Status check_curve(const nlohmann::json& document, base::Subject subject);
 
 // Reads the members of a JSON document, and collects all errors. A wrong value is read as zero.
 class JsonReader {
@@ -49,7 +49,7 @@ class JsonReader {
   template <class Value>
   Value at(const nlohmann::json& document, const std::string& pointer, Check check = Check::none);
 
-  [[nodiscard]] base::Status status(const char* name) const { return errors_.status(name); }
+  [[nodiscard]] base::Status status(base::Subject subject) const;
 
  private:
   void coordinate(const nlohmann::json& value, const std::string& pointer, field::Fq& out);

@@ -32,7 +32,8 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
   if (size > kMostBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
   if (size == Field::kBytes && load_limbs(&bytes[4]) == Field::kModulus) return {};
   return file.error("only the curve BN254 (bn128) is supported, but this file has " +
-                    field::describe_prime(bytes.subspan(4, size)));
+                        field::describe_prime(bytes.subspan(4, size)),
+                    base::Reason::unsupported_curve);
 }
 
 // A section that begins with its field. That is checked first, because the size depends on it.

@@ -21,7 +21,8 @@ base::Result<PtauLayout> PtauLayout::parse(base::ByteView bytes, std::uint32_t d
   ZKP_CHECK(layout.parse_header());
   if (domain_log > layout.power) {
     return layout.file.error(
-        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", layout.power, domain_log));
+        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", layout.power, domain_log),
+        base::Reason::too_few_powers);
   }
   ZKP_CHECK(layout.find_powers());
   ZKP_CHECK(layout.find_lagrange_bases());
@@ -68,8 +69,11 @@ base::Result<PtauLayout> PtauLayout::parse_whole(base::ByteView bytes) {
 base::Status PtauLayout::parse_header() {
   ZKP_TRY(base::ByteView header, file.section(kHeader));
   if (base::Status prime = check_prime<field::Fq>(file, header); !prime.ok()) {
+    constexpr std::uint32_t kBls12381Bytes = 48;
     base::Error error = std::move(prime).error();
-    if (error.message.ends_with("BLS12-381")) error.message += ": use snarkjs for it";
+    const bool is_bls12_381 = error.reason == base::Reason::unsupported_curve &&
+                              base::load_le<std::uint32_t>(header.data()) == kBls12381Bytes;
+    if (is_bls12_381) error.message += ": use snarkjs for it";
     return error;
   }
   ZKP_TRY(header, file.section(kHeader, kHeaderBytes));
@@ -98,7 +102,8 @@ base::Status PtauLayout::find_lagrange_bases() {
   constexpr std::uint64_t kG1 = kPointBytes<G1Affine>, kG2 = kPointBytes<G2Affine>;
   const std::uint64_t n = std::uint64_t{1} << power;
   if (!file.has(kLagrangeTauG1)) {
-    return file.error("section 12 is missing: the ceremony is not prepared for phase 2");
+    return file.error("section 12 is missing: the ceremony is not prepared for phase 2",
+                      base::Reason::unprepared_powers);
   }
   ZKP_TRY(lagrange_tau_g1, file.section(kLagrangeTauG1));
   if ((lagrange_tau_g1.size() + kG1) % (2 * n * kG1) != 0) {

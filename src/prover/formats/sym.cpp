@@ -29,8 +29,8 @@ base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
   names[0] = "one";
   for (std::size_t number = 1; !sym.empty(); ++number) {
     const auto error = [number](std::string_view message) {
-      return base::Error{base::ErrorCode::invalid_argument,
-                         fmt::format("sym: line {} {}", number, message)};
+      return fault_in(base::Subject::sym, base::Reason::malformed,
+                      fmt::format("line {} {}", number, message));
     };
     std::string_view line = sym.substr(0, sym.find('\n'));
     sym.remove_prefix(std::min(sym.size(), line.size() + 1));

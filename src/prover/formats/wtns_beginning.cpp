@@ -20,7 +20,7 @@ struct BegunSection {
 };
 
 base::Error wtns_error(const std::string& message) {
-  return {base::ErrorCode::invalid_argument, "wtns: " + message};
+  return fault_in(base::Subject::wtns, base::Reason::malformed, message);
 }
 
 // By their ids. See container.h.

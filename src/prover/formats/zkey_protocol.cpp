@@ -24,7 +24,8 @@ base::Status check_zkey_protocol(const Container& file, std::uint32_t wanted) {
   ZKP_TRY(const std::uint32_t id, zkey_protocol(file));
   if (id == wanted) return {};
   return file.error(fmt::format("want a key for {}, got one for {}", title_of_protocol(wanted),
-                                title_of_protocol(id)));
+                                title_of_protocol(id)),
+                    base::Reason::wrong_file);
 }
 
 }  // namespace zkp::prover::formats

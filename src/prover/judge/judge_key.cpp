@@ -184,6 +184,7 @@ const char* name_of(Kind kind) {
 }
 
 bool tells_of_flaw(std::string_view text) {
+  // By text: a contract has a warning only as a comment for people.
   return text.find(" can forge proofs") != std::string_view::npos ||
          text.find(" so proofs do not hide ") != std::string_view::npos;
 }

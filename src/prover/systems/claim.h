@@ -27,7 +27,8 @@ base::Result<Claim<Proof>> read_claim(const statement::Proof& texts, std::size_t
       std::max<std::size_t>(statement::kMostPublicSignals, public_count);
   if (texts.proof_json.size() > kMostProofBytes ||
       texts.public_signals_json.size() > most_signals * kMostSignalBytes) {
-    return base::Error{base::ErrorCode::invalid_argument, "it is larger than any proof"};
+    return base::Error{base::ErrorCode::invalid_argument, "it is larger than any proof"}.with(
+        base::Reason::malformed, base::Subject::proof);
   }
   const auto in_member = [](const std::string& pointer, base::Error error) {
     for (base::ErrorDetail& detail : error.details) detail.pointer = pointer + detail.pointer;

@@ -131,7 +131,7 @@ class ProofSystem {
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint system.
-  // invalid_argument, whose message begins with "r1cs" or "zkey"; cancelled.
+  // Errors: invalid_argument, whose subject is the r1cs or the zkey; cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
   // From the beginning of a key, without the checks of the rest. invalid_argument.
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;

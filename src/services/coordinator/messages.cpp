@@ -77,7 +77,7 @@ Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartb
 
 Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed) {
   ZKP_TRY(const auto ref, read_ref(failed.ref()));
-  // A worker of release 2 takes the beginning of a reference to parts (sealed_parts.h) for a key's id.
+  // By text: a worker of release 2 takes the beginning of a reference to parts (sealed_parts.h) for a key's id.
   if (failed.message().find("encrypted with the key 7a6b707365616c03") != std::string::npos) {
     return scheduler::Event(scheduler::AttemptFailed{
         worker,

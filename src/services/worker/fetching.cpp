@@ -10,7 +10,6 @@
 namespace zkp::services::worker {
 namespace {
 
-constexpr const char* kOfDisk = "the worker's disk: ";
 constexpr std::chrono::milliseconds kFetchAgain{200};
 constexpr int kMostStorageFailures = 3;
 constexpr std::chrono::seconds kPatienceWithStorage{15};
@@ -55,11 +54,13 @@ base::Result<base::Bytes> fetch_whole(network::rpc::CoordinatorLink& link, const
 }
 
 bool declines(const base::Error& error) {
-  return error.message.starts_with(kOfDisk) || network::s3::is_storage_error(error);
+  return error.reason == base::Reason::disk_failed || network::s3::is_storage_error(error);
 }
 
 base::Error disk_error(const base::Error& cause) {
-  return {base::ErrorCode::internal, kOfDisk + cause.message};
+  return {.code = base::ErrorCode::internal,
+          .message = "the worker's disk: " + cause.message,
+          .reason = base::Reason::disk_failed};
 }
 
 }  // namespace zkp::services::worker

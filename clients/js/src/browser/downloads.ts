@@ -1,22 +1,35 @@
 // Files as streams, and keys that outlast the page in the Cache API, if the browser lets them.
+import { blamed } from "../errors.js";
 import { piecesOf } from "../unpack.js";
 import type { Source } from "../wasm/host.js";
 
 const [KEYS, CACHES] = ["zkp-network keys", "zkp-network prepared keys"];
 
+function failDownload(error: unknown): never {
+  throw (error as Error)?.name === "AbortError" ? error : blamed(error, { reason: "download_failed" });
+}
+
 /** Its last piece is followed by the end of `storing`. */
 function sourceOfResponse(name: string, response: Response, storing?: Promise<unknown>): Source {
   async function* pieces(): AsyncGenerator<Uint8Array> {
-    if (response.body) yield* piecesOf(response.body);
+    try {
+      if (response.body) yield* piecesOf(response.body);
+    } catch (error) {
+      failDownload(error);
+    }
     await storing;
   }
   return { name, sizeBytes: Number(response.headers.get("Content-Length")) || undefined, pieces: pieces() };
 }
 
-async function get(url: string, init: RequestInit): Promise<Response> {
-  const response = await fetch(url, init);
-  if (!response.ok) throw new Error(`${url}: status ${response.status}`);
+async function get(url: string, init?: RequestInit): Promise<Response> {
+  const response = await fetch(url, init).catch(failDownload);
+  if (!response.ok) failDownload(new Error(`${url}: status ${response.status}`));
   return response;
+}
+
+export async function downloadBlob(url: string): Promise<Blob> {
+  return (await get(url)).blob().catch(failDownload);
 }
 
 export async function download(url: string, signal: AbortSignal): Promise<Source> {

@@ -3,6 +3,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 
 import { slicesOf, usePlatform, type Platform } from "../platform.js";
 import { WasmProver } from "../wasm/prover.js";
+import { downloadBlob } from "./downloads.js";
 import { memory } from "./memory.js";
 import { browserHost, whyNoWasm } from "./wasm.js";
 
@@ -15,11 +16,7 @@ const findWasm = () => (whyNoWasm() ? undefined : (wasm ??= new WasmProver(brows
 const browser: Platform = {
   setting: () => undefined,
   pathOf: (url) => url,
-  async open(file) {
-    const response = await fetch(file);
-    if (!response.ok) throw new Error(`${file}: status ${response.status}`);
-    return response.blob();
-  },
+  open: downloadBlob,
   versionOf: async (file) => file,
   async write() {
     throw new Error('browsers cannot write files: use {type: "mem"}');

@@ -1,6 +1,5 @@
 import { once } from "node:events";
 import { constants } from "node:os";
-import { createInterface } from "node:readline";
 
 import { start } from "../node/command.js";
 
@@ -11,20 +10,12 @@ const isWindows = process.platform === "win32";
 /** An exit status, or the signal that has ended a process. */
 export type Ending = number | NodeJS.Signals;
 
-interface RunOptions {
-  /** Gets the lines of standard error, which then is not that of this process. */
-  onError?: (line: string) => void;
-  /** Are added to the environment. */
-  variables?: Record<string, string>;
-}
-
-/** Runs a program with the streams and signals of this process. */
-export async function run(program: string, args: string[], { onError, variables }: RunOptions = {}): Promise<Ending> {
+/** Runs a program with the streams and signals of this process. `variables` are added to its environment. */
+export async function run(program: string, args: string[], variables?: Record<string, string>): Promise<Ending> {
   const pass = (signal: NodeJS.Signals): boolean => !isWindows && child.kill(signal);
   for (const signal of SIGNALS) process.on(signal, pass);
   const env = { ...process.env, ...variables };
-  const child = start(program, args, { env, stdio: ["inherit", "inherit", onError ? "pipe" : "inherit"] });
-  if (onError) createInterface({ input: child.stderr! }).on("line", onError);
+  const child = start(program, args, { env, stdio: "inherit" });
   try {
     const [status, signal] = await once(child, "close");
     return signal ?? status;

@@ -7,15 +7,15 @@ import { delimiter, join, sep } from "node:path";
 import { createInterface } from "node:readline";
 
 import { ZkpError } from "../errors.js";
-import type { Command, Word } from "../platform.js";
+import { warnOnce } from "../log.js";
+import type { Command, Report, Word } from "../platform.js";
 import { Queue } from "../queue.js";
 import { anchored } from "./files.js";
 import { readLimits, wantsWasm } from "./limits.js";
 import { findPackage, isOurs, optionalRequire } from "./packages.js";
 
 const MOST_ERROR_LINES = 100;
-const PROGRESS = /^[\w ]+ {2}\[[#-]{20}\] /;
-const WARNING = /^(?:warning: |zkp: (?=.*\.prepared is not used: ))(.*)/;
+const WRONG_COMMAND_LINE = 2; // an exit status
 
 async function isProgram(path: string): Promise<boolean> {
   return Promise.all([stat(path), access(path, constants.X_OK)]).then(
@@ -78,9 +78,20 @@ function environmentWith(entropy: Command["entropy"]): NodeJS.ProcessEnv {
   return { ...process.env, ZKP_ENTROPY: hash.digest("hex") };
 }
 
-/** The program has `files` as /dev/fd/3, /dev/fd/4, ... Its error is at the end of standard error, and begins with "zkp: ". */
-async function run(program: string, args: string[], files: FileHandle[], command: Command): Promise<string> {
-  const { secret, entropy, onProgress, onWarning, onOther } = command;
+/** The program is of release 3 or older, and has refused --json before it has done anything. */
+export class OldProgram extends ZkpError {}
+
+function objectIn(text: string): object | undefined {
+  try {
+    return text.startsWith("{") ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The program has `files` as /dev/fd/3, /dev/fd/4, ... */
+async function run(program: string, args: string[], files: FileHandle[], command: Command): Promise<Report> {
+  const { secret, entropy, onProgress, onOther } = command;
   const stdio = ["pipe" as const, "pipe" as const, "pipe" as const, ...files.map(({ fd }) => fd)];
   const child = start(program, args, { stdio, env: environmentWith(entropy), windowsHide: true });
   const ended = new Promise<number | string>((resolve, reject) =>
@@ -89,25 +100,26 @@ async function run(program: string, args: string[], files: FileHandle[], command
   if (child.pid === undefined) await ended; // throws the reason
   let printed = "";
   child.stdout!.setEncoding("utf8").on("data", (text) => (printed += text));
-  const last: string[] = [];
+  // Lines that are no events come from something else, such as the shell of a wrapper.
+  const foreign: string[] = [];
   createInterface({ input: child.stderr! }).on("line", (line) => {
-    const warning = WARNING.exec(line);
-    if (warning) onWarning?.(warning[1]);
-    else if (PROGRESS.test(line)) onProgress?.(line);
-    else if (last.push(line) > MOST_ERROR_LINES) last.splice(0, 1).forEach((first) => onOther?.(first));
+    const event = objectIn(line) as { type: string; message: string } | undefined;
+    if (event?.type) (event.type === "progress" ? onProgress : onOther)?.(event.message);
+    else if (foreign.push(line) > MOST_ERROR_LINES) foreign.splice(0, 1).forEach((first) => onOther?.(first));
   });
   child.stdin!.on("error", () => {}); // it ended early, and says why
   child.stdin!.end(secret);
   const status = await ended;
 
-  // What fails without that beginning is another program, such as the shell of a wrapper. All its lines are the error.
-  const hasError = typeof status === "number" && status !== 0;
-  const begin = last.map((line) => line.startsWith("zkp: ")).lastIndexOf(true);
-  const error = hasError ? last.splice(Math.max(0, begin)).join("\n").trim() : "";
-  for (const line of last) onOther?.(line);
-  const end = typeof status === "number" ? `status ${status}` : `signal ${status}`;
-  if (status !== 0) throw new ZkpError("native", error || `${program} ended with ${end}`);
-  return printed;
+  // A wrapper may have printed lines of its own before the report.
+  const report = objectIn(printed.slice(Math.max(0, printed.search(/^\{$/m)))) as Report | undefined;
+  if (status === 0 || report?.error) {
+    for (const line of foreign) onOther?.(line);
+    return report ?? { messages: [], warnings: [] };
+  }
+  const end = `${program} ended with ${typeof status === "number" ? "status" : "signal"} ${status}`;
+  const Failure = status === WRONG_COMMAND_LINE && args.includes("--json") ? OldProgram : ZkpError;
+  throw new Failure("native", (typeof status === "number" && foreign.join("\n").trim()) || end);
 }
 
 // A file without a name. The system deletes it when the last process that uses it ends, even if that is killed.
@@ -124,8 +136,14 @@ async function unnamedFile(folder: string, bytes: Uint8Array): Promise<FileHandl
   }
 }
 
+/** Replaces the paths in the texts of a report by the names that the caller knows. */
+function withNames(report: Report, names: Map<string, string>): Report {
+  const named = (text: string) => [...names].reduce((result, [path, name]) => result.replaceAll(path, name), text);
+  return JSON.parse(JSON.stringify(report), (_, value) => (typeof value === "string" ? named(value) : value));
+}
+
 /** Gives the files in memory paths, which are in `folder`. */
-async function runIn(folder: string, program: string, command: Command): Promise<string> {
+async function runIn(folder: string, program: string, command: Command): Promise<Report> {
   const files: FileHandle[] = [];
   const names = new Map<string, string>(); // of the inputs in memory, by their paths
   const pathFor = async (bytes: Uint8Array): Promise<string> => {
@@ -152,16 +170,12 @@ async function runIn(folder: string, program: string, command: Command): Promise
   try {
     const args = [];
     for (const word of command.words) args.push(await argumentOf(word));
-    const printed = await run(program, args, files, command);
-    for (const [path, take] of outputs) {
+    const report = await run(program, args, files, command);
+    for (const [path, take] of report.error ? [] : outputs) {
       const { buffer, byteOffset, length } = await readFile(path);
       await take(new Uint8Array(buffer, byteOffset, length)); // not a Buffer, whose slice() does not copy
     }
-    return printed;
-  } catch (error) {
-    if (!(error instanceof ZkpError)) throw error;
-    const named = (message: string, [path, name]: [string, string]) => message.replaceAll(path, name);
-    throw new ZkpError(error.code, [...names].reduce(named, error.message));
+    return withNames(report, names);
   } finally {
     await Promise.all(files.map((file) => file.close()));
   }
@@ -176,19 +190,27 @@ function anchoredWord(word: Word): Word {
 /** The same command after a chdir(). None of its paths looks like an option. */
 export const anchoredCommand = (command: Command): Command => ({ ...command, words: command.words.map(anchoredWord) });
 
-/** Returns the standard output. */
-export async function execute(program: string, command: Command): Promise<string> {
+export const withJsonOption = (command: Command): Command => ({ ...command, words: [...command.words, "--json"] });
+
+/** Without the option --json, the report is empty. */
+export async function execute(program: string, command: Command): Promise<Report> {
   const folder = await mkdtemp(join(tmpdir(), "zkp-"));
   return runIn(folder, program, command).finally(() => rm(folder, { recursive: true, force: true }));
 }
 
 let commands: Queue | undefined;
 
-export function runZkp(given: Command): Promise<string | undefined> {
-  const [command, found] = [anchoredCommand(given), findCommands()];
+export function runZkp(given: Command): Promise<Report | undefined> {
+  const [command, found] = [withJsonOption(anchoredCommand(given)), findCommands()];
   commands ??= new Queue("commands", readLimits().verificationsAtOnce);
   return commands.run(async () => {
     const program = await found;
-    return program && execute(program, command);
+    if (!program) return undefined;
+    return execute(program, command).catch((error: unknown) => {
+      const script = error instanceof OldProgram && findScript();
+      if (!script) throw error;
+      warnOnce(`${program} belongs to an older version of zkp-network, so the commands for files run in WebAssembly`);
+      return execute(script, command);
+    });
   });
 }

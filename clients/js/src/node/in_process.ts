@@ -2,7 +2,7 @@ import { access, constants, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 
 import { Cache, type Lease } from "../cache.js";
-import { ZkpError } from "../errors.js";
+import { blameOf, ZkpError } from "../errors.js";
 import { about, MOST_FILES, MOST_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
 import { logging, type Log } from "../log.js";
 import type {
@@ -110,7 +110,7 @@ export class InProcess implements NativeProver, Library {
         for (const input of inputs) copies.push(await copyIn(this.addon, input));
         return await moveOut(this.addon, await this.addon[name](...copies));
       } catch (error) {
-        throw new ZkpError("native", (error as Error).message);
+        throw new ZkpError("native", (error as Error).message, blameOf(error));
       } finally {
         for (const copy of copies) await this.addon.free(copy);
       }
@@ -151,7 +151,7 @@ export class InProcess implements NativeProver, Library {
 
   private copyOfConstraints(r1cs: NativeFile): Promise<Bytes> {
     if (typeof r1cs !== "string") return about("the .r1cs in memory", () => copyIn(this.addon, r1cs));
-    return about(r1cs, async () => copyIn(this.addon, await readFile(r1cs)));
+    return about(r1cs, async () => copyIn(this.addon, await readFile(r1cs)), "r1cs");
   }
 
   private proved(key: Handle<"key">, proof: NativeProof): NativeProof {

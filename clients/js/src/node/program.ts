@@ -1,9 +1,9 @@
-import { flawIn } from "../flaws.js";
 import { logging, warnOnce, type Log } from "../log.js";
+import { checkReport, textOfWarning } from "../platform.js";
 import type { Command, NativeFile, NativeProof, NativeProver, Word } from "../platform.js";
 import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
-import { anchoredCommand, execute } from "./command.js";
+import { anchoredCommand, execute, OldProgram, withJsonOption } from "./command.js";
 import type { Limits } from "./limits.js";
 
 const keyIn = (zkey: NativeFile): Word => ({ input: zkey, name: "the .zkey in memory" });
@@ -36,17 +36,15 @@ export class Program implements NativeProver {
     const into = (part: "proof" | "publicSignals"): Word => ({
       output: (bytes) => (made[part] = new TextDecoder().decode(bytes)),
     });
-    const command = anchoredCommand({
-      ...rest,
-      words: [...words, into("proof"), into("publicSignals")],
-      // The client has given the other warnings, about inputs, itself.
-      onWarning(warning) {
-        const flaw = flawIn(warning);
-        if (flaw) made.flaws = made.flaws ? `${made.flaws}\n${flaw}` : flaw;
-        if (warning.includes(".prepared is not used: ")) warnOnce(warning);
-      },
-    });
-    await this.proofs.run(() => execute(this.program, command));
-    return made;
+    const command = anchoredCommand({ ...rest, words: [...words, into("proof"), into("publicSignals")] });
+    const withoutReport = (error: unknown) =>
+      error instanceof OldProgram ? execute(this.program, command) : Promise.reject(error);
+    const report = await this.proofs.run(() => execute(this.program, withJsonOption(command)).catch(withoutReport));
+    // The client has given the other warnings, about inputs, itself.
+    const withReason = (reason: string) => report.warnings.filter((warning) => warning.reason === reason);
+    for (const warning of withReason("unusable_cache")) warnOnce(textOfWarning(warning));
+    checkReport(report);
+    const flaws = withReason("unsafe_key").map(({ message }) => message);
+    return flaws.length > 0 ? { ...made, flaws: flaws.join("\n") } : made;
   }
 }

@@ -1,6 +1,6 @@
 import { bytesOf, jsonOf } from "../artifact.js";
 import { Client } from "../client.js";
-import { ZkpError } from "../errors.js";
+import { reading, ZkpError } from "../errors.js";
 import { flawsOfVerificationKey, warnOfKey } from "../flaws.js";
 import type { Connection } from "../network.js";
 import { Reader } from "../sections.js";
@@ -104,9 +104,9 @@ export async function provePrivately(
 ): Promise<ProofResult> {
   const [operators, files] = await readConfig(config, circuit);
   const [program, constraints, key] = await Promise.all([
-    bytesOf(files.wasm),
-    bytesOf(files.r1cs),
-    jsonOf<VerificationKey>(files.verification_key),
+    reading("wasm", bytesOf(files.wasm)),
+    reading("r1cs", bytesOf(files.r1cs)),
+    reading("verification_key", jsonOf<VerificationKey>(files.verification_key)),
   ]);
   const system = titleOf(key.protocol) ?? "Groth16";
   if (system !== "Groth16") {

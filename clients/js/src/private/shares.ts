@@ -14,7 +14,10 @@ const POINTS_BYTES = 256; // of an answer. A receipt may follow them.
  */
 export async function split(r1cs: Uint8Array, wtns: Uint8Array): Promise<Uint8Array[]> {
   const all = await (await library()).call("zkp_js_split", [r1cs, wtns]);
-  if (all.length === 0) throw new ZkpError("unsatisfied", "the inputs do not satisfy the circuit's constraints");
+  if (all.length === 0) {
+    const message = "the inputs do not satisfy the circuit's constraints";
+    throw new ZkpError("unsatisfied", message, { reason: "unsatisfied", subject: "inputs" });
+  }
   const size = all.length / OPERATORS;
   return Array.from({ length: OPERATORS }, (_, i) => all.subarray(i * size, (i + 1) * size));
 }

@@ -1,6 +1,6 @@
 import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
 import { ZkpError } from "../errors.js";
-import { about, MOST_FILES, nameOf, warnOfCache, type FileKind } from "../in_process.js";
+import { about, MOST_FILES, nameOf, subjectOf, warnOfCache, type FileKind } from "../in_process.js";
 import type { Log } from "../log.js";
 import type { NativeFile } from "../platform.js";
 import { sourceOf, type Host, type Source } from "./host.js";
@@ -68,7 +68,8 @@ export class Files {
   }
 
   lease(request: Request): Promise<Lease<LoadedFile>> {
-    return about(nameOf(request.kind, request.file), async () => this.cache.lease(await this.wanted(request)));
+    const { kind, file } = request;
+    return about(nameOf(kind, file), async () => this.cache.lease(await this.wanted(request)), subjectOf(kind));
   }
 
   countWitness({ held }: LoadedFile): void {

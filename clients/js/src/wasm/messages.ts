@@ -1,4 +1,5 @@
 // What a thread and its worker say to each other. Arrays in messages are transferred, not copied.
+import type { Blame } from "../errors.js";
 
 /** A file that the worker pulls, piece by piece. It may be compressed. */
 export interface RemoteFile {
@@ -17,7 +18,7 @@ export interface Held {
 }
 
 /** A ZkpError. Anything else has the code `crashed`. */
-export interface Failure {
+export interface Failure extends Blame {
   code: string;
   message: string;
 }

@@ -135,7 +135,7 @@ export class WasmProver implements NativeProver {
       );
     const constraints =
       typeof r1cs === "string"
-        ? await about(r1cs, () => host.open(r1cs, team.signal))
+        ? await about(r1cs, () => host.open(r1cs, team.signal), "r1cs")
         : r1cs && sourceOf(r1cs, "the .r1cs in memory");
     key.held.memoryBytes = await (constraints ? thread.offer(constraints, prepare) : prepare());
     key.cacheName = undefined;

@@ -1,4 +1,4 @@
-import { ZkpError } from "../errors.js";
+import { blameOf, ZkpError } from "../errors.js";
 import type { Log } from "../log.js";
 import type { RunningWorker, Source, StartWorker } from "./host.js";
 import { transferOf, type Failure, type FromWorker, type RemoteFile } from "./messages.js";
@@ -98,7 +98,7 @@ export class Thread {
   }
 
   private settle(id: number, result: unknown, failure?: Failure): void {
-    const error = failure && new ZkpError(failure.code, failure.message);
+    const error = failure && new ZkpError(failure.code, failure.message, failure);
     if (error && FATAL.includes(error.code)) return this.life.abort(error);
     const call = this.calls.get(id);
     this.calls.delete(id);
@@ -112,7 +112,8 @@ export class Thread {
       const bytes: Uint8Array | undefined = (await this.files.get(file)?.next())?.value;
       this.worker.post({ type: "piece", file, bytes }, transferOf(bytes));
     } catch (error) {
-      this.worker.post({ type: "piece", file, failure: { code: "native", message: (error as Error)?.message } });
+      const failure = { code: "native", message: (error as Error)?.message, ...blameOf(error) };
+      this.worker.post({ type: "piece", file, failure });
     }
   }
 

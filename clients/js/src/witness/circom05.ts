@@ -1,7 +1,7 @@
 // Programs of circom 0.5. src/prover/witness/machine describes their memory (interface.cpp, element.h) and their
 // checks (failure.h).
 import { fromWords, reduce } from "../field.js";
-import { FAILED_ASSERTION, NO_MEMORY, NO_PROGRAM, hashOf, readTable, toWords } from "./program.js";
+import { NO_MEMORY, failedAssertion, failedProgram, hashOf, noProgram, readTable, toWords } from "./program.js";
 import type { Program, ProgramOptions } from "./program.js";
 
 interface Exports {
@@ -35,27 +35,27 @@ function logsOf(options: ProgramOptions, valueAt: (address: number) => bigint): 
 
 function checksOf(memory: WebAssembly.Memory): Imports {
   let hasReadUnassignedSignal = false;
-  const failAt = (address: number) => {
+  const failAt = (what: string, address: number) => {
     if (hasReadUnassignedSignal) return;
     const text = new Uint8Array(memory.buffer, address >>> 0);
-    throw new Error(`${FAILED_ASSERTION}: ${new TextDecoder().decode(text.subarray(0, text.indexOf(0)))}`);
+    throw failedAssertion(`${what} at ${new TextDecoder().decode(text.subarray(0, text.indexOf(0)))}`);
   };
   const error = (code: number, _text: number, _a: number, _b: number, assertion: number, constraint: number) => {
     switch (code) {
       case 1:
       case 2:
-        throw new Error(NO_MEMORY);
+        throw failedProgram(NO_MEMORY);
       case 5:
         hasReadUnassignedSignal = true;
         return;
       case 6: // a signal is assigned twice
         return;
       case 7:
-        return failAt(constraint);
+        return failAt("Constraint doesn't match", constraint);
       case 9:
-        return failAt(assertion);
+        return failAt("Assert not satisfied", assertion);
       default:
-        throw new Error(`the program has failed with code ${code}`);
+        throw failedProgram(`the program has failed with code ${code}`);
     }
   };
   return { error };
@@ -75,7 +75,7 @@ async function instantiate(
     if (error instanceof WebAssembly.RuntimeError && pages < MOST_PAGES) return instantiate(module, logs, 2 * pages);
     throw error;
   }
-  if (!("getPWitness" in instance.exports)) throw new Error(NO_PROGRAM);
+  if (!("getPWitness" in instance.exports)) throw noProgram();
   const usedPages = Math.ceil(new DataView(memory.buffer).getUint32(0, true) / PAGE_BYTES);
   memory.grow(Math.max(0, usedPages + STACK_PAGES - pages));
   return [instance.exports as unknown as Exports, new DataView(memory.buffer)];

@@ -1,5 +1,5 @@
 import { fromWords } from "../field.js";
-import { FAILED_ASSERTION, NO_MEMORY, NO_PROGRAM, hashOf, readTable, toWords } from "./program.js";
+import { NO_MEMORY, failedAssertion, failedProgram, hashOf, noProgram, readTable, toWords, wrongInput } from "./program.js";
 import type { Program, ProgramOptions } from "./program.js";
 
 // Numbers pass through a shared buffer of 32-bit words, the lowest word first.
@@ -22,12 +22,11 @@ interface Exports {
   getMessageChar(): number;
 }
 
-const EXCEPTIONS: Record<number, string> = {
+const [FAILED_ASSERTION, LACK_OF_MEMORY] = [4, 5];
+const WRONG_INPUTS: Record<number, string | undefined> = {
   1: "there is no such signal",
   2: "too many signals were set",
   3: "the signal was set twice",
-  4: FAILED_ASSERTION,
-  5: NO_MEMORY,
   6: "a signal has fewer elements than were set",
 };
 
@@ -60,8 +59,10 @@ async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"
     runtime: {
       exceptionHandler(exception: number) {
         const where = messages.join("; ") || readMessage().trim(); // before circom 2.0.7, it is only in the buffer
-        const what = EXCEPTIONS[exception] ?? `the program has failed with code ${exception}`;
-        throw new Error(where ? `${what}: ${where}` : what);
+        if (exception === FAILED_ASSERTION) throw failedAssertion(where);
+        const wrong = WRONG_INPUTS[exception];
+        const what = wrong ?? (exception === LACK_OF_MEMORY ? NO_MEMORY : `the program has failed with code ${exception}`);
+        throw (wrong ? wrongInput : failedProgram)(where ? `${what}: ${where}` : what);
       },
       printErrorMessage: () => messages.push(readMessage().trim()),
       writeBufferMessage: () => addToLog(readMessage()),
@@ -70,7 +71,7 @@ async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"
     },
   });
   const wasm = instance.exports as unknown as Exports;
-  if (wasm.getVersion?.() !== 2) throw new Error(NO_PROGRAM);
+  if (wasm.getVersion?.() !== 2) throw noProgram();
   return wasm;
 }
 

@@ -1,3 +1,4 @@
+import { ZkpError } from "../errors.js";
 import type { WitnessTrace } from "../types.js";
 
 export interface ProgramOptions extends WitnessTrace {
@@ -21,9 +22,19 @@ export interface Program {
   readWire(wire: number, into: Uint32Array, at: number): void;
 }
 
-export const FAILED_ASSERTION = "an assertion or constraint of the circuit failed";
+// The errors of a calculation have the codes and the words of the native one.
+export const wrongInput = (message: string): ZkpError =>
+  new ZkpError("native", message, { reason: "wrong_input", subject: "inputs" });
+export const failedAssertion = (where: string): ZkpError =>
+  new ZkpError("native", `Assert Failed. ${where}`.trim(), { reason: "unsatisfied", subject: "inputs" });
+export const failedProgram = (message: string): ZkpError => new ZkpError("native", message, { subject: "wasm" });
+export const noProgram = (cause?: unknown): ZkpError =>
+  new ZkpError("native", "the .wasm is not a witness program of circom 0.5 or 2", {
+    reason: "malformed",
+    subject: "wasm",
+    cause,
+  });
 export const NO_MEMORY = "the program has no memory left";
-export const NO_PROGRAM = "the .wasm is not a witness program of circom 0.5 or 2";
 
 /** 64-bit FNV-1a of the signal's name, as circom calculates it. */
 export function hashOf(name: string): bigint {

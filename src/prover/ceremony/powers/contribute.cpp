@@ -90,12 +90,12 @@ base::Status connect_response(History& history, const Response& response) {
     history.contributions.back().next_challenge = response.challenge;
   } else if (want != response.challenge) {
     constexpr std::size_t kShownBytes = 8;
-    return base::Error{
-        base::ErrorCode::failed_precondition,
-        fmt::format(
-            "response: it answers the challenge {}..., but the ceremony's next one is {}...",
-            base::to_hex(std::span(response.challenge).first(kShownBytes)),
-            base::to_hex(std::span(want).first(kShownBytes)))};
+    return fault_in(
+        base::Subject::response, base::Reason::mismatch,
+        fmt::format("it answers the challenge {}..., but the ceremony's next one is {}...",
+                    base::to_hex(std::span(response.challenge).first(kShownBytes)),
+                    base::to_hex(std::span(want).first(kShownBytes))),
+        base::ErrorCode::failed_precondition);
   }
   return {};
 }
@@ -144,8 +144,8 @@ base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator
   };
   const auto answer = [&]<class Params>(const PowersSection<Params>& section, base::ByteView piece,
                                         std::size_t first) -> base::Status {
-    const std::string list = fmt::format("challenge: {}", section.name);
-    ZKP_TRY(auto points, decode<Params>(piece, Form::uncompressed, {list, first}, job));
+    const Origin origin{base::Subject::challenge, section.name, first};
+    ZKP_TRY(auto points, decode<Params>(piece, Form::uncompressed, origin, job));
     ZKP_CHECK(multiplier.multiply<Params>(section, first, points));
     return write(encode<Params>(points, Form::compressed));
   };
@@ -172,8 +172,8 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
     const std::size_t of_start = first < 2 ? 2 * encoded_bytes<Params>(Form::compressed) : 0;
     const base::ByteView needed =
         import.with_points ? piece : piece.first(std::min(piece.size(), of_start));
-    const std::string list = fmt::format("response: {}", section.name);
-    ZKP_TRY(const auto points, decode<Params>(needed, Form::compressed, {list, first}, job));
+    const Origin origin{base::Subject::response, section.name, first};
+    ZKP_TRY(const auto points, decode<Params>(needed, Form::compressed, origin, job));
     meter.add(static_cast<double>(piece.size()), section.name);
     return next.add<Params>(section, first, points, piece);
   };

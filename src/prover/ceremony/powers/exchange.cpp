@@ -103,8 +103,8 @@ base::Result<std::vector<AffinePoint<Params>>> decode(base::ByteView bytes, Form
                                                       const Origin& origin, const Job& job) {
   constexpr std::size_t kPointsPerTask = 256;
   const auto error = [&origin](std::size_t index, const char* fault) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("{}[{}] {}", origin.list, origin.first + index, fault)};
+    return fault_in(origin.file, base::Reason::malformed,
+                    fmt::format("{}[{}] {}", origin.list, origin.first + index, fault));
   };
   const std::size_t size = encoded_bytes<Params>(form);
   ZKP_ASSERT(bytes.size() % size == 0);
@@ -127,24 +127,25 @@ base::Result<Challenge> Challenge::parse(base::ByteView file) {
     if (file.size() != challenge_bytes(power)) continue;
     return Challenge{power, first_hash_of(file), file.subspan(kHashBytes)};
   }
-  return base::Error{
-      base::ErrorCode::invalid_argument,
-      fmt::format(
-          "challenge: file has {} bytes, want 384 * 2^power + 128 for a power of 1 to {}: {}",
-          file.size(), kMostPower, guess_kind(file))};
+  return fault_in(
+      base::Subject::challenge, base::Reason::wrong_file,
+      fmt::format("file has {} bytes, want 384 * 2^power + 128 for a power of 1 to {}: {}",
+                  file.size(), kMostPower, guess_kind(file)));
 }
 
 base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power, const Job& job) {
   if (file.size() != response_bytes(power)) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("response: file has {} bytes, want {} for the power {}: {}",
-                                   file.size(), response_bytes(power), power, guess_kind(file))};
+    return fault_in(base::Subject::response, base::Reason::wrong_file,
+                    fmt::format("file has {} bytes, want {} for the power {}: {}", file.size(),
+                                response_bytes(power), power, guess_kind(file)));
   }
   const base::ByteView proofs = file.last(kProofsBytes);
-  ZKP_TRY(const auto g1, decode<curve::G1Params>(proofs.first(6 * sizeof(G1Affine)),
-                                                 Form::uncompressed, {"response: proofsG1"}, job));
-  ZKP_TRY(const auto g2, decode<curve::G2Params>(proofs.last(3 * sizeof(G2Affine)),
-                                                 Form::uncompressed, {"response: proofsG2"}, job));
+  ZKP_TRY(const auto g1,
+          decode<curve::G1Params>(proofs.first(6 * sizeof(G1Affine)), Form::uncompressed,
+                                  {base::Subject::response, "proofsG1"}, job));
+  ZKP_TRY(const auto g2,
+          decode<curve::G2Params>(proofs.last(3 * sizeof(G2Affine)), Form::uncompressed,
+                                  {base::Subject::response, "proofsG2"}, job));
   Response response{
       first_hash_of(file), file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), {}};
   for (std::size_t i = 0; i < g2.size(); ++i) {

@@ -29,7 +29,8 @@ base::Bytes encode(std::span<const curve::AffinePoint<Params>> points, Form form
 
 // Where encoded points are, for errors: "response: tauG1[5] ...".
 struct Origin {
-  std::string_view list;  // "response: tauG1"
+  base::Subject file;
+  std::string_view list;  // "tauG1"
   std::size_t first = 0;
 };
 

@@ -47,12 +47,14 @@ base::Result<Builder> run_circuit(const Shape& shape, const Inputs& inputs) {
   family->circuit(builder, shape.sizes, wires);
   if (const std::optional<std::string>& violation = builder.violation()) {
     return Error{ErrorCode::failed_precondition,
-                 fmt::format("the statement is false: {}", *violation)};
+                 fmt::format("the statement is false: {}", *violation)}
+        .with(base::Reason::unsatisfied, base::Subject::inputs);
   }
   if (request.output && *request.output != builder.public_values()[0]) {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("the statement is false: {} does not match the other inputs",
-                             family->entry.public_signals[0])};
+                             family->entry.public_signals[0])}
+        .with(base::Reason::unsatisfied, base::Subject::inputs);
   }
   return builder;
 }

@@ -150,7 +150,7 @@ void InputReader::note(std::string_view name, std::string detail) {
 }
 
 base::Status InputReader::status() const {
-  return errors_.status(fmt::format("inputs of {}", entry_.name));
+  return base::as_wrong_input(errors_.status(fmt::format("inputs of {}", entry_.name)));
 }
 
 }  // namespace zkp::prover::circuit

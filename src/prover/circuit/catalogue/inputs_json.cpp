@@ -69,7 +69,7 @@ class Reader {
     errors_.add(std::move(place), std::move(what));
   }
 
-  base::Status status() && { return errors_.status(); }
+  base::Status status() && { return base::as_wrong_input(errors_.status()); }
 
  private:
   base::InputErrors errors_;

@@ -65,7 +65,8 @@ G1 msm(std::span<const G1Affine> points, std::span<const Fr> factors) {
 }
 
 base::Error unfit(std::string message) {
-  return {base::ErrorCode::failed_precondition, "verifying key: " + std::move(message)};
+  return base::Error{base::ErrorCode::failed_precondition, "verifying key: " + std::move(message)}
+      .with(base::Reason::malformed, base::Subject::verification_key);
 }
 
 }  // namespace
@@ -140,6 +141,11 @@ bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> st
   curve::MillerLoop loop = curve::miller_loop_of_many(pairs, kernels);
   loop.value = loop.value * curve::miller_loop({}, prepared).value;
   return verdict_of(loop, curve::Fq12::one()).valid;
+}
+
+bool has_valid_points(const Proof& proof) {
+  return fault_of(proof.a) == nullptr && fault_of(proof.b) == nullptr &&
+         fault_of(proof.c) == nullptr;
 }
 
 base::Status check_key_points(const VerifyingKey& key) {

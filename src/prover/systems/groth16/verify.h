@@ -48,6 +48,9 @@ struct Statement {
 bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
                   base::Random& random, const backend::Kernels& kernels);
 
+// Whether each point of the proof is in its group, and not infinity.
+bool has_valid_points(const Proof& proof);
+
 // Error: failed_precondition if a point is infinity or not in its group.
 base::Status check_key_points(const VerifyingKey& key);
 

@@ -80,7 +80,8 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
     ZKP_TRY(FixedValues circuit, FixedValues::of(constraints, dialect_));
     const std::string difference = find_difference(key, std::move(circuit), forget);
     if (!difference.empty()) {
-      return key.file.error("the key was not made for this constraint system: " + difference);
+      return key.file.error("the key was not made for this constraint system: " + difference,
+                            base::Reason::mismatch);
     }
   }
   ZKP_CHECK(check_extensions(key, forget, job));

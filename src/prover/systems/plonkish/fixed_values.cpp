@@ -10,9 +10,9 @@ base::Result<FixedValues> FixedValues::of(const circuit::ConstraintSystem& const
   Table table{.public_count = gates.public_count};
   while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log;
   if (table.domain_log > kMostDomainLog) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("r1cs: the circuit has {} gates, {} can have 2^{}",
-                                   gates.rows.size(), dialect.title, kMostDomainLog)};
+    return fault_in(base::Subject::r1cs, base::Reason::malformed,
+                    fmt::format("the circuit has {} gates, {} can have 2^{}", gates.rows.size(),
+                                dialect.title, kMostDomainLog));
   }
   auto permutation = copy_permutation(gates, table.size() - dialect.blinding_rows, table.size());
   return FixedValues{std::move(gates), table, std::move(permutation)};

@@ -24,9 +24,9 @@ std::uint32_t read_count(const json& document, const std::string& pointer, JsonR
 }  // namespace
 
 base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect) {
-  constexpr const char* kName = "proof";
+  constexpr auto kSubject = base::Subject::proof;
   ZKP_TRY(const json document,
-          formats::parse_document(text, {kName, dialect.proof_member, dialect.name}));
+          formats::parse_document(text, {kSubject, dialect.proof_member, dialect.name}));
   JsonReader reader;
   Proof proof;
   for (const char* pointer : dialect.commitment_pointers) {
@@ -36,9 +36,9 @@ base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialec
     proof.values.push_back(reader.at<Fr>(document, pointer));
   }
   proof.is_before_snarkjs_0_7 = document.contains("eval_r");
-  const base::Status status = reader.status(kName);
+  const base::Status status = reader.status(kSubject);
   if (status.ok()) return proof;
-  ZKP_CHECK(formats::check_curve(document, kName));
+  ZKP_CHECK(formats::check_curve(document, kSubject));
   return status.error();
 }
 
@@ -58,20 +58,21 @@ std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
 
 base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
                                                       const Dialect& dialect) {
-  constexpr const char* kName = "verification key";
+  constexpr auto kSubject = base::Subject::verification_key;
   constexpr auto kCheck = JsonReader::Check::group;
   const KeyMember& telling =
       *std::ranges::find(dialect.key_members, KeyMember::Kind::commitment, &KeyMember::kind);
-  ZKP_TRY(const json document, formats::parse_document(text, {kName, telling.name, dialect.name}));
-  ZKP_CHECK(formats::check_curve(document, kName));
+  ZKP_TRY(const json document,
+          formats::parse_document(text, {kSubject, telling.name, dialect.name}));
+  ZKP_CHECK(formats::check_curve(document, kSubject));
   JsonReader reader;
   VerifyingKey key{.table = {.domain_log = read_count(document, "/power", reader),
                              .public_count = read_count(document, "/nPublic", reader),
                              .k1 = reader.at<Fr>(document, "/k1"),
                              .k2 = reader.at<Fr>(document, "/k2")}};
-  ZKP_CHECK(reader.status(kName));
+  ZKP_CHECK(reader.status(kSubject));
   if (const std::string fault = key.table.find_fault(); !fault.empty()) {
-    return base::Error{base::ErrorCode::invalid_argument, fmt::format("{}: {}", kName, fault)};
+    return fault_in(kSubject, base::Reason::malformed, fault);
   }
   for (const auto& [name, kind, root] : dialect.key_members) {
     const std::string pointer = base::pointer_to("", name);
@@ -83,9 +84,9 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
       reader.wrong(pointer, "is not the usual root of unity");
     }
   }
-  ZKP_CHECK(reader.status(kName));
+  ZKP_CHECK(reader.status(kSubject));
   if (key.tau.is_infinity()) reader.wrong("/X_2", "is the point at infinity");
-  ZKP_CHECK(reader.status(kName));
+  ZKP_CHECK(reader.status(kSubject));
   return key;
 }
 

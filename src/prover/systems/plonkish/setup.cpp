@@ -27,7 +27,8 @@ base::Result<ReferenceString> read_reference_string(base::ByteView ptau, std::si
   if (all.size() < count) {  // a ceremony of 2^p has 2^(p + 1) - 1 powers
     return layout.file.error(
         fmt::format("a ceremony of 2^{}, the circuit has {} gates and needs 2^{}", layout.power,
-                    circuit.gates.rows.size(), std::bit_width(count) - 1));
+                    circuit.gates.rows.size(), std::bit_width(count) - 1),
+        base::Reason::too_few_powers);
   }
   ReferenceString srs{.powers = all.subspan(0, count), .tau = {}};
   base::ByteView tau = layout.tau_g2.subspan(sizeof(G2Affine));

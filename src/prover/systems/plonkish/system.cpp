@@ -34,7 +34,8 @@ class RoundByRound final : public Proving {
       return {std::nullopt};
     }
     if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
-      return Error{ErrorCode::data_loss, "zkey: the key is damaged: its parts do not fit together"};
+      return fault_in(base::Subject::zkey, base::Reason::malformed,
+                      "the key is damaged: its parts do not fit together", ErrorCode::data_loss);
     }
     return {texts_of(*proof, signals_, system_.dialect())};
   }
@@ -112,7 +113,8 @@ class PlonkishVerifier final : public Verifier {
       ++counters_->verified;
       ++counters_->batches;
     }
-    ZKP_CHECK(verdict);
+    if (!verdict.ok())
+      return verdict.error().with(base::Reason::invalid_proof, base::Subject::proof);
     return texts_of(claim.proof, claim.public_signals, system_.dialect());
   }
 

@@ -38,7 +38,8 @@ void sort_by_position(std::vector<DeclaredInput>& inputs) {
 }
 
 base::Error wrong_inputs(std::string message) {
-  return {base::ErrorCode::invalid_argument, std::move(message)};
+  return base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
+      base::Reason::wrong_input, base::Subject::inputs);
 }
 
 }  // namespace
@@ -124,8 +125,8 @@ base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
   std::size_t sum = 0;
   for (const auto& [name, count] : counts) {
     if (const DeclaredInput* bus = find(hash_of_name(name)); bus != nullptr && count < bus->size) {
-      return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {}",
-                                      name, count, bus->size));
+      return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {} {}",
+                                      name, count, bus->size, kNotAllInputs));
     }
     sum += count;
   }
@@ -170,16 +171,24 @@ statement::InputSignals DeclaredInputs::signals() const {
   return outer;
 }
 
+std::string words_for_size(std::string_view name, std::size_t given_values,
+                           std::size_t wanted_values) {
+  return fmt::format("({} values for input signal {})",
+                     given_values < wanted_values ? "Not enough" : "Too many", name);
+}
+
 base::Status check_size(const Input& input, std::uint32_t size) {
   if (size == input.values.size()) return {};
-  if (size == 0) return wrong_inputs(fmt::format("the circuit has no input {}", input.name));
-  return wrong_inputs(
-      fmt::format("input {} has {} values, want {}", input.name, input.values.size(), size));
+  const std::string words = words_for_size(input.name, input.values.size(), size);
+  if (size == 0)
+    return wrong_inputs(fmt::format("the circuit has no input {} {}", input.name, words));
+  return wrong_inputs(fmt::format("input {} has {} values, want {} {}", input.name,
+                                  input.values.size(), size, words));
 }
 
 base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values) {
-  return wrong_inputs(
-      fmt::format("inputs are missing: got {} values, want {}", given_values, wanted_values));
+  return wrong_inputs(fmt::format("inputs are missing: got {} values, want {} {}", given_values,
+                                  wanted_values, kNotAllInputs));
 }
 
 }  // namespace zkp::prover::witness

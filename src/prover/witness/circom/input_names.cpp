@@ -140,12 +140,14 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
   const Directory directory(signals);
   std::vector<std::string_view> given(signals.size());  // by which name
   base::InputErrors errors;
+  std::string words_of_snarkjs;
   for (const Given& input : join_fields(inputs)) {
     const auto place = directory.find(input.name);
     if (!place) {
       // snarkjs ignores a name without values.
       if (input.value_count == 0) continue;
       errors.add(base::pointer_to("", input.name), "the circuit has no input of this name");
+      if (errors.count() == 1) words_of_snarkjs = words_for_size(input.name, input.value_count, 0);
       continue;
     }
     InputSignal& signal = signals[*place];
@@ -158,16 +160,21 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
       errors.add(base::pointer_to("", input.name),
                  fmt::format("{} {}, want {}", input.has_fields ? "its fields have" : "has",
                              values(input.value_count), signal.value_count));
+      if (errors.count() == 1)
+        words_of_snarkjs = words_for_size(input.name, input.value_count, signal.value_count);
     } else if (signal.name.empty()) {
       describe(signal, input.name, input.dimensions);
     }
     given[*place] = input.name;
   }
+  if (errors.count() == 0) words_of_snarkjs = kNotAllInputs;
   for (std::size_t i = 0; i < signals.size(); ++i) {
     if (given[i].empty()) report_missing(signals[i], errors);
   }
-  ZKP_CHECK(errors.status());
-  return signals;
+  if (errors.count() == 0) return signals;
+  Error error = base::as_wrong_input(errors.status()).error();
+  if (!words_of_snarkjs.empty()) error.message += " " + words_of_snarkjs;
+  return error;
 }
 
 std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
@@ -219,8 +226,8 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
     describe(signals[i], found[i].name, found[i].indices);
   }
   if (is_complete) return signals;
-  return Error{ErrorCode::invalid_argument,
-               "sym: its signals are not the inputs of the witness program"};
+  return fault_in(base::Subject::sym, base::Reason::mismatch,
+                  "its signals are not the inputs of the witness program");
 }
 
 }  // namespace zkp::prover::witness

@@ -14,12 +14,13 @@
 namespace zkp::prover::witness {
 
 inline base::Error invalid_module(std::string_view what) {
-  return {base::ErrorCode::invalid_argument, fmt::format("wasm: {}", what)};
+  return fault_in(base::Subject::wasm, base::Reason::malformed, what);
 }
 inline base::Error module_over_limit(std::string_view what, std::uint64_t came,
                                      std::uint64_t most) {
-  return {base::ErrorCode::too_large,
-          fmt::format("wasm: {} is {}, want at most {}", what, came, most)};
+  return fault_in(base::Subject::wasm, base::Reason::none,
+                  fmt::format("{} is {}, want at most {}", what, came, most),
+                  base::ErrorCode::too_large);
 }
 
 // Makes a text from the file safe for an error message.

@@ -50,6 +50,7 @@ AssertionLocations::AssertionLocations(base::ByteView wasm) {
 bool AssertionLocations::contains(std::string_view message) const {
   constexpr std::string_view kLine = " line: ";
   constexpr std::size_t kMostDigits = 7;
+  // By text: this message is circom's.
   const std::size_t end = message.rfind(kLine);
   if (end == std::string_view::npos) return false;
   const std::string_view number = message.substr(end + kLine.size());

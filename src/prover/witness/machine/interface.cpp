@@ -55,8 +55,9 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
     if (limbs == field::Fr::kModulus || limbs == Limbs{}) return {};
   }
   return invalid_module(
-      fmt::format("it has {}, want that of BN254: compile the circuit without --prime",
-                  field::describe_prime(prime)));
+             fmt::format("it has {}, want that of BN254: compile the circuit without --prime",
+                         field::describe_prime(prime)))
+      .with(base::Reason::unsupported_curve);
 }
 
 // --- circom 2 -----------------------------------------------------------------------------------

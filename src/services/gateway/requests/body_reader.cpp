@@ -63,6 +63,7 @@ bool BodyReader::flag(const json& object, const char* member) {
 
 base::Error below(const std::string& member, base::Error error) {
   const std::string first = error.details.empty() ? "" : error.details.front().pointer;
+  // By text: this only completes the pointer with which the message begins.
   if (!first.empty() && error.message.starts_with(first)) error.message.insert(0, member);
   for (auto& place : error.details) place.pointer = member + place.pointer;
   if (error.details.empty()) error.details.push_back({member, error.message});

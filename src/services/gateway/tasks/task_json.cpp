@@ -54,6 +54,16 @@ const char* advice_after(FailureCode code) {
   ZKP_ASSERT(false);
 }
 
+// Adds a reason and a subject if the client's inputs or witness are at fault.
+void add_reason(ordered_json& error, const Task& task) {
+  const FailureCode code = task.failure->code;
+  if (code != FailureCode::invalid_input && code != FailureCode::unsatisfied) return;
+  error["reason"] = name_of(code == FailureCode::unsatisfied ? base::Reason::unsatisfied
+                                                             : base::Reason::wrong_input);
+  const bool has_signals = task.statement.inputs == statement::InputKind::signals;
+  error["subject"] = name_of(has_signals ? base::Subject::inputs : base::Subject::wtns);
+}
+
 ordered_json attempt_json(const AttemptRecord& attempt) {
   ordered_json json{{"attempt", attempt.attempt.value}};
   if (!attempt.worker.value.empty()) json["worker_id"] = attempt.worker.value;
@@ -79,6 +89,7 @@ ordered_json task_summary_json(const Task& task) {
     json["error"] = {{"code", name_of(task.failure->code)},
                      {"message", task.failure->message},
                      {"advice", advice_after(task.failure->code)}};
+    add_reason(json["error"], task);
   }
   if (!task.circuit_digest.empty()) json["circuit_digest"] = task.circuit_digest;
   if (!task.key_digest.empty()) json["verification_key"] = verification_key_path(task.key_digest);

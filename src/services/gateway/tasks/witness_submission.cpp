@@ -145,7 +145,8 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_upload(const Request& r
   auto other = ports_.store.find(upload->id);
   if (!other.ok()) return task;
   if (!request.header("Idempotency-Key")) return other;
-  return Error{ErrorCode::conflict, "another request has used this upload"};
+  return Error{ErrorCode::conflict, "another request has used this upload"}.with(
+      base::Reason::upload_lost);
 }
 
 }  // namespace zkp::services::gateway

@@ -138,7 +138,8 @@ base::Result<Upload> Uploads::find_complete(const Caller& caller, std::string_vi
   if (missing.empty()) return ports_.store.uploads().find(upload.id);
   return Error{ErrorCode::conflict,
                fmt::format("the upload lacks {} of its {} parts, the first is part {}",
-                           missing.size(), upload.parts.count(), missing.front())};
+                           missing.size(), upload.parts.count(), missing.front())}
+      .with(base::Reason::upload_lost);
 }
 
 base::Status Uploads::put(Upload upload, std::size_t number, base::ByteView part) {

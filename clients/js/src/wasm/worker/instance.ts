@@ -1,5 +1,5 @@
 // One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
-import { ZkpError } from "../../errors.js";
+import { ZkpError, type Blame } from "../../errors.js";
 import { megabytes, NO_RANDOMNESS, refusalOf, type Failure } from "../messages.js";
 import { discard } from "./discard.js";
 
@@ -25,8 +25,9 @@ export class LibraryError extends ZkpError {
   constructor(
     readonly number: number,
     message: string,
+    blame: Blame,
   ) {
-    super("native", message);
+    super("native", message, blame);
   }
 }
 
@@ -112,13 +113,14 @@ export class Instance {
   }
 
   failureOf(error: unknown): Failure {
-    const { code, message } = error instanceof ZkpError ? error : this.explain(error);
-    return { code, message };
+    const { code, message, reason, subject } = error instanceof ZkpError ? error : this.explain(error);
+    return { code, message, reason, subject };
   }
 
   /** What it means that the module has stopped in the middle of a call. */
   private explain(trap: unknown): ZkpError {
     if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);
+    // By text: engines tell a lack of memory from an overflow of the stack in no other way.
     if (trap instanceof RangeError && /alloc|memory/i.test(trap.message)) return this.outOfMemory();
     return new ZkpError("crashed", `the prover's WebAssembly has stopped: ${trap}`);
   }
@@ -140,11 +142,14 @@ export class Instance {
 
   private takeError(error: number): ZkpError {
     const code = this.exports.zkp_error_code(error);
-    const pointer = this.exports.zkp_error_message(error) >>> 0;
-    const message = this.text({ pointer, size: new Uint8Array(this.memory.buffer, pointer).indexOf(0) });
+    const [message, reason, subject] = ["message", "reason", "subject"].map((part) => {
+      const pointer = this.exports[`zkp_error_${part}`](error) >>> 0;
+      return this.text({ pointer, size: new Uint8Array(this.memory.buffer, pointer).indexOf(0) });
+    });
+    const blame = { reason: reason || undefined, subject: subject || undefined } as Blame;
     this.exports.zkp_error_free(error);
     if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);
-    return code === OUT_OF_MEMORY ? this.outOfMemory() : new LibraryError(code, message);
+    return code === OUT_OF_MEMORY ? this.outOfMemory() : new LibraryError(code, message, blame);
   }
 
   private fillRandomly(bytes: Uint8Array<ArrayBuffer>): boolean {

@@ -4,7 +4,8 @@ import { transferOf, type Held, type RemoteFile, type TeamMessage } from "../mes
 import { INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, UNSAFE_KEY, type Block, type Instance } from "./instance.js";
 import { isSame, receive, type Read } from "./pieces.js";
 
-const CACHE_IN_MEMORY = /^the cache in memory: /; // the library's name for all of them
+// By text: the library has one name for all caches, and the caller puts the right one in its place.
+const withoutCacheName = ({ message }: LibraryError): string => message.replace(/^the cache in memory: /, "");
 
 export interface Proved extends NativeProof {
   /** Why the key has dropped its cache. */
@@ -64,7 +65,7 @@ export class Operations {
     try {
       await this.withFile(cache, (bytes) => this.instance.call("zkp_key_use_cache", [key, bytes, 0]));
     } catch (error) {
-      if (error instanceof LibraryError) error.message = error.message.replace(CACHE_IN_MEMORY, "");
+      if (error instanceof LibraryError) error.message = withoutCacheName(error);
       throw error;
     }
     return this.sizeOf(key);
@@ -168,7 +169,7 @@ export class Operations {
       return undefined;
     } catch (error) {
       if (!(error instanceof LibraryError)) throw error;
-      return error.number === NOT_FOUND ? undefined : error.message.replace(CACHE_IN_MEMORY, "");
+      return error.number === NOT_FOUND ? undefined : withoutCacheName(error);
     }
   }
 

@@ -62,7 +62,7 @@ class Server {
     try {
       for (const asked = Array.from({ length: PIECES_AHEAD }, ask); ; asked.push(ask())) {
         const { bytes, failure } = await asked.shift()!;
-        if (failure) throw new ZkpError(failure.code, failure.message);
+        if (failure) throw new ZkpError(failure.code, failure.message, failure);
         if (!bytes) return;
         yield bytes;
       }

@@ -149,17 +149,22 @@ class BellmanWriter {
   const base::Append& out_;
 };
 
+base::Error not_of_this_key(std::string_view text) {
+  return invalid_key(text).with(base::Reason::mismatch);
+}
+
 // The contributions of the parameters that the key does not have.
 base::Result<std::vector<KeyContribution>> new_contributions(const ZkeyLayout& key,
                                                              const BellmanLayout& parameters) {
   ZKP_TRY(const KeyContributions old, read_key_contributions(key));
   const std::vector<KeyContribution>& all = parameters.contributions.list;
   if (parameters.contributions.circuit_hash != old.circuit_hash) {
-    return invalid_key("the parameters have another circuit hash: they are of another ceremony");
+    return not_of_this_key(
+        "the parameters have another circuit hash: they are of another ceremony");
   }
   for (std::size_t i = 0; i < old.list.size(); ++i) {
     if (i < all.size() && hash_of(all[i]) == hash_of(old.list[i])) continue;
-    return invalid_key(
+    return not_of_this_key(
         fmt::format("contribution {} is {} in the parameters: they were exported from another key",
                     i + 1, i < all.size() ? "different" : "missing"));
   }
@@ -177,7 +182,7 @@ base::Status check_list_sizes(const ZkeyLayout& key, const BellmanLayout& parame
         Counts{"B1", parameters.b1.size() / kG1, key.wire_count},
         Counts{"B2", parameters.b2.size() / kG2, key.wire_count}}) {
     if (count == want) continue;
-    return invalid_key(
+    return not_of_this_key(
         fmt::format("the parameters have {} points in {}, want {}", count, name, want));
   }
   return {};
@@ -241,7 +246,6 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
         verify_chain(all, all.list.size() - added.size(), parameters.delta, job.stop);
     if (!chain.ok()) {
       base::Error error = std::move(chain).error();
-      // The JavaScript client answers errors with these words as snarkjs does, with false.
       if (error.code != base::ErrorCode::cancelled) error.message += ", in the parameters";
       return error;
     }

@@ -14,7 +14,7 @@ namespace {
 using base::ByteView;
 
 base::Error invalid_parameters(std::string_view message) {
-  return {base::ErrorCode::invalid_argument, fmt::format("mpcparams: {}", message)};
+  return fault_in(base::Subject::mpcparams, base::Reason::malformed, message);
 }
 
 // None if it is not a point of the group. For infinity, bellman sets a flag, and snarkjs writes zeros.

@@ -40,7 +40,8 @@ void add_public_key(Transcript& transcript, const KeyContribution& contribution)
 }  // namespace
 
 base::Error invalid_key(std::string_view message) {
-  return {base::ErrorCode::failed_precondition, fmt::format("zkey: {}", message)};
+  return fault_in(base::Subject::zkey, base::Reason::invalid_ceremony, message,
+                  base::ErrorCode::failed_precondition);
 }
 
 // ZkeyLayout has checked that section 10 contains the hash and the count.

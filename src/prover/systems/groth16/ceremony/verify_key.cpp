@@ -178,7 +178,8 @@ base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, Byte
   ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
   if (powers.power < key.domain_log) {
     return powers.file.error(
-        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log));
+        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log),
+        base::Reason::too_few_powers);
   }
   ZKP_CHECK(check_circuit_hash(initial, ptau, contributions));
   ZKP_TRY(const Delta delta, read_delta(key));

@@ -76,7 +76,8 @@ class Checker {
     ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
     ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
     if (got == wanted) return {};
-    return zkey_.file.error("its matrices are not those of the constraint system");
+    return zkey_.file.error("its matrices are not those of the constraint system",
+                            base::Reason::mismatch);
   }
 
   // Returns the number of constraints, for a key whose constraint system is not known. Row
@@ -244,13 +245,15 @@ base::Status check_domain(const ZkeyLayout& zkey, std::uint32_t constraint_count
   ZKP_TRY(const std::uint32_t domain_log, domain_log_of(constraint_count, zkey.public_count));
   if (zkey.domain_log == domain_log) return {};
   return zkey.file.error(fmt::format("has a domain of 2^{}, want 2^{} for {} constraints",
-                                     zkey.domain_log, domain_log, constraint_count));
+                                     zkey.domain_log, domain_log, constraint_count),
+                         base::Reason::mismatch);
 }
 
 base::Status check_sizes(const formats::R1csLayout& r1cs, const ZkeyLayout& zkey) {
   const auto differs = [&](const char* what, std::uint64_t got, std::uint64_t wanted) -> Error {
     return zkey.file.error(
-        fmt::format("has {} {}, the constraint system has {}", got, what, wanted));
+        fmt::format("has {} {}, the constraint system has {}", got, what, wanted),
+        base::Reason::mismatch);
   };
   if (zkey.wire_count != r1cs.wire_count) {
     return differs("wires", zkey.wire_count, r1cs.wire_count);

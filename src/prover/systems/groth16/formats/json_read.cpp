@@ -14,24 +14,24 @@ using formats::JsonReader;
 using nlohmann::json;
 
 base::Result<Proof> read_proof_json(std::string_view text) {
-  constexpr const char* kName = "proof";
+  constexpr auto kSubject = base::Subject::proof;
   constexpr auto kCheck = JsonReader::Check::none;  // the verifier checks the points
-  ZKP_TRY(const json document, formats::parse_document(text, {kName, "pi_a", "groth16"}));
+  ZKP_TRY(const json document, formats::parse_document(text, {kSubject, "pi_a", "groth16"}));
   JsonReader reader;
   const Proof proof = {reader.at<G1Affine>(document, "/pi_a", kCheck),
                        reader.at<G2Affine>(document, "/pi_b", kCheck),
                        reader.at<G1Affine>(document, "/pi_c", kCheck)};
-  const base::Status status = reader.status(kName);
+  const base::Status status = reader.status(kSubject);
   if (status.ok()) return proof;
-  ZKP_CHECK(formats::check_curve(document, kName));
+  ZKP_CHECK(formats::check_curve(document, kSubject));
   return status.error();
 }
 
 base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
-  constexpr const char* kName = "verification key";
+  constexpr auto kSubject = base::Subject::verification_key;
   constexpr auto kCheck = JsonReader::Check::group;
-  ZKP_TRY(const json document, formats::parse_document(text, {kName, "IC", "groth16"}));
-  ZKP_CHECK(formats::check_curve(document, kName));
+  ZKP_TRY(const json document, formats::parse_document(text, {kSubject, "IC", "groth16"}));
+  ZKP_CHECK(formats::check_curve(document, kSubject));
   JsonReader reader;
   VerifyingKey key;
   const bool is_of_snarkjs_0_1 = document.contains("vk_alfa_1") && !document.contains("vk_alpha_1");
@@ -45,7 +45,7 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
     key.ic.push_back(reader.point<G1Affine>(ic[i], fmt::format("/IC/{}", i), kCheck));
   }
   if (key.ic.empty()) reader.wrong("/IC", "want a list of one or more points");
-  ZKP_CHECK(reader.status(kName));
+  ZKP_CHECK(reader.status(kSubject));
   return key;
 }
 

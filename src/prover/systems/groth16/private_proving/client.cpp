@@ -82,7 +82,8 @@ base::Result<Attempt> split(const circuit::ConstraintSystem& system, const circu
   if (auto satisfied = circuit::check_satisfied(system, w); !satisfied.ok()) {
     if (satisfied.error().code != ErrorCode::failed_precondition) return satisfied.error();
     return base::Error{ErrorCode::failed_precondition,
-                       "the witness does not satisfy the circuit's constraints"};
+                       "the witness does not satisfy the circuit's constraints"}
+        .with(base::Reason::unsatisfied, base::Subject::wtns);
   }
   Attempt attempt;
   for (Share& share : attempt.shares) share = Share(w.size());

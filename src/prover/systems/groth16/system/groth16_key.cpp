@@ -18,15 +18,14 @@ ProveOptions options_of(const Job& job, const PreparedKey* prepared) {
           .prepared = prepared};
 }
 
-// The messages of the readers begin with the kind of file that is at fault.
 base::Status check_constraints(base::ByteView r1cs, base::ByteView zkey, const Job& job) {
-  constexpr std::string_view kOfKey = "zkey: ";
   base::Status checked = check_constraint_system(
       r1cs, zkey, {.kernels = job.kernels, .random = job.random, .stop = job.stop});
-  if (checked.ok() || !checked.error().message.starts_with(kOfKey)) return checked;
+  if (checked.ok() || checked.error().subject != base::Subject::zkey) return checked;
   return base::Error{base::ErrorCode::conflict,
                      "the constraint system is of another circuit than the key: " +
-                         checked.error().message.substr(kOfKey.size())};
+                         std::string(text_after_subject(checked.error()))}
+      .with(base::Reason::mismatch, base::Subject::r1cs);
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ class Groth16System final : public ProofSystem {
                                                            .stop = job.stop,
                                                            .forget = files.forget}));
     if (const base::Status usable = check_key_points(facts.verifying); !usable.ok()) {
-      return base::Error{base::ErrorCode::invalid_argument, "zkey: " + usable.error().message};
+      return fault_in(base::Subject::zkey, base::Reason::malformed, usable.error().message);
     }
     return KeyFacts{.verification_key_json = write_verification_key_json(facts.verifying),
                     .wire_count = facts.sizes.wire_count,

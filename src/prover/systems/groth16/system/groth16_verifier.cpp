@@ -13,7 +13,9 @@ Result<statement::Proof> Groth16Verifier::verify(const statement::Proof& proof) 
   ZKP_TRY(const auto claim,
           read_claim<Proof>(proof, verifier_.key().public_count(), read_proof_json));
   const Verdict verdict = verifier_.verify(claim.public_signals, claim.proof);
-  if (!verdict.valid) return Error{ErrorCode::failed_precondition, verdict.reason};
+  if (!verdict.valid)
+    return Error{ErrorCode::failed_precondition, verdict.reason}.with(base::Reason::invalid_proof,
+                                                                      base::Subject::proof);
   return statement::Proof{.proof_json = write_proof_json(claim.proof),
                           .public_signals_json = write_public_json(claim.public_signals)};
 }
