@@ -5,6 +5,7 @@
 import { runChecks } from "./tools.mjs";
 import { checkCeremony, makeCeremony } from "./ceremony.mjs";
 import { checkCommands } from "./commands.mjs";
+import { checkErrors } from "./errors.mjs";
 import { checkFiles } from "./files.mjs";
 import { checkPreparedKeys } from "./prepared.mjs";
 import { checkWitnesses } from "./witness.mjs";
@@ -28,6 +29,7 @@ await runChecks("interop", async () => {
   await checkPowers();
   await checkCounterparts();
   await checkNetwork(ceremony);
+  await checkErrors();
   await checkLimits();
   await checkSpellings();
 });

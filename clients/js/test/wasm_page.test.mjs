@@ -186,3 +186,19 @@ test("a policy against WebAssembly is named", withWasm, async (context) => {
   }
   assert.equal(await page.isValid(zkeyBytes), true);
 });
+
+test("a failed download has another reason than a wrong input, and names its file", withWasm, async () => {
+  const page = await newPage();
+  files.set("/app/broken.zkey", (response) => {
+    response.writeHead(200, { "Content-Length": zkeyBytes.length }).write(zkeyBytes.subarray(0, 600), () => response.destroy());
+  });
+  const key = serve("whole.zkey", zkeyBytes);
+  for (const name of ["absent.zkey", "broken.zkey"]) {
+    await assert.rejects(page.prove(name), { code: "native", reason: "download_failed", subject: "zkey" });
+    await assert.rejects(page.zKey.exportVerificationKey(name), { reason: "download_failed", subject: "zkey" });
+  }
+  await assert.rejects(page.prove(serve("start.zkey", "<html>")), { reason: "wrong_file", subject: "zkey" });
+  const { fullProve } = page.groth16;
+  await assert.rejects(fullProve({ x: 2, y: 5 }, "absent.wasm", key), { reason: "download_failed", subject: "wasm" });
+  await assert.rejects(fullProve({ x: 2 }, "product.wasm", key), { reason: "wrong_input", subject: "inputs" });
+});

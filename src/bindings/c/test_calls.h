@@ -85,6 +85,8 @@ using Owned = std::unique_ptr<T, Free>;
 struct Outcome {
   zkp_code code = ZKP_OK;
   std::string message;
+  // The reason and the subject, with a space between them.
+  std::string blame = {};
 
   bool operator==(zkp_code other) const { return code == other; }
   friend std::ostream& operator<<(std::ostream& out, const Outcome& outcome) {
@@ -102,7 +104,8 @@ struct Output {
 template <typename... T>
 Outcome finish(zkp_error* error, Output<T>&... outputs) {
   const Owned<zkp_error> owned(error);
-  Outcome outcome{zkp_error_code(error), zkp_error_message(error)};
+  Outcome outcome{zkp_error_code(error), zkp_error_message(error),
+                  std::string(zkp_error_reason(error)) + " " + zkp_error_subject(error)};
   EXPECT_EQ(outcome.code == ZKP_OK, error == nullptr) << outcome;
   EXPECT_EQ(outcome.message.empty(), error == nullptr) << outcome;
   EXPECT_TRUE((((outputs.pointer == nullptr) == (error != nullptr)) && ...)) << outcome;

@@ -56,6 +56,22 @@ TEST_F(Library, HasAVersion) {
   EXPECT_THAT(zkp_version(), testing::MatchesRegex("[0-9]+\\.[0-9]+\\.[0-9]+"));
 }
 
+TEST_F(Library, ErrorsHaveAReasonAndASubject) {
+  EXPECT_EQ(key.blame, " ");
+  EXPECT_EQ(open_key(kProduct + "absent.zkey").blame, "missing_file zkey");
+  EXPECT_EQ(open_verifier(kProduct + "absent.json").blame, "missing_file verification_key");
+  EXPECT_EQ(key_from(zkey.substr(0, 900)).blame, "damaged_file zkey");
+  EXPECT_EQ(program_from(zkey).blame, "wrong_file wasm");
+  EXPECT_EQ(calculate(program, R"({"x": 1})").blame, "wrong_input inputs");
+  EXPECT_EQ(calculate(program, "{").blame, "wrong_input inputs");
+  EXPECT_EQ(calculate(nullptr, "{}").blame, "wrong_arguments ");
+  std::string wrong = wtns;
+  wrong[wrong.size() - 32] ^= 1;
+  EXPECT_EQ(prove(key, wrong).blame, "unsatisfied wtns");
+  EXPECT_EQ(verify(verifier, proof, R"(["1"])").blame, "invalid_proof proof");
+  EXPECT_EQ(verify(verifier, proof, R"(["x"])").blame, "malformed public_signals");
+}
+
 TEST_F(Library, TheNumbersOfErrorsNeverChange) {
   EXPECT_THAT((std::vector<int>{ZKP_OK, ZKP_INVALID_ARGUMENT, ZKP_NOT_FOUND, ZKP_IO_ERROR,
                                 ZKP_UNSATISFIED, ZKP_INVALID_PROOF, ZKP_CANCELLED,
