@@ -193,6 +193,8 @@ Task<void> Connection::serve() {
     stream_.expires_after(kEndTimeout);
     co_await stream_.end();
   }
+  // The server may accept the next connection before this object is destroyed.
+  place_.release();
   error_code ignored;
   stream_.socket().shutdown(asio::ip::tcp::socket::shutdown_both, ignored);
   stream_.close();

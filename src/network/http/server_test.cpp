@@ -348,6 +348,20 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   EXPECT_EQ(second.get(), 200U);
 }
 
+TEST_F(ServerTest, GivesThePlaceOfAClosedConnectionToTheNext) {
+  options_.most_connections = 1;
+  options_.probe_connections = 0;
+  start();
+  const auto count_refusals = [this] {
+    int refusals = 0;
+    for (int i = 0; i < 250; ++i) refusals += client().get("/hello/1").status == 200U ? 0 : 1;
+    return refusals;
+  };
+  std::list<std::future<int>> clients;
+  for (int i = 0; i < 4; ++i) clients.push_back(std::async(std::launch::async, count_refusals));
+  for (auto& refusals : clients) EXPECT_EQ(refusals.get(), 0);
+}
+
 TEST_F(ServerTest, KeepsTheLastConnectionsForOtherOwners) {
   options_.most_connections = 16;
   options_.admit = [](Request& request, const Router::Route&) -> Task<std::optional<Response>> {
