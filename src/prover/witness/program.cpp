@@ -210,6 +210,21 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
   return witness;
 }
 
+base::Status observe(const Program& program, const Inputs& inputs, const CalculateOptions& options,
+                     Observer& observer) {
+  const Image& image = program.image();
+  ZKP_CHECK(check_inputs(inputs));
+  if (image.inputs.are_known()) ZKP_CHECK(image.inputs.arrange(inputs));
+  const MachineOptions machine_options{
+      .time = options.limits.time, .stop = options.stop, .log = options.log};
+  ZKP_TRY(Machine machine, Machine::start(image, machine_options));
+  machine.show_to(observer);
+  ZKP_CHECK(machine.call(image.init, {1}));
+  ZKP_CHECK(set_inputs(machine, image, inputs));
+  observer.finish(machine.memory());
+  return {};
+}
+
 std::vector<Signal> signals_of(const Inputs& inputs) {
   std::vector<Signal> signals;
   for (const Input& input : inputs) {

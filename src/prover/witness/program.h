@@ -12,6 +12,7 @@
 #include "prover/circuit/constraint_system.h"
 #include "prover/witness/circom/inputs.h"
 #include "prover/witness/machine/image.h"
+#include "prover/witness/machine/observer.h"
 #include "prover/witness/unrolled/steps.h"
 
 // Runs the witness programs (.wasm) of circom 0.5 and 2. Programs are not trusted: they can only
@@ -102,6 +103,10 @@ struct CalculateOptions {
 // Messages contain no values of signals.
 base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
                                          const CalculateOptions& options = {});
+
+// Interprets the program in front of an observer, and returns no witness. Errors: those of calculate().
+base::Status observe(const Program& program, const Inputs& inputs, const CalculateOptions& options,
+                     Observer& observer);
 
 // The names and sizes of these inputs.
 std::vector<Signal> signals_of(const Inputs& inputs);

@@ -33,6 +33,7 @@ class DeclaredInputs {
   static DeclaredInputs of_table(base::ByteView table, std::uint32_t value_count);
 
   [[nodiscard]] bool are_known() const { return are_known_; }
+  [[nodiscard]] std::span<const DeclaredInput> all() const { return inputs_; }
   // Null if there is no such input, or if it has no values.
   [[nodiscard]] const DeclaredInput* find(std::uint64_t name_hash) const;
 

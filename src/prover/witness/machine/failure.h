@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -42,6 +43,10 @@ class FailedChecks {
   // Then a constraint can fail although the witness will satisfy it.
   bool has_read_unassigned_signal_ = false;
 };
+
+// "FILE:LINE:COLUMN" if the call of runtime.error is for a constraint or an assertion.
+std::optional<std::string> location_of_check(const std::array<std::uint32_t, 3>& arguments,
+                                             std::span<const DataSegment> data);
 
 // The error for a call of runtime.error. The source location comes from `data`, which is constant.
 // `arguments`: see Kind::call_import.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "prover/witness/circom/wasm_reader.h"
 #include "prover/witness/wasm/translate.h"
 
 namespace zkp::prover::witness {
@@ -16,6 +17,10 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   for (const std::uint32_t function : module.table) {
     const bool is_code = function != Module::kNoFunction && function >= imports;
     image.table.push_back(is_code ? function - imports : Module::kNoFunction);
+  }
+  constexpr std::size_t kMaxNameBytes = 256;
+  for (std::size_t function = imports; function < module.names.size(); ++function) {
+    image.function_names.push_back(printable(base::as_bytes(module.names[function]), kMaxNameBytes));
   }
   image.data = std::move(module.data);
   image.memory_pages = module.memory_pages;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "base/bytes.h"
@@ -18,6 +19,7 @@ struct Image : Interface {
   std::vector<DataSegment> data;
   std::uint32_t memory_pages = 0, most_memory_pages = 0;  // of Module::kPageBytes
   AssertionLocations locations;
+  std::vector<std::string> function_names;  // by position; empty if the program has no names
 };
 
 // Errors: see read_module(), translate() and read_interface().

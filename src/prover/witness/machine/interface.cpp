@@ -60,9 +60,20 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
       .with(base::Reason::unsupported_curve);
 }
 
+// Returns the signals if there is room for them, and for the table of their wires.
+std::optional<SignalMemory> if_in_memory(const SignalMemory& signals, const Module& module,
+                                         std::uint32_t witness_size) {
+  const std::uint64_t memory_bytes = module.memory_pages * Module::kPageBytes;
+  const bool fits = signals.count >= witness_size &&
+                    signals.address + std::uint64_t{signals.count} * Element::kBytes < memory_bytes &&
+                    signals.labels_address + std::uint64_t{4} * witness_size < memory_bytes;
+  return fits ? std::optional(signals) : std::nullopt;
+}
+
 // --- circom 2 -----------------------------------------------------------------------------------
 // The memory has, one after the other: the prime, the buffer, the hash table of the inputs, a
-// counter of missing values, a word for each value, and the signal of each wire.
+// counter of missing values, a word for each value, the signal of each wire, a word, the signals,
+// and a word with the address of the next free component.
 // Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 
 constexpr std::uint32_t kOldTableBytes = 3072;  // before circom 2.0.4; a gap follows
@@ -80,6 +91,25 @@ std::optional<Counter> find_counter(const Code& code, const Function& init) {
   }
   return Counter{static_cast<std::uint32_t>(store->offsets[0]),
                  static_cast<std::uint32_t>(store->offsets[1])};
+}
+
+// `init` sets the word after the signals to the address that follows it.
+std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
+                                         const Counter& counter, const Interface& found) {
+  SignalMemory signals{.labels_address = counter.address + 4 * (1 + found.input_count)};
+  signals.address = signals.labels_address + 4 * (found.witness_size + 1);
+  const Function& init = code.functions[found.init];
+  for (const Instruction& i : std::span(code.instructions).subspan(init.start, init.end - init.start)) {
+    if (i.kind != Kind::store || i.registers[0] != 0 || i.registers[1] != 0) continue;
+    const auto end = static_cast<std::uint32_t>(i.offsets[0]);
+    if (static_cast<std::uint32_t>(i.offsets[1]) != end + 4 || end <= signals.address ||
+        (end - signals.address) % Element::kBytes != 0) {
+      continue;
+    }
+    signals.count = (end - signals.address) / std::uint32_t{Element::kBytes};
+    return if_in_memory(signals, module, found.witness_size);
+  }
+  return std::nullopt;
 }
 
 // Signals begin with 1, the outputs, and the inputs.
@@ -130,6 +160,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
     found.inputs =
         DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
     found.inputs_are_wires = begins_with_all_inputs(module, *counter, found);
+    found.signals = find_signals(module, code, *counter, found);
   }
   return found;
 }
@@ -141,16 +172,18 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
 struct Header {
   explicit Header(const Module& module)
       : free_address(initial(module, 0)),
+        signal_count(initial(module, 8)),
         input_count(initial(module, 16)),
         output_count(initial(module, 20)) {
     const std::uint32_t addresses = module.exports.contains("getNPublic") ? 32 : 28;
     signals_of_wires = initial(module, addresses, 0);
     components = initial(module, addresses, 1);
     input_bits = initial(module, addresses, 2);
+    signals = initial(module, addresses, 4);
   }
 
-  std::uint32_t free_address, input_count, output_count;
-  std::uint32_t signals_of_wires, components, input_bits;  // addresses
+  std::uint32_t free_address, signal_count, input_count, output_count;
+  std::uint32_t signals_of_wires, components, input_bits, signals;  // addresses
 };
 
 std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {
@@ -218,6 +251,8 @@ base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
   const Header header(module);
   found.buffer_address = header.free_address;
   found.input_count = header.input_count;
+  found.signals = if_in_memory({header.signals, header.signal_count, header.signals_of_wires}, module,
+                               found.witness_size);
   if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
   std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
   order_by_wires(module, header, inputs);

@@ -6,10 +6,27 @@
 #include "base/result.h"
 #include "prover/witness/circom/declared_inputs.h"
 #include "prover/witness/machine/component.h"
+#include "prover/witness/machine/element.h"
 #include "prover/witness/wasm/code.h"
 #include "prover/witness/wasm/module.h"
 
 namespace zkp::prover::witness {
+
+// Where a program keeps its signals: an Element for each, also for those that are no wire. They are in
+// the order of their labels, which are the first numbers in the lines of a .sym file.
+struct SignalMemory {
+  std::uint32_t address = 0;
+  std::uint32_t count = 0;           // includes the constant 1
+  std::uint32_t labels_address = 0;  // of a table with the label of each wire
+
+  [[nodiscard]] std::uint32_t address_of(std::uint32_t label) const {
+    return address + label * std::uint32_t{Element::kBytes};
+  }
+  [[nodiscard]] std::optional<std::uint32_t> label_at(std::uint32_t element_address) const {
+    const std::uint32_t label = (element_address - address) / std::uint32_t{Element::kBytes};
+    return label < count ? std::optional(label) : std::nullopt;
+  }
+};
 
 // How a program takes its inputs and returns its witness. The caller puts a value into the buffer,
 // and calls set_input. The program calculates all signals when it gets the last value.
@@ -30,6 +47,7 @@ struct Interface {
   DeclaredInputs inputs;             // always known for circom 0.5
   bool inputs_are_wires = false;   // circom has removed none, and DeclaredInput::number is the wire
   std::optional<Lookups> lookups;  // of circom 0.5, unless its functions were rearranged
+  std::optional<SignalMemory> signals;  // absent if the program has another layout than circom gives it
 };
 
 // Does not run the program. invalid_argument if it is not from circom, or for another field.

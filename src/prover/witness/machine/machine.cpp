@@ -41,7 +41,8 @@ Machine::Machine(const Image& image, const MachineOptions& options, base::Pages 
       deadline_(std::chrono::steady_clock::now() + options.time),
       memory_(std::move(memory)),
       registers_(std::move(registers)),
-      memory_bytes_(image.memory_pages * Module::kPageBytes) {
+      memory_bytes_(image.memory_pages * Module::kPageBytes),
+      run_(&Machine::run<false>) {
   for (const DataSegment& segment : image.data) {
     std::ranges::copy(segment.bytes, memory_.data() + segment.address);
   }
@@ -60,8 +61,13 @@ base::Result<std::uint32_t> Machine::call(std::uint32_t function,
   ZKP_CHECK(check_limits());  // many short calls take long, too
   auto* registers = reinterpret_cast<std::uint64_t*>(registers_.data());
   std::ranges::copy(arguments, registers + 1);
-  ZKP_TRY(const std::uint64_t result, run(function, registers));
+  ZKP_TRY(const std::uint64_t result, (this->*run_)(function, registers));
   return static_cast<std::uint32_t>(result);
+}
+
+void Machine::show_to(Observer& observer) {
+  observer_ = &observer;
+  run_ = &Machine::run<true>;
 }
 
 base::Status Machine::check_access(std::uint32_t address, std::size_t size) const {
@@ -78,6 +84,7 @@ base::Status Machine::check_limits() const {
 }
 
 // The arguments are in registers 1 and following.
+template <bool kIsObserved>
 base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* const registers) {
   const Code& code = image_->code;
   struct Caller {
@@ -104,6 +111,10 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
                              return false;
                            r[0] = 0;
                            std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
+                           if constexpr (kIsObserved) {
+                             const auto argument = callee.type.parameters > 0 ? r[1] : 0;
+                             observer_->enter(entered, static_cast<std::uint32_t>(argument), next, this->memory());
+                           }
                            next = code.instructions.data() + callee.start;
                            return true;
                          };
@@ -129,6 +140,15 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     const auto jump = [&] {
       next = code.instructions.data() + static_cast<std::uint32_t>(i.offsets[2]);
     };
+    if constexpr (kIsObserved) {
+      if (i.kind >= Kind::field || i.kind == Kind::call_import) {
+        const std::array operands{address(0), address(1), address(2)};
+        if (const Instruction* instead = observer_->step(i, operands, this->memory())) {
+          next = instead;
+          continue;
+        }
+      }
+    }
     switch (i.kind) {
       case Kind::move:
         r[i.to] = value(0);
@@ -213,6 +233,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         break;
       }
       case Kind::leave: {
+        if constexpr (kIsObserved) observer_->leave();
         r[0] = value(0);
         const Caller caller = callers[--depth];
         if (caller.next == nullptr) return r[0];
@@ -317,7 +338,7 @@ base::Result<std::string> Machine::read_message(std::uint64_t* registers) {
   if (!image_->message_character) return text;
   while (text.size() < kMostMessageLength) {
     ZKP_CHECK(check_limits());
-    ZKP_TRY(const std::uint64_t character, run(*image_->message_character, registers));
+    ZKP_TRY(const std::uint64_t character, run<false>(*image_->message_character, registers));
     const char c = static_cast<char>(character);
     if (c == 0) break;
     text += c;

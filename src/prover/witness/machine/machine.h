@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "prover/witness/machine/element.h"
 #include "prover/witness/machine/image.h"
+#include "prover/witness/machine/observer.h"
 
 namespace zkp::prover::witness {
 
@@ -42,6 +43,12 @@ class Machine {
   base::Result<std::uint32_t> call(std::uint32_t function,
                                    std::initializer_list<std::uint32_t> arguments);
 
+  // Shows all later calls to the observer. REQUIRES: it outlives the machine.
+  void show_to(Observer& observer);
+
+  [[nodiscard]] base::ByteView memory() const {
+    return {memory_.data(), static_cast<std::size_t>(memory_bytes_)};
+  }
   // Access to the program's memory. T is Limbs or Element.
   template <class T>
   base::Result<T> read(std::uint32_t address) const {
@@ -59,6 +66,8 @@ class Machine {
   Machine(const Image& image, const MachineOptions& options, base::Pages memory,
           base::Pages registers);
 
+  // The interpreter is compiled twice, so that an ordinary calculation does not look for an observer.
+  template <bool kIsObserved>
   base::Result<std::uint64_t> run(std::uint32_t function, std::uint64_t* registers);
   base::Status check_limits() const;
   base::Status check_access(std::uint32_t address, std::size_t size) const;
@@ -78,6 +87,8 @@ class Machine {
   std::string line_;                   // what it has logged of the current line
   FailedChecks failed_checks_;
   bool in_import_ = false;
+  Observer* observer_ = nullptr;
+  base::Result<std::uint64_t> (Machine::*run_)(std::uint32_t, std::uint64_t*);
 };
 
 }  // namespace zkp::prover::witness

@@ -1,0 +1,128 @@
+#include "apps/zkp/witness_sources.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "base/os/file.h"
+#include "prover/explain/source_lines.h"
+
+namespace zkp::apps {
+namespace {
+
+using prover::explain::SourceFile;
+using SourcePaths = std::vector<std::filesystem::path>;
+
+constexpr int kMaxLevelsUp = 5;
+constexpr std::size_t kMaxSourceFiles = 2000;
+
+void add_once(SourcePaths& paths, const std::filesystem::path& path) {
+  const std::filesystem::path normal = (path / ".").lexically_normal();
+  if (std::ranges::count(paths, normal) == 0) paths.push_back(normal);
+}
+
+// The nearest folders come first.
+SourcePaths folders_around(const std::vector<std::string>& files) {
+  SourcePaths starts, folders;
+  for (const std::string& file : files) starts.push_back(std::filesystem::path(file).parent_path());
+  starts.emplace_back(".");
+  for (int level = 0; level <= kMaxLevelsUp; ++level) {
+    for (std::filesystem::path& start : starts) {
+      add_once(folders, start);
+      start /= "..";
+    }
+  }
+  return folders;
+}
+
+class SourceFinder {
+ public:
+  SourceFinder(const SourceArguments& arguments, const std::vector<std::string>& outputs) {
+    for (const std::string& library : arguments.libraries) add_once(libraries_, library);
+    std::vector<std::string> known = outputs;
+    if (!arguments.main_file.empty()) known.insert(known.begin(), arguments.main_file);
+    for (const std::filesystem::path& folder : folders_around(known)) {
+      for (const char* below : {".", "circuits", "src", "circom"}) add_once(own_, folder / below);
+      for (const char* below : {"node_modules", "node_modules/circomlib/circuits"}) {
+        add_once(libraries_, folder / below);
+      }
+    }
+    folders_ = own_;
+    folders_.insert(folders_.end(), libraries_.begin(), libraries_.end());
+  }
+
+  [[nodiscard]] const std::vector<SourceFile>& files() const { return files_; }
+
+  // Returns whether the file can be read.
+  bool add(const std::filesystem::path& path) {
+    if (files_.size() == kMaxSourceFiles) return false;
+    const std::filesystem::path normal = path.lexically_normal();
+    auto text = base::read_file(normal, SourceFile::kMaxBytes);
+    if (!text.ok()) return false;
+    // A file can be reached by several paths, and a project can have copies of a library.
+    if (hashes_.insert(std::hash<std::string>()(*text)).second) {
+      files_.emplace_back(normal.string(), *std::move(text));
+    }
+    return true;
+  }
+
+  void add_main_file(const std::vector<std::string>& outputs) {
+    for (const std::filesystem::path& folder : folders_) {
+      for (const std::string& output : outputs) {
+        const std::string name = std::filesystem::path(output).filename().string();
+        for (const std::size_t end : {name.rfind('.'), name.find('.')}) {  // also NAME.sym.gz
+          if (add(folder / (name.substr(0, end) + ".circom"))) return;
+        }
+      }
+    }
+  }
+
+  void add_includes() {
+    for (; followed_ < files_.size(); ++followed_) {
+      const SourceFile& file = files_[followed_];  // until add() moves it
+      const auto folder = std::filesystem::path(file.path()).parent_path();
+      for (const std::string& name : std::vector(file.includes().begin(), file.includes().end())) {
+        const auto is_in = [&](const std::filesystem::path& other) { return add(other / name); };
+        if (!name.ends_with(".circom") || is_in(folder)) continue;
+        if (std::ranges::none_of(libraries_, is_in)) (void)std::ranges::any_of(own_, is_in);
+      }
+    }
+  }
+
+  // The program for WebAssembly cannot list folders.
+  void add_all_in_folders() {
+#if !defined(__wasm__)
+    for (const std::filesystem::path& folder : folders_) {
+      std::error_code error;
+      std::set<std::filesystem::path> paths;
+      for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+           entry.increment(error)) {
+        if (entry->path().extension() == ".circom") paths.insert(entry->path());
+      }
+      for (const std::filesystem::path& path : paths) add(path);
+    }
+#endif
+  }
+
+ private:
+  SourcePaths own_, libraries_, folders_;
+  std::vector<SourceFile> files_;
+  std::set<std::size_t> hashes_;
+  std::size_t followed_ = 0;  // the number of files whose includes have been added
+};
+
+}  // namespace
+
+void add_sources(prover::explain::Explanation& explanation, prover::explain::Symbols symbols,
+                 const SourceArguments& arguments, const std::vector<std::string>& outputs) {
+  SourceFinder finder(arguments, outputs);
+  if (arguments.main_file.empty() || !finder.add(arguments.main_file)) finder.add_main_file(outputs);
+  // Programs of circom 0.5 have the path of the file.
+  if (const std::string& path = explanation.stack[0].file; path.ends_with(".circom")) finder.add(path);
+  // Without the main file, only the name of a template and a line can tell which file is meant.
+  if (finder.files().empty() && explanation.stack[0].line != 0) finder.add_all_in_folders();
+  finder.add_includes();
+  prover::explain::add_source_lines(explanation, symbols, finder.files());
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,355 @@
+#include "prover/explain/explain.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "prover/explain/flow.h"
+#include "prover/explain/trace.h"
+
+namespace zkp::prover::explain {
+namespace {
+
+using circuit::ConstraintSystem;
+using Wires = std::vector<std::uint32_t>;
+
+// The signals that have a value, and the wires for which they stand.
+class Values {
+ public:
+  // Only the wires have values.
+  Values(Symbols symbols, const circuit::Witness& witness)
+      : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
+    for (Label label = 0; label < symbols.size(); ++label) {
+      if (const auto wire = symbols[label].wire) set(label, witness.reveal()[*wire]);
+    }
+    name_wires();
+  }
+
+  // The signals that the program has assigned have values, also those that circom has removed.
+  Values(Symbols symbols, const Trace& trace)
+      : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
+    for (Label label = 0; label < symbols.size(); ++label) {
+      if (trace.is_assigned(label)) set(label, trace.values.reveal()[label]);
+    }
+    name_wires();
+    for (Label label = 0; label < symbols.size(); ++label) {
+      const auto wire = symbols[label].wire;
+      const Label original = trace.originals[label];
+      if (wire && !labels_[*wire] && has_value_[original]) labels_[*wire] = original;
+    }
+  }
+
+  // The signal that has the wire's value, if there is one yet.
+  [[nodiscard]] std::optional<Label> label_of(std::uint32_t wire) const { return labels_[wire]; }
+
+  // REQUIRES: the wires have values.
+  [[nodiscard]] std::vector<Label> labels_of(const Wires& wires) const {
+    std::vector<Label> labels;
+    for (const std::uint32_t wire : wires) labels.push_back(labels_[wire].value_or(0));
+    return labels;
+  }
+
+  [[nodiscard]] std::vector<std::string_view> names_of(std::span<const Label> labels) const {
+    std::vector<std::string_view> names;
+    for (const Label label : labels) names.push_back(symbols_[label].name);
+    return names;
+  }
+
+  [[nodiscard]] Listed<SignalValue> list(std::span<const Label> labels) const {
+    Listed<SignalValue> listed;
+    for (const std::size_t i : choose_shown(names_of(labels), kMaxListed)) {
+      listed.items.push_back({std::string(symbols_[labels[i]].name), std::nullopt});
+      if (has_value_[labels[i]]) listed.items.back().value = values_.reveal()[labels[i]];
+    }
+    listed.omitted = labels.size() - listed.items.size();
+    return listed;
+  }
+
+  // The constraints that do not hold, among those whose wires all have values.
+  [[nodiscard]] std::vector<std::size_t> find_broken(const ConstraintSystem& system) const {
+    std::vector<std::size_t> broken;
+    for (std::size_t i = 0; i < system.constraint_count(); ++i) {
+      const auto a = evaluate(system.a.row(i)), b = evaluate(system.b.row(i)),
+                 c = evaluate(system.c.row(i));
+      if (a && b && c && *a * *b != *c) broken.push_back(i);
+    }
+    return broken;
+  }
+
+  // REQUIRES: the constraint's wires have values.
+  [[nodiscard]] BrokenConstraint describe(const ConstraintSystem& system, std::size_t index) const {
+    return {index, describe(system.a.row(index)), describe(system.b.row(index)),
+            describe(system.c.row(index))};
+  }
+
+ private:
+  void set(Label label, const field::Limbs& value) {
+    values_.reveal_mutable()[label] = Fr::from_standard(value);
+    has_value_[label] = true;
+  }
+
+  // With circom 0.5, several signals share a wire.
+  void name_wires() {
+    for (Label label = 0; label < symbols_.size(); ++label) {
+      const auto wire = symbols_[label].wire;
+      if (!wire) continue;
+      if (*wire >= labels_.size()) labels_.resize(std::size_t{*wire} + 1);
+      if (has_value_[label] && !labels_[*wire]) labels_[*wire] = label;
+    }
+  }
+
+  [[nodiscard]] std::optional<Fr> evaluate(std::span<const circuit::Term> row) const {
+    Fr sum;
+    for (const circuit::Term& term : row) {
+      const auto label = labels_[term.wire];
+      if (!label) return std::nullopt;
+      sum += term.coefficient * values_.reveal()[*label];
+    }
+    return sum;
+  }
+
+  [[nodiscard]] LinearCombination describe(std::span<const circuit::Term> row) const {
+    LinearCombination described{.value = evaluate(row).value_or(Fr())};
+    std::vector<circuit::Term> terms(row.begin(), row.end());
+    std::ranges::stable_sort(terms, {}, &circuit::Term::wire);
+    for (const circuit::Term& term : std::span(terms).first(std::min(terms.size(), kMaxListed))) {
+      const Label label = labels_[term.wire].value_or(0);
+      described.terms.items.push_back({term.coefficient, term.wire,
+                                       std::string(symbols_[label].name), values_.reveal()[label]});
+    }
+    described.terms.omitted = terms.size() - described.terms.items.size();
+    return described;
+  }
+
+  Symbols symbols_;
+  base::SecretVector<Fr> values_;  // by label
+  std::vector<bool> has_value_;
+  std::vector<std::optional<Label>> labels_;  // by wire
+};
+
+template <class T>
+std::vector<T> common_items(const std::vector<T>& sorted, const std::vector<T>& other_sorted) {
+  std::vector<T> common;
+  std::ranges::set_intersection(sorted, other_sorted, std::back_inserter(common));
+  return common;
+}
+
+bool is_simplified(const ConstraintSystem& system) { return system.label_count > system.wire_count; }
+
+void set_inputs(Explanation& explanation, const Values& values, std::span<const Label> inputs) {
+  explanation.inputs = values.list(inputs);
+  explanation.input_names = as_ranges(values.names_of(inputs));
+}
+
+// --- A witness that breaks a constraint -----------------------------------------------------------
+
+// circom 2 numbers the signals like the wires, beginning with the outputs and the inputs, and may
+// remove private inputs. circom 0.5 numbers signals as they are declared.
+std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols, const Values& values) {
+  const bool is_in_order = std::ranges::is_sorted(system.wire_labels);
+  const std::uint64_t first = std::uint64_t{1} + system.public_output_count;
+  const std::uint64_t end =
+      std::min<std::uint64_t>(first + system.public_input_count + system.private_input_count,
+                              is_in_order ? symbols.size() : system.wire_count);
+  std::vector<Label> labels;
+  for (std::uint64_t i = first; i < end; ++i) {
+    const auto number = static_cast<std::uint32_t>(i);
+    labels.push_back(is_in_order ? number : values.label_of(number).value_or(0));
+  }
+  return labels;
+}
+
+// As it is written, a constraint has signals of an instance and of its components. circom's
+// simplification replaces them with equal ones from anywhere, but it mostly keeps the one that the
+// constraint assigns.
+void set_instance(Explanation& explanation, Symbols symbols, std::span<const Label> labels,
+                  std::optional<Label> assigned, bool is_simplified) {
+  const Owners owners(symbols);
+  std::string_view instance = assigned ? owners.of(symbols[*assigned]) : "";
+  for (const Label label : labels) {
+    while (!is_simplified && !instance.empty() && !is_below(symbols[label].name, instance)) {
+      instance = parent_of(instance);
+    }
+  }
+  explanation.is_instance_inferred = is_simplified;
+  if (instance.empty()) instance = "main";
+  for (; !instance.empty(); instance = parent_of(instance)) {
+    explanation.stack.push_back({.instance = std::string(instance)});
+  }
+}
+
+// Sets everything but the inputs. `last_of` gets wires, and returns the signal that is calculated last.
+template <class LastOf>
+Explanation describe_broken(const ConstraintSystem& system, std::span<const std::size_t> broken,
+                            Symbols symbols, const Values& values, const LastOf& last_of) {
+  const Wires wires = wires_of(system, broken[0]);
+  const std::vector<Label> labels = values.labels_of(wires);
+  Explanation explanation{.failure = Failure::constraint,
+                          .signals = values.list(labels),
+                          .has_r1cs = true,
+                          .constraint = values.describe(system, broken[0]),
+                          .broken_count = broken.size()};
+  Wires common = broken.size() > 1 ? wires : Wires();
+  for (const std::size_t other : broken) {
+    if (!common.empty()) common = common_items(common, wires_of(system, other));
+  }
+  explanation.common_signals = values.list(values.labels_of(common));
+  set_instance(explanation, symbols, labels,
+               wires.empty() ? std::nullopt : std::optional<Label>(last_of(wires)), is_simplified(system));
+  explanation.instance_signals =
+      values.list(signals_of_instance(symbols, explanation.stack[0].instance));
+  return explanation;
+}
+
+// --- A program that stops -------------------------------------------------------------------------
+
+// circom 2 calls its functions TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
+std::string source_name(const witness::Image& image, const Call& call) {
+  if (call.function >= image.function_names.size()) return "";
+  std::string name = image.function_names[call.function];
+  if (call.instance && name.ends_with("_run")) name.erase(name.rfind('_'));
+  return name.substr(0, name.rfind('_'));
+}
+
+// `depth` is 1 for `main`. The depth separates the instance from the buses in a signal's name.
+std::string_view instance_name(const witness::Image& image, Symbols symbols, std::uint32_t instance,
+                               std::size_t depth) {
+  if (image.compiler == witness::Compiler::circom_2) {
+    return first_parts(parent_of(symbols[instance].name), depth);
+  }
+  const Symbols named = symbols.subspan(1);
+  const auto first = std::ranges::find(named, instance, &formats::Symbol::component);
+  return first == named.end() ? "" : parent_of(first->name);
+}
+
+std::vector<Location> stack_of(const Stop& stop, const witness::Image& image, Symbols symbols) {
+  std::vector<Location> stack;
+  std::string_view instance = "main";
+  std::size_t depth = 0;
+  for (const Call& call : stop.calls) {
+    const auto name = call.instance ? instance_name(image, symbols, *call.instance, ++depth) : "";
+    if (!name.empty()) instance = name;
+    stack.push_back({std::string(instance), !call.instance, source_name(image, call), call.line});
+  }
+  if (stack.empty()) stack.push_back({.instance = "main"});
+  std::ranges::reverse(stack);
+  stack[0].file = stop.file;
+  // A recursive function can be thousands of calls deep.
+  constexpr std::ptrdiff_t kKeptAtEachEnd = 32;
+  if (std::ssize(stack) > 2 * kKeptAtEachEnd) {
+    stack.erase(stack.begin() + kKeptAtEachEnd, stack.end() - kKeptAtEachEnd);
+  }
+  return stack;
+}
+
+// Signals that are copies of each other become one. The result is sorted.
+std::vector<Label> originals_of(std::vector<Label> labels, const Trace& trace) {
+  for (Label& label : labels) label = trace.originals[label];
+  std::ranges::sort(labels);
+  labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
+  return labels;
+}
+
+// Of the constraints that do not hold, returns the one that is most like the failed line.
+std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& system,
+                                                       const Values& values, const Trace& trace,
+                                                       const std::vector<Label>& read) {
+  const std::vector<Label> wanted = originals_of(read, trace);
+  std::optional<std::size_t> best;
+  std::pair<std::size_t, std::size_t> fewest;  // foreign signals, and lacking ones
+  for (const std::size_t index : values.find_broken(system)) {
+    const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);
+    const std::size_t common = common_items(found, wanted).size();
+    const std::pair differences(found.size() - common, wanted.size() - common);
+    if (best && differences >= fewest) continue;
+    best = index;
+    fewest = differences;
+  }
+  if (!best) return std::nullopt;
+  BrokenConstraint constraint = values.describe(system, *best);
+  constraint.is_simplified = fewest.first + fewest.second > 0 && is_simplified(system);
+  return constraint;
+}
+
+std::vector<Label> inputs_among(std::vector<Label> labels, const witness::Image& image) {
+  std::vector<bool> is_input(image.signals->count);
+  for (const witness::DeclaredInput& input : image.inputs.all()) {
+    for (std::size_t i = input.signal; i < is_input.size() && i - input.signal < input.size; ++i) {
+      is_input[i] = true;
+    }
+  }
+  std::erase_if(labels, [&](Label label) { return !is_input[label]; });
+  return labels;
+}
+
+}  // namespace
+
+base::Result<Explanation> explain_inputs(const witness::Program& program,
+                                         const witness::Inputs& inputs, Symbols symbols,
+                                         const ConstraintSystem* system,
+                                         const std::stop_token& stop) {
+  const bool finds_copies = system != nullptr && is_simplified(*system);
+  ZKP_TRY(Trace traced, trace(program, inputs, {.finds_later_copies = finds_copies, .stop = stop}));
+  // A finished program leaves 0 in the wires that it does not assign.
+  for (Label label = 1; !traced.stop && label < symbols.size(); ++label) {
+    if (!traced.is_assigned(label) && symbols[label].wire) {
+      traced.signal_origins[label] = traced.origins.add_signal(label, Origins::kNone);
+    }
+  }
+  const Values values(symbols, traced);
+  Explanation explanation;
+  std::vector<Origins::Id> origins;
+  if (traced.stop) {
+    origins = {traced.stop->origin};
+    const std::vector<Label> read = traced.origins.nearest_signals(origins);
+    explanation = {.failure = traced.stop->failure,
+                   .stack = stack_of(*traced.stop, program.image(), symbols),
+                   .comparison = traced.stop->comparison,
+                   .signals = values.list(read),
+                   .has_r1cs = system != nullptr};
+    if (system != nullptr && explanation.failure == Failure::assertion) {
+      explanation.constraint = find_failed_constraint(*system, values, traced, read);
+    }
+    explanation.instance_signals =
+        values.list(signals_of_instance(symbols, explanation.stack[0].instance));
+  } else {
+    const auto broken = system != nullptr ? values.find_broken(*system) : std::vector<std::size_t>();
+    if (broken.empty()) {
+      return base::Error{base::ErrorCode::failed_precondition, "no assertion or constraint fails"};
+    }
+    const auto origin_of = [&](std::uint32_t wire) {
+      return traced.signal_origins[values.label_of(wire).value_or(0)];
+    };
+    explanation = describe_broken(*system, broken, symbols, values, [&](const Wires& wires) {
+      const Label last = values.label_of(std::ranges::max(wires, {}, origin_of)).value_or(0);
+      return finds_copies ? traced.originals[last] : last;
+    });
+    std::ranges::transform(wires_of(*system, broken[0]), std::back_inserter(origins), origin_of);
+  }
+  set_inputs(explanation, values,
+             inputs_among(traced.origins.all_signals(std::move(origins)), program.image()));
+  return explanation;
+}
+
+Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
+                            const ConstraintSystem& system) {
+  const Values values(symbols, witness);
+  const std::vector<std::size_t> broken = values.find_broken(system);
+  ZKP_ASSERT(!broken.empty());
+  std::vector<Label> inputs, removed;
+  Wires input_wires;
+  for (const Label label : inputs_of(system, symbols, values)) {
+    const auto wire = symbols[label].wire;
+    (wire ? inputs : removed).push_back(label);
+    if (wire) input_wires.push_back(*wire);
+  }
+  const Flow flow(system, input_wires);
+  Explanation explanation = describe_broken(system, broken, symbols, values,
+                                            [&](const Wires& wires) { return values.label_of(flow.last_of(wires)).value_or(0); });
+  const std::vector<bool> is_source = flow.sources_of(wires_of(system, broken[0]));
+  std::erase_if(inputs, [&](Label label) { return !is_source[symbols[label].wire.value_or(0)]; });
+  set_inputs(explanation, values, inputs);
+  explanation.removed_inputs = as_ranges(values.names_of(removed));
+  return explanation;
+}
+
+}  // namespace zkp::prover::explain

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <stop_token>
+
+#include "base/result.h"
+#include "prover/circuit/constraint_system.h"
+#include "prover/explain/explanation.h"
+#include "prover/explain/names.h"
+#include "prover/witness/program.h"
+
+// Finds out why a witness is wrong. source_lines.h adds the text of the lines.
+// REQUIRES: the arguments fit each other, which fit.h checks.
+namespace zkp::prover::explain {
+
+// Explains why the program fails with these inputs, or else why its witness does not satisfy `system`.
+// `system` may be null. Errors: those of trace(); failed_precondition if nothing is found.
+base::Result<Explanation> explain_inputs(const witness::Program& program,
+                                         const witness::Inputs& inputs, Symbols symbols,
+                                         const circuit::ConstraintSystem* system,
+                                         const std::stop_token& stop);
+
+// Explains the first constraint that the witness breaks. Without the program, the instance and the
+// inputs are inferred from the constraints: see flow.h.
+// REQUIRES: circuit::find_unsatisfied() finds a constraint.
+Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
+                            const circuit::ConstraintSystem& system);
+
+}  // namespace zkp::prover::explain

@@ -1,0 +1,149 @@
+#include "prover/explain/fit.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "prover/witness/circom/name_hash.h"
+
+namespace zkp::prover::explain {
+namespace {
+
+using base::Subject;
+using formats::Symbol;
+
+constexpr std::string_view kMainPrefix = "main.";
+constexpr const char* kOtherCircuit = "it is of another circuit, or of another version of it";
+constexpr const char* kOtherLevel =
+    "it was compiled with another of --O0, --O1 and --O2, or from another version of the circuit";
+
+// What the files of a circuit agree on.
+struct Shape {
+  const char* file;
+  std::uint64_t signal_count;  // includes the constant 1; 0 if it is unknown
+  std::uint64_t wire_count;
+  std::vector<std::uint64_t> labels;  // of the wires; empty if they are unknown
+};
+
+Shape shape_of(const circuit::ConstraintSystem& system) {
+  // A file without labels has none to count.
+  const bool has_labels = !system.wire_labels.empty() || system.label_count >= system.wire_count;
+  return {"constraint system", has_labels ? system.label_count : 0, system.wire_count,
+          system.wire_labels};
+}
+
+Shape shape_of(const witness::Image& program) {
+  Shape shape{"witness program", 0, program.witness_size, {}};
+  if (!program.signals) return shape;
+  shape.signal_count = program.signals->count;
+  const base::Bytes labels = witness::initial_bytes(program.data, program.signals->labels_address,
+                                                    4 * program.witness_size);
+  for (std::size_t at = 0; at < labels.size(); at += 4) {
+    shape.labels.push_back(base::load_le<std::uint32_t>(&labels[at]));
+  }
+  return shape;
+}
+
+base::Error mismatch(Subject subject, std::string_view text) {
+  return base::fault_in(subject, base::Reason::mismatch, text);
+}
+
+base::Status check_counts(Subject subject, const Shape& shape, const Shape& other) {
+  if (shape.signal_count != other.signal_count && shape.signal_count != 0 &&
+      other.signal_count != 0) {
+    return mismatch(subject,
+                    fmt::format("it has {} signals, and the {} has {}: {}", shape.signal_count - 1,
+                                other.file, other.signal_count - 1, kOtherCircuit));
+  }
+  if (shape.wire_count == other.wire_count) return {};
+  return mismatch(subject, fmt::format("it has {} wires, and the {} has {}: {}", shape.wire_count,
+                                       other.file, other.wire_count, kOtherLevel));
+}
+
+base::Error other_signal(Subject subject, std::size_t wire, const Shape& other) {
+  return mismatch(subject, fmt::format("its wire {} is another signal than in the {}: {}", wire,
+                                       other.file, kOtherLevel));
+}
+
+base::Status check_symbols(Symbols symbols, const Shape& other) {
+  Shape shape{"symbols", symbols.size(), 1, {}};
+  for (const Symbol& symbol : symbols) {
+    if (symbol.wire) shape.wire_count = std::max(shape.wire_count, *symbol.wire + std::uint64_t{1});
+  }
+  ZKP_CHECK(check_counts(Subject::sym, shape, other));
+  for (std::size_t wire = 0; wire < other.labels.size(); ++wire) {
+    const std::uint64_t label = other.labels[wire];
+    if (label >= symbols.size() || symbols[static_cast<Label>(label)].wire != wire) {
+      return other_signal(Subject::sym, wire, other);
+    }
+  }
+  return {};
+}
+
+// The name of this value of the inputs without "main.", if the program knows it.
+std::optional<std::string_view> input_name(Symbols symbols, const witness::Image& program,
+                                           Label label) {
+  if (label >= symbols.size() || !symbols[label].name.starts_with(kMainPrefix)) return std::nullopt;
+  const std::string_view name = symbols[label].name.substr(kMainPrefix.size());
+  const auto* input = program.inputs.find(witness::hash_of_name(witness::outer_name(name)));
+  if (input == nullptr || label - input->signal >= input->size) return std::nullopt;
+  return name;
+}
+
+}  // namespace
+
+base::Status check_fit(Symbols symbols, const witness::Image& program) {
+  ZKP_CHECK(check_symbols(symbols, shape_of(program)));
+  for (const witness::DeclaredInput& input : program.inputs.all()) {
+    if (input_name(symbols, program, input.signal)) continue;
+    return mismatch(Subject::sym,
+                    fmt::format("the witness program has other inputs: {}", kOtherCircuit));
+  }
+  return {};
+}
+
+base::Status check_fit(Symbols symbols, const circuit::ConstraintSystem& system) {
+  return check_symbols(symbols, shape_of(system));
+}
+
+base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program) {
+  const Shape shape = shape_of(system), other = shape_of(program);
+  ZKP_CHECK(check_counts(Subject::r1cs, shape, other));
+  for (std::size_t wire = 0; wire < std::min(shape.labels.size(), other.labels.size()); ++wire) {
+    if (shape.labels[wire] != other.labels[wire]) return other_signal(Subject::r1cs, wire, other);
+  }
+  return {};
+}
+
+std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness::Image& program,
+                                                  const witness::Inputs& inputs) {
+  std::vector<bool> is_missing(symbols.size());
+  const auto mark = [&](const witness::DeclaredInput& input, bool value) {
+    const bool exists = std::uint64_t{input.signal} + input.size <= symbols.size();
+    for (Label i = 0; exists && i < input.size; ++i) is_missing[input.signal + i] = value;
+    return exists;
+  };
+  for (const witness::DeclaredInput& input : program.inputs.all()) {
+    if (!mark(input, true)) return {};
+  }
+  std::set<std::string_view> begun;  // the buses of which a field is given
+  for (const witness::Input& input : inputs) {
+    const auto* declared = program.inputs.find(witness::hash_of_name(input.name));
+    if (declared == nullptr || input.values.empty()) continue;
+    mark(*declared, false);
+    begun.insert(witness::outer_name(input.name));
+  }
+  std::vector<std::string_view> names;
+  for (Label label = 0; label < symbols.size(); ++label) {
+    if (!is_missing[label]) continue;
+    const auto full = input_name(symbols, program, label);
+    if (!full) return {};
+    std::string_view name = witness::outer_name(*full);
+    if (begun.contains(name)) name = full->substr(0, full->find('[', full->rfind('.')));
+    if (names.empty() || names.back() != name) names.push_back(name);
+  }
+  return names;
+}
+
+}  // namespace zkp::prover::explain

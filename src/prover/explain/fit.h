@@ -1,0 +1,22 @@
+#pragma once
+
+#include "base/result.h"
+#include "prover/circuit/constraint_system.h"
+#include "prover/explain/names.h"
+#include "prover/witness/circom/inputs.h"
+#include "prover/witness/machine/image.h"
+
+// Checks that files come from one run of circom. With others, an explanation would have wrong names.
+// Errors have the reason `mismatch`, and their subject is the first parameter.
+namespace zkp::prover::explain {
+
+base::Status check_fit(Symbols symbols, const witness::Image& program);
+base::Status check_fit(Symbols symbols, const circuit::ConstraintSystem& system);
+base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program);
+
+// The inputs that have no value, such as "path[1].x" or "key", without "main.". An array is named
+// once. Empty unless the hash of each name is the one that the program has, so the symbols may be any.
+std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness::Image& program,
+                                                  const witness::Inputs& inputs);
+
+}  // namespace zkp::prover::explain

@@ -1,0 +1,165 @@
+#include "prover/explain/flow.h"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <queue>
+
+namespace zkp::prover::explain {
+namespace {
+
+using circuit::ConstraintSystem;
+
+constexpr std::uint32_t kNever = UINT32_MAX;
+
+// Calls `use` with the wire of each term, except for the constant 1.
+template <class Use>
+void for_each_wire(const ConstraintSystem& system, std::size_t constraint, const Use& use) {
+  for (const circuit::SparseMatrix* matrix : {&system.a, &system.b, &system.c}) {
+    for (const circuit::Term& term : matrix->row(constraint)) {
+      if (term.wire != 0) use(term.wire);
+    }
+  }
+}
+
+// circom writes `x <== y` so that x has the coefficient -1 in C.
+bool may_be_assigned(const circuit::Term& term) {
+  constexpr circuit::Fr kMinusOne = -circuit::Fr::one();
+  return term.coefficient == kMinusOne;
+}
+
+// Finds the order in which the wires can be calculated.
+class Solver {
+ public:
+  Solver(const ConstraintSystem& system, std::vector<std::uint32_t>& definers,
+         std::vector<std::uint32_t>& times)
+      : system_(system), definers_(definers), times_(times), states_(system.constraint_count()) {
+    find_hints();
+    index_uses();
+  }
+
+  void solve(std::span<const std::uint32_t> input_wires) {
+    for (const std::uint32_t wire : input_wires) assign(wire, kNever);
+    for (std::uint32_t i = 0; i < states_.size(); ++i) {
+      if (is_assignment(i)) queues_[kAssignment].push(i);  // of a constant
+    }
+    while (true) {
+      auto* const queue = std::ranges::find_if(queues_, [](const Queue& q) { return !q.empty(); });
+      if (queue == queues_.end()) return;
+      const std::uint32_t constraint = queue->top();
+      queue->pop();
+      for_each_wire(system_, constraint, [&](std::uint32_t wire) { assign(wire, constraint); });
+    }
+  }
+
+ private:
+  // How sure it is that a constraint assigns its unknown wires. The surest are taken first.
+  enum Rank : std::uint8_t { kAssignment, kOnlyHints, kOneUnknown, kAnyOther, kRanks };
+  using Queue = std::priority_queue<std::uint32_t, std::vector<std::uint32_t>, std::greater<>>;
+  struct State {
+    std::uint32_t unknown = 0, unknown_without_hints = 0;  // numbers of terms
+    Rank rank = kRanks;
+  };
+
+  // Hints are the wires that look like results of `<--`: those that nothing assigns, and bits.
+  void find_hints() {
+    is_hint_.assign(system_.wire_count, true);
+    for (const circuit::Term& term : system_.c.terms) {
+      if (may_be_assigned(term)) is_hint_[term.wire] = false;
+    }
+    for (std::size_t i = 0; i < states_.size(); ++i) {
+      if (system_.a.row(i).empty() || system_.a.row(i).size() > 2 || !system_.c.row(i).empty()) continue;
+      if (const auto wires = wires_of(system_, i); wires.size() == 1) is_hint_[wires[0]] = true;
+    }
+  }
+
+  void index_uses() {
+    use_starts_.assign(std::size_t{system_.wire_count} + 1, 0);
+    for (std::size_t i = 0; i < states_.size(); ++i) {
+      for_each_wire(system_, i, [&](std::uint32_t wire) { ++use_starts_[wire]; });
+    }
+    std::partial_sum(use_starts_.begin(), use_starts_.end(), use_starts_.begin());
+    uses_.resize(use_starts_.back());
+    for (std::uint32_t i = 0; i < states_.size(); ++i) {
+      for_each_wire(system_, i, [&](std::uint32_t wire) {
+        uses_[--use_starts_[wire]] = i;
+        ++states_[i].unknown;
+        if (!is_hint_[wire]) ++states_[i].unknown_without_hints;
+      });
+    }
+  }
+
+  [[nodiscard]] bool is_assignment(std::uint32_t constraint) const {
+    return states_[constraint].unknown == 1 &&
+           std::ranges::any_of(system_.c.row(constraint), [&](const circuit::Term& term) {
+             return term.wire != 0 && times_[term.wire] == kNever && may_be_assigned(term);
+           });
+  }
+
+  void assign(std::uint32_t wire, std::uint32_t definer) {
+    if (times_[wire] != kNever) return;
+    times_[wire] = now_++;
+    definers_[wire] = definer;
+    for (std::size_t use = use_starts_[wire]; use < use_starts_[wire + 1]; ++use) {
+      const std::uint32_t constraint = uses_[use];
+      State& state = states_[constraint];
+      if (!is_hint_[wire]) --state.unknown_without_hints;
+      if (--state.unknown == 0) continue;
+      const Rank rank = is_assignment(constraint)          ? kAssignment
+                        : state.unknown_without_hints == 0 ? kOnlyHints
+                        : state.unknown == 1               ? kOneUnknown
+                                                           : kAnyOther;
+      if (rank >= state.rank) continue;
+      state.rank = rank;
+      queues_[rank].push(constraint);
+    }
+  }
+
+  const ConstraintSystem& system_;
+  std::vector<std::uint32_t>& definers_;
+  std::vector<std::uint32_t>& times_;
+  std::vector<State> states_;  // of the constraints
+  std::vector<bool> is_hint_;
+  // The constraints of a wire's terms are uses_[use_starts_[wire] .. use_starts_[wire + 1]).
+  std::vector<std::size_t> use_starts_;
+  std::vector<std::uint32_t> uses_;
+  std::array<Queue, kRanks> queues_;
+  std::uint32_t now_ = 0;
+};
+
+}  // namespace
+
+std::vector<std::uint32_t> wires_of(const ConstraintSystem& system, std::size_t constraint) {
+  std::vector<std::uint32_t> wires;
+  for_each_wire(system, constraint, [&](std::uint32_t wire) { wires.push_back(wire); });
+  std::ranges::sort(wires);
+  wires.erase(std::unique(wires.begin(), wires.end()), wires.end());
+  return wires;
+}
+
+Flow::Flow(const ConstraintSystem& system, std::span<const std::uint32_t> input_wires)
+    : system_(system), definers_(system.wire_count, kNever), times_(system.wire_count, kNever) {
+  Solver(system, definers_, times_).solve(input_wires);
+}
+
+std::uint32_t Flow::last_of(std::span<const std::uint32_t> wires) const {
+  return std::ranges::max(wires, {}, [&](std::uint32_t wire) { return times_[wire]; });
+}
+
+std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {
+  std::vector<bool> is_source(system_.wire_count), is_followed(system_.constraint_count());
+  while (!wires.empty()) {
+    const std::uint32_t wire = wires.back();
+    wires.pop_back();
+    is_source[wire] = true;
+    const std::uint32_t definer = definers_[wire];
+    if (definer == kNever || is_followed[definer]) continue;
+    is_followed[definer] = true;
+    for_each_wire(system_, definer, [&](std::uint32_t source) {
+      if (!is_source[source]) wires.push_back(source);
+    });
+  }
+  return is_source;
+}
+
+}  // namespace zkp::prover::explain

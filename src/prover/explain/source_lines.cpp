@@ -1,0 +1,125 @@
+#include "prover/explain/source_lines.h"
+
+#include <algorithm>
+
+namespace zkp::prover::explain {
+namespace {
+
+using Words = std::set<std::string_view>;
+
+struct Place {
+  const SourceFile* file = nullptr;
+  const SourceFile::Definition* definition = nullptr;
+};
+
+// Returns the definition that is accepted. Several count as one if they are copies of a file.
+template <class Accept>
+std::optional<Place> find_definition(std::span<const SourceFile> files, std::uint32_t line,
+                                     const Accept& accept) {
+  std::optional<Place> found;
+  for (const SourceFile& file : files) {
+    for (const SourceFile::Definition& definition : file.definitions()) {
+      if (!accept(file, definition)) continue;
+      if (found && (line == 0 || found->file->text_of_line(line) != file.text_of_line(line))) {
+        return std::nullopt;
+      }
+      if (!found) found = {&file, &definition};
+    }
+  }
+  return found;
+}
+
+void show_line(Location& location, const Place& place, std::uint32_t line) {
+  location.name = place.definition->name;
+  location.is_function = place.definition->is_function;
+  location.file = place.file->path();
+  location.line = line;
+  if (line != 0) location.source = place.file->text_of_line(line);
+}
+
+std::string_view file_name_of(std::string_view path) {
+  return path.substr(path.find_last_of("/\\") + 1);
+}
+
+void complete_known_line(Location& location, bool is_assertion, std::span<const SourceFile> files) {
+  const auto place = find_definition(
+      files, location.line, [&](const SourceFile& file, const SourceFile::Definition& definition) {
+        const bool is_named = location.name.empty()
+                                  ? file_name_of(file.path()) == file_name_of(location.file)
+                                  : definition.name == location.name;
+        return is_named && (location.line == 0 || file.contains(definition, location.line)) &&
+               (!is_assertion || file.has_assertion(location.line));
+      });
+  if (place) show_line(location, *place, location.line);
+}
+
+// The words by which a template refers to a signal: "step" and "out" for "step[2].out".
+void add_words(std::string_view local_name, Words& words) {
+  while (!local_name.empty()) {
+    words.insert(local_name.substr(0, local_name.find_first_of("[.")));
+    local_name.remove_prefix(std::min(local_name.find('.'), local_name.size() - 1) + 1);
+  }
+}
+
+// The line of the only statement that can have made the constraint, or 0.
+std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols,
+                                 const Place& place) {
+  const std::string& instance = explanation.stack.front().instance;
+  Words wanted, own;
+  for (const SignalValue& signal : explanation.signals.items) {
+    if (!is_below(signal.name, instance)) continue;
+    add_words(std::string_view(signal.name).substr(instance.size() + 1), wanted);
+  }
+  for (const Label label : signals_of_instance(symbols, instance)) {
+    add_words(symbols[label].name.substr(instance.size() + 1), own);
+  }
+  std::vector<std::uint32_t> lines;
+  for (const SourceFile::Constraint& statement : place.file->constraints(*place.definition)) {
+    // In a simplified constraint, signals of other instances may have replaced some of the statement's.
+    const bool has_others = std::ranges::any_of(statement.words, [&](std::string_view word) {
+      return own.contains(word) && !wanted.contains(word);
+    });
+    if (std::ranges::includes(statement.words, wanted) &&
+        (!has_others || explanation.is_instance_inferred)) {
+      lines.push_back(statement.line);
+    }
+  }
+  return lines.size() == 1 && !wanted.empty() ? lines[0] : 0;
+}
+
+// Follows the components from `main` down to the failing instance.
+void follow_instantiations(Explanation& explanation, Symbols symbols,
+                           std::span<const SourceFile> files) {
+  std::string name = files.empty() ? "" : files.front().main_template();
+  for (std::size_t i = explanation.stack.size(); i-- > 0;) {
+    const auto place = find_definition(
+        files, 0, [&](const SourceFile&, const SourceFile::Definition& definition) {
+          return definition.name == name && !definition.is_function;
+        });
+    if (!place) return;
+    Location& location = explanation.stack[i];
+    if (i == 0) return show_line(location, *place, line_of_constraint(explanation, symbols, *place));
+    std::string_view component = explanation.stack[i - 1].instance;
+    component.remove_prefix(location.instance.size() + 1);
+    const auto child =
+        place->file->instantiation(*place->definition, component.substr(0, component.find('[')));
+    const bool has_line = child && place->file->contains(*place->definition, child->line);
+    show_line(location, *place, has_line ? child->line : 0);
+    if (!child) return;
+    name = child->template_name;
+  }
+}
+
+}  // namespace
+
+void add_source_lines(Explanation& explanation, Symbols symbols, std::span<const SourceFile> files) {
+  if (explanation.failure == Failure::constraint) {
+    return follow_instantiations(explanation, symbols, files);
+  }
+  bool is_assertion = explanation.failure == Failure::assertion;
+  for (Location& location : explanation.stack) {
+    complete_known_line(location, std::exchange(is_assertion, false), files);
+  }
+}
+
+}  // namespace zkp::prover::explain

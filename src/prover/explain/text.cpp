@@ -1,0 +1,175 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "prover/explain/explanation.h"
+#include "prover/explain/names.h"
+
+namespace zkp::prover::explain {
+namespace {
+
+constexpr std::size_t kMaxShownSignals = 16, kMaxShownTerms = 8, kMaxShownNames = 40;
+
+using Lines = std::vector<std::string>;
+
+bool is_negative(const Fr& value) {
+  return field::less_than((-value).to_standard(), value.to_standard());
+}
+
+// A value just below r is mostly the result of a subtraction, so it is shown as negative.
+std::string value_text(const Fr& value) {
+  const field::Limbs negated = (-value).to_standard();
+  const bool is_near_r = is_negative(value) && negated[2] == 0 && negated[3] == 0;
+  return is_near_r ? "-" + (-value).to_decimal() : value.to_decimal();
+}
+
+std::string sum_text(const LinearCombination& sum) {
+  const std::vector<Term>& terms = sum.terms.items;
+  std::vector<std::string_view> names;
+  for (const Term& term : terms) names.push_back(term.signal);
+  const std::vector<std::size_t> shown = choose_shown(names, kMaxShownTerms);
+  std::string text;
+  for (const std::size_t i : shown) {
+    const bool subtracts = is_negative(terms[i].coefficient);
+    const Fr factor = subtracts ? -terms[i].coefficient : terms[i].coefficient;
+    text += text.empty() ? (subtracts ? "-" : "") : (subtracts ? " - " : " + ");
+    if (terms[i].wire == 0) {
+      text += factor.to_decimal();
+    } else {
+      text += (factor.is_one() ? "" : factor.to_decimal() + "*") + terms[i].signal;
+    }
+  }
+  const std::size_t omitted = terms.size() - shown.size() + sum.terms.omitted;
+  if (omitted > 0) text += fmt::format(" + ({} more terms)", omitted);
+  return text.empty() ? "0" : text;
+}
+
+std::string names_text(const Listed<std::string>& names) {
+  const auto shown = std::span(names.items).first(std::min(names.items.size(), kMaxShownNames));
+  const std::size_t omitted = names.items.size() - shown.size() + names.omitted;
+  return fmt::format("{}{}", fmt::join(shown, ", "),
+                     omitted > 0 ? fmt::format(" and {} more", omitted) : "");
+}
+
+void add_signals(Lines& lines, const Listed<SignalValue>& signals, const char* without_value = "") {
+  std::vector<std::string_view> names;
+  for (const SignalValue& signal : signals.items) names.push_back(signal.name);
+  const std::vector<std::size_t> shown = choose_shown(names, kMaxShownSignals);
+  for (const std::size_t i : shown) {
+    const auto& [name, value] = signals.items[i];
+    lines.push_back(value ? fmt::format("  {} = {}", name, value_text(*value))
+                          : fmt::format("  {} {}", name, without_value));
+  }
+  const std::size_t omitted = names.size() - shown.size() + signals.omitted;
+  if (omitted > 0) lines.push_back(fmt::format("  ({} more)", omitted));
+}
+
+void add_stack(Lines& lines, const Explanation& explanation) {
+  const Failure failure = explanation.failure;
+  lines.push_back(fmt::format("{} {} {}",
+                              failure == Failure::assertion    ? "An assertion fails"
+                              : failure == Failure::constraint ? "A constraint fails"
+                                                               : "A division by zero occurs",
+                              explanation.is_instance_inferred ? "in or next to" : "in",
+                              explanation.stack[0].instance));
+  for (const Location& location : explanation.stack) {
+    std::string line = "  " + location.instance;
+    if (!location.name.empty()) {
+      line += fmt::format(", {} {}", location.is_function ? "function" : "template", location.name);
+    }
+    if (!location.file.empty()) line += ", " + location.file;
+    if (location.line != 0) {
+      line += fmt::format("{}{}", location.file.empty() ? ", line " : ":", location.line);
+    }
+    if (line.size() > location.instance.size() + 2) lines.push_back(std::move(line));
+    if (!location.source.empty()) lines.push_back("      " + location.source);
+  }
+}
+
+void add_check(Lines& lines, const Explanation& explanation) {
+  lines.emplace_back();
+  if (const auto& comparison = explanation.comparison) {
+    lines.push_back(fmt::format("It requires {} {} {}", value_text(comparison->left),
+                                comparison->op, value_text(comparison->right)));
+  }
+  if (explanation.signals.items.empty()) {
+    lines.emplace_back("It reads no signal.");
+  } else {
+    lines.emplace_back(explanation.failure == Failure::assertion ? "It reads:"
+                                                                 : "The divisor comes from:");
+    add_signals(lines, explanation.signals);
+  }
+}
+
+Listed<SignalValue> signals_in(const BrokenConstraint& constraint) {
+  Listed<SignalValue> signals;
+  for (const LinearCombination* sum : {&constraint.a, &constraint.b, &constraint.c}) {
+    for (const Term& term : sum->terms.items) {
+      const bool is_new = std::ranges::count(signals.items, term.signal, &SignalValue::name) == 0;
+      if (term.wire != 0 && is_new) signals.items.push_back({term.signal, term.value});
+    }
+    signals.omitted += sum->terms.omitted;
+  }
+  return signals;
+}
+
+void add_constraint(Lines& lines, const BrokenConstraint& constraint) {
+  const auto& [index, a, b, c, is_simplified] = constraint;
+  lines.emplace_back();
+  lines.push_back(fmt::format("Constraint {}{} does not hold:", index,
+                              is_simplified ? ", into which circom has simplified it," : ""));
+  if (a.terms.items.empty() || b.terms.items.empty()) {
+    lines.push_back(fmt::format("  {} = 0", sum_text(c)));
+    lines.push_back(fmt::format("  {} != 0", value_text(c.value)));
+  } else {
+    lines.push_back(fmt::format("  ({}) * ({}) = {}", sum_text(a), sum_text(b), sum_text(c)));
+    lines.push_back(fmt::format("  ({}) * ({}) != {}", value_text(a.value), value_text(b.value),
+                                value_text(c.value)));
+  }
+  add_signals(lines, signals_in(constraint));
+}
+
+void add_inputs(Lines& lines, const Explanation& explanation) {
+  lines.emplace_back();
+  if (explanation.inputs.items.empty()) {
+    lines.emplace_back("It depends on no input.");
+  } else {
+    lines.push_back("It depends on the inputs " + names_text(explanation.input_names));
+    add_signals(lines, explanation.inputs);
+  }
+  if (explanation.removed_inputs.items.empty()) return;
+  lines.push_back("It may also depend on inputs that circom has removed from the witness: " +
+                  names_text(explanation.removed_inputs));
+}
+
+}  // namespace
+
+std::string to_text(const Explanation& explanation) {
+  const bool has_stopped = explanation.failure != Failure::constraint;
+  Lines lines;
+  add_stack(lines, explanation);
+  if (has_stopped) add_check(lines, explanation);
+  if (explanation.constraint) {
+    add_constraint(lines, *explanation.constraint);
+  } else if (explanation.has_r1cs && explanation.failure == Failure::assertion) {
+    lines.emplace_back(
+        "No constraint on the signals so far fails: this is an assert(), or circom has simplified "
+        "the constraint away.");
+  }
+  if (explanation.broken_count > 1) {
+    const bool has_common = !explanation.common_signals.items.empty();
+    lines.push_back(fmt::format("{} constraints do not hold{}", explanation.broken_count,
+                                has_common ? ", and all of them have:" : "."));
+    add_signals(lines, explanation.common_signals);
+  }
+  if (!explanation.instance_signals.items.empty()) {
+    lines.emplace_back();
+    lines.push_back(fmt::format("The signals of {}:", explanation.stack[0].instance));
+    add_signals(lines, explanation.instance_signals,
+                has_stopped ? "is not assigned yet" : "is not in the witness");
+  }
+  add_inputs(lines, explanation);
+  return fmt::format("{}", fmt::join(lines, "\n"));
+}
+
+}  // namespace zkp::prover::explain

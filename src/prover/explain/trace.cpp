@@ -1,0 +1,380 @@
+#include "prover/explain/trace.h"
+
+#include <algorithm>
+#include <charconv>
+#include <numeric>
+
+#include "prover/witness/machine/element.h"
+#include "prover/witness/machine/observer.h"
+
+namespace zkp::prover::explain {
+namespace {
+
+using witness::Element;
+using witness::FieldOperator;
+using witness::Import;
+using witness::Instruction;
+using witness::Kind;
+
+// A failed assertion may have guarded an endless loop. These steps take about a second.
+constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
+constexpr Instruction kEndOfTrace{.kind = Kind::unreachable};
+
+bool is_import(const Instruction& instruction, Import import) {
+  return instruction.kind == Kind::call_import && static_cast<Import>(instruction.detail) == import;
+}
+
+bool is_branch(const Instruction& instruction) {
+  return instruction.kind == Kind::jump_if || instruction.kind == Kind::jump_unless;
+}
+
+// circom 2 follows each assertion with `if (failed) { buildBufferMessage(text, line); report(); }`,
+// and from version 2.0.7 on also each call.
+struct Report {
+  const Instruction* import = nullptr;
+  std::uint32_t line = 0;
+};
+
+// Each function ends with Kind::leave, so this reads nothing beyond it.
+Report report_after(const Instruction* next) {
+  constexpr int kMaxMoves = 4;
+  for (int i = 0; i < kMaxMoves && next->kind == Kind::move; ++i) ++next;
+  if (!is_branch(*next++)) return {};
+  const Instruction* call = next;
+  while (call - next < kMaxMoves && call->kind == Kind::move) ++call;
+  if (call->kind != Kind::call || !(is_import(call[1], Import::print_error_message) ||
+                                    is_import(call[1], Import::exception_handler))) {
+    return {};
+  }
+  const auto* const line = std::find_if(next, call, [&](const Instruction& move) {
+    return move.to == call->to + 2 && move.registers[0] == 0;
+  });
+  return {call + 1, line == call ? 0 : static_cast<std::uint32_t>(line->offsets[0])};
+}
+
+const char* comparison_sign(FieldOperator op) {
+  switch (op) {
+    case FieldOperator::equal:
+      return "==";
+    case FieldOperator::not_equal:
+      return "!=";
+    case FieldOperator::less:
+      return "<";
+    case FieldOperator::greater:
+      return ">";
+    case FieldOperator::less_or_equal:
+      return "<=";
+    case FieldOperator::greater_or_equal:
+      return ">=";
+    default:
+      return nullptr;
+  }
+}
+
+template <class T>
+T load_or_zero(base::ByteView memory, std::uint64_t address) {
+  return address + sizeof(T) <= memory.size() ? base::load_le<T>(memory.data() + address) : T{};
+}
+
+// A value depends on the operands and indices from which it is calculated, and on the conditions under
+// which that happens.
+class Tracer final : public witness::Observer {
+ public:
+  Tracer(const witness::Image& image, const TraceOptions& options)
+      : image_(image),
+        signals_(*image.signals),
+        options_(options),
+        is_template_(image.code.functions.size()) {
+    for (const std::uint32_t function : image.table) {
+      if (function < is_template_.size()) is_template_[function] = true;
+    }
+    trace_.signal_origins.resize(signals_.count);
+    trace_.originals.resize(signals_.count);
+    std::iota(trace_.originals.begin(), trace_.originals.end(), 0);
+    is_written_.resize(signals_.count);
+    for (const witness::DeclaredInput& input : image.inputs.all()) {
+      const std::uint64_t end = std::uint64_t{input.signal} + input.size;
+      for (Label label = input.signal; label < end && label < signals_.count; ++label) {
+        write(signals_.address_of(label), Origins::kNone);
+      }
+    }
+  }
+
+  Trace& result() { return trace_; }
+
+  void enter(std::uint32_t function, std::uint32_t first_argument, const Instruction* return_to,
+             base::ByteView memory) override {
+    if (return_to == nullptr) frames_.clear();
+    Frame frame{.call = {.function = function}, .return_to = return_to};
+    if (is_template_[function]) {
+      frame.call.instance = instance_of(first_argument, memory);
+    } else if (!frames_.empty()) {
+      frame.condition = condition_at(return_to - 1);
+    }
+    frame.first_branch = branches_.size();
+    frames_.push_back(frame);
+  }
+
+  void leave() override {
+    if (frames_.empty()) return;
+    branches_.resize(frames_.back().first_branch);
+    frames_.pop_back();
+  }
+
+  const Instruction* step(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
+                          base::ByteView memory) override {
+    if (frames_.empty() || (trace_.stop && ++steps_after_stop_ > kMaxStepsAfterStop)) {
+      return &kEndOfTrace;
+    }
+    switch (i.kind) {
+      case Kind::field:
+        return calculate(i, operands, memory);
+      case Kind::field_copy:
+        copy(i, operands[0], operands[1], 1, memory);
+        break;
+      case Kind::field_copy_many:
+        copy(i, operands[0], operands[1], operands[2], memory);
+        break;
+      case Kind::field_is_true:
+        test(i, operands[0]);
+        break;
+      case Kind::field_to_integer:
+        index_ = trace_.origins.join(index_, origin_at(operands[0]));
+        break;
+      case Kind::call_import:
+        return call_import(i, operands, memory);
+      default:
+        break;
+    }
+    return nullptr;
+  }
+
+  void finish(base::ByteView memory) override {
+    if (!trace_.stop) save_values(memory);
+  }
+
+ private:
+  using Id = Origins::Id;
+  // Marks a value that is not a plain copy of its origin.
+  static constexpr Id kCalculated = 0x80000000;
+
+  struct Frame {
+    Call call;
+    const Instruction* return_to = nullptr;
+    Id condition = Origins::kNone;  // holds until the function returns
+    std::size_t first_branch = 0;
+  };
+  // Instructions of a template that run only under a condition.
+  struct Branch {
+    const Instruction *start = nullptr, *end = nullptr;
+    Id condition = Origins::kNone;
+  };
+  struct Operation {
+    FieldOperator op = FieldOperator::add;
+    std::uint32_t result_address = 0;
+    Element left, right;  // only of a comparison
+  };
+
+  // circom 2 passes the address of a component, whose second word is the address of its signals.
+  [[nodiscard]] std::uint32_t instance_of(std::uint32_t argument, base::ByteView memory) const {
+    if (image_.compiler == witness::Compiler::circom_05) return argument;
+    const auto address = load_or_zero<std::uint32_t>(memory, argument + std::uint64_t{4});
+    return signals_.label_at(address).value_or(0);
+  }
+
+  [[nodiscard]] const Instruction* target_of(const Instruction& jump) const {
+    return image_.code.instructions.data() + static_cast<std::uint32_t>(jump.offsets[2]);
+  }
+
+  [[nodiscard]] Id marked_origin_at(std::uint32_t address) const {
+    const std::size_t slot = address / Element::kBytes;
+    return slot < shadow_.size() ? shadow_[slot] : Origins::kNone;
+  }
+  [[nodiscard]] Id origin_at(std::uint32_t address) const {
+    return marked_origin_at(address) & ~kCalculated;
+  }
+
+  Id condition_at(const Instruction* at) {
+    const Frame& frame = frames_.back();
+    while (branches_.size() > frame.first_branch) {
+      if (at > branches_.back().start && at < branches_.back().end) return branches_.back().condition;
+      branches_.pop_back();
+    }
+    return frame.condition;
+  }
+
+  // What a value that is written here depends on, apart from its operands.
+  Id context_at(const Instruction& at) {
+    return trace_.origins.join(condition_at(&at), std::exchange(index_, Origins::kNone));
+  }
+
+  void write(std::uint32_t address, Id marked) {
+    if (const auto label = signals_.label_at(address)) {
+      if (*label == 0 || is_written_[*label]) return;
+      is_written_[*label] = true;
+      const Id source = marked & ~kCalculated;
+      if (const auto copied = trace_.origins.signal_of(source); copied && source == marked) {
+        trace_.originals[*label] = trace_.originals[*copied];
+      }
+      marked = trace_.origins.add_signal(*label, source);
+      if (!trace_.stop) trace_.signal_origins[*label] = marked;
+    }
+    const std::size_t slot = address / Element::kBytes;
+    if (slot >= shadow_.size()) shadow_.resize(slot + 1);
+    shadow_[slot] = marked;
+  }
+
+  const Instruction* calculate(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
+                               base::ByteView memory) {
+    if (operands[0] >= memory.size()) return nullptr;  // the machine refuses it
+    const auto op = static_cast<FieldOperator>(i.detail);
+    const Id right = is_unary(op) ? Origins::kNone : origin_at(operands[2]);
+    const Id context = context_at(i);
+    if ((op == FieldOperator::integer_divide || op == FieldOperator::modulo) &&
+        !load_or_zero<Element>(memory, operands[2]).is_true()) {
+      stop({.failure = Failure::division_by_zero, .origin = trace_.origins.join(right, context)}, 0,
+           memory);
+      return &kEndOfTrace;
+    }
+    last_.op = op;
+    last_.result_address = operands[0];
+    if (comparison_sign(op) != nullptr) {
+      last_.left = load_or_zero<Element>(memory, operands[1]);
+      last_.right = load_or_zero<Element>(memory, operands[2]);
+    }
+    const Id both = trace_.origins.join(origin_at(operands[1]), right);
+    write(operands[0], trace_.origins.join(both, context) | kCalculated);
+    return nullptr;
+  }
+
+  void copy(const Instruction& i, std::uint32_t to, std::uint32_t from, std::uint32_t count,
+            base::ByteView memory) {
+    if (std::max(to, from) + std::uint64_t{count} * Element::kBytes > memory.size()) return;
+    last_.op = FieldOperator::add;
+    const Id context = context_at(i);
+    for (; count > 0; --count, to += Element::kBytes, from += Element::kBytes) {
+      write(to, context == Origins::kNone
+                    ? marked_origin_at(from)
+                    : trace_.origins.join(origin_at(from), context) | kCalculated);
+    }
+  }
+
+  void test(const Instruction& i, std::uint32_t address) {
+    const Id condition = trace_.origins.join(origin_at(address), condition_at(&i));
+    last_test_ = &i;
+    tested_address_ = address;
+    tested_origin_ = condition;
+    const Instruction& jump = (&i)[1];
+    if (condition == Origins::kNone || report_after(&jump).import != nullptr) return;
+    if (!frames_.back().call.instance) {
+      frames_.back().condition = condition;  // a function may return early
+    } else if (is_branch(jump) && target_of(jump) > &jump) {
+      const Instruction* end = target_of(jump);
+      if (end[-1].kind == Kind::jump) end = std::max(end, target_of(end[-1]));  // over an `else`
+      branches_.push_back({&i, end, condition});
+    }
+  }
+
+  const Instruction* call_import(const Instruction& i, const std::array<std::uint32_t, 3>& arguments,
+                                 base::ByteView memory) {
+    if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
+    if (!is_import(i, Import::print_error_message) && !is_import(i, Import::exception_handler)) {
+      return nullptr;
+    }
+    const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
+    if (report.import != &i) return nullptr;  // it is no assertion of the circuit
+    stop(failed_test(), report.line, memory);
+    const bool goes_on =
+        options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
+    return goes_on ? target_of(last_test_[1]) : &kEndOfTrace;
+  }
+
+  const Instruction* fail_in_circom_05(const Instruction& i,
+                                       const std::array<std::uint32_t, 3>& arguments,
+                                       base::ByteView memory) {
+    if (!failed_checks_.is_fatal(arguments[0])) return &i + 1;
+    const auto location = witness::location_of_check(arguments, image_.data);  // FILE:LINE:COLUMN
+    if (!location) return nullptr;
+    Stop failed = failed_test();
+    const std::string file_and_line = location->substr(0, location->rfind(':'));
+    const std::size_t colon = file_and_line.rfind(':');
+    std::uint32_t line = 0;
+    if (colon != std::string::npos) {
+      std::from_chars(&file_and_line[colon + 1], file_and_line.data() + file_and_line.size(), line);
+      failed.file = file_and_line.substr(0, colon);
+    }
+    stop(std::move(failed), line, memory);
+    return options_.finds_later_copies ? &i + 1 : &kEndOfTrace;
+  }
+
+  [[nodiscard]] Stop failed_test() const {
+    Stop failed{.origin = tested_origin_};
+    const char* const sign = comparison_sign(last_.op);
+    if (sign != nullptr && last_.result_address == tested_address_) {
+      failed.comparison = {sign, last_.left.montgomery(), last_.right.montgomery()};
+    }
+    return failed;
+  }
+
+  // Only the first failure counts.
+  void stop(Stop failed, std::uint32_t line, base::ByteView memory) {
+    if (trace_.stop) return;
+    for (std::size_t i = 0; i < frames_.size(); ++i) {
+      Call call = frames_[i].call;
+      // The functions of circom 0.5 have no names, and most of them belong to its runtime.
+      const bool is_of_circuit = image_.compiler == witness::Compiler::circom_2 && !failed.calls.empty();
+      if (!call.instance && !is_of_circuit) continue;
+      if (i + 1 < frames_.size()) call.line = report_after(frames_[i + 1].return_to).line;
+      failed.calls.push_back(call);
+    }
+    if (!failed.calls.empty()) failed.calls.back().line = line;
+    trace_.stop = std::move(failed);
+    save_values(memory);
+  }
+
+  void save_values(base::ByteView memory) {
+    trace_.values = base::SecretVector<field::Limbs>(signals_.count);
+    const std::span<field::Limbs> values = trace_.values.reveal_mutable();
+    values[0] = {1};
+    for (Label label = 1; label < signals_.count; ++label) {
+      if (!trace_.is_assigned(label)) continue;
+      values[label] = load_or_zero<Element>(memory, signals_.address_of(label)).standard();
+    }
+  }
+
+  const witness::Image& image_;
+  const witness::SignalMemory signals_;
+  const TraceOptions& options_;
+  std::vector<bool> is_template_;  // for each function
+  Trace trace_;
+
+  std::vector<Id> shadow_;        // the marked origin of each element in the program's memory
+  std::vector<bool> is_written_;  // for each signal, also after the stop
+  std::vector<Frame> frames_;
+  std::vector<Branch> branches_;
+  Id index_ = Origins::kNone;  // of the array indices that the next value is read or written with
+  Operation last_;
+  const Instruction* last_test_ = nullptr;
+  std::uint32_t tested_address_ = 0;
+  Id tested_origin_ = Origins::kNone;
+  witness::FailedChecks failed_checks_;
+  std::uint64_t steps_after_stop_ = 0;
+};
+
+}  // namespace
+
+base::Result<Trace> trace(const witness::Program& program, const witness::Inputs& inputs,
+                          const TraceOptions& options) {
+  if (!program.image().signals || !program.image().inputs.are_known()) {
+    return base::Error{base::ErrorCode::failed_precondition,
+                       "the witness program does not keep its signals where circom's programs do"};
+  }
+  Tracer tracer(program.image(), options);
+  base::Status status = witness::observe(program, inputs, {.stop = options.stop}, tracer);
+  if (!status.ok() && (!tracer.result().stop || options.stop.stop_requested())) {
+    return std::move(status).error();
+  }
+  return std::move(tracer.result());
+}
+
+}  // namespace zkp::prover::explain

@@ -1,0 +1,62 @@
+#pragma once
+
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "base/secret.h"
+#include "prover/explain/explanation.h"
+#include "prover/explain/origins.h"
+#include "prover/witness/program.h"
+
+// Runs a witness program, and notes where each value comes from and where the program fails.
+namespace zkp::prover::explain {
+
+// A template or a function that is running.
+struct Call {
+  std::uint32_t function = 0;  // its position in the program's code
+  // Only templates have this. For circom 2, it is the label of the instance's first signal. For circom
+  // 0.5, it is the number of the component.
+  std::optional<std::uint32_t> instance;
+  std::uint32_t line = 0;  // 0 if the program does not tell it
+};
+
+// Where a program has failed first.
+struct Stop {
+  Failure failure = Failure::assertion;
+  std::vector<Call> calls;  // `main` is the first
+  std::string file;         // Only programs of circom 0.5 tell it.
+  Origins::Id origin = Origins::kNone;  // of the value that was tested
+  std::optional<Comparison> comparison;
+};
+
+struct Trace {
+  std::optional<Stop> stop;
+  Origins origins;
+  // The vectors are indexed by labels. These two have the state at the stop, if there is one. A signal
+  // that is not assigned has the origin kNone.
+  std::vector<Origins::Id> signal_origins;
+  base::SecretVector<field::Limbs> values;
+  // The first signal of which each one is a plain copy, or else the signal itself.
+  std::vector<Label> originals;
+
+  [[nodiscard]] bool is_assigned(Label label) const {
+    return label == 0 || signal_origins[label] != Origins::kNone;
+  }
+};
+
+struct TraceOptions {
+  // Go on after a failed assertion, to learn which later signals are copies of assigned ones. circom
+  // often gives a wire to such a copy instead of the original.
+  bool finds_later_copies = false;
+  std::stop_token stop = {};
+};
+
+// Errors: failed_precondition if the layout of the program's memory is unknown; those of
+// witness::calculate(), except for the failures that a Stop describes.
+base::Result<Trace> trace(const witness::Program& program, const witness::Inputs& inputs,
+                          const TraceOptions& options);
+
+}  // namespace zkp::prover::explain
