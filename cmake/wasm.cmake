@@ -70,7 +70,7 @@ add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
-zkp_targets(modules cli/command cli/node prover/audit prover/ceremony/powers)
+zkp_targets(modules cli/command cli/node prover/audit prover/ceremony/powers prover/explain)
 target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive
   -pthread -Wno-pthreads-mem-growth -sPROXY_TO_PTHREAD -sENVIRONMENT=node -sMIN_NODE_VERSION=180000 -sMODULARIZE -sFILESYSTEM=0

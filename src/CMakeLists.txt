@@ -106,6 +106,7 @@ zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats p
 if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches what operator delete gets
   target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
+zkp_module(prover/explain DEPS prover/formats prover/witness)
 zkp_module(prover/audit DEPS prover/judge prover/solidity prover/systems/groth16/ceremony)
 
 # What the programs share.
@@ -254,7 +255,7 @@ zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
   DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/audit prover/ceremony/powers
-       prover/checking)
+       prover/checking prover/explain)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

@@ -24,11 +24,13 @@ export const circuitPath = (name) => join(here, "circuits", `${name}.circom`);
 
 // Makes NAME.r1cs, NAME.sym and NAME_js/NAME.wasm in the scratch folder. circom sees only files below the folder it runs
 // in, and has circomlib in that one.
-export function compileCircuit(path, ...options) {
+export const compileCircuit = (path, ...options) => compileInto(file("."), path, ...options);
+
+export function compileInto(output, path, ...options) {
   const compiler = require.resolve("circom2/cli.js");
   const libraries = join(dirname(require.resolve("circomlib/package.json")), "..");
   const quickStart = ["--no-wasm-tier-up", "--no-wasm-dynamic-tiering"]; // optimising circom takes longer than running it
-  const args = [...quickStart, compiler, path, "--r1cs", "--wasm", "--sym", "-o", file("."), "-l", libraries, ...options];
+  const args = [...quickStart, compiler, path, "--r1cs", "--wasm", "--sym", "-o", output, "-l", libraries, ...options];
   const result = spawnSync(process.execPath, args, { encoding: "utf8", cwd: libraries });
   if (result.status !== 0) throw new Error(`circom: ${result.stdout}${result.stderr}`);
 }

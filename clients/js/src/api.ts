@@ -1,3 +1,4 @@
+import { explain } from "./explain.js";
 import * as ceremony from "./key_ceremony.js";
 import * as powers from "./powers_of_tau.js";
 import { proversOf } from "./proving.js";
@@ -16,6 +17,7 @@ export type { DeletedCircuit, RegisterOptions } from "./client.js";
 export { curves } from "./curves.js";
 export { ZkpError } from "./errors.js";
 export type { InputError, Reason, Subject } from "./errors.js";
+export type { Explanation } from "./explain.js";
 export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
 export { configure, where } from "./place.js";
 export type { Place } from "./place.js";
@@ -41,7 +43,7 @@ export const fflonk = {
 };
 export const powersOfTau = orSnarkjs("powersOfTau", { ...powers });
 export const r1cs = orSnarkjs("r1cs", { ...constraints });
-export const wtns = { calculate, debug, exportJson, ...orSnarkjs("wtns", { check }) };
+export const wtns = { calculate, debug, explain, exportJson, ...orSnarkjs("wtns", { check }) };
 export const zKey = orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier, exportVerificationKey });
 
 /** Tells this package from snarkjs, where an alias has given it that name. */

@@ -1,13 +1,14 @@
 import { blobOf, bytesOf } from "./artifact.js";
 import { blameOf, faultIn, reading } from "./errors.js";
+import { calculateExplained, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
 import { fromWords } from "./field.js";
 import { artifactOf, writerOf } from "./files.js";
 import { copyOf, toDecimals, warnOnConsole } from "./inputs.js";
-import { platform } from "./platform.js";
+import { checkReport, platform } from "./platform.js";
 import { Sections } from "./sections.js";
 import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "./types.js";
 import { asErrorOfSnarkjs, calculateWitness, toWtns } from "./witness.js";
-import { input, verdictOf, zkp } from "./zkp.js";
+import { verdictOf } from "./zkp.js";
 
 /** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
 export interface WitnessOptions extends WitnessTrace {
@@ -67,8 +68,10 @@ export async function calculate(
   await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options).catch(asErrorOfSnarkjs));
 }
 
-/** What debug() tells its logger. Only programs of circom 0.5 report this. */
-export interface DebugOptions extends WitnessOptions {
+export interface DebugOptions extends WitnessOptions, SourceOptions {
+  /** The witness must satisfy these constraints, and an explanation has the one that fails. Needs Node. */
+  r1cs?: InputFile;
+  /** What debug() tells its logger. Only programs of circom 0.5 report this. */
   get?: boolean;
   set?: boolean;
   trigger?: boolean;
@@ -85,7 +88,7 @@ async function namesIn(sym: InputFile): Promise<Record<"signals" | "components",
   return { signals, components };
 }
 
-/** calculate() with all of the program's checks. */
+/** calculate() with all of the program's checks. In Node, the error of a failed one has an `explanation`: see explain(). */
 export async function debug(
   input: CircuitInputs,
   wasmFileName: InputFile,
@@ -103,14 +106,28 @@ export async function debug(
     trace.logStartComponent = (component) => logger?.info?.(`START: ${components.get(component)}`);
     trace.logFinishComponent = (component) => logger?.info?.(`FINISH: ${components.get(component)}`);
   }
-  await calculate(inputs, wasmFileName, wtnsFileName, { ...options, ...trace, sanityCheck: true });
+  await calculateExplained({ ...options, input: inputs, wasm: wasmFileName, sym: symName }, () =>
+    calculate(inputs, wasmFileName, wtnsFileName, { ...options, ...trace, sanityCheck: true }),
+  );
+}
+
+export interface CheckOptions extends SourceOptions {
+  /** With the circuit's symbols, `onExplanation` learns why the witness is wrong. The logger does not. */
+  sym?: InputFile;
+  onExplanation?: (explanation: Explanation) => void;
 }
 
 /** Whether the witness satisfies the constraints. */
-export async function check(r1csFilename: InputFile, wtnsFilename: InputFile, logger?: Logger | null): Promise<boolean> {
-  const witness = artifactOf(wtnsFilename);
-  const [word, secret] = typeof witness === "string" ? [input(witness)] : ["-", witness];
-  return verdictOf(zkp(["wtns", "check", input(r1csFilename), word], logger, { secret }), logger);
+export async function check(
+  r1csFilename: InputFile,
+  wtnsFilename: InputFile,
+  logger?: Logger | null,
+  options: CheckOptions = {},
+): Promise<boolean> {
+  const report = await reportOnWitness({ ...options, r1cs: r1csFilename, wtns: wtnsFilename }, logger);
+  if (report.error?.subject === "sym") checkReport(report); // that is no verdict on the witness
+  if (report.explanation) options.onExplanation?.(report.explanation);
+  return verdictOf(Promise.resolve(report).then(checkReport), logger);
 }
 
 /** The values of a .wtns file as BigInts, for any prime. */

@@ -24,7 +24,9 @@ struct ProgramAndInputs {
   prover::engine::Program program;
   prover::witness::Inputs inputs;
 };
-base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files);
+// An error names the missing inputs if `sym`, or else a .sym file near the program, has their names.
+base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
+                                                  const files::UserFile* sym = nullptr);
 
 // With these options, the circuit's log() goes to standard error.
 prover::engine::Options engine_options(const Environment& environment);

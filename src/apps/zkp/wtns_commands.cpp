@@ -4,9 +4,12 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
+#include "apps/zkp/witness_explanation.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/output/voice.h"
 #include "prover/circuit/satisfaction.h"
+#include "prover/explain/explain.h"
+#include "prover/explain/fit.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/sym.h"
 #include "prover/formats/wtns.h"
@@ -14,7 +17,12 @@
 namespace zkp::apps {
 namespace {
 
+namespace explain = prover::explain;
 namespace formats = prover::formats;
+
+base::Status about_path(const std::string& path, base::Status status) {
+  return status.ok() ? status : about_file(path, std::move(status).error());
+}
 
 struct CalculateArguments {
   WitnessFiles files;
@@ -36,26 +44,90 @@ base::Status calculate(const CalculateArguments& arguments, const Environment& e
 }
 
 struct DebugArguments : CalculateArguments {
-  std::string sym;
+  std::string sym, r1cs;
+  SourceArguments sources;
+  bool is_dry_run = false;
   bool get = false, set = false, trigger = false;
 };
 
+// The circuit's symbols and constraints, for one run of `wtns debug`.
+class Debugger {
+ public:
+  Debugger(const DebugArguments& arguments, const ProgramAndInputs& read, std::string_view sym)
+      : arguments_(arguments), read_(read), sym_(sym) {}
+
+  // Does nothing without --r1cs. Other symbols are accepted then, as long as nothing needs them.
+  base::Status read_constraints() {
+    if (arguments_.r1cs.empty()) return {};
+    ZKP_CHECK(read_symbols());
+    ZKP_TRY(const auto r1cs, open_r1cs(arguments_.r1cs));
+    ZKP_TRY_FILE(system_, arguments_.r1cs, formats::read_r1cs(r1cs.bytes()));
+    return about_path(arguments_.r1cs, explain::check_fit(*system_, read_.program.code().image()));
+  }
+
+  base::Result<prover::circuit::Witness> calculate(const Environment& environment) const {
+    ZKP_TRY_FILE(auto witness, arguments_.files.wasm,
+                 prover::engine::calculate_witness(read_.program, read_.inputs, engine_options(environment)));
+    if (system_) {
+      ZKP_CHECK(about_path(arguments_.r1cs, prover::circuit::check_satisfied(*system_, witness)));
+    } else {
+      ZKP_TRY_FILE([[maybe_unused]] const auto names, arguments_.sym,
+                   formats::read_wire_names(sym_, static_cast<std::uint32_t>(witness.size())));
+    }
+    return witness;
+  }
+
+  base::Status show_cause(const Environment& environment, std::FILE* stream) {
+    if (symbols_.empty()) ZKP_CHECK(read_symbols());
+    ZKP_TRY(auto explanation, explain::explain_inputs(read_.program.code(), read_.inputs, symbols_,
+                                                      system_ ? &*system_ : nullptr, environment.stop));
+    std::vector outputs{arguments_.sym, arguments_.files.wasm};
+    if (system_) outputs.push_back(arguments_.r1cs);
+    add_sources(explanation, symbols_, arguments_.sources, outputs);
+    show_explanation(explanation, stream);
+    return {};
+  }
+
+ private:
+  base::Status read_symbols() {
+    ZKP_TRY_FILE(symbols_, arguments_.sym, formats::read_symbols(sym_));
+    return about_path(arguments_.sym, explain::check_fit(symbols_, read_.program.code().image()));
+  }
+
+  const DebugArguments& arguments_;
+  const ProgramAndInputs& read_;
+  std::string_view sym_;
+  std::vector<formats::Symbol> symbols_;
+  std::optional<prover::circuit::ConstraintSystem> system_;
+};
+
 // calculate() has all checks on already. Programs of circom 2 report no steps, to snarkjs neither.
-base::Status debug_witness(const DebugArguments& arguments, const Environment& environment) {
-  const std::string path =
-      arguments.sym.empty() ? with_extension(arguments.files.wasm, "sym") : arguments.sym;
-  ZKP_TRY(auto out,
-          OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
-                            {arguments.files.wasm, arguments.files.input, path}, environment.stop));
-  ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
+base::Status debug_witness(DebugArguments arguments, const Environment& environment) {
+  if (arguments.sym.empty()) arguments.sym = sym_beside(arguments.files.wasm);
+  std::vector<Output> outputs;
+  if (!arguments.is_dry_run) outputs.push_back({arguments.witness, Kind::wtns, base::kPrivateFileMode});
+  std::vector inputs{arguments.files.wasm, arguments.files.input, arguments.sym};
+  if (!arguments.r1cs.empty()) inputs.push_back(arguments.r1cs);
+  ZKP_TRY(auto out, OutputFiles::open(outputs, inputs, environment.stop));
+  ZKP_CHECK(check_sources(arguments.sources));
+  ZKP_TRY(const auto sym, UserFile::open(arguments.sym, Kind::sym));
   if (arguments.get || arguments.set || arguments.trigger) {
     warn({"--get, --set and --trigger", "these options have no effect: use log() in the circuit"});
   }
-  ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
-  const auto names =
-      formats::read_wire_names(sym.text(), static_cast<std::uint32_t>(witness.size()));
-  if (!names.ok()) return about_file(path, names.error());
-  return out.save({formats::write_wtns(witness).reveal()});
+  ZKP_TRY(const auto read, read_witness_files(arguments.files, &sym));
+  Debugger debugger(arguments, read, sym.text());
+  ZKP_CHECK(debugger.read_constraints());
+  const auto witness = debugger.calculate(environment);
+  if (witness.ok()) {
+    return arguments.is_dry_run ? base::Status() : out.save({formats::write_wtns(*witness).reveal()});
+  }
+  // A division by zero is a trap, whose code is `internal`.
+  const base::ErrorCode code = witness.error().code;
+  if (code == base::ErrorCode::failed_precondition || code == base::ErrorCode::internal) {
+    const base::Status explained = debugger.show_cause(environment, out.messages());
+    if (!explained.ok()) warn({"no explanation", explained.error().message}, explained.error().reason);
+  }
+  return witness.error();
 }
 
 struct ExportWitnessArguments {
@@ -92,6 +164,8 @@ base::Status export_witness(const ExportWitnessArguments& arguments,
 
 struct CheckArguments {
   std::string r1cs = "circuit.r1cs", witness = "witness.wtns";
+  std::string sym;
+  SourceArguments sources;
 };
 
 void say_circuit_as_snarkjs(const prover::circuit::ConstraintSystem& system) {
@@ -111,6 +185,14 @@ void say_circuit_as_snarkjs(const prover::circuit::ConstraintSystem& system) {
 base::Status check(const CheckArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
   ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
+  std::optional<UserFile> sym;
+  std::vector<formats::Symbol> symbols;
+  if (!arguments.sym.empty()) {
+    ZKP_CHECK(check_sources(arguments.sources));
+    ZKP_TRY(sym, UserFile::open(arguments.sym, Kind::sym));
+    ZKP_TRY_FILE(symbols, arguments.sym, formats::read_symbols(sym->text()));
+    ZKP_CHECK(about_path(arguments.sym, explain::check_fit(symbols, system)));
+  }
   ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
   const auto found = prover::circuit::find_unsatisfied(system, witness);
   say_circuit_as_snarkjs(system);
@@ -129,6 +211,11 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
                    {fmt::format("··· aborting checking process at constraint {}", *broken),
                     "WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
                    EntryLevel::warn);
+    if (sym) {
+      explain::Explanation explanation = explain::explain_witness(witness, symbols, system);
+      add_sources(explanation, symbols, arguments.sources, {arguments.sym, arguments.r1cs});
+      show_explanation(explanation, stdout);
+    }
     return about_file(arguments.witness, prover::circuit::unsatisfied(system, *broken));
   }
   say_as_zkp(stdout, {fmt::format("OK: the witness satisfies all {} constraints",
@@ -147,11 +234,14 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       "error",
       declare_calculation, calculate);
   add_command<DebugArguments>(
-      *group, chosen, "debug", "The same, and check that the symbols fit the witness",
+      *group, chosen, "debug", "The same, and explain a failure with the names and values of signals, also private ones",
       [](CLI::App& command, DebugArguments& arguments) {
         declare_calculation(command, arguments);
         add_file_argument(command, "sym", arguments.sym,
-                          "Symbols (default: `wasm` with the extension .sym)");
+                          "Symbols (default: NAME.sym beside `wasm` or its folder)");
+        command.add_option("--r1cs", arguments.r1cs, "Also check the constraints, and show the one that fails")->type_name("FILE");
+        declare_sources(command, arguments.sources);
+        command.add_flag("--dry-run", arguments.is_dry_run, "Write no witness");
         constexpr const char* kNoEffect = "No effect, as in snarkjs with programs of circom 2";
         command.add_flag("-g,--get", arguments.get, kNoEffect);
         command.add_flag("-s,--set", arguments.set, kNoEffect);
@@ -164,6 +254,8 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       [](CLI::App& command, CheckArguments& arguments) {
         add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
         add_file_argument(command, "witness", arguments.witness, "Witness (.wtns)");
+        command.add_option("--sym", arguments.sym, "Symbols: explain a failure with the names and values of signals, also private ones")->type_name("FILE");
+        declare_sources(command, arguments.sources);
       },
       check);
   add_command<ExportWitnessArguments>(

@@ -21,6 +21,7 @@ struct SnarkjsCommand {
   std::string_view options = {};  // those with a value
   std::string_view flags = {};    // those without
   std::string_view files = {};    // the options of early versions for the arguments, in their order
+  std::string_view lists = {};    // options with a value that may be repeated
 };
 
 constexpr SnarkjsCommand kCommands[] = {
@@ -56,8 +57,8 @@ constexpr SnarkjsCommand kCommands[] = {
     {.names = "r1cs info|ri|info", .files = "r1cs|r|circuit|c"},
     {.names = "r1cs print|rp|print", .files = "r1cs|r sym|s"},
     {.names = "wtns calculate|wc|calculatewitness", .files = "wasm|ws input|i witness|wt"},
-    {.names = "wtns check|wchk"},
-    {.names = "wtns debug|wd", .flags = "get|g set|s trigger|t"},
+    {.names = "wtns check|wchk", .options = "sym circom", .lists = "library|l"},
+    {.names = "wtns debug|wd", .options = "r1cs circom", .flags = "get|g set|s trigger|t", .lists = "library|l"},
     {.names = "wtns export json|wej"},
     {.names = "zkey beacon|zkb", .options = "name|n"},
     {.names = "zkey bellman contribute|zkbc", .options = "entropy|e"},
@@ -183,6 +184,8 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       result.words.emplace_back("--help");
     } else if (const auto index = index_of(command.options, option.name)) {
       values[*index] = take_value();
+    } else if (const auto list = index_of(command.lists, option.name)) {
+      result.words.push_back(fmt::format("--{}={}", first_of(parts_of(command.lists, ' ')[*list]), take_value()));
     } else if (const auto flag = index_of(command.flags, option.name)) {
       if (option.value != "") flags.insert(*flag);  // as in snarkjs, any value means yes
     } else if (const auto place = index_of(command.files, option.name)) {

@@ -28,6 +28,10 @@ TEST(SnarkjsWords, ReadsAllSpellingsOfAnOption) {
   EXPECT_EQ(translated("zkc -- -v -e"), "zkey contribute -- -v -e");
 }
 
+TEST(SnarkjsWords, KeepsEachValueOfARepeatedLibrary) {
+  EXPECT_EQ(translated("wd -l x a --r1cs c --library=y b"), "wtns debug --library=x --library=y --r1cs=c a b");
+}
+
 TEST(SnarkjsWords, PutsNamedFilesAtTheirPlaces) {
   EXPECT_EQ(translated("verify -p c --vk=a b"), "groth16 verify a b c");
   EXPECT_THAT(translate_snarkjs({"verify", "--proof=c"}).words,

@@ -72,6 +72,11 @@ base::Status check_symbols(Symbols symbols, const Shape& other) {
     if (symbol.wire) shape.wire_count = std::max(shape.wire_count, *symbol.wire + std::uint64_t{1});
   }
   ZKP_CHECK(check_counts(Subject::sym, shape, other));
+  std::vector<bool> is_named(static_cast<std::size_t>(shape.wire_count));
+  for (const Symbol& symbol : symbols) is_named[symbol.wire.value_or(0)] = true;
+  if (const auto gap = std::find(is_named.begin(), is_named.end(), false); gap != is_named.end()) {
+    return mismatch(Subject::sym, fmt::format("it has no name for wire {}: {}", gap - is_named.begin(), kOtherLevel));
+  }
   for (std::size_t wire = 0; wire < other.labels.size(); ++wire) {
     const std::uint64_t label = other.labels[wire];
     if (label >= symbols.size() || symbols[static_cast<Label>(label)].wire != wire) {

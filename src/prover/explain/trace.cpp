@@ -370,7 +370,7 @@ base::Result<Trace> trace(const witness::Program& program, const witness::Inputs
                        "the witness program does not keep its signals where circom's programs do"};
   }
   Tracer tracer(program.image(), options);
-  base::Status status = witness::observe(program, inputs, {.stop = options.stop}, tracer);
+  base::Status status = witness::observe(program, inputs, {.limits = options.limits, .stop = options.stop}, tracer);
   if (!status.ok() && (!tracer.result().stop || options.stop.stop_requested())) {
     return std::move(status).error();
   }

@@ -52,6 +52,7 @@ struct TraceOptions {
   // often gives a wire to such a copy instead of the original.
   bool finds_later_copies = false;
   std::stop_token stop = {};
+  witness::Limits limits = {};
 };
 
 // Errors: failed_precondition if the layout of the program's memory is unknown; those of

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,5 +17,16 @@ namespace zkp::prover::formats {
 // is not below `wire_count`. REQUIRES: wire_count > 0.
 base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
                                                        std::uint32_t wire_count);
+
+struct Symbol {
+  std::string_view name;
+  std::optional<std::uint32_t> wire = {};  // absent if the compiler has removed the signal
+  // circom 2 has a number for each template with its parameters, and circom 0.5 for each instance.
+  std::uint32_t component = 0;
+};
+
+// All signals, at the index of their label. The first is the constant "one". Names point into `sym`.
+// invalid_argument as above, and unless the labels are 1 to the number of lines. Wires are not checked.
+base::Result<std::vector<Symbol>> read_symbols(std::string_view sym);
 
 }  // namespace zkp::prover::formats

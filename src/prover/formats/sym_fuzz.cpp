@@ -8,5 +8,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
           zkp::prover::formats::read_wire_names(zkp::base::as_text({data, size}), 20)) {
     for (const std::string& name : *names) ZKP_ASSERT(!zkp::base::has_control_characters(name));
   }
+  if (const auto symbols = zkp::prover::formats::read_symbols(zkp::base::as_text({data, size}))) {
+    ZKP_ASSERT(symbols->size() <= size + 1);
+    for (const auto& symbol : *symbols) {
+      ZKP_ASSERT(!symbol.name.empty() && !zkp::base::has_control_characters(symbol.name));
+    }
+  }
   return 0;
 }

@@ -105,22 +105,29 @@ bool FailedChecks::is_fatal(std::uint32_t code) {
   }
 }
 
+std::optional<std::string> location_of_check(const std::array<std::uint32_t, 3>& arguments,
+                                             std::span<const DataSegment> data) {
+  if (arguments[0] != false_constraint && arguments[0] != false_assertion) return std::nullopt;
+  const std::uint32_t address = arguments[arguments[0] == false_constraint ? 2 : 1];
+  const base::Bytes text = initial_bytes(data, address, kMostPathBytes);
+  return printable(text, base::as_text(text).find('\0'));
+}
+
 Error error_of_check(const std::array<std::uint32_t, 3>& arguments,
                      std::span<const DataSegment> data) {
-  const auto failed = [&](std::string_view what, std::uint32_t address) {
-    const base::Bytes text = initial_bytes(data, address, kMostPathBytes);
+  const auto failed = [&](std::string_view what) {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("Assert Failed. {} at {}", what,
-                             printable(text, base::as_text(text).find('\0')))};
+                             location_of_check(arguments, data).value_or(""))};
   };
   switch (arguments[0]) {
     case stack_below_zero:
     case stack_reaches_data:
       return out_of_memory();
     case false_constraint:
-      return failed("Constraint doesn't match", arguments[2]);
+      return failed("Constraint doesn't match");
     case false_assertion:
-      return failed("Assert not satisfied", arguments[1]);
+      return failed("Assert not satisfied");
     default:
       return {ErrorCode::internal,
               "the circuit's program failed: it uses a signal or component that does not exist, or "

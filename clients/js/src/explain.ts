@@ -1,0 +1,145 @@
+// Why a witness is wrong, from `zkp wtns debug` and `zkp wtns check --sym`. Inputs and witnesses go there by standard input.
+import { ZkpError, blameOf } from "./errors.js";
+import { artifactOf } from "./files.js";
+import { toDecimals } from "./inputs.js";
+import { checkReport, type Report, type Word } from "./platform.js";
+import type { CircuitInputs, InputFile, Logger } from "./types.js";
+import { input, reportOf } from "./zkp.js";
+
+/** Values are decimal numbers below the prime. */
+export interface SignalValue {
+  name: string;
+  /** null if the signal is not assigned yet, or is not in the witness. */
+  value: string | null;
+}
+
+export interface LinearCombination {
+  value: string;
+  /** Wire 0 is the constant, whose name is "one". */
+  terms: { coefficient: string; wire: number; name: string; value: string }[];
+  /** The number of further terms. */
+  omitted: number;
+}
+
+/** A running template or function. What is not known is null. */
+export interface CircuitLocation {
+  instance: string;
+  kind: "template" | "function";
+  name: string | null;
+  file: string | null;
+  line: number | null;
+  source: string | null;
+}
+
+type SignalList = "signals" | "common_signals" | "instance_signals" | "inputs";
+
+/** It has the values of private signals. Keep it out of logs and responses. */
+export interface Explanation {
+  /** `assertion`: an `===` or an assert() has stopped the program. `constraint`: a complete witness breaks the .r1cs. */
+  kind: "assertion" | "division_by_zero" | "constraint";
+  /** Such as "main.step[2]". */
+  instance: string;
+  /** The instance is inferred from a simplified constraint, which may have come from a neighbour. */
+  is_instance_inferred: boolean;
+  /** The failing line, and then its callers up to `main`. */
+  stack: CircuitLocation[];
+  /** The comparison that was false. */
+  comparison: { left: string; operator: string; right: string } | null;
+  /** A constraint `a * b = c` that does not hold. `is_simplified`: circom has merged the failing line with others. */
+  constraint: { index: number; is_simplified: boolean; a: LinearCombination; b: LinearCombination; c: LinearCombination } | null;
+  /** For the kind `constraint`, how many do not hold. */
+  broken_count: number | null;
+  /** The signals of the failing line or constraint. */
+  signals: SignalValue[];
+  /** If several constraints do not hold, the signals that all of them have. */
+  common_signals: SignalValue[];
+  instance_signals: SignalValue[];
+  /** The inputs that the failure depends on. */
+  inputs: SignalValue[];
+  /** The same in short, such as "main.siblings[0..19]". */
+  input_names: string[];
+  /** Inputs that circom has removed from the witness. The failure may depend on them too. */
+  removed_inputs: string[];
+  /** A list has at most 1,000 items. This has the number of the others. */
+  omitted: Partial<Record<SignalList | "input_names" | "removed_inputs", number>>;
+  /** What the command prints for people. */
+  text: string;
+}
+
+/** Only needed if the source files are not near the circuit's other files or the working folder. */
+export interface SourceOptions {
+  /** The path of the circuit's main .circom file. */
+  circom?: string;
+  /** Folders with included files, as for circom's -l. */
+  libraries?: string[];
+}
+
+export interface FailedInputs extends SourceOptions {
+  input: CircuitInputs;
+  wasm: InputFile;
+  sym: InputFile;
+  r1cs?: InputFile;
+}
+
+export interface FailedWitness extends SourceOptions {
+  wtns: InputFile;
+  r1cs: InputFile;
+  sym: InputFile;
+}
+
+interface WitnessReport extends Report {
+  explanation?: Explanation;
+  missing_inputs?: string[];
+}
+
+const fileOption = (name: string, file?: InputFile): Word[] => (file ? [name, input(file)] : []);
+
+const sourceWords = ({ circom, libraries = [] }: SourceOptions): Word[] => [
+  ...fileOption("--circom", circom),
+  ...libraries.flatMap((folder) => fileOption("--library", folder)),
+];
+
+function reportOnInputs(files: FailedInputs): Promise<WitnessReport> {
+  const words = ["wtns", "debug", input(files.wasm), "-", "unused.wtns", input(files.sym), "--dry-run"];
+  const secret = JSON.stringify(toDecimals(files.input, () => {}));
+  return reportOf([...words, ...fileOption("--r1cs", files.r1cs), ...sourceWords(files)], null, { secret });
+}
+
+export function reportOnWitness(
+  files: Omit<FailedWitness, "sym"> & { sym?: InputFile },
+  logger?: Logger | null,
+): Promise<WitnessReport> {
+  const witness = artifactOf(files.wtns);
+  const [word, secret] = typeof witness === "string" ? [input(witness)] : ["-", witness];
+  const words = ["wtns", "check", input(files.r1cs), word, ...fileOption("--sym", files.sym), ...sourceWords(files)];
+  return reportOf(words, logger, { secret });
+}
+
+/** Says why the inputs or the witness do not satisfy the circuit. The result is undefined if they do. Needs Node. */
+export async function explain(files: FailedInputs | FailedWitness): Promise<Explanation | undefined> {
+  const report = await ("wtns" in files ? reportOnWitness(files) : reportOnInputs(files));
+  if (!report.explanation) checkReport(report);
+  return report.explanation;
+}
+
+// Loggers and JSON.stringify() leave out a member that is not enumerable.
+function withCause(error: Error, { explanation, missing_inputs: missing }: Partial<WitnessReport>): Error {
+  if (missing) error.message += ` Missing: ${missing.join(", ")}`;
+  return explanation ? Object.defineProperty(error, "explanation", { value: explanation }) : error;
+}
+
+/** Runs the calculation, and gives its error an `explanation`. With `r1cs`, a broken constraint is an error too. */
+export async function calculateExplained(files: FailedInputs, calculate: () => Promise<void>): Promise<void> {
+  const report = files.r1cs ? await reportOnInputs(files) : undefined;
+  try {
+    // The calculation has snarkjs' words for the errors that it finds itself.
+    const isOfFiles = report?.error?.subject === "r1cs" || report?.error?.subject === "sym";
+    if (report && (isOfFiles || report.explanation?.kind === "constraint")) checkReport(report);
+    await calculate();
+  } catch (error) {
+    const isOfInputs = error instanceof WebAssembly.RuntimeError || (error instanceof ZkpError && blameOf(error).subject === "inputs");
+    // Where zkp cannot run, such as in a browser, the error stays as it is.
+    const found = report ?? (isOfInputs ? await Promise.resolve(files).then(reportOnInputs).catch(() => ({})) : {});
+    throw withCause(error as Error, found);
+  }
+}

@@ -1,0 +1,41 @@
+#include "apps/zkp/witness_explanation.h"
+
+#include <filesystem>
+
+#include "apps/zkp/streamed_output.h"
+#include "base/os/file.h"
+#include "cli/output/report.h"
+#include "cli/output/voice.h"
+
+namespace zkp::apps {
+
+std::string sym_beside(const std::string& wasm) {
+  const std::filesystem::path beside = with_extension(wasm, "sym");
+  const auto above = (beside.parent_path() / ".." / beside.filename()).lexically_normal();
+  return (!base::File::open(beside).ok() && base::File::open(above).ok() ? above : beside).string();
+}
+
+void declare_sources(CLI::App& command, SourceArguments& arguments) {
+  command
+      .add_option("--circom", arguments.main_file,
+                  "The circuit's main source file (default: NAME.circom near the other files)")
+      ->type_name("FILE");
+  command.add_option("-l,--library", arguments.libraries, "A folder with included files, as for circom")
+      ->type_name("FOLDER")
+      ->allow_extra_args(false);
+}
+
+base::Status check_sources(const SourceArguments& arguments) {
+  if (!arguments.main_file.empty()) ZKP_CHECK(base::File::open(arguments.main_file));
+  return {};
+}
+
+void show_explanation(const prover::explain::Explanation& explanation, std::FILE* stream) {
+  if (has_report()) return report("explanation", to_json(explanation));
+  if (snarkjs_voice() != nullptr) stream = stderr;
+  std::fflush(stdout);
+  std::fputs((to_text(explanation) + "\n\n").c_str(), stream);
+  std::fflush(stream);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <cstdio>
+#include <string>
+
+#include "apps/zkp/witness_sources.h"
+#include "cli/command/command.h"
+#include "prover/explain/explanation.h"
+
+// What `wtns debug` and `wtns check --sym` share.
+namespace zkp::apps {
+
+// The path of the .sym file that belongs to a witness program. It is beside the program, or beside the
+// folder NAME_js where circom writes it. If there is none, the result is the first of these.
+std::string sym_beside(const std::string& wasm);
+
+void declare_sources(CLI::App& command, SourceArguments& arguments);
+// Fails if the user has named a file that cannot be read.
+base::Status check_sources(const SourceArguments& arguments);
+
+// Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes to
+// standard error, because scripts read standard output.
+void show_explanation(const prover::explain::Explanation& explanation, std::FILE* stream);
+
+}  // namespace zkp::apps

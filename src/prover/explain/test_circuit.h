@@ -1,0 +1,32 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/os/file.h"
+#include "base/test_source_path.h"
+#include "prover/formats/r1cs.h"
+#include "prover/formats/sym.h"
+#include "prover/witness/program.h"
+
+namespace zkp::prover::explain {
+
+inline std::string test_file(const std::string& name) {
+  return base::read_file(base::source_path("src/prover/witness/testdata/" + name)).value();
+}
+
+// For tests and fuzz targets. It must not be moved, because the symbols point into `sym`.
+struct TestCircuit {
+  TestCircuit(const std::string& wasm_name, const std::string& sym_name, const std::string& r1cs_name)
+      : program(witness::Program::read(base::as_bytes(test_file(wasm_name))).value()),
+        sym(test_file(sym_name)),
+        symbols(formats::read_symbols(sym).value()),
+        system(formats::read_r1cs(base::as_bytes(test_file(r1cs_name))).value()) {}
+
+  witness::Program program;
+  std::string sym;
+  std::vector<formats::Symbol> symbols;
+  circuit::ConstraintSystem system;
+};
+
+}  // namespace zkp::prover::explain
