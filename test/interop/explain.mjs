@@ -1,11 +1,11 @@
 // The explanations of `zkp wtns debug`, `zkp wtns check --sym` and the JavaScript client. snarkjs reads the constraints,
-// and calculates the true value of each signal with a program that circom has compiled without its checks.
+// and calculates the true value of each signal with the program of a copy of the circuit that has no checks.
 //
 //   ZKP=build/release/bin/zkp node test/interop/explain.mjs [--all]      --all adds the circuits that take long to compile
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { gzipSync } from "node:zlib";
@@ -22,11 +22,22 @@ const filesOf = (name, level) => {
   return { wasm: path(`_js/${name}.wasm`), sym: path(".sym"), r1cs: path(".r1cs") };
 };
 
-function compile(name, level, options = [`--${level}`]) {
+function compile(name, level, source = circuitPath(name)) {
   copyFileSync(circuitPath(name), file(`circuits/${name}.circom`));
   mkdirSync(file(`build/${level}`), { recursive: true });
-  compileInto(file(`build/${level}`), circuitPath(name), ...options);
+  compileInto(file(`build/${level}`), source, level === "unchecked" ? "--O0" : `--${level}`);
   return filesOf(name, level);
+}
+
+// The text of a source and of all that it includes, without pragmas and the statements that have `===`.
+function withoutChecks(path, included = new Set()) {
+  if (included.has(path)) return "";
+  included.add(path);
+  const folderOf = (name) => (name.startsWith("circomlib/") ? join(here, "node_modules") : dirname(path));
+  return readFileSync(path, "utf8")
+    .replace(/\/\*[^]*?\*\/|\/\/.*|pragma .*/g, "")
+    .replace(/(?<=[;{}])[^;{}]*===[^;]*;/g, "")
+    .replace(/include "(.*)";/g, (_, name) => withoutChecks(join(folderOf(name), name), included));
 }
 
 function writeInputs(inputs) {
@@ -129,7 +140,9 @@ function checkMistake(files, level, inputs, expected, truth) {
 }
 
 async function checkCircuit(name, { inputs, complete, cases }) {
-  const unchecked = compile(name, "unchecked", ["--O0", "--sanity_check", "0"]);
+  writeFileSync(file(`build/${name}.circom`), `pragma circom 2.1.0;${withoutChecks(circuitPath(name))}`);
+  const unchecked = compile(name, "unchecked", file(`build/${name}.circom`));
+  rmSync(file(`build/${name}.circom`)); // or zkp would take it for the source
   const right = await inputs();
   Object.assign(right, complete?.(await valuesOf(unchecked, right)));
   for (const level of LEVELS) {
@@ -223,7 +236,7 @@ async function checkFiles(right) {
     assert.equal(debug({ ...files, sym }, wrong).stdout, debug(files, wrong).stdout);
   });
   await check("a witness that passes the program but breaks the constraints is explained, and not written", () => {
-    const { wasm, sym, r1cs } = filesOf("membership", "unchecked");
+    const [{ wasm }, { sym, r1cs }] = [filesOf("membership", "unchecked"), filesOf("membership", "O0")];
     const args = ["wtns", "debug", wasm, writeInputs({ ...right, scope: 6 }), file("never.wtns"), sym, "--r1cs", r1cs, "--json"];
     const { explanation } = reportOf(zkp(...args));
     assertStack(explanation, { main: "tag.out === nullifier;" });
@@ -310,7 +323,7 @@ async function checkSecrets(right) {
     for (const [{ wasm, sym }, options, words] of [
       [files, {}, /Assert Failed/],
       [files, { r1cs: files.r1cs }, /Assert Failed/],
-      [filesOf("membership", "unchecked"), { r1cs: filesOf("membership", "unchecked").r1cs }, /does not hold/],
+      [filesOf("membership", "unchecked"), { r1cs: filesOf("membership", "O0").r1cs }, /does not hold/],
     ]) {
       const error = await errorOf(client.debug(wrong, wasm, { type: "mem" }, sym, options, logger));
       assert.match(error.message, words);
@@ -329,7 +342,7 @@ async function checkSecrets(right) {
 }
 
 await runChecks("explain", async () => {
-  mkdirSync(file("circuits"));
+  for (const folder of ["circuits", "build"]) mkdirSync(file(folder));
   symlinkSync(join(here, "node_modules"), file("node_modules"));
   const right = {};
   for (const [name, circuit] of Object.entries(mistakes)) {

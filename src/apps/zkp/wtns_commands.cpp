@@ -65,14 +65,15 @@ class Debugger {
     return about_path(arguments_.r1cs, explain::check_fit(*system_, read_.program.code().image()));
   }
 
-  base::Result<prover::circuit::Witness> calculate(const Environment& environment) const {
+  base::Result<prover::circuit::Witness> calculate(const Environment& environment) {
     ZKP_TRY_FILE(auto witness, arguments_.files.wasm,
                  prover::engine::calculate_witness(read_.program, read_.inputs, engine_options(environment)));
     if (system_) {
       ZKP_CHECK(about_path(arguments_.r1cs, prover::circuit::check_satisfied(*system_, witness)));
     } else {
-      ZKP_TRY_FILE([[maybe_unused]] const auto names, arguments_.sym,
-                   formats::read_wire_names(sym_, static_cast<std::uint32_t>(witness.size())));
+      const auto names = formats::read_wire_names(sym_, static_cast<std::uint32_t>(witness.size()));
+      // Symbols of circom 0.5 can name too many wires, and still be those of the program.
+      if (!names.ok() && !read_symbols().ok()) return about_file(arguments_.sym, names.error());
     }
     return witness;
   }
@@ -91,7 +92,7 @@ class Debugger {
  private:
   base::Status read_symbols() {
     ZKP_TRY_FILE(symbols_, arguments_.sym, formats::read_symbols(sym_));
-    return about_path(arguments_.sym, explain::check_fit(symbols_, read_.program.code().image()));
+    return about_path(arguments_.sym, explain::fit_symbols(symbols_, read_.program.code().image()));
   }
 
   const DebugArguments& arguments_;
@@ -191,7 +192,7 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
     ZKP_CHECK(check_sources(arguments.sources));
     ZKP_TRY(sym, UserFile::open(arguments.sym, Kind::sym));
     ZKP_TRY_FILE(symbols, arguments.sym, formats::read_symbols(sym->text()));
-    ZKP_CHECK(about_path(arguments.sym, explain::check_fit(symbols, system)));
+    ZKP_CHECK(about_path(arguments.sym, explain::fit_symbols(symbols, system)));
   }
   ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
   const auto found = prover::circuit::find_unsatisfied(system, witness);

@@ -110,7 +110,7 @@ class Values {
   [[nodiscard]] LinearCombination describe(std::span<const circuit::Term> row) const {
     LinearCombination described{.value = evaluate(row).value_or(Fr())};
     std::vector<circuit::Term> terms(row.begin(), row.end());
-    std::ranges::stable_sort(terms, {}, &circuit::Term::wire);
+    std::ranges::sort(terms, {}, &circuit::Term::wire);
     for (const circuit::Term& term : std::span(terms).first(std::min(terms.size(), kMaxListed))) {
       const Label label = labels_[term.wire].value_or(0);
       described.terms.items.push_back({term.coefficient, term.wire,

@@ -13,10 +13,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   const std::string_view text = base::as_text({data, size});
   const auto inputs = witness::read_inputs_json(R"({"a": [1, 2, 3, 4, 5, 6], "b": 256})").value();
-  const auto read = formats::read_symbols(text);
+  auto read = formats::read_symbols(text);
   if (read.ok()) (void)explain::name_missing_inputs(*read, weigh.program.image(), {});
-  const bool fits = read.ok() && explain::check_fit(*read, weigh.program.image()).ok();
-  const explain::Symbols symbols = fits ? *read : weigh.symbols;
+  const bool fits = read.ok() && explain::fit_symbols(*read, weigh.program.image()).ok();
+  const explain::Symbols symbols = fits ? explain::Symbols(*read) : weigh.symbols;
 
   circuit::Witness wrong(weigh.system.wire_count);
   wrong.reveal_mutable()[0] = {1};

@@ -56,17 +56,17 @@ TEST(ExplainInputs, AnAssertShowsOnlyAssignedSignalsAndBlamesNoConstraint) {
 }
 
 TEST(ExplainInputs, Circom203HasNoLinesOfCallers) {
-  const TestCircuit weigh("weigh-2.0.3.wasm", "weigh-2.0.3.sym", "weigh.r1cs");
-  ASSERT_TRUE(check_fit(weigh.symbols, weigh.program.image()).ok());
+  TestCircuit weigh("weigh-2.0.3.wasm", "weigh-2.0.3.sym", "weigh.r1cs");
+  ASSERT_TRUE(fit_symbols(weigh.symbols, weigh.program.image()).ok());
   const auto found = explain_inputs(weigh.program, inputs_from(kLargeB), weigh.symbols, nullptr, {}).value();
   EXPECT_THAT(shown(found.stack), ElementsAre("main.range Range:7 ", "main Weigh:0 "));
   EXPECT_THAT(shown(found.inputs), ElementsAre("main.b = 256"));
 }
 
 TEST(ExplainInputs, Circom05) {
-  const TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
+  TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   const witness::Image& image = choose.program.image();
-  ASSERT_TRUE(check_fit(choose.symbols, image).ok() && check_fit(choose.system, image).ok());
+  ASSERT_TRUE(fit_symbols(choose.symbols, image).ok() && check_fit(choose.system, image).ok());
   auto found = explain_inputs(choose.program, inputs_from(kLargeB), choose.symbols, &choose.system, {}).value();
   add_lines(found, choose, "choose.circom");
   EXPECT_THAT(shown(found.stack), ElementsAre("main.range Bits:16 sum === value;", "main :0 "));
@@ -94,8 +94,8 @@ TEST(ExplainWitness, FollowsTheConstraintsBackToTheInputs) {
 }
 
 TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
-  const TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
-  ASSERT_TRUE(check_fit(choose.symbols, choose.system).ok());
+  TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
+  ASSERT_TRUE(fit_symbols(choose.symbols, choose.system).ok());
   circuit::Witness wires = witness::calculate(choose.program, inputs_from(kRightInputs)).value();
   wires.reveal_mutable()[1] = {1};  // product
   EXPECT_THAT(shown(explain_witness(wires, choose.symbols, choose.system).inputs),
@@ -104,19 +104,19 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
 
 TEST(Fit, RefusesTheFilesOfOtherCompilations) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
-  const TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
-  EXPECT_THAT(check_fit(choose.symbols, weigh.system).error().message, HasSubstr("another circuit"));
+  TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
+  EXPECT_THAT(fit_symbols(choose.symbols, weigh.system).error().message, HasSubstr("another circuit"));
   EXPECT_EQ(check_fit(choose.system, weigh.program.image()).error().subject, base::Subject::r1cs);
   std::vector<formats::Symbol> swapped = weigh.symbols, renamed = weigh.symbols;
   std::swap(swapped[11].wire, swapped[13].wire);
-  EXPECT_THAT(check_fit(swapped, weigh.system).error().message, HasSubstr("wire 10 is another signal"));
+  EXPECT_THAT(fit_symbols(swapped, weigh.system).error().message, HasSubstr("wire 10 is another signal"));
   renamed[3].name = "main.c";
-  EXPECT_THAT(check_fit(renamed, weigh.program.image()).error().message, HasSubstr("other inputs"));
+  EXPECT_THAT(fit_symbols(renamed, weigh.program.image()).error().message, HasSubstr("other inputs"));
 }
 
 TEST(Fit, NamesMissingInputsOnlyWithTheRightSymbols) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
-  const TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
+  TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   const witness::Inputs only_b = inputs_from(R"({"b": 1})");
   EXPECT_THAT(name_missing_inputs(weigh.symbols, weigh.program.image(), only_b), ElementsAre("a"));
   EXPECT_THAT(name_missing_inputs(choose.symbols, choose.program.image(), {}), ElementsAre("a", "b"));

@@ -66,24 +66,24 @@ base::Error other_signal(Subject subject, std::size_t wire, const Shape& other) 
                                        other.file, kOtherLevel));
 }
 
-base::Status check_symbols(Symbols symbols, const Shape& other) {
+base::Status check_symbols(std::span<Symbol> symbols, const Shape& other) {
+  std::size_t same = 0;  // the first wires, which are the same signals in both files
+  while (same < other.labels.size() && other.labels[same] < symbols.size() &&
+         symbols[static_cast<Label>(other.labels[same])].wire == same) {
+    ++same;
+  }
   Shape shape{"symbols", symbols.size(), 1, {}};
-  for (const Symbol& symbol : symbols) {
+  for (Symbol& symbol : symbols) {
+    if (same == other.wire_count && symbol.wire >= same) symbol.wire.reset();
     if (symbol.wire) shape.wire_count = std::max(shape.wire_count, *symbol.wire + std::uint64_t{1});
   }
   ZKP_CHECK(check_counts(Subject::sym, shape, other));
+  if (same < other.labels.size()) return other_signal(Subject::sym, same, other);
   std::vector<bool> is_named(static_cast<std::size_t>(shape.wire_count));
   for (const Symbol& symbol : symbols) is_named[symbol.wire.value_or(0)] = true;
-  if (const auto gap = std::find(is_named.begin(), is_named.end(), false); gap != is_named.end()) {
-    return mismatch(Subject::sym, fmt::format("it has no name for wire {}: {}", gap - is_named.begin(), kOtherLevel));
-  }
-  for (std::size_t wire = 0; wire < other.labels.size(); ++wire) {
-    const std::uint64_t label = other.labels[wire];
-    if (label >= symbols.size() || symbols[static_cast<Label>(label)].wire != wire) {
-      return other_signal(Subject::sym, wire, other);
-    }
-  }
-  return {};
+  const auto gap = std::find(is_named.begin(), is_named.end(), false);
+  if (gap == is_named.end()) return {};
+  return mismatch(Subject::sym, fmt::format("it has no name for wire {}: {}", gap - is_named.begin(), kOtherLevel));
 }
 
 // The name of this value of the inputs without "main.", if the program knows it.
@@ -98,7 +98,7 @@ std::optional<std::string_view> input_name(Symbols symbols, const witness::Image
 
 }  // namespace
 
-base::Status check_fit(Symbols symbols, const witness::Image& program) {
+base::Status fit_symbols(std::span<Symbol> symbols, const witness::Image& program) {
   ZKP_CHECK(check_symbols(symbols, shape_of(program)));
   for (const witness::DeclaredInput& input : program.inputs.all()) {
     if (input_name(symbols, program, input.signal)) continue;
@@ -108,7 +108,7 @@ base::Status check_fit(Symbols symbols, const witness::Image& program) {
   return {};
 }
 
-base::Status check_fit(Symbols symbols, const circuit::ConstraintSystem& system) {
+base::Status fit_symbols(std::span<Symbol> symbols, const circuit::ConstraintSystem& system) {
   return check_symbols(symbols, shape_of(system));
 }
 

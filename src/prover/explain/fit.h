@@ -10,8 +10,10 @@
 // Errors have the reason `mismatch`, and their subject is the first parameter.
 namespace zkp::prover::explain {
 
-base::Status check_fit(Symbols symbols, const witness::Image& program);
-base::Status check_fit(Symbols symbols, const circuit::ConstraintSystem& system);
+// circom 0.5 gives removed signals numbers beyond the last wire. These two take them away.
+base::Status fit_symbols(std::span<formats::Symbol> symbols, const witness::Image& program);
+base::Status fit_symbols(std::span<formats::Symbol> symbols, const circuit::ConstraintSystem& system);
+
 base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program);
 
 // The inputs that have no value, such as "path[1].x" or "key", without "main.". An array is named

@@ -25,7 +25,7 @@ void for_each_wire(const ConstraintSystem& system, std::size_t constraint, const
 // circom writes `x <== y` so that x has the coefficient -1 in C.
 bool may_be_assigned(const circuit::Term& term) {
   constexpr circuit::Fr kMinusOne = -circuit::Fr::one();
-  return term.coefficient == kMinusOne;
+  return term.wire != 0 && term.coefficient == kMinusOne;
 }
 
 // Finds the order in which the wires can be calculated.
@@ -92,7 +92,7 @@ class Solver {
   [[nodiscard]] bool is_assignment(std::uint32_t constraint) const {
     return states_[constraint].unknown == 1 &&
            std::ranges::any_of(system_.c.row(constraint), [&](const circuit::Term& term) {
-             return term.wire != 0 && times_[term.wire] == kNever && may_be_assigned(term);
+             return times_[term.wire] == kNever && may_be_assigned(term);
            });
   }
 
@@ -146,18 +146,33 @@ std::uint32_t Flow::last_of(std::span<const std::uint32_t> wires) const {
   return std::ranges::max(wires, {}, [&](std::uint32_t wire) { return times_[wire]; });
 }
 
+// `x === y` looks like `x <== y`, and may have been taken for the assignment of x. So this follows all
+// constraints of that form.
 std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> definitions;  // wire and constraint
+  for (std::uint32_t wire = 0; wire < system_.wire_count; ++wire) {
+    if (definers_[wire] != kNever) definitions.emplace_back(wire, definers_[wire]);
+  }
+  for (std::uint32_t i = 0; i < system_.constraint_count(); ++i) {
+    const std::span<const circuit::Term> row = system_.c.row(i);
+    if (std::ranges::count_if(row, may_be_assigned) != 1) continue;
+    const std::uint32_t wire = std::ranges::find_if(row, may_be_assigned)->wire;
+    if (definers_[wire] != kNever && definers_[wire] != i) definitions.emplace_back(wire, i);
+  }
+  std::ranges::sort(definitions);
+
   std::vector<bool> is_source(system_.wire_count), is_followed(system_.constraint_count());
   while (!wires.empty()) {
     const std::uint32_t wire = wires.back();
     wires.pop_back();
+    if (is_source[wire]) continue;
     is_source[wire] = true;
-    const std::uint32_t definer = definers_[wire];
-    if (definer == kNever || is_followed[definer]) continue;
-    is_followed[definer] = true;
-    for_each_wire(system_, definer, [&](std::uint32_t source) {
-      if (!is_source[source]) wires.push_back(source);
-    });
+    for (auto at = std::ranges::lower_bound(definitions, std::pair(wire, 0U));
+         at != definitions.end() && at->first == wire; ++at) {
+      if (is_followed[at->second]) continue;
+      is_followed[at->second] = true;
+      for_each_wire(system_, at->second, [&](std::uint32_t source) { wires.push_back(source); });
+    }
   }
   return is_source;
 }

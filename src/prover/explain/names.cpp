@@ -115,7 +115,7 @@ std::vector<std::size_t> choose_shown(std::span<const std::string_view> names, s
   }
   std::vector<std::size_t> shown(names.size());
   std::iota(shown.begin(), shown.end(), 0);
-  std::ranges::stable_sort(shown, {}, [&](std::size_t i) { return ranks[i]; });
+  std::ranges::sort(shown, {}, [&](std::size_t i) { return std::pair(ranks[i], i); });
   shown.resize(std::min(shown.size(), max));
   std::ranges::sort(shown);
   return shown;
