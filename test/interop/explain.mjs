@@ -275,8 +275,8 @@ async function checkFiles(right) {
   });
   await check("under the name snarkjs, standard output has no explanation", () => {
     symlinkSync(resolve(zkpProgram), file("snarkjs"));
-    const args = ["wd", files.wasm, "-", file("out.wtns"), files.sym];
-    const { status, stdout, stderr } = spawnSync(file("snarkjs"), args, { encoding: "utf8", input: readFileSync(writeInputs(wrong)) });
+    const args = ["wd", files.wasm, writeInputs(wrong), file("out.wtns"), files.sym];
+    const { status, stdout, stderr } = spawnSync(file("snarkjs"), args, { encoding: "utf8" });
     assert.equal(status, 1);
     assert.match(stdout, /^[^\n]*ERROR[^\n]*Assert Failed[^\n]*\n$/);
     assert.match(stderr, /fails in main\.step\[2\]/);
@@ -331,7 +331,7 @@ async function checkSecrets(right) {
       assert.equal(Boolean(error.explanation.constraint), Boolean(options.r1cs));
       logged.push(inspect(error), JSON.stringify(error));
     }
-    const missing = await errorOf(client.debug({ ...right, siblings: [] , scope: [] }, files.wasm, { type: "mem" }, files.sym));
+    const missing = await errorOf(client.debug({ ...right, siblings: [], scope: [] }, files.wasm, { type: "mem" }, files.sym));
     assert.match(missing.message, /Missing: scope, siblings$/);
     const found = [];
     assert.equal(await client.check(files.r1cs, wtns, logger, { sym: files.sym, onExplanation: (each) => found.push(each.kind) }), false);

@@ -90,7 +90,7 @@ export const mistakes = {
       "a wrong sibling in a sparse tree": {
         change: ({ siblings }) => ({ siblings: withItem(siblings, 0, 99) }),
         stack: { "main.checkRoot": "(1 - isz.out)*enabled === 0;", main: "checkRoot.in[1] <== root;" },
-        inputs: "enabled root siblings[0..8] oldKey oldValue isOld0 key value fnc",
+        inputs: "enabled root siblings[0..9] oldKey oldValue isOld0 key value fnc",
       },
     },
   },

@@ -39,7 +39,7 @@ export interface Explanation {
   kind: "assertion" | "division_by_zero" | "constraint";
   /** Such as "main.step[2]". */
   instance: string;
-  /** The instance is inferred from a simplified constraint, which may have come from a neighbour. */
+  /** The instance is inferred from a constraint that may have come from a neighbour. */
   is_instance_inferred: boolean;
   /** The failing line, and then its callers up to `main`. */
   stack: CircuitLocation[];

@@ -158,23 +158,45 @@ std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols, co
   return labels;
 }
 
-// As it is written, a constraint has signals of an instance and of its components. circom's
-// simplification replaces them with equal ones from anywhere, but it mostly keeps the one that the
-// constraint assigns.
-void set_instance(Explanation& explanation, Symbols symbols, std::span<const Label> labels,
-                  std::optional<Label> assigned, bool is_simplified) {
-  const Owners owners(symbols);
-  std::string_view instance = assigned ? owners.of(symbols[*assigned]) : "";
-  for (const Label label : labels) {
-    while (!is_simplified && !instance.empty() && !is_below(symbols[label].name, instance)) {
-      instance = parent_of(instance);
-    }
-  }
-  explanation.is_instance_inferred = is_simplified;
+void set_stack(Explanation& explanation, std::string_view instance) {
   if (instance.empty()) instance = "main";
   for (; !instance.empty(); instance = parent_of(instance)) {
     explanation.stack.push_back({.instance = std::string(instance)});
   }
+}
+
+// The innermost instance that has all of these signals, itself or in its components.
+std::string_view common_instance(Symbols symbols, const Owners& owners, std::span<const Label> labels) {
+  std::string_view instance = labels.empty() ? "" : owners.of(symbols[labels[0]]);
+  for (const Label label : labels) {
+    while (!instance.empty() && !is_below(symbols[label].name, instance)) instance = parent_of(instance);
+  }
+  return instance;
+}
+
+// As it is written, a constraint has signals of an instance and of its components. If all are of one
+// component, as in `c.out === 1`, the order tells: circom lists an instance's constraints before
+// those of its components.
+void find_instance_as_written(Explanation& explanation, const ConstraintSystem& system,
+                              std::size_t constraint, Symbols symbols, const Values& values) {
+  constexpr std::size_t kMaxFollowing = 10'000;
+  const Owners owners(symbols);
+  const auto instance_at = [&](std::size_t index) {
+    return common_instance(symbols, owners, values.labels_of(wires_of(system, index)));
+  };
+  const std::string_view instance = instance_at(constraint), parent = parent_of(instance);
+  const std::vector<Label> labels = values.labels_of(wires_of(system, constraint));
+  const bool is_one_level = !parent.empty() && std::ranges::all_of(labels, [&](Label label) {
+    return owners.of(symbols[label]) == instance;
+  });
+  const std::size_t end = std::min(system.constraint_count(), constraint + kMaxFollowing);
+  for (std::size_t i = constraint + 1; is_one_level && i < end; ++i) {
+    if (instance_at(i) == parent) return set_stack(explanation, parent);
+  }
+  // It may still be among the last constraints of the parent.
+  explanation.is_instance_inferred =
+      is_one_level && constraint > 0 && instance_at(constraint - 1) != instance;
+  set_stack(explanation, instance);
 }
 
 // Sets everything but the inputs. `last_of` gets wires, and returns the signal that is calculated last.
@@ -193,8 +215,13 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
     if (!common.empty()) common = common_items(common, wires_of(system, other));
   }
   explanation.common_signals = values.list(values.labels_of(common));
-  set_instance(explanation, symbols, labels,
-               wires.empty() ? std::nullopt : std::optional<Label>(last_of(wires)), is_simplified(system));
+  if (is_simplified(system) && !wires.empty()) {
+    // Simplification replaces signals with equal ones from anywhere, but mostly keeps the assigned one.
+    explanation.is_instance_inferred = true;
+    set_stack(explanation, Owners(symbols).of(symbols[last_of(wires)]));
+  } else {
+    find_instance_as_written(explanation, system, broken[0], symbols, values);
+  }
   explanation.instance_signals =
       values.list(signals_of_instance(symbols, explanation.stack[0].instance));
   return explanation;

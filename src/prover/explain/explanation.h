@@ -76,7 +76,7 @@ struct Explanation {
   Failure failure = Failure::assertion;
   // The failure's location, followed by its callers up to `main`. Never empty.
   std::vector<Location> stack;
-  // The instance is inferred from a simplified constraint, which may have come from a neighbour.
+  // The instance is inferred from a constraint that may have come from a neighbour.
   bool is_instance_inferred = false;
   std::optional<Comparison> comparison;
   Listed<SignalValue> signals;  // that the failed line or constraint reads

@@ -41,7 +41,7 @@ class Solver {
   void solve(std::span<const std::uint32_t> input_wires) {
     for (const std::uint32_t wire : input_wires) assign(wire, kNever);
     for (std::uint32_t i = 0; i < states_.size(); ++i) {
-      if (is_assignment(i)) queues_[kAssignment].push(i);  // of a constant
+      if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);  // of a constant
     }
     while (true) {
       auto* const queue = std::ranges::find_if(queues_, [](const Queue& q) { return !q.empty(); });
@@ -54,7 +54,7 @@ class Solver {
 
  private:
   // How sure it is that a constraint assigns its unknown wires. The surest are taken first.
-  enum Rank : std::uint8_t { kAssignment, kOnlyHints, kOneUnknown, kAnyOther, kRanks };
+  enum Rank : std::uint8_t { kAssignment, kOnlyHints, kAssignmentWithHints, kOneUnknown, kAnyOther, kRanks };
   using Queue = std::priority_queue<std::uint32_t, std::vector<std::uint32_t>, std::greater<>>;
   struct State {
     std::uint32_t unknown = 0, unknown_without_hints = 0;  // numbers of terms
@@ -89,11 +89,20 @@ class Solver {
     }
   }
 
-  [[nodiscard]] bool is_assignment(std::uint32_t constraint) const {
-    return states_[constraint].unknown == 1 &&
-           std::ranges::any_of(system_.c.row(constraint), [&](const circuit::Term& term) {
-             return times_[term.wire] == kNever && may_be_assigned(term);
-           });
+  [[nodiscard]] Rank rank_of(std::uint32_t constraint) const {
+    const State& state = states_[constraint];
+    const std::span<const circuit::Term> c = system_.c.row(constraint);
+    const auto assigns = [&] {
+      return std::ranges::any_of(c, [&](const circuit::Term& term) {
+        return times_[term.wire] == kNever && may_be_assigned(term);
+      });
+    };
+    if (state.unknown == 1 && assigns()) return kAssignment;
+    if (state.unknown_without_hints == 0) return kOnlyHints;
+    if (state.unknown_without_hints == 1 && state.rank > kAssignmentWithHints && assigns()) {
+      return kAssignmentWithHints;
+    }
+    return state.unknown == 1 && !c.empty() ? kOneUnknown : kAnyOther;  // `x * y === 0` is a check
   }
 
   void assign(std::uint32_t wire, std::uint32_t definer) {
@@ -105,10 +114,7 @@ class Solver {
       State& state = states_[constraint];
       if (!is_hint_[wire]) --state.unknown_without_hints;
       if (--state.unknown == 0) continue;
-      const Rank rank = is_assignment(constraint)          ? kAssignment
-                        : state.unknown_without_hints == 0 ? kOnlyHints
-                        : state.unknown == 1               ? kOneUnknown
-                                                           : kAnyOther;
+      const Rank rank = rank_of(constraint);
       if (rank >= state.rank) continue;
       state.rank = rank;
       queues_[rank].push(constraint);

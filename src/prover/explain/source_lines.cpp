@@ -66,25 +66,28 @@ std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols
                                  const Place& place) {
   const std::string& instance = explanation.stack.front().instance;
   Words wanted, own;
+  bool has_foreign = false;
   for (const SignalValue& signal : explanation.signals.items) {
-    if (!is_below(signal.name, instance)) continue;
-    add_words(std::string_view(signal.name).substr(instance.size() + 1), wanted);
+    if (is_below(signal.name, instance)) {
+      add_words(std::string_view(signal.name).substr(instance.size() + 1), wanted);
+    } else {
+      has_foreign = true;
+    }
   }
   for (const Label label : signals_of_instance(symbols, instance)) {
     add_words(symbols[label].name.substr(instance.size() + 1), own);
   }
-  std::vector<std::uint32_t> lines;
+  std::vector<std::uint32_t> exact, wider;
   for (const SourceFile::Constraint& statement : place.file->constraints(*place.definition)) {
-    // In a simplified constraint, signals of other instances may have replaced some of the statement's.
+    if (wanted.empty() || !std::ranges::includes(statement.words, wanted)) continue;
     const bool has_others = std::ranges::any_of(statement.words, [&](std::string_view word) {
       return own.contains(word) && !wanted.contains(word);
     });
-    if (std::ranges::includes(statement.words, wanted) &&
-        (!has_others || explanation.is_instance_inferred)) {
-      lines.push_back(statement.line);
-    }
+    (has_others ? wider : exact).push_back(statement.line);
   }
-  return lines.size() == 1 && !wanted.empty() ? lines[0] : 0;
+  // Simplification may have replaced signals of the statement with those of other instances.
+  if (has_foreign) exact.insert(exact.end(), wider.begin(), wider.end());
+  return exact.size() == 1 ? exact[0] : 0;
 }
 
 // Follows the components from `main` down to the failing instance.
