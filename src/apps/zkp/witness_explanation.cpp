@@ -20,7 +20,9 @@ void declare_sources(CLI::App& command, SourceArguments& arguments) {
       .add_option("--circom", arguments.main_file,
                   "The circuit's main source file (default: NAME.circom near the other files)")
       ->type_name("FILE");
-  command.add_option("-l,--library", arguments.libraries, "A folder with included files, as for circom")
+  command
+      .add_option("-l,--library", arguments.libraries,
+                  "A folder with included files, as for circom")
       ->type_name("FOLDER")
       ->allow_extra_args(false);
 }

@@ -32,18 +32,21 @@ base::Status refuse_missing_inputs(const witness::Image& program, const witness:
   if (arranged.ok()) return {};
 
   std::optional<UserFile> found;
-  if (const std::string path = sym_beside(files.wasm); sym == nullptr && base::File::open(path).ok()) {
+  if (const std::string path = sym_beside(files.wasm);
+      sym == nullptr && base::File::open(path).ok()) {
     if (auto file = UserFile::open(path, Kind::sym)) sym = &found.emplace(*std::move(file));
   }
   const auto symbols = prover::formats::read_symbols(sym != nullptr ? sym->text() : "");
   if (!symbols.ok()) return {};
   const auto all = prover::explain::name_missing_inputs(*symbols, program, inputs);
   if (all.empty()) return {};
-  const std::vector<std::string> names(all.begin(), all.begin() + std::min(std::ssize(all), kMaxNames));
+  const std::vector<std::string> names(all.begin(),
+                                       all.begin() + std::min(std::ssize(all), kMaxNames));
   report("missing_inputs", names);
   base::Error error = arranged.error();
   error.message += fmt::format(" Missing: {}", fmt::join(names, ", "));
-  if (names.size() < all.size()) error.message += fmt::format(" and {} more", all.size() - names.size());
+  if (names.size() < all.size())
+    error.message += fmt::format(" and {} more", all.size() - names.size());
   return about_file(files.wasm, std::move(error));
 }
 

@@ -116,9 +116,11 @@ class SourceFinder {
 void add_sources(prover::explain::Explanation& explanation, prover::explain::Symbols symbols,
                  const SourceArguments& arguments, const std::vector<std::string>& outputs) {
   SourceFinder finder(arguments, outputs);
-  if (arguments.main_file.empty() || !finder.add(arguments.main_file)) finder.add_main_file(outputs);
+  if (arguments.main_file.empty() || !finder.add(arguments.main_file))
+    finder.add_main_file(outputs);
   // Programs of circom 0.5 have the path of the file.
-  if (const std::string& path = explanation.stack[0].file; path.ends_with(".circom")) finder.add(path);
+  if (const std::string& path = explanation.stack[0].file; path.ends_with(".circom"))
+    finder.add(path);
   // Without the main file, only the name of a template and a line can tell which file is meant.
   if (finder.files().empty() && explanation.stack[0].line != 0) finder.add_all_in_folders();
   finder.add_includes();

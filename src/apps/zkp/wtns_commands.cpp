@@ -67,7 +67,8 @@ class Debugger {
 
   base::Result<prover::circuit::Witness> calculate(const Environment& environment) {
     ZKP_TRY_FILE(auto witness, arguments_.files.wasm,
-                 prover::engine::calculate_witness(read_.program, read_.inputs, engine_options(environment)));
+                 prover::engine::calculate_witness(read_.program, read_.inputs,
+                                                   engine_options(environment)));
     if (system_) {
       ZKP_CHECK(about_path(arguments_.r1cs, prover::circuit::check_satisfied(*system_, witness)));
     } else {
@@ -80,8 +81,9 @@ class Debugger {
 
   base::Status show_cause(const Environment& environment, std::FILE* stream) {
     if (symbols_.empty()) ZKP_CHECK(read_symbols());
-    ZKP_TRY(auto explanation, explain::explain_inputs(read_.program.code(), read_.inputs, symbols_,
-                                                      system_ ? &*system_ : nullptr, environment.stop));
+    ZKP_TRY(auto explanation,
+            explain::explain_inputs(read_.program.code(), read_.inputs, symbols_,
+                                    system_ ? &*system_ : nullptr, environment.stop));
     std::vector outputs{arguments_.sym, arguments_.files.wasm};
     if (system_) outputs.push_back(arguments_.r1cs);
     add_sources(explanation, symbols_, arguments_.sources, outputs);
@@ -106,7 +108,8 @@ class Debugger {
 base::Status debug_witness(DebugArguments arguments, const Environment& environment) {
   if (arguments.sym.empty()) arguments.sym = sym_beside(arguments.files.wasm);
   std::vector<Output> outputs;
-  if (!arguments.is_dry_run) outputs.push_back({arguments.witness, Kind::wtns, base::kPrivateFileMode});
+  if (!arguments.is_dry_run)
+    outputs.push_back({arguments.witness, Kind::wtns, base::kPrivateFileMode});
   std::vector inputs{arguments.files.wasm, arguments.files.input, arguments.sym};
   if (!arguments.r1cs.empty()) inputs.push_back(arguments.r1cs);
   ZKP_TRY(auto out, OutputFiles::open(outputs, inputs, environment.stop));
@@ -120,13 +123,15 @@ base::Status debug_witness(DebugArguments arguments, const Environment& environm
   ZKP_CHECK(debugger.read_constraints());
   const auto witness = debugger.calculate(environment);
   if (witness.ok()) {
-    return arguments.is_dry_run ? base::Status() : out.save({formats::write_wtns(*witness).reveal()});
+    return arguments.is_dry_run ? base::Status()
+                                : out.save({formats::write_wtns(*witness).reveal()});
   }
   // A division by zero is a trap, whose code is `internal`.
   const base::ErrorCode code = witness.error().code;
   if (code == base::ErrorCode::failed_precondition || code == base::ErrorCode::internal) {
     const base::Status explained = debugger.show_cause(environment, out.messages());
-    if (!explained.ok()) warn({"no explanation", explained.error().message}, explained.error().reason);
+    if (!explained.ok())
+      warn({"no explanation", explained.error().message}, explained.error().reason);
   }
   return witness.error();
 }
@@ -235,12 +240,16 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       "error",
       declare_calculation, calculate);
   add_command<DebugArguments>(
-      *group, chosen, "debug", "The same, and explain a failure with the names and values of signals, also private ones",
+      *group, chosen, "debug",
+      "The same, and explain a failure with the names and values of signals, also private ones",
       [](CLI::App& command, DebugArguments& arguments) {
         declare_calculation(command, arguments);
         add_file_argument(command, "sym", arguments.sym,
                           "Symbols (default: NAME.sym beside `wasm` or its folder)");
-        command.add_option("--r1cs", arguments.r1cs, "Also check the constraints, and show the one that fails")->type_name("FILE");
+        command
+            .add_option("--r1cs", arguments.r1cs,
+                        "Also check the constraints, and show the one that fails")
+            ->type_name("FILE");
         declare_sources(command, arguments.sources);
         command.add_flag("--dry-run", arguments.is_dry_run, "Write no witness");
         constexpr const char* kNoEffect = "No effect, as in snarkjs with programs of circom 2";
@@ -255,7 +264,11 @@ void add_wtns_commands(CLI::App& app, Chosen& chosen) {
       [](CLI::App& command, CheckArguments& arguments) {
         add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
         add_file_argument(command, "witness", arguments.witness, "Witness (.wtns)");
-        command.add_option("--sym", arguments.sym, "Symbols: explain a failure with the names and values of signals, also private ones")->type_name("FILE");
+        command
+            .add_option("--sym", arguments.sym,
+                        "Symbols: explain a failure with the names and values of signals, also "
+                        "private ones")
+            ->type_name("FILE");
         declare_sources(command, arguments.sources);
       },
       check);

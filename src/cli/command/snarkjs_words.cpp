@@ -58,7 +58,10 @@ constexpr SnarkjsCommand kCommands[] = {
     {.names = "r1cs print|rp|print", .files = "r1cs|r sym|s"},
     {.names = "wtns calculate|wc|calculatewitness", .files = "wasm|ws input|i witness|wt"},
     {.names = "wtns check|wchk", .options = "sym circom", .lists = "library|l"},
-    {.names = "wtns debug|wd", .options = "r1cs circom", .flags = "get|g set|s trigger|t", .lists = "library|l"},
+    {.names = "wtns debug|wd",
+     .options = "r1cs circom",
+     .flags = "get|g set|s trigger|t",
+     .lists = "library|l"},
     {.names = "wtns export json|wej"},
     {.names = "zkey beacon|zkb", .options = "name|n"},
     {.names = "zkey bellman contribute|zkbc", .options = "entropy|e"},
@@ -185,7 +188,8 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
     } else if (const auto index = index_of(command.options, option.name)) {
       values[*index] = take_value();
     } else if (const auto list = index_of(command.lists, option.name)) {
-      result.words.push_back(fmt::format("--{}={}", first_of(parts_of(command.lists, ' ')[*list]), take_value()));
+      result.words.push_back(
+          fmt::format("--{}={}", first_of(parts_of(command.lists, ' ')[*list]), take_value()));
     } else if (const auto flag = index_of(command.flags, option.name)) {
       if (option.value != "") flags.insert(*flag);  // as in snarkjs, any value means yes
     } else if (const auto place = index_of(command.files, option.name)) {

@@ -29,7 +29,8 @@ TEST(SnarkjsWords, ReadsAllSpellingsOfAnOption) {
 }
 
 TEST(SnarkjsWords, KeepsEachValueOfARepeatedLibrary) {
-  EXPECT_EQ(translated("wd -l x a --r1cs c --library=y b"), "wtns debug --library=x --library=y --r1cs=c a b");
+  EXPECT_EQ(translated("wd -l x a --r1cs c --library=y b"),
+            "wtns debug --library=x --library=y --r1cs=c a b");
 }
 
 TEST(SnarkjsWords, PutsNamedFilesAtTheirPlaces) {

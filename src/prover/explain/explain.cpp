@@ -133,7 +133,9 @@ std::vector<T> common_items(const std::vector<T>& sorted, const std::vector<T>& 
   return common;
 }
 
-bool is_simplified(const ConstraintSystem& system) { return system.label_count > system.wire_count; }
+bool is_simplified(const ConstraintSystem& system) {
+  return system.label_count > system.wire_count;
+}
 
 void set_inputs(Explanation& explanation, const Values& values, std::span<const Label> inputs) {
   explanation.inputs = values.list(inputs);
@@ -144,7 +146,8 @@ void set_inputs(Explanation& explanation, const Values& values, std::span<const 
 
 // circom 2 numbers the signals like the wires, beginning with the outputs and the inputs, and may
 // remove private inputs. circom 0.5 numbers signals as they are declared.
-std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols, const Values& values) {
+std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols,
+                             const Values& values) {
   const bool is_in_order = std::ranges::is_sorted(system.wire_labels);
   const std::uint64_t first = std::uint64_t{1} + system.public_output_count;
   const std::uint64_t end =
@@ -166,10 +169,12 @@ void set_stack(Explanation& explanation, std::string_view instance) {
 }
 
 // The innermost instance that has all of these signals, itself or in its components.
-std::string_view common_instance(Symbols symbols, const Owners& owners, std::span<const Label> labels) {
+std::string_view common_instance(Symbols symbols, const Owners& owners,
+                                 std::span<const Label> labels) {
   std::string_view instance = labels.empty() ? "" : owners.of(symbols[labels[0]]);
   for (const Label label : labels) {
-    while (!instance.empty() && !is_below(symbols[label].name, instance)) instance = parent_of(instance);
+    while (!instance.empty() && !is_below(symbols[label].name, instance))
+      instance = parent_of(instance);
   }
   return instance;
 }
@@ -339,7 +344,8 @@ base::Result<Explanation> explain_inputs(const witness::Program& program,
     explanation.instance_signals =
         values.list(signals_of_instance(symbols, explanation.stack[0].instance));
   } else {
-    const auto broken = system != nullptr ? values.find_broken(*system) : std::vector<std::size_t>();
+    const auto broken =
+        system != nullptr ? values.find_broken(*system) : std::vector<std::size_t>();
     if (broken.empty()) {
       return base::Error{base::ErrorCode::failed_precondition, "no assertion or constraint fails"};
     }
@@ -370,8 +376,9 @@ Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
     if (wire) input_wires.push_back(*wire);
   }
   const Flow flow(system, input_wires);
-  Explanation explanation = describe_broken(system, broken, symbols, values,
-                                            [&](const Wires& wires) { return values.label_of(flow.last_of(wires)).value_or(0); });
+  Explanation explanation = describe_broken(
+      system, broken, symbols, values,
+      [&](const Wires& wires) { return values.label_of(flow.last_of(wires)).value_or(0); });
   const std::vector<bool> is_source = flow.sources_of(wires_of(system, broken[0]));
   std::erase_if(inputs, [&](Label label) { return !is_source[symbols[label].wire.value_or(0)]; });
   set_inputs(explanation, values, inputs);

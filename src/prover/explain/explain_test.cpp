@@ -44,7 +44,8 @@ void add_lines(Explanation& explanation, const TestCircuit& circuit, const std::
 
 TEST(ExplainInputs, AnAssertShowsOnlyAssignedSignalsAndBlamesNoConstraint) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
-  auto found = explain_inputs(weigh.program, inputs_from(kLargeB), weigh.symbols, &weigh.system, {}).value();
+  auto found =
+      explain_inputs(weigh.program, inputs_from(kLargeB), weigh.symbols, &weigh.system, {}).value();
   add_lines(found, weigh, "weigh.circom");
   EXPECT_THAT(shown(found.stack), ElementsAre("main.range Range:7 assert(value < 2 ** n);",
                                               "main Weigh:25 range.value <== b;"));
@@ -58,7 +59,8 @@ TEST(ExplainInputs, AnAssertShowsOnlyAssignedSignalsAndBlamesNoConstraint) {
 TEST(ExplainInputs, Circom203HasNoLinesOfCallers) {
   TestCircuit weigh("weigh-2.0.3.wasm", "weigh-2.0.3.sym", "weigh.r1cs");
   ASSERT_TRUE(fit_symbols(weigh.symbols, weigh.program.image()).ok());
-  const auto found = explain_inputs(weigh.program, inputs_from(kLargeB), weigh.symbols, nullptr, {}).value();
+  const auto found =
+      explain_inputs(weigh.program, inputs_from(kLargeB), weigh.symbols, nullptr, {}).value();
   EXPECT_THAT(shown(found.stack), ElementsAre("main.range Range:7 ", "main Weigh:0 "));
   EXPECT_THAT(shown(found.inputs), ElementsAre("main.b = 256"));
 }
@@ -67,7 +69,9 @@ TEST(ExplainInputs, Circom05) {
   TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   const witness::Image& image = choose.program.image();
   ASSERT_TRUE(fit_symbols(choose.symbols, image).ok() && check_fit(choose.system, image).ok());
-  auto found = explain_inputs(choose.program, inputs_from(kLargeB), choose.symbols, &choose.system, {}).value();
+  auto found =
+      explain_inputs(choose.program, inputs_from(kLargeB), choose.symbols, &choose.system, {})
+          .value();
   add_lines(found, choose, "choose.circom");
   EXPECT_THAT(shown(found.stack), ElementsAre("main.range Bits:16 sum === value;", "main :0 "));
   EXPECT_THAT(shown(found.signals), testing::Contains("main.range.value = 256"));
@@ -77,7 +81,8 @@ TEST(ExplainInputs, Circom05) {
 
 TEST(ExplainInputs, FindsNothingInRightInputs) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
-  const auto found = explain_inputs(weigh.program, inputs_from(kRightInputs), weigh.symbols, &weigh.system, {});
+  const auto found =
+      explain_inputs(weigh.program, inputs_from(kRightInputs), weigh.symbols, &weigh.system, {});
   ASSERT_FALSE(found.ok());
   EXPECT_EQ(found.error().code, base::ErrorCode::failed_precondition);
 }
@@ -105,13 +110,16 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
 TEST(Fit, RefusesTheFilesOfOtherCompilations) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
-  EXPECT_THAT(fit_symbols(choose.symbols, weigh.system).error().message, HasSubstr("another circuit"));
+  EXPECT_THAT(fit_symbols(choose.symbols, weigh.system).error().message,
+              HasSubstr("another circuit"));
   EXPECT_EQ(check_fit(choose.system, weigh.program.image()).error().subject, base::Subject::r1cs);
   std::vector<formats::Symbol> swapped = weigh.symbols, renamed = weigh.symbols;
   std::swap(swapped[11].wire, swapped[13].wire);
-  EXPECT_THAT(fit_symbols(swapped, weigh.system).error().message, HasSubstr("wire 10 is another signal"));
+  EXPECT_THAT(fit_symbols(swapped, weigh.system).error().message,
+              HasSubstr("wire 10 is another signal"));
   renamed[3].name = "main.c";
-  EXPECT_THAT(fit_symbols(renamed, weigh.program.image()).error().message, HasSubstr("other inputs"));
+  EXPECT_THAT(fit_symbols(renamed, weigh.program.image()).error().message,
+              HasSubstr("other inputs"));
 }
 
 TEST(Fit, NamesMissingInputsOnlyWithTheRightSymbols) {
@@ -119,18 +127,22 @@ TEST(Fit, NamesMissingInputsOnlyWithTheRightSymbols) {
   TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   const witness::Inputs only_b = inputs_from(R"({"b": 1})");
   EXPECT_THAT(name_missing_inputs(weigh.symbols, weigh.program.image(), only_b), ElementsAre("a"));
-  EXPECT_THAT(name_missing_inputs(choose.symbols, choose.program.image(), {}), ElementsAre("a", "b"));
+  EXPECT_THAT(name_missing_inputs(choose.symbols, choose.program.image(), {}),
+              ElementsAre("a", "b"));
   EXPECT_TRUE(name_missing_inputs(choose.symbols, weigh.program.image(), only_b).empty());
 }
 
 TEST(Symbols, LabelsMustBeComplete) {
-  for (const char* sym : {"1,1,0,main.a\n1,2,0,main.b", "2,1,0,main.long_name", "0,1,0,main.a", "99,1,0,main.a"}) {
+  for (const char* sym :
+       {"1,1,0,main.a\n1,2,0,main.b", "2,1,0,main.long_name", "0,1,0,main.a", "99,1,0,main.a"}) {
     EXPECT_FALSE(formats::read_symbols(sym).ok()) << sym;
   }
 }
 
 TEST(Names, ABusBelongsToItsInstance) {
-  const auto symbols = formats::read_symbols("1,1,2,main.p.x\n2,2,1,main.c.q.x\n3,3,1,main.c.r.x\n4,4,0,main.c.d.y").value();
+  const auto symbols =
+      formats::read_symbols("1,1,2,main.p.x\n2,2,1,main.c.q.x\n3,3,1,main.c.r.x\n4,4,0,main.c.d.y")
+          .value();
   const Owners owners(symbols);
   EXPECT_EQ(owners.of(symbols[1]), "main");
   EXPECT_EQ(owners.of(symbols[3]), "main.c");
@@ -161,8 +173,10 @@ TEST(SourceFile, SkipsCommentsAndStrings) {
   EXPECT_EQ(definition.name, "New");
   EXPECT_TRUE(file.contains(definition, 8) && !file.contains(definition, 9));
   EXPECT_TRUE(file.has_assertion(5) && !file.has_assertion(4));
-  EXPECT_THAT(file.constraints(definition), ElementsAre(testing::Field(&SourceFile::Constraint::line, 5)));
-  EXPECT_EQ(file.instantiation(definition, "c").value_or(SourceFile::Instantiation()).template_name, "Inner");
+  EXPECT_THAT(file.constraints(definition),
+              ElementsAre(testing::Field(&SourceFile::Constraint::line, 5)));
+  EXPECT_EQ(file.instantiation(definition, "c").value_or(SourceFile::Instantiation()).template_name,
+            "Inner");
   EXPECT_EQ(file.text_of_line(6), "y === 0; ?");
 }
 

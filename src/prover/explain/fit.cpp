@@ -83,7 +83,8 @@ base::Status check_symbols(std::span<Symbol> symbols, const Shape& other) {
   for (const Symbol& symbol : symbols) is_named[symbol.wire.value_or(0)] = true;
   const auto gap = std::find(is_named.begin(), is_named.end(), false);
   if (gap == is_named.end()) return {};
-  return mismatch(Subject::sym, fmt::format("it has no name for wire {}: {}", gap - is_named.begin(), kOtherLevel));
+  return mismatch(Subject::sym, fmt::format("it has no name for wire {}: {}",
+                                            gap - is_named.begin(), kOtherLevel));
 }
 
 // The name of this value of the inputs without "main.", if the program knows it.

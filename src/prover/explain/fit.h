@@ -12,7 +12,8 @@ namespace zkp::prover::explain {
 
 // circom 0.5 gives removed signals numbers beyond the last wire. These two take them away.
 base::Status fit_symbols(std::span<formats::Symbol> symbols, const witness::Image& program);
-base::Status fit_symbols(std::span<formats::Symbol> symbols, const circuit::ConstraintSystem& system);
+base::Status fit_symbols(std::span<formats::Symbol> symbols,
+                         const circuit::ConstraintSystem& system);
 
 base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program);
 

@@ -54,7 +54,14 @@ class Solver {
 
  private:
   // How sure it is that a constraint assigns its unknown wires. The surest are taken first.
-  enum Rank : std::uint8_t { kAssignment, kOnlyHints, kAssignmentWithHints, kOneUnknown, kAnyOther, kRanks };
+  enum Rank : std::uint8_t {
+    kAssignment,
+    kOnlyHints,
+    kAssignmentWithHints,
+    kOneUnknown,
+    kAnyOther,
+    kRanks
+  };
   using Queue = std::priority_queue<std::uint32_t, std::vector<std::uint32_t>, std::greater<>>;
   struct State {
     std::uint32_t unknown = 0, unknown_without_hints = 0;  // numbers of terms
@@ -68,7 +75,8 @@ class Solver {
       if (may_be_assigned(term)) is_hint_[term.wire] = false;
     }
     for (std::size_t i = 0; i < states_.size(); ++i) {
-      if (system_.a.row(i).empty() || system_.a.row(i).size() > 2 || !system_.c.row(i).empty()) continue;
+      if (system_.a.row(i).empty() || system_.a.row(i).size() > 2 || !system_.c.row(i).empty())
+        continue;
       if (const auto wires = wires_of(system_, i); wires.size() == 1) is_hint_[wires[0]] = true;
     }
   }

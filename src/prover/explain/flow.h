@@ -9,7 +9,8 @@
 namespace zkp::prover::explain {
 
 // The wires of a constraint without the constant 1. The result is sorted.
-std::vector<std::uint32_t> wires_of(const circuit::ConstraintSystem& system, std::size_t constraint);
+std::vector<std::uint32_t> wires_of(const circuit::ConstraintSystem& system,
+                                    std::size_t constraint);
 
 // Infers from the constraints alone which wires are calculated from which. A constraint has no
 // direction, so this starts at the inputs and follows the constraints that could assign a wire.

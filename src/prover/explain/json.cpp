@@ -10,7 +10,8 @@ Json null_if_empty(const std::string& text) { return text.empty() ? Json() : Jso
 Json json_of(const std::string& name) { return name; }
 
 Json json_of(const SignalValue& signal) {
-  return {{"name", signal.name}, {"value", signal.value ? Json(signal.value->to_decimal()) : Json()}};
+  return {{"name", signal.name},
+          {"value", signal.value ? Json(signal.value->to_decimal()) : Json()}};
 }
 
 Json json_of(const Term& term) {

@@ -94,7 +94,8 @@ Listed<std::string> as_ranges(std::span<const std::string_view> names) {
     const auto first = as_element(names[start]);
     for (end = start + 1; first && end < names.size(); ++end) {
       const auto next = as_element(names[end]);
-      if (!next || next->array != first->array || next->index != first->index + (end - start)) break;
+      if (!next || next->array != first->array || next->index != first->index + (end - start))
+        break;
     }
     if (ranges.items.size() == kMaxListed) {
       ++ranges.omitted;

@@ -39,7 +39,8 @@ std::optional<SourceFile::Instantiation> anonymous_instantiation(std::string_vie
   for (int i = 0; i < 2; ++i) {
     const std::size_t at = name.rfind('_');
     const char* const end = name.data() + name.size();
-    if (at == std::string_view::npos || std::from_chars(name.data() + at + 1, end, number).ptr != end) {
+    if (at == std::string_view::npos ||
+        std::from_chars(name.data() + at + 1, end, number).ptr != end) {
       return std::nullopt;
     }
     name = name.substr(0, at);

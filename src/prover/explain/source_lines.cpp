@@ -95,13 +95,14 @@ void follow_instantiations(Explanation& explanation, Symbols symbols,
                            std::span<const SourceFile> files) {
   std::string name = files.empty() ? "" : files.front().main_template();
   for (std::size_t i = explanation.stack.size(); i-- > 0;) {
-    const auto place = find_definition(
-        files, 0, [&](const SourceFile&, const SourceFile::Definition& definition) {
+    const auto place =
+        find_definition(files, 0, [&](const SourceFile&, const SourceFile::Definition& definition) {
           return definition.name == name && !definition.is_function;
         });
     if (!place) return;
     Location& location = explanation.stack[i];
-    if (i == 0) return show_line(location, *place, line_of_constraint(explanation, symbols, *place));
+    if (i == 0)
+      return show_line(location, *place, line_of_constraint(explanation, symbols, *place));
     std::string_view component = explanation.stack[i - 1].instance;
     component.remove_prefix(location.instance.size() + 1);
     const auto child =
@@ -115,7 +116,8 @@ void follow_instantiations(Explanation& explanation, Symbols symbols,
 
 }  // namespace
 
-void add_source_lines(Explanation& explanation, Symbols symbols, std::span<const SourceFile> files) {
+void add_source_lines(Explanation& explanation, Symbols symbols,
+                      std::span<const SourceFile> files) {
   if (explanation.failure == Failure::constraint) {
     return follow_instantiations(explanation, symbols, files);
   }

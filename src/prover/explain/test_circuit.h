@@ -17,7 +17,8 @@ inline std::string test_file(const std::string& name) {
 
 // For tests and fuzz targets. It must not be moved, because the symbols point into `sym`.
 struct TestCircuit {
-  TestCircuit(const std::string& wasm_name, const std::string& sym_name, const std::string& r1cs_name)
+  TestCircuit(const std::string& wasm_name, const std::string& sym_name,
+              const std::string& r1cs_name)
       : program(witness::Program::read(base::as_bytes(test_file(wasm_name))).value()),
         sym(test_file(sym_name)),
         symbols(formats::read_symbols(sym).value()),

@@ -197,7 +197,8 @@ class Tracer final : public witness::Observer {
   Id condition_at(const Instruction* at) {
     const Frame& frame = frames_.back();
     while (branches_.size() > frame.first_branch) {
-      if (at > branches_.back().start && at < branches_.back().end) return branches_.back().condition;
+      if (at > branches_.back().start && at < branches_.back().end)
+        return branches_.back().condition;
       branches_.pop_back();
     }
     return frame.condition;
@@ -275,7 +276,8 @@ class Tracer final : public witness::Observer {
     }
   }
 
-  const Instruction* call_import(const Instruction& i, const std::array<std::uint32_t, 3>& arguments,
+  const Instruction* call_import(const Instruction& i,
+                                 const std::array<std::uint32_t, 3>& arguments,
                                  base::ByteView memory) {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
     if (!is_import(i, Import::print_error_message) && !is_import(i, Import::exception_handler)) {
@@ -322,7 +324,8 @@ class Tracer final : public witness::Observer {
     for (std::size_t i = 0; i < frames_.size(); ++i) {
       Call call = frames_[i].call;
       // The functions of circom 0.5 have no names, and most of them belong to its runtime.
-      const bool is_of_circuit = image_.compiler == witness::Compiler::circom_2 && !failed.calls.empty();
+      const bool is_of_circuit =
+          image_.compiler == witness::Compiler::circom_2 && !failed.calls.empty();
       if (!call.instance && !is_of_circuit) continue;
       if (i + 1 < frames_.size()) call.line = report_after(frames_[i + 1].return_to).line;
       failed.calls.push_back(call);
@@ -370,7 +373,8 @@ base::Result<Trace> trace(const witness::Program& program, const witness::Inputs
                        "the witness program does not keep its signals where circom's programs do"};
   }
   Tracer tracer(program.image(), options);
-  base::Status status = witness::observe(program, inputs, {.limits = options.limits, .stop = options.stop}, tracer);
+  base::Status status =
+      witness::observe(program, inputs, {.limits = options.limits, .stop = options.stop}, tracer);
   if (!status.ok() && (!tracer.result().stop || options.stop.stop_requested())) {
     return std::move(status).error();
   }

@@ -26,8 +26,8 @@ struct Call {
 // Where a program has failed first.
 struct Stop {
   Failure failure = Failure::assertion;
-  std::vector<Call> calls;  // `main` is the first
-  std::string file;         // Only programs of circom 0.5 tell it.
+  std::vector<Call> calls;              // `main` is the first
+  std::string file;                     // Only programs of circom 0.5 tell it.
   Origins::Id origin = Origins::kNone;  // of the value that was tested
   std::optional<Comparison> comparison;
 };

@@ -76,7 +76,8 @@ base::Result<std::vector<Symbol>> read_symbols(std::string_view sym) {
   std::vector<Symbol> symbols{{.name = "one", .wire = 0}};
   ZKP_CHECK(for_each_sym_line(sym, [&](const SymLine& line) -> base::Status {
     if (line.label < 1 || line.label > max_label || line.wire >= UINT32_MAX) {
-      return sym_error(line.number, "has a number that is too large for a file of this size, or the label 0");
+      return sym_error(line.number,
+                       "has a number that is too large for a file of this size, or the label 0");
     }
     const auto label = static_cast<std::size_t>(line.label);
     if (label >= symbols.size()) symbols.resize(label + 1);

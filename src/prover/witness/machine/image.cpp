@@ -20,7 +20,8 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   }
   constexpr std::size_t kMaxNameBytes = 256;
   for (std::size_t function = imports; function < module.names.size(); ++function) {
-    image.function_names.push_back(printable(base::as_bytes(module.names[function]), kMaxNameBytes));
+    image.function_names.push_back(
+        printable(base::as_bytes(module.names[function]), kMaxNameBytes));
   }
   image.data = std::move(module.data);
   image.memory_pages = module.memory_pages;

@@ -64,9 +64,10 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
 std::optional<SignalMemory> if_in_memory(const SignalMemory& signals, const Module& module,
                                          std::uint32_t witness_size) {
   const std::uint64_t memory_bytes = module.memory_pages * Module::kPageBytes;
-  const bool fits = signals.count >= witness_size &&
-                    signals.address + std::uint64_t{signals.count} * Element::kBytes < memory_bytes &&
-                    signals.labels_address + std::uint64_t{4} * witness_size < memory_bytes;
+  const bool fits =
+      signals.count >= witness_size &&
+      signals.address + std::uint64_t{signals.count} * Element::kBytes < memory_bytes &&
+      signals.labels_address + std::uint64_t{4} * witness_size < memory_bytes;
   return fits ? std::optional(signals) : std::nullopt;
 }
 
@@ -99,7 +100,8 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
   SignalMemory signals{.labels_address = counter.address + 4 * (1 + found.input_count)};
   signals.address = signals.labels_address + 4 * (found.witness_size + 1);
   const Function& init = code.functions[found.init];
-  for (const Instruction& i : std::span(code.instructions).subspan(init.start, init.end - init.start)) {
+  for (const Instruction& i :
+       std::span(code.instructions).subspan(init.start, init.end - init.start)) {
     if (i.kind != Kind::store || i.registers[0] != 0 || i.registers[1] != 0) continue;
     const auto end = static_cast<std::uint32_t>(i.offsets[0]);
     if (static_cast<std::uint32_t>(i.offsets[1]) != end + 4 || end <= signals.address ||
@@ -251,8 +253,8 @@ base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
   const Header header(module);
   found.buffer_address = header.free_address;
   found.input_count = header.input_count;
-  found.signals = if_in_memory({header.signals, header.signal_count, header.signals_of_wires}, module,
-                               found.witness_size);
+  found.signals = if_in_memory({header.signals, header.signal_count, header.signals_of_wires},
+                               module, found.witness_size);
   if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
   std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
   order_by_wires(module, header, inputs);

@@ -47,7 +47,8 @@ struct Interface {
   DeclaredInputs inputs;             // always known for circom 0.5
   bool inputs_are_wires = false;   // circom has removed none, and DeclaredInput::number is the wire
   std::optional<Lookups> lookups;  // of circom 0.5, unless its functions were rearranged
-  std::optional<SignalMemory> signals;  // absent if the program has another layout than circom gives it
+  std::optional<SignalMemory>
+      signals;  // absent if the program has another layout than circom gives it
 };
 
 // Does not run the program. invalid_argument if it is not from circom, or for another field.

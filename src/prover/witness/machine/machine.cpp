@@ -101,23 +101,22 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   const Instruction* next = nullptr;
 
   // Returns whether there is room for the function's registers.
-  const auto enter = [&](std::uint32_t entered, std::uint16_t first_register)
-                         __attribute__((always_inline)) {
-                           if (depth == callers.size()) callers.resize(2 * depth + 4);
-                           callers[depth++] = {next, r};
-                           r += first_register;
-                           const Function& callee = code.functions[entered];
-                           if (depth > kMostCalls || callee.registers > registers_end - r)
-                             return false;
-                           r[0] = 0;
-                           std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
-                           if constexpr (kIsObserved) {
-                             const auto argument = callee.type.parameters > 0 ? r[1] : 0;
-                             observer_->enter(entered, static_cast<std::uint32_t>(argument), next, this->memory());
-                           }
-                           next = code.instructions.data() + callee.start;
-                           return true;
-                         };
+  const auto enter = [&](std::uint32_t entered,
+                         std::uint16_t first_register) __attribute__((always_inline)) {
+    if (depth == callers.size()) callers.resize(2 * depth + 4);
+    callers[depth++] = {next, r};
+    r += first_register;
+    const Function& callee = code.functions[entered];
+    if (depth > kMostCalls || callee.registers > registers_end - r) return false;
+    r[0] = 0;
+    std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
+    if constexpr (kIsObserved) {
+      const auto argument = callee.type.parameters > 0 ? r[1] : 0;
+      observer_->enter(entered, static_cast<std::uint32_t>(argument), next, this->memory());
+    }
+    next = code.instructions.data() + callee.start;
+    return true;
+  };
   if (!enter(function, 0)) return too_deep();
 
   while (true) {
