@@ -33,8 +33,21 @@ for (const name of readdirSync("dist/cjs")) cpSync(`dist/cjs/${name}`, `dist/${n
 writeFileSync("dist/package.json", '{"type": "module"}\n');
 writeFileSync("dist/cjs/package.json", '{"type": "commonjs"}\n');
 // Bundlers accept that a package is missing if it is in a require() in a `try`. Vite does not accept it in an import.
-const attempts = ["snarkjs-original", "snarkjs"].map((name) => `  try { return require("${name}"); } catch {}\n`);
-writeFileSync("dist/snarkjs.cjs", `exports.find = () => {\n${attempts.join("")}};\n`);
+// webpack warns of it, so there a loader of ours looks for the package first.
+const attempts = (prefix) =>
+  ["snarkjs-original", "snarkjs"].map((name) => `    try { found ??= require("${prefix}${name}"); } catch {}`).join("\n");
+const finder = `exports.find = () => {
+  let found;
+  if (typeof __webpack_require__ === "function") {
+${attempts("!!./webpack-loader.cjs!./snarkjs.cjs?")}
+  } else {
+${attempts("")}
+  }
+  return found;
+};
+`;
+writeFileSync("dist/snarkjs.cjs", finder);
+cpSync("webpack-loader.cjs", "dist/webpack-loader.cjs");
 
 const external = ["./snarkjs.cjs"];
 const common = { bundle: true, external, target: "es2022", legalComments: "inline", logLevel: "warning" };
@@ -45,6 +58,7 @@ for (const [file, module] of Object.entries(MODULES)) {
   const packed = whyMissing ? "" : gzipSync(readFileSync(join(wasmFolder, module)), { level: 9 }).toString("base64");
   writeFileSync(`dist/${file}`, `export const packed = "${packed}";\n`);
   writeFileSync(`dist/cjs/${file}`, `exports.packed = "${packed}";\n`);
+  writeFileSync(`dist/${file.replace(/js$/, "txt")}`, packed); // for service workers
 }
 if (absent) writeFileSync("dist/wasm.missing", `${lack}\n`);
 await build({ ...common, entryPoints: ["src/wasm/worker/main.ts"], minify: true, outfile: "dist/zkp-worker.js" });
@@ -57,12 +71,15 @@ const leftBeside = (filter) => ({
 });
 const modules = leftBeside(/^#dist\/zkp-wasm/);
 
-const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node", plugins: [modules] };
+const inject = ["src/node/globals.ts"];
+const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node", plugins: [modules], inject };
 await build({ ...node, format: "esm", outfile: "dist/node.js" });
 // Jest has no import().
 const supported = { "dynamic-import": false };
 const cjs = { ...node, format: "cjs", define: { "import.meta.url": "undefined" }, supported };
-await build({ ...cjs, outfile: "dist/cjs/node.js" });
+// Tests replace what snarkjs exports, which esbuild's getters do not allow.
+const footer = { js: 'module.exports = Object.defineProperty({ ...module.exports }, "__esModule", { value: true });' };
+await build({ ...cjs, footer, outfile: "dist/cjs/node.js" });
 // Libraries look for cli.cjs beside require.resolve("snarkjs").
 await build({ ...cjs, entryPoints: ["src/command/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
 await build({ ...cjs, entryPoints: ["src/command/main.ts"], outfile: "dist/cjs/command.cjs" });
@@ -83,7 +100,8 @@ const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [
 await build({ ...browser, format: "esm", outfile: "dist/browser.js" });
 // Sites copy this file alone. So it contains the module that runs everywhere.
 const plugins = [ejs, leftBeside(/^#dist\/zkp-wasm-relaxed/)];
-await build({ ...browser, plugins, format: "iife", globalName: "snarkjs", outfile: "dist/snarkjs.min.js" });
+const asScript = { plugins, format: "iife", globalName: "snarkjs", define: { "import.meta.url": "undefined" } };
+await build({ ...browser, ...asScript, outfile: "dist/snarkjs.min.js" });
 // In a plain script from another origin, import() knows no relative paths.
 const script = readFileSync("dist/snarkjs.min.js", "utf8")
   .replace("(()=>{", "$&const zkpScriptUrl=globalThis.document?.currentScript?.src;")

@@ -3,13 +3,12 @@ import * as powers from "./powers_of_tau.js";
 import { proversOf } from "./proving.js";
 import * as constraints from "./r1cs.js";
 import { orSnarkjs } from "./snarkjs.js";
-import { exportSolidityVerifier, fflonkCallData, plonkCallData, renderVerifier } from "./solidity.js";
+import { exportSolidityVerifier, fflonkCallData, groth16CallData, plonkCallData, renderVerifier } from "./solidity.js";
 import { fflonkSetup, newZKey, plonkSetup } from "./setup.js";
 import { verifierOf } from "./verify.js";
 import { calculate, check, debug, exportJson } from "./wtns.js";
 import { exportVerificationKey } from "./zkey.js";
 
-export * as groth16 from "./groth16.js";
 export type { BatchOptions, Outcome, ProofRequest } from "./batch.js";
 export { Client } from "./client.js";
 export type { DeletedCircuit, RegisterOptions } from "./client.js";
@@ -29,6 +28,12 @@ export type { ProveOptions } from "./tasks.js";
 export type * from "./types.js";
 export type { Amounts, Usage, UsageOptions, UsageRow } from "./usage.js";
 
+// These are plain objects, as in snarkjs, because automatic mocks and spies leave out getters.
+export const groth16 = {
+  ...proversOf("groth16"),
+  ...orSnarkjs("groth16", { verify: verifierOf("groth16") }),
+  exportSolidityCallData: groth16CallData,
+};
 export const plonk = {
   ...proversOf("plonk"),
   ...orSnarkjs("plonk", { setup: plonkSetup, verify: verifierOf("plonk") }),

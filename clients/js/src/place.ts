@@ -6,12 +6,12 @@ import { findSnarkjs, type Snarkjs } from "./snarkjs.js";
 
 // Where the functions of snarkjs' API make their proofs.
 
+/** Each place on this machine but the addon has a `reason`, which says why the faster ones are not used. */
 export type Place =
   | { place: "server"; url: string }
-  /** `reason` says why each proof starts a process. */
   | { place: "native"; program: string; inProcess: boolean; reason?: string }
-  | { place: "wasm"; threads: number }
-  | { place: "snarkjs" }
+  | { place: "wasm"; threads: number; reason: string }
+  | { place: "snarkjs"; reason: string }
   | { place: "nowhere"; reason: string };
 
 function whyNowhere(): string {
@@ -70,12 +70,12 @@ export async function where(): Promise<Place> {
       return { place: "server", url: prover.client.url };
     case "native": {
       const { program, inProcess, wasmThreads } = prover.native;
-      if (wasmThreads) return { place: "wasm", threads: wasmThreads };
-      const reason = inProcess ? undefined : platform().whyNotInProcess?.();
-      return { place: "native", program, inProcess, ...(reason && { reason }) };
+      const reason = platform().whyNotInProcess?.() ?? "a browser runs no native code";
+      if (wasmThreads) return { place: "wasm", threads: wasmThreads, reason };
+      return { place: "native", program, inProcess, ...(!inProcess && { reason }) };
     }
     case "snarkjs":
-      return { place: "snarkjs" };
+      return { place: "snarkjs", reason: whyNoLibrary() };
     default:
       return { place: "nowhere", reason: whyNowhere() };
   }

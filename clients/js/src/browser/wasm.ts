@@ -3,17 +3,46 @@ import { workerScript } from "#dist/built.js";
 
 import { ZkpError } from "../errors.js";
 import { currentSettings } from "../place.js";
-import { WorkerRefused, type Host, type StartWorker } from "../wasm/host.js";
-import { whyNoModule } from "../wasm/module.js";
+import { WorkerRefused, type StartWorker } from "../wasm/host.js";
+import { notLoaded, whyNoModule, type ModuleHost } from "../wasm/module.js";
 import { download, keepCache, openCache, openKept } from "./downloads.js";
 
 /** Where the browser does not tell. */
 const [USUAL_CORES, USUAL_GIB] = [2, 8];
 
+const GZIP_IN_BASE64 = "H4sI";
+const POLICY_NAME = "zkp-network";
+
+interface Policy {
+  createScriptURL(url: string): string;
+}
+interface TrustedTypes {
+  createPolicy(name: string, rules: Policy): Policy;
+}
+
 let scriptUrl: string | undefined;
+let policy: Policy | undefined;
+let isPolicyRefused = false;
+
+/** The URL as a page with Trusted Types wants it. The policy stays in this module, and gets only the workers' URL. */
+function trusted(url: string): string {
+  const { trustedTypes } = globalThis as { trustedTypes?: TrustedTypes };
+  try {
+    if (!isPolicyRefused) policy ??= trustedTypes?.createPolicy(POLICY_NAME, { createScriptURL: (given) => given });
+  } catch {
+    isPolicyRefused = true; // the page may still take a text, or have a default policy
+  }
+  return policy?.createScriptURL(url) ?? url;
+}
 
 function refusal(cause?: unknown): WorkerRefused {
   const { workerUrl } = currentSettings();
+  if (isPolicyRefused && cause instanceof TypeError) {
+    const remedy =
+      `Add ${POLICY_NAME} to trusted-types in the Content-Security-Policy, and 'allow-duplicates' if the page has this ` +
+      "package twice";
+    return new WorkerRefused("no_prover", `The prover's workers do not start. ${remedy}`, { cause });
+  }
   const remedy = workerUrl
     ? `${workerUrl} must be zkp-worker.js of this package, on the page's origin, and be allowed by worker-src`
     : "A Content-Security-Policy needs blob: in worker-src, and 'wasm-unsafe-eval' in script-src. Or serve " +
@@ -25,7 +54,7 @@ const startWorker: StartWorker = (onMessage, onFailure) => {
   scriptUrl ??= URL.createObjectURL(new Blob([workerScript], { type: "text/javascript" }));
   let worker: Worker;
   try {
-    worker = new Worker(currentSettings().workerUrl ?? scriptUrl, { name: "zkp-network" });
+    worker = new Worker(trusted(String(currentSettings().workerUrl ?? scriptUrl)), { name: "zkp-network" });
   } catch (error) {
     throw refusal(error);
   }
@@ -59,10 +88,29 @@ function compile(packed: string): Promise<WebAssembly.Module> {
   return WebAssembly.compileStreaming(new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
 }
 
+// Service workers have no import(). Vite and webpack copy the files that are named like this, and pages never ask for them.
+async function fetchModule(isRelaxed: boolean, whyNotImported: Error): Promise<string> {
+  try {
+    const response = await fetch(
+      isRelaxed
+        ? new URL("./zkp-wasm-relaxed.txt?no-inline", import.meta.url)
+        : new URL("./zkp-wasm.txt?no-inline", import.meta.url),
+    );
+    const packed = await response.text();
+    if (response.ok && packed.startsWith(GZIP_IN_BASE64)) return packed;
+    throw new Error(`${response.url} is not the module (status ${response.status})`);
+  } catch (error) {
+    const remedy =
+      "A service worker has no import(). Serve the package's dist/zkp-wasm*.txt where the bundler has put them, or else " +
+      "beside the script. With esbuild, building the service worker without splitting also works";
+    throw notLoaded(new Error((error as Error).message, { cause: whyNotImported }), remedy);
+  }
+}
+
 export const whyNoWasm = (): string | undefined =>
   whyNoModule() ?? (typeof DecompressionStream === "function" ? undefined : "this engine has no DecompressionStream");
 
-export function browserHost(): Host {
+export function browserHost(): ModuleHost {
   const device: Partial<{ hardwareConcurrency: number; deviceMemory: number }> = globalThis.navigator ?? {};
   const memoryBytes = (device.deviceMemory ?? USUAL_GIB) * 2 ** 30;
   return {
@@ -71,6 +119,7 @@ export function browserHost(): Host {
     cacheBytes: memoryBytes / 4,
     startWorker: typeof Worker === "function" ? startWorker : undefined,
     compile,
+    fetchModule: "ServiceWorkerGlobalScope" in globalThis ? fetchModule : undefined,
     anchored(url) {
       try {
         return new URL(url, globalThis.document?.baseURI ?? globalThis.location?.href).href;

@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 
 import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
-import { optionalRequire } from "./packages.js";
+import { findNativeFile, NATIVE_PACKAGE, optionalRequire } from "./packages.js";
 
 const INTERFACE_VERSION = 4;
 
@@ -60,15 +60,40 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
 }
 
-const PACKAGE = `@zkp-network/${process.platform}-${process.arch}`;
+const ADDON = "lib/node/zkp.node";
 
-// Something that require() finds, and the way from there to the addon.
-const PLACES = [
-  ["./zkp.node", "."], // built from source, and this is dist/node.js
+// Something that require() finds, and the way from there to an addon that was built from source.
+const BUILT_FROM_SOURCE = [
+  ["./zkp.node", "."], // this is dist/node.js
   ["../cjs/node.js", "../../zkp.node"], // or dist/cjs/node.js
   ["zkp-network/package.json", "../dist/zkp.node"], // or the bundle of an application
-  [`${PACKAGE}/lib/node/zkp.node`, "."],
 ];
+
+function* addonFiles(): Generator<string | undefined> {
+  for (const [known, way] of BUILT_FROM_SOURCE) {
+    try {
+      yield optionalRequire().resolve(join(optionalRequire().resolve(known), way));
+    } catch {
+      // not here
+    }
+  }
+  yield findNativeFile(ADDON);
+  yield* addonsInNext();
+}
+
+/**
+ * Next.js copies into a standalone server only the files whose paths it can read in the source. So these are spelled out,
+ * for an application that has its own node_modules, or that is up to two folders below the top of a workspace.
+ */
+function addonsInNext(): string[] {
+  if (!process.env.NEXT_RUNTIME) return [];
+  const folders = [
+    existsSync(`${process.cwd()}/node_modules/@zkp-network/linux-${process.arch}/lib/node`) && ".",
+    existsSync(`${process.cwd()}/../node_modules/@zkp-network/linux-${process.arch}/lib/node`) && "..",
+    existsSync(`${process.cwd()}/../../node_modules/@zkp-network/linux-${process.arch}/lib/node`) && "../..",
+  ];
+  return folders.flatMap((folder) => (folder ? [resolve(folder, "node_modules", NATIVE_PACKAGE, ADDON)] : []));
+}
 
 /** Why the installation from a git URL could not build it. */
 function failureOfBuild(): string | undefined {
@@ -85,13 +110,8 @@ function failureOfBuild(): string | undefined {
 /** The first addon that loads. Otherwise, the reason why there is none. */
 export function findAddon(): { addon: Addon; path: string } | string {
   let reason;
-  for (const [known, way] of PLACES) {
-    let path;
-    try {
-      path = optionalRequire().resolve(join(optionalRequire().resolve(known), way));
-    } catch {
-      continue;
-    }
+  for (const path of addonFiles()) {
+    if (!path) continue;
     try {
       const addon: Addon = optionalRequire()(path);
       if (addon.interfaceVersion === INTERFACE_VERSION) return { addon, path };
@@ -101,5 +121,5 @@ export function findAddon(): { addon: Addon; path: string } | string {
     }
   }
   reason ??= failureOfBuild();
-  return reason ?? `there is no zkp.node: ${PACKAGE} is missing or too old, and the addon was not built from source`;
+  return reason ?? `there is no zkp.node: ${NATIVE_PACKAGE} is missing or too old, and the addon was not built from source`;
 }

@@ -3,8 +3,30 @@ import module from "node:module";
 import { isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// import.meta.url is empty where a bundler has made CommonJS of this file. `node -e` has a __filename that is no path.
-const here = typeof __filename !== "undefined" && isAbsolute(__filename) ? __filename : import.meta.url;
+function pathOfUrl(url: string): string | undefined {
+  try {
+    return fileURLToPath(url);
+  } catch {
+    return undefined;
+  }
+}
+
+const isFile = (path: string | undefined): path is string => !!path && isAbsolute(path) && existsSync(path);
+
+// Neither name can be trusted. import.meta.url is empty where a bundler has made CommonJS of this file, and webpack puts in
+// the path on the machine of the build. Turbopack and `node -e` have a __filename that does not exist.
+const here =
+  [typeof __filename === "undefined" ? undefined : __filename, pathOfUrl(import.meta.url)].find(isFile) ??
+  join(process.cwd(), "index.js");
+
+/**
+ * The files from which to look for an optional package: this one, and the application's script. Strict layouts show a
+ * package only to the application that has installed it.
+ */
+export function startingPoints(): string[] {
+  const script = process.argv[1];
+  return isFile(script) ? [here, realpathSync(script)] : [here];
+}
 
 /**
  * require() for packages that need not be installed. It looks for them while the application runs. Bundlers do not see
@@ -52,12 +74,19 @@ export function findPackage(name: string, from: string = here): Package | undefi
   if (process.versions.pnp) {
     // Yarn's Plug'n'Play has no node_modules.
     try {
-      const issuer = from.startsWith("file:") ? fileURLToPath(from) : from;
-      folders = [load("pnpapi").resolveToUnqualified(name, issuer, { considerBuiltins: false })];
+      folders = [load("pnpapi").resolveToUnqualified(name, from, { considerBuiltins: false })];
     } catch {
       return undefined;
     }
   }
   const folder = folders.find((folder) => existsSync(join(folder, "package.json")));
   return folder === undefined ? undefined : readPackage(realpathSync(folder));
+}
+
+export const NATIVE_PACKAGE = `@zkp-network/${process.platform}-${process.arch}`;
+
+/** A file of the package that has the addon and the program for this platform. */
+export function findNativeFile(name: string): string | undefined {
+  const folders = startingPoints().map((from) => findPackage(NATIVE_PACKAGE, from)?.folder);
+  return folders.map((folder) => folder && join(folder, name)).find(isFile);
 }

@@ -1,16 +1,12 @@
-import { existsSync, realpathSync } from "node:fs";
-
-import { findPackage, isOurs, optionalRequire, type Package } from "./packages.js";
+import { findPackage, isOurs, optionalRequire, startingPoints, type Package } from "./packages.js";
 
 /** The name of the real snarkjs in projects that call this package snarkjs. */
 export const ORIGINAL = "snarkjs-original";
 
 /** The real snarkjs, as this package sees it. Strict layouts show it only to the application, which has installed it. */
 export function locateSnarkjs(): (Package & { name: string; from: string | undefined }) | undefined {
-  const script = process.argv[1];
-  const places = script && existsSync(script) ? [undefined, realpathSync(script)] : [undefined];
   for (const name of [ORIGINAL, "snarkjs"]) {
-    for (const from of places) {
+    for (const from of startingPoints()) {
       const found = findPackage(name, from);
       if (found && !isOurs(found)) return { ...found, name, from };
     }

@@ -8,8 +8,10 @@ import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 // ChaCha20-Poly1305. The names are those of the RFC.
 
 const NOTHING = new Uint8Array();
-const KEM = concatBytes(utf8ToBytes("KEM"), Uint8Array.of(0, 0x20));
-const SUITE = concatBytes(utf8ToBytes("HPKE"), Uint8Array.of(0, 0x20, 0, 1, 0, 3));
+// The package must load where there is no TextEncoder.
+const bytesOfAscii = (text: string): Uint8Array => Uint8Array.from(text, (character) => character.charCodeAt(0));
+const KEM = concatBytes(bytesOfAscii("KEM"), Uint8Array.of(0, 0x20));
+const SUITE = concatBytes(bytesOfAscii("HPKE"), Uint8Array.of(0, 0x20, 0, 1, 0, 3));
 
 function labeledExtract(suite: Uint8Array, salt: Uint8Array, label: string, ikm: Uint8Array): Uint8Array {
   return extract(sha256, concatBytes(utf8ToBytes("HPKE-v1"), suite, utf8ToBytes(label), ikm), salt);

@@ -41,13 +41,27 @@ export function whyNoModule(): string | undefined {
   return hasSimd() ? undefined : "this engine has no WebAssembly SIMD";
 }
 
-async function load(host: Host): Promise<WebAssembly.Module> {
-  const plain = () => import("#dist/zkp-wasm.js"); // snarkjs.min.js contains this one
-  const file = hasFusedMultiplyAdd() ? import("#dist/zkp-wasm-relaxed.js").catch(plain) : plain();
-  const { packed } = await file.catch((cause: Error) => {
-    const remedy = "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src";
-    throw new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });
-  });
+export interface ModuleHost extends Host {
+  /** Gets a packed module where import() fails, as it does in service workers. Its error says what to do. */
+  fetchModule?(isRelaxed: boolean, cause: Error): Promise<string>;
+}
+
+async function importModule(isRelaxed: boolean): Promise<string> {
+  // snarkjs.min.js contains the plain one.
+  const file = isRelaxed ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
+  return (await file).packed;
+}
+
+export const notLoaded = (cause: Error, remedy: string): ZkpError =>
+  new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });
+
+async function load(host: ModuleHost): Promise<WebAssembly.Module> {
+  const get = (isRelaxed: boolean): Promise<string> =>
+    importModule(isRelaxed).catch((cause: Error) => {
+      if (host.fetchModule) return host.fetchModule(isRelaxed, cause);
+      throw notLoaded(cause, "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src");
+    });
+  const packed = await (hasFusedMultiplyAdd() ? get(true).catch(() => get(false)) : get(false));
   try {
     return await host.compile(packed);
   } catch (cause) {

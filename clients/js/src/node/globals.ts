@@ -1,0 +1,22 @@
+// The classes that Node has as globals, for where a test runner has taken them away, as Jest does for jsdom. build.mjs makes
+// each use of such a name in the files for Node refer to this module. No global is changed.
+import buffer from "node:buffer";
+import { webcrypto } from "node:crypto";
+import streams from "node:stream/web";
+import util from "node:util";
+import threads from "node:worker_threads";
+
+const given: Partial<typeof globalThis> = globalThis;
+
+export const TextEncoder = given.TextEncoder ?? util.TextEncoder;
+export const TextDecoder = given.TextDecoder ?? util.TextDecoder;
+export const MessageChannel = given.MessageChannel ?? threads.MessageChannel;
+export const ReadableStream = given.ReadableStream ?? streams.ReadableStream;
+export const DecompressionStream = given.DecompressionStream ?? streams.DecompressionStream;
+export const crypto = given.crypto ?? webcrypto;
+
+// jsdom has its own versions of these two. Its blobs have no streams, and its signals had no reasons before version 22.
+export const Blob = given.Blob?.prototype.stream ? given.Blob : buffer.Blob;
+export const AbortController = given.AbortSignal?.prototype.throwIfAborted
+  ? given.AbortController
+  : util.transferableAbortController().constructor;
