@@ -65,7 +65,7 @@ jobs:
           - name: library
             groups: library projects wasm
             run: >-
-              scripts/ci library && scripts/ci library git &&
+              scripts/ci library && scripts/ci library git && scripts/ci frameworks &&
               for part in quick managers libraries git; do scripts/ci projects "$part"; done
           - name: asan
             groups: sanitizers

@@ -13,7 +13,6 @@ navigation:
     troubleshooting: docs/guides/troubleshooting.md
   Your application:
     javascript: clients/js/README.md
-    browsers: docs/guides/browsers.md
     platforms: docs/guides/platforms.md
     library: docs/guides/library.md
     http: docs/guides/http.md

@@ -88,7 +88,7 @@ skip_without_emscripten() {
 build_client() (
   flock 9
   local last=clients/js/dist/snarkjs.min.js addon=build/release/lib/zkp.node
-  local inputs=(clients/js/{src,*.json,build.mjs}) module
+  local inputs=(clients/js/{src,*.json,build.mjs,webpack-loader.cjs}) module
   for module in "${ZKP_WASM_DIR:-build/wasm}"/zkp*.wasm; do
     if [[ -e $module ]]; then inputs+=("$module"); fi
   done

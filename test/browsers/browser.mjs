@@ -105,7 +105,9 @@ export class Browser {
     await this.#stop();
     const [program, ...options] = KINDS[this.kind].command(KINDS[this.kind].program, this.#profile);
     const env = { ...process.env, HOME: this.#profile, TMPDIR: this.#profile };
-    this.#child = spawn(program, [...options, ...this.flags, url], { env, stdio: "ignore", detached: true });
+    const hasExtension = this.flags.some((flag) => flag.startsWith("--load-extension"));
+    const allowed = options.filter((option) => !hasExtension || option !== "--disable-extensions");
+    this.#child = spawn(program, [...allowed, ...this.flags, url], { env, stdio: "ignore", detached: true });
     this.#child.on("error", (error) => this.#events.emit("error", error));
     this.#child.on("exit", (status) => {
       this.#child = this.#waiting = undefined;

@@ -40,16 +40,17 @@ const BUILDS = {
   vite: async (outDir) => (await loadVite()).build({ ...vite, build: { outDir } }),
   async webpack(path) {
     const options = { mode: "production", context: root, entry: "./main.js", output: { path } };
-    const { errors, warnings } = (await promisify(tools("webpack"))(options)).toJson("errors-warnings");
-    // It recommends files of less than 244 KiB, and misses snarkjs, which is optional.
-    assert.deepEqual([...errors, ...warnings.filter(({ message }) => !/size limit|Can't resolve 'snarkjs/.test(message))], []);
+    const { errors, warnings } = (await promisify(tools("webpack"))(options)).compilation;
+    // The manual tells of this hint: webpack recommends files of less than 244 KiB, and the WebAssembly is larger.
+    assert.deepEqual([...errors, ...warnings].map(({ name }) => name), ["AssetsOverSizeLimitWarning"], warnings.join("\n"));
   },
   "esbuild with splitting": (folder) => withEsbuild(folder, { splitting: true }),
   esbuild: (folder) => withEsbuild(folder, {}),
 };
 
 async function assertApplicationProves(browser, site) {
-  assert.equal((await browser.run(() => globalThis.application.where())).place, "wasm");
+  const { place, reason } = await browser.run(() => globalThis.application.where());
+  assert.deepEqual([place, reason], ["wasm", "a browser runs no native code"]);
   const args = [PRODUCT.inputs, site.origin + PRODUCT.wasm, site.origin + PRODUCT.zkey];
   for (const name of ["prove", "proveInWorker"]) {
     await assertSnarkjsAccepts(await browser.run((name, args) => globalThis.application[name](...args), name, args), PRODUCT.key);
@@ -69,6 +70,7 @@ export async function testBundlers(test, browser) {
       const loaded = site.requests.reduce((sum, { bytes }) => sum + bytes, 0);
       await assertApplicationProves(browser, site);
       if (name !== "esbuild") assert.ok(loaded < 300_000, `${loaded} bytes were loaded before the first proof`);
+      assert.deepEqual(site.requests.filter(({ path }) => path.endsWith(".txt")), [], "the files for service workers");
     });
   }
 

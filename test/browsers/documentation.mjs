@@ -41,7 +41,7 @@ export async function testDocumentation(test, browser) {
       response.write(new Uint8Array(await answer.arrayBuffer()));
       response.end(request.url.endsWith(".html") ? browser.tag : "");
     };
-    await browser.open(`${site.origin}/docs/browsers.html`);
+    await browser.open(`${site.origin}/docs/javascript.html`);
 
     const refused = await browser.run(submit, ["1", "15"]);
     assert.deepEqual(refused, { verdict: "There is no proof.", times: "The circuit wants factors of at least 2." });

@@ -1,10 +1,10 @@
 // An application's folder, in which the packed client is installed, and the judge of its proofs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { Site } from "./site.mjs";
@@ -27,12 +27,18 @@ export function write(files) {
   }
 }
 
+/** Installs the client of this checkout, or the one in the folder ZKP_PACKAGES. */
 export function install() {
   const run = (program, ...args) => execFileSync(program, args, { cwd: scratch, encoding: "utf8" }).trim();
-  run(process.execPath, join(top, "clients/js/assemble.mjs"), "client");
-  cpSync(join(top, "clients/js/package.json"), join(scratch, "client/package.json"));
+  function pack() {
+    run(process.execPath, join(top, "clients/js/assemble.mjs"), "client");
+    cpSync(join(top, "clients/js/package.json"), join(scratch, "client/package.json"));
+    return run("npm", "pack", "--silent", "--offline", "./client");
+  }
+  const folder = process.env.ZKP_PACKAGES;
+  const tarball = folder ? resolve(folder, readdirSync(folder).find((name) => /^zkp-network-\d/.test(name))) : pack();
   mkdirSync(installed, { recursive: true });
-  run("tar", "-xzf", run("npm", "pack", "--silent", "--offline", "./client"), "--strip-components=1", "-C", installed);
+  run("tar", "-xzf", tarball, "--strip-components=1", "-C", installed);
   write({ "package.json": '{"type": "module"}' });
 }
 

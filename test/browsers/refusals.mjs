@@ -75,9 +75,9 @@ async function testRandomness(test, browser) {
 }
 
 async function testPolicies(test, browser) {
-  async function openWith(t, scripts, workers) {
+  async function openWith(t, scripts, workers, more = "") {
     const allowed = `'self' ${browser.origin}`;
-    const policy = `default-src 'none'; connect-src ${allowed}; script-src ${allowed} ${scripts}; worker-src ${workers}`;
+    const policy = `default-src 'none'; connect-src ${allowed}; script-src ${allowed} ${scripts}; worker-src ${workers}; ${more}`;
     await openPage(browser, await startSite(t, {}, { "Content-Security-Policy": policy }));
   }
 
@@ -92,6 +92,25 @@ async function testPolicies(test, browser) {
     await assertRefused(browser, PRODUCT, "no_prover", /worker-src.*workerUrl/);
     await configure(browser, { workerUrl: "/zkp/zkp-worker.js" });
     await assertProves(browser, PRODUCT);
+  });
+
+  await test("workers start under Trusted Types, or the error names the policy to allow", async (t) => {
+    const openTrusting = (workers, names) =>
+      openWith(t, "'wasm-unsafe-eval'", workers, `require-trusted-types-for 'script'; ${names}`);
+    await openTrusting("blob:", "");
+    await assertProves(browser, PRODUCT);
+
+    await openTrusting("'self'", "trusted-types zkp-network");
+    await configure(browser, { workerUrl: "/zkp/zkp-worker.js" });
+    await assertProves(browser, PRODUCT);
+
+    await openWith(t, "'wasm-unsafe-eval'", "blob:", "trusted-types other");
+    await assertProves(browser, PRODUCT);
+
+    await openTrusting("blob:", "trusted-types other");
+    if (await browser.run(() => "trustedTypes" in globalThis)) {
+      await assertRefused(browser, PRODUCT, "no_prover", /Add zkp-network to trusted-types/);
+    }
   });
 
   await test("a page whose policy forbids all workers can verify", async (t) => {

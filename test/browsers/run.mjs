@@ -7,6 +7,7 @@ import { parseArgs } from "node:util";
 import { Browser, versionOf } from "./browser.mjs";
 import { testBundlers } from "./bundlers.mjs";
 import { testDocumentation } from "./documentation.mjs";
+import { testExtensions } from "./extensions.mjs";
 import { testKernels } from "./kernels.mjs";
 import { install } from "./project.mjs";
 import { testProofs, testSystems, testWorkers } from "./proofs.mjs";
@@ -15,7 +16,7 @@ import { testSemaphore } from "./semaphore.mjs";
 
 const { values: options } = parseArgs({ options: { all: { type: "boolean" }, browser: { type: "string" }, only: { type: "string" } } });
 const PATIENCE_MS = 300_000;
-const ALL = [testKernels, testProofs, testRefusals, testSemaphore, testBundlers, testDocumentation];
+const ALL = [testKernels, testProofs, testRefusals, testSemaphore, testBundlers, testExtensions, testDocumentation];
 
 install();
 for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]) {

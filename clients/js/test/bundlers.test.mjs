@@ -45,6 +45,7 @@ async function withWebpack(target) {
     webpack(options, (error, stats) => (error ? reject(error) : resolve(stats)));
   });
   assert.equal(stats.toString("errors-only"), "");
+  assert.doesNotMatch(stats.toString("errors-warnings"), /Module not found/);
   return join(output.path, output.filename);
 }
 const [major, minor] = process.versions.node.split(".").map(Number);
@@ -85,9 +86,13 @@ for (const [name, build] of Object.entries(builds)) {
       assert.equal(run([bundle], env), "wasm");
       if (!inBrowser) assert.equal(run([bundle, product.wasm, product.wasm.replace(/wasm$/, "zkey")], env), "23");
     });
-    write("node_modules/snarkjs/package.json", '{"type": "module", "exports": "./index.js"}');
-    write("node_modules/snarkjs/index.js", "export const groth16 = {};");
-    t.after(() => rmSync(join(folder, "node_modules/snarkjs"), { recursive: true }));
-    assert.equal(run(inBrowser ? [...withoutWasm, await build()] : [await build()]), inBrowser ? "snarkjs" : "native");
+    for (const real of inBrowser ? ["snarkjs", "snarkjs-original"] : ["snarkjs"]) {
+      await t.test(`with ${real}`, async (t) => {
+        write(`node_modules/${real}/package.json`, '{"type": "module", "exports": "./index.js"}');
+        write(`node_modules/${real}/index.js`, "export const groth16 = {};");
+        t.after(() => rmSync(join(folder, "node_modules", real), { recursive: true }));
+        assert.equal(run(inBrowser ? [...withoutWasm, await build()] : [await build()]), inBrowser ? "snarkjs" : "native");
+      });
+    }
   });
 }

@@ -97,7 +97,8 @@ test("workers start when they are needed, and do not keep the process alive", wi
       counts.push(workers.length);
     }
     print({ place, counts });`);
-  assert.deepEqual(seen, { place: { place: "wasm", threads: CORES }, counts: [0, 1, 1 + CORES, 1 + CORES] });
+  const place = { place: "wasm", threads: CORES, reason: "ZKP_WASM is set" };
+  assert.deepEqual(seen, { place, counts: [0, 1, 1 + CORES, 1 + CORES] });
 });
 
 test("terminate() ends the workers, and so does a key that may not stay", withWasm, () => {

@@ -52,6 +52,14 @@ const stories = {
     await verify();
     assertReal(await ffjavascript().getCurveFromName("bn128"));
     await (await zkp().curves.getCurveFromName("bn128")).terminate();`,
+  "a library computes with whatever the variable has after a proof": `
+    ffjavascript();
+    await prove();
+    const { G1, G2, pairingEq } = globalThis.curve_bn128 ?? (await ffjavascript().buildBn128());
+    assert.equal(await pairingEq(G1.g, G2.g, G1.neg(G1.g), G2.g), true);
+    assert.equal(await pairingEq(G1.g, G2.g, G1.g, G2.g), false);
+    await end();
+    assert.equal(false.terminate, undefined);`,
   "ffjavascript has its curve before a proof": `
     zkp();
     const curve = await ffjavascript().buildBn128();

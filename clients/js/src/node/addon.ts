@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 
 import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
-import { findNativeFile, NATIVE_PACKAGE, optionalRequire } from "./packages.js";
+import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
+import { optionalRequire } from "./packages.js";
 
 const INTERFACE_VERSION = 4;
 
@@ -60,8 +61,6 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
 }
 
-const ADDON = "lib/node/zkp.node";
-
 // Something that require() finds, and the way from there to an addon that was built from source.
 const BUILT_FROM_SOURCE = [
   ["./zkp.node", "."], // this is dist/node.js
@@ -77,22 +76,7 @@ function* addonFiles(): Generator<string | undefined> {
       // not here
     }
   }
-  yield findNativeFile(ADDON);
-  yield* addonsInNext();
-}
-
-/**
- * Next.js copies into a standalone server only the files whose paths it can read in the source. So these are spelled out,
- * for an application that has its own node_modules, or that is up to two folders below the top of a workspace.
- */
-function addonsInNext(): string[] {
-  if (!process.env.NEXT_RUNTIME) return [];
-  const folders = [
-    existsSync(`${process.cwd()}/node_modules/@zkp-network/linux-${process.arch}/lib/node`) && ".",
-    existsSync(`${process.cwd()}/../node_modules/@zkp-network/linux-${process.arch}/lib/node`) && "..",
-    existsSync(`${process.cwd()}/../../node_modules/@zkp-network/linux-${process.arch}/lib/node`) && "../..",
-  ];
-  return folders.flatMap((folder) => (folder ? [resolve(folder, "node_modules", NATIVE_PACKAGE, ADDON)] : []));
+  yield findNativeFile("lib/node/zkp.node");
 }
 
 /** Why the installation from a git URL could not build it. */
@@ -121,5 +105,6 @@ export function findAddon(): { addon: Addon; path: string } | string {
     }
   }
   reason ??= failureOfBuild();
+  if (isInUsualPlace("zkp.node")) reason ??= `${NATIVE_PACKAGE} is installed, but in no node_modules above this script`;
   return reason ?? `there is no zkp.node: ${NATIVE_PACKAGE} is missing or too old, and the addon was not built from source`;
 }

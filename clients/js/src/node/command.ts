@@ -11,6 +11,7 @@ import type { Command, Word } from "../platform.js";
 import { Queue } from "../queue.js";
 import { anchored } from "./files.js";
 import { readLimits, wantsWasm } from "./limits.js";
+import { findNativeFile } from "./native_package.js";
 import { findPackage, isOurs, optionalRequire } from "./packages.js";
 
 const MOST_ERROR_LINES = 100;
@@ -32,11 +33,8 @@ export async function findProgram(): Promise<string | undefined> {
     .split(delimiter)
     .filter(Boolean)
     .map((folder) => join(folder, "zkp"));
-  try {
-    candidates.unshift(optionalRequire().resolve(`@zkp-network/${process.platform}-${process.arch}/bin/zkp`));
-  } catch {
-    // the package is optional
-  }
+  const packaged = findNativeFile("bin/zkp");
+  if (packaged) candidates.unshift(packaged);
   for (const path of candidates) {
     if (await isProgram(path)) return path;
   }

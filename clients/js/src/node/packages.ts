@@ -82,11 +82,3 @@ export function findPackage(name: string, from: string = here): Package | undefi
   const folder = folders.find((folder) => existsSync(join(folder, "package.json")));
   return folder === undefined ? undefined : readPackage(realpathSync(folder));
 }
-
-export const NATIVE_PACKAGE = `@zkp-network/${process.platform}-${process.arch}`;
-
-/** A file of the package that has the addon and the program for this platform. */
-export function findNativeFile(name: string): string | undefined {
-  const folders = startingPoints().map((from) => findPackage(NATIVE_PACKAGE, from)?.folder);
-  return folders.map((folder) => folder && join(folder, name)).find(isFile);
-}

@@ -1,0 +1,83 @@
+// The routes of Next.js prove with the addon, and its builds have no warning.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { renameSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { test } from "node:test";
+
+import { assertSnarkjsAccepts } from "../projects/project.mjs";
+import { installApplication, isReal, onlyOurs } from "./application.mjs";
+import { recipeFiles } from "./manual.mjs";
+
+const FILES = {
+  ...recipeFiles("app/api/prove/route.js", "next.config.mjs"),
+  "app/layout.js": "export default function Layout({ children }) { return <html><body>{children}</body></html>; }",
+  "app/page.js": `"use client";
+    import { groth16 } from "snarkjs";
+    export default function Page() { return <button onClick={() => groth16.fullProve({}, "a.wasm", "a.zkey")}>Prove</button>; }`,
+};
+const WHERE = {
+  "app/api/where/route.js": 'import { where } from "snarkjs"; export const POST = async () => Response.json(await where());',
+  "pages/api/old.js": `import { where } from "snarkjs";
+    export default async function handler(request, response) { response.json(await where()); }`,
+};
+
+async function freePort() {
+  const server = createServer();
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return port;
+}
+
+/** Starts a server, and returns a function that posts to it. */
+async function serve(t, project, cwd, args) {
+  const env = { ...project.env, PORT: await freePort(), HOSTNAME: "127.0.0.1" };
+  const child = spawn(process.execPath, args, { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
+  t.after(() => child.kill("SIGKILL") && once(child, "exit"));
+  for await (const line of createInterface({ input: child.stdout })) {
+    if (line.includes("Ready")) break;
+  }
+  return async (path) => (await fetch(`http://127.0.0.1:${env.PORT}${path}`, { method: "POST", body: '{"x": 3, "y": 5}' })).json();
+}
+
+async function assertProvesNatively(post) {
+  await assertSnarkjsAccepts(await post("/api/prove"));
+  for (const path of isReal ? [] : ["/api/where", "/api/old"]) {
+    const { place, inProcess, reason } = await post(path);
+    assert.deepEqual({ place, inProcess, reason }, { place: "native", inProcess: true, reason: undefined }, path);
+  }
+}
+
+test("Next.js", async (t) => {
+  const project = await installApplication(t, "next");
+  project.write({ ...FILES, ...(!isReal && WHERE) });
+  await project.run("mkdir circuits; cp product.wasm product.zkey circuits/");
+
+  for (const bundler of ["turbopack", "webpack"]) {
+    const { stdout, stderr } = await project.run(`rm -rf .next; npx next build --${bundler}`);
+    const options = bundler === "webpack" ? onlyOurs : {}; // snarkjs does not answer in such a route
+    await t.test(`${bundler}: no warning`, options, () => assert.doesNotMatch(stdout + stderr, /warning|not found/i));
+    await t.test(`${bundler}: next start`, options, async (t) => {
+      await assertProvesNatively(await serve(t, project, project.folder, ["node_modules/.bin/next", "start", "-H", "127.0.0.1"]));
+    });
+
+    // As on another machine, the server is alone.
+    const [deployed, away] = [join(project.scratch, bundler), join(project.scratch, "away")];
+    renameSync(project.path(".next/standalone"), deployed);
+    renameSync(project.folder, away);
+    await t.test(`${bundler}: standalone`, options, async (t) => {
+      await assertProvesNatively(await serve(t, project, deployed, ["server.js"]));
+    });
+    await t.test(`${bundler}: without the addon, where() says why`, onlyOurs, async (t) => {
+      rmSync(join(deployed, "node_modules/@zkp-network"), { recursive: true, force: true });
+      const { place, reason } = await (await serve(t, project, deployed, ["server.js"]))("/api/where");
+      assert.equal(place, "wasm");
+      assert.match(reason, /@zkp-network\/linux-\w+ is missing/);
+    });
+    renameSync(away, project.folder);
+  }
+});
