@@ -3,6 +3,7 @@ import { join } from "node:path";
 
 import type { LibraryFunction, NativeProof } from "../platform.js";
 import type { Log } from "../log.js";
+import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
 const INTERFACE_VERSION = 4;
@@ -60,15 +61,23 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
 }
 
-const PACKAGE = `@zkp-network/${process.platform}-${process.arch}`;
-
-// Something that require() finds, and the way from there to the addon.
-const PLACES = [
-  ["./zkp.node", "."], // built from source, and this is dist/node.js
+// Something that require() finds, and the way from there to an addon that was built from source.
+const BUILT_FROM_SOURCE = [
+  ["./zkp.node", "."], // this is dist/node.js
   ["../cjs/node.js", "../../zkp.node"], // or dist/cjs/node.js
   ["zkp-network/package.json", "../dist/zkp.node"], // or the bundle of an application
-  [`${PACKAGE}/lib/node/zkp.node`, "."],
 ];
+
+function* addonFiles(): Generator<string | undefined> {
+  for (const [known, way] of BUILT_FROM_SOURCE) {
+    try {
+      yield optionalRequire().resolve(join(optionalRequire().resolve(known), way));
+    } catch {
+      // not here
+    }
+  }
+  yield findNativeFile("lib/node/zkp.node");
+}
 
 /** Why the installation from a git URL could not build it. */
 function failureOfBuild(): string | undefined {
@@ -85,13 +94,8 @@ function failureOfBuild(): string | undefined {
 /** The first addon that loads. Otherwise, the reason why there is none. */
 export function findAddon(): { addon: Addon; path: string } | string {
   let reason;
-  for (const [known, way] of PLACES) {
-    let path;
-    try {
-      path = optionalRequire().resolve(join(optionalRequire().resolve(known), way));
-    } catch {
-      continue;
-    }
+  for (const path of addonFiles()) {
+    if (!path) continue;
     try {
       const addon: Addon = optionalRequire()(path);
       if (addon.interfaceVersion === INTERFACE_VERSION) return { addon, path };
@@ -101,5 +105,6 @@ export function findAddon(): { addon: Addon; path: string } | string {
     }
   }
   reason ??= failureOfBuild();
-  return reason ?? `there is no zkp.node: ${PACKAGE} is missing or too old, and the addon was not built from source`;
+  if (isInUsualPlace("zkp.node")) reason ??= `${NATIVE_PACKAGE} is installed, but in no node_modules above this script`;
+  return reason ?? `there is no zkp.node: ${NATIVE_PACKAGE} is missing or too old, and the addon was not built from source`;
 }
