@@ -13,7 +13,7 @@ function verification({ task, state, redraw }) {
       const body = { circuit_type: task.circuit, proof, public_signals };
       const { verified, circuit, reason, key_warnings: warnings = [] } = await call("POST", "/api/v1/verify", { body });
       state.verdict = {
-        tone: verified ? "good" : "bad",
+        tone: verified && warnings.length === 0 ? "good" : "bad",
         text: `${verified ? "Valid" : "Not valid"}: ${reason}, with the key of ${circuit}.${warnings.map((text) => ` Warning: ${text}.`).join("")}`,
       };
     } catch (problem) {

@@ -19,17 +19,22 @@ function drawnPixels(values) {
   return new Uint32Array(data.buffer).filter((pixel) => pixel === 0xffff00ff).length;
 }
 
-async function showProofSystems({ page, t }) {
+/** Starts a network with the circuit `product`, and asks it for a proof. */
+async function requestProof(t, zkey, ...options) {
   const url = await startDevelopmentNetwork(t);
   const data = (name) => fileURLToPath(new URL(`../../src/prover/testdata/${name}`, import.meta.url));
-  const files = ["--wasm", data("product.wasm"), "--zkey", data("product_plonk.zkey")];
-  zkpOk("circuit", "add", "product", ...files, "--url", url);
+  const files = ["--wasm", data("product.wasm"), "--zkey", data(zkey)];
+  zkpOk("circuit", "add", "product", ...files, ...options, "--url", url);
   const answer = await fetch(`${url}/api/v1/proof`, {
     method: "POST",
     headers: { "Content-Type": "application/json" },
     body: JSON.stringify({ circuit_type: "product", inputs: { x: 5, y: 7 } }),
   });
-  const { task_id: id } = await answer.json();
+  return { url, id: (await answer.json()).task_id };
+}
+
+async function showProofSystems({ page, t }) {
+  const { url, id } = await requestProof(t, "product_plonk.zkey");
   for (const [path, selector] of [
     ["", "#workers"],
     ["circuits", "#registered"],
@@ -40,10 +45,19 @@ async function showProofSystems({ page, t }) {
     await shows(page, selector, "PLONK");
   }
   await page.click("#verify");
-  await shows(page, "#verdict", "Valid");
+  await shows(page, "#verdict.good", "Valid");
   await inspect(page);
 }
 
+async function showUnsafeKey({ page, t }) {
+  const { url, id } = await requestProof(t, "product_0000.zkey", "--allow-insecure-setup");
+  await page.goto(`${url}/#/circuits/product`);
+  await shows(page, "main", "anyone can forge proofs");
+  await page.goto(`${url}/#/tasks/${id}`);
+  await shows(page, "#proof-title", "Groth16");
+  await page.click("#verify");
+  await shows(page, "#verdict.bad", "anyone can forge proofs");
+}
 export async function testDevelopmentNetwork(inPage) {
   await inPage("without API keys, the dashboard makes the token that a website needs", async ({ page, t }) => {
     const url = await startDevelopmentNetwork(t, "--cors-origin", origin);
@@ -63,6 +77,7 @@ export async function testDevelopmentNetwork(inPage) {
     assert.equal(answer.status, 202);
   });
   await inPage("workers, circuits and proofs show their proof system", showProofSystems);
+  await inPage("an unsafe key and the verdicts on its proofs have a warning", showUnsafeKey);
   await inPage("a chart shows a single value, also at its edges", async ({ page, t }) => {
     await open(page, await startDevelopmentNetwork(t), "Overview");
     for (const values of [[1], [null, 0.5, null], [null, null, 1], [0, null]]) {

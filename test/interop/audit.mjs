@@ -62,7 +62,11 @@ async function checkBelonging(system) {
   assert.equal(audit(early).kinds, "unknown_code");
   assert.match(audit("--strict", file("theirs.sol")).kinds, /unknown_code/);
   const marked = (bytes) => `// WARNING: do not edit.\n${bytes}`.replace("assembly {", 'assembly ("memory-safe") {');
-  assert.equal(audit("--strict", changed(sol, "marked.sol", marked)).kinds, "");
+  assert.equal(audit("--strict", changed(sol, "marked.sol", marked), zkey, r1cs, ptau).kinds, "");
+  for (const some of [[sol], [r1cs], [zkey, r1cs], [zkey, ptau]]) {
+    assert.equal(audit("--strict", "--trust-ptau", ...some).kinds, "incomplete", `${some}`);
+  }
+  assert.match(all.not_checked.join("\n"), /product\.wasm calculates this circuit/);
   assert.match(audit(json, tampered).not_checked.join("\n"), /The code of .*tampered\.sol/);
 }
 
@@ -74,7 +78,9 @@ function checkUnusedSignals() {
   assert.match(findings[1].message, /: 4 \(main\.recipient\)\./);
   for (const system of ["groth16", "plonk", "fflonk"]) {
     const { zkey } = makeKey(system, file("loose.r1cs"), "loose");
-    assert.match(audit(zkey).findings[0].message, /these public signals: 2, 4\./, system);
+    const report = audit(zkey);
+    assert.match(report.findings[0].message, /these positions: 2, 4\./, system);
+    assert.match(report.not_checked.join("\n"), /an unused signal is an output/);
   }
 }
 
@@ -91,6 +97,9 @@ async function checkRemovedRangeCheck() {
     const edited = changed(theirs, "unchecked.sol", (bytes) => `${bytes}`.replace(check, replacement));
     assert.deepEqual(audit(edited).findings.map(({ severity, kind }) => `${severity} ${kind}`), ["error aliased_signals"]);
   }
+  zkpOk("zkey", "export", "solidityverifier", testdata("product.zkey"), file("ours.sol"));
+  const ours = changed(file("ours.sol"), "unchecked.sol", (bytes) => `${bytes}`.replace("lt(signal, r)", "1"));
+  assert.equal(audit(ours).kinds, "unknown_code aliased_signals");
 }
 
 function checkOrdinaryFiles() {
@@ -130,7 +139,7 @@ export async function checkAudit() {
   await check("audit: public signals that no constraint uses", checkUnusedSignals);
   await check("audit: contracts for FFLONK without public signals", checkWithoutPublicSignals);
   await check("audit: a contract's warning counts in any line", checkMovedWarning);
-  await check("audit: snarkjs' contract without its check of the signals", checkRemovedRangeCheck);
+  await check("audit: a contract without its check of the signals", checkRemovedRangeCheck);
   await check("audit: a key without its protocol, and a file twice", checkOrdinaryFiles);
   await check("audit: exit statuses", checkStatuses);
 }

@@ -9,6 +9,7 @@ import { delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
 import { checkAudit } from "./audit.mjs";
+import { checkCoreDumps } from "./core_dumps.mjs";
 import { compile, deploy, wordsOf } from "./evm.mjs";
 import { startDev } from "./network.mjs";
 import { linkNamedSnarkjs } from "./output.mjs";
@@ -194,5 +195,6 @@ await runChecks("forgeable", async () => {
   await check("a key whose proofs show private values", () => checkLeaks(revealingPowers));
   await check("contributions that cancel each other", checkCancelledContributions);
   await check("a ceremony in the format of bellman", checkBellman);
+  await check("programs that hold secrets write no core dumps, unless a variable allows it", checkCoreDumps);
   await checkAudit();
 });

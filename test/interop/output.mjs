@@ -164,9 +164,13 @@ export async function checkOtherOutput(folder) {
     const missing = run("r1cs info missing.r1cs");
     assert.match(stripVTControlCharacters(missing.stdout), /^\[ERROR\] snarkJS: Error: .*missing\.r1cs/);
     assert.deepEqual([missing.status, missing.stderr], [1, ""]);
-    const exported = run("zkey export verificationkey circuit_0000.zkey -");
-    assert.equal(JSON.parse(exported.stdout).protocol, "groth16");
-    assert.match(exported.stderr, /anyone can forge/);
+    symlinkSync("/dev/stdout", join(folder, "output.json"));
+    for (const output of ["-", "output.json"]) {
+      const exported = run(`zkey export verificationkey circuit_0000.zkey ${output}`);
+      assert.equal(JSON.parse(exported.stdout).protocol, "groth16");
+      assert.match(exported.stderr, /anyone can forge/);
+    }
+    rmSync(join(folder, "output.json"));
   });
   await check("a beacon's value may begin with 0x", () => {
     const [plain, prefixed] = ["5eed", "0x5eed"].map((value) =>

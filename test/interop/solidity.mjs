@@ -84,6 +84,15 @@ export async function assertRejectsEachChange(statement, call) {
   await rejects("only zeros", words.map(() => 0n), { malformed: true });
 }
 
+// Scripts read the key from these constants. snarkjs' others are positions in memory.
+function assertConstantsOfSnarkjs(ours, theirs) {
+  const constantsOf = (source) => [...source.matchAll(/constant +(\w+) *= *(\w+);/g)].map(([, name, value]) => [name, value]);
+  const values = new Map(constantsOf(ours));
+  const ofKey = constantsOf(theirs).filter(([name]) => !/^p[A-Z]|^lastMem$/.test(name));
+  assert.ok(ofKey.length > 10);
+  assert.deepEqual(ofKey.map(([name]) => [name, values.get(name)]), ofKey);
+}
+
 // Prints the gas. Both contracts must accept the proof.
 export async function assertGasAtMostSnarkjs(statement, settings, call) {
   const { protocol, paths } = statement;
@@ -96,6 +105,7 @@ export async function assertGasAtMostSnarkjs(statement, settings, call) {
 
   const templates = { [protocol]: templateIn("node_modules/snarkjs/templates", protocol) };
   const source = await snarkjs.zKey.exportSolidityVerifier(paths.zkey, templates);
+  assertConstantsOfSnarkjs(statement.contract, source);
   const theirCall = await deploy(compile(source, settings, { lenient: true }), { anySize: true });
   const theirs = await theirCall(words);
   console.log(`${line}; snarkjs ${theirs.gas}`);

@@ -10,6 +10,8 @@ export interface Flaw {
 }
 
 const MAX_REMEMBERED_KEYS = 64;
+const UNJUDGED =
+  "neither the addon nor WebAssembly has read the key, so this does not check whether the key is safe. Run `zkp audit`";
 
 /** Without a logger, the console gets each text once. */
 export function warnOfKey(texts: Iterable<string>, logger?: Logger): void {
@@ -17,7 +19,7 @@ export function warnOfKey(texts: Iterable<string>, logger?: Logger): void {
 }
 
 export function warnOfUnjudgedKey(logger?: Logger): void {
-  warnOfKey(["without the addon or WebAssembly, this does not check whether the key is safe. Run `zkp audit`"], logger);
+  warnOfKey([UNJUDGED], logger);
 }
 
 /** The flaw that a warning of the program tells of, by the words of judge::tells_of_flaw(). */
@@ -42,8 +44,8 @@ export async function judge(key: string, contributions?: Uint8Array): Promise<Fl
 
 const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
 
-/** Judges each key once, because a server verifies many proofs with it. */
-export async function flawsOfVerificationKey(given: Untyped): Promise<string[]> {
+/** Judges each key once, because a server verifies many proofs with it. Returns nothing where judge() does. */
+export async function flawsOfVerificationKey(given: Untyped): Promise<string[] | undefined> {
   const key = JSON.stringify(given);
   // Groth16 accepts a damaged point in IC as long as its signal is 0. The other points can still be judged.
   const withoutSignals = () => judge(JSON.stringify({ ...given, nPublic: 0, IC: given.IC?.slice(0, 1) }));
@@ -51,5 +53,5 @@ export async function flawsOfVerificationKey(given: Untyped): Promise<string[]> 
   ofVerificationKeys.delete(key);
   ofVerificationKeys.set(key, flaws);
   if (ofVerificationKeys.size > MAX_REMEMBERED_KEYS) ofVerificationKeys.delete(ofVerificationKeys.keys().next().value!);
-  return ((await flaws) ?? []).map(({ text }) => text);
+  return (await flaws)?.map(({ text }) => text);
 }

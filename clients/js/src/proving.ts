@@ -5,7 +5,7 @@ import type { Client } from "./client.js";
 import { ZKP_LACKS } from "./errors.js";
 import { SCALAR_ORDER } from "./field.js";
 import { artifactOf } from "./files.js";
-import { warnOfKey } from "./flaws.js";
+import { warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { offerCurve } from "./global_curve.js";
 import { copyOf, signalsOf, toDecimals, warnOnConsole } from "./inputs.js";
 import { logging } from "./log.js";
@@ -35,7 +35,10 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   const prover = await chooseProver();
   const isWasm = prover.place === "native" && prover.native.wasmThreads !== undefined;
   logger?.debug?.(`zkp-network: ${isWasm ? "wasm" : prover.place}`);
-  if (prover.place === "snarkjs") return job.withSnarkjs(prover.snarkjs);
+  if (prover.place === "snarkjs") {
+    warnOfUnjudgedKey(logger);
+    return job.withSnarkjs(prover.snarkjs);
+  }
   const zkey = artifactOf(job.zkey);
   const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381"));
 

@@ -2,7 +2,6 @@
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
-import { platform } from "./platform.js";
 import { toAffine } from "./jacobian.js";
 import { Fr } from "./montgomery.js";
 import type { System } from "./systems.js";
@@ -64,10 +63,10 @@ async function render(vk: Untyped, flaws: string[], templates: Templates, logger
 }
 
 export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger): Promise<string> {
-  if (!(await platform().findLibrary())) warnOfUnjudgedKey(logger);
   const flaws = await flawsOfVerificationKey(withDecimals(vk));
-  warnOfKey(flaws, logger);
-  return render(vk, flaws, templates, logger);
+  if (flaws) warnOfKey(flaws, logger);
+  else warnOfUnjudgedKey(logger);
+  return render(vk, flaws ?? [], templates, logger);
 }
 
 export async function exportSolidityVerifier(

@@ -1,7 +1,7 @@
 // Verification, always on this machine.
 import { ZkpError, needsSnarkjs } from "./errors.js";
 import { namesBn254 } from "./field.js";
-import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
+import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { isBus } from "./inputs.js";
 import { integerOf } from "./integer.js";
 import { platform } from "./platform.js";
@@ -106,7 +106,9 @@ export function verifierOf<Name extends System>(system: Name) {
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));
     const points = system === "groth16" ? pointsOf(key) : withDecimals(key);
-    warnOfKey(await flawsOfVerificationKey({ ...points, protocol: system }), logger);
+    const flaws = await flawsOfVerificationKey({ ...points, protocol: system });
+    if (flaws) warnOfKey(flaws, logger);
+    else if (valid) warnOfUnjudgedKey(logger);
     if (valid) logger?.info?.("OK!");
     else logger?.error?.("Invalid proof");
     return valid;

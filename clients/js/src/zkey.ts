@@ -52,14 +52,16 @@ export async function kindOf(zkey: Ranges): Promise<KeyKind> {
 }
 
 /** Adds vk_alphabeta_12, which is e(alpha, beta), to a key for Groth16. Returns the key's flaws. */
-async function completeInLibrary(key: Untyped, file: Sections, library: Library): Promise<string[]> {
+async function completeInLibrary(key: Untyped, file: Sections, library: Library, logger?: Logger): Promise<string[]> {
   if (key.protocol === "groth16") {
     const { vk_alpha_1: alpha, vk_beta_2: beta } = key;
     const part = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
     const completed = await library.call("zkp_js_complete_key", [new TextEncoder().encode(part)]);
     key.vk_alphabeta_12 = JSON.parse(new TextDecoder().decode(completed)).vk_alphabeta_12;
   }
-  return (await flawsIn(file, key)).map(({ text }) => text);
+  const flaws = await flawsIn(file, key);
+  if (!flaws) warnOfUnjudgedKey(logger);
+  return flaws?.map(({ text }) => text) ?? [];
 }
 
 /** The same for a client that has neither the addon nor WebAssembly. It asks the program, or else snarkjs. */
@@ -119,17 +121,17 @@ async function readKey(file: Sections): Promise<Untyped> {
   return { protocol, curve: "bn128", nPublic, ...rest };
 }
 
-async function flawsIn(file: Sections, key: Untyped): Promise<Flaw[]> {
+async function flawsIn(file: Sections, key: Untyped): Promise<Flaw[] | undefined> {
   const hasContributions = key.protocol === "groth16" && file.has(CONTRIBUTIONS);
   const contributions = new Uint8Array(hasContributions ? await file.section(CONTRIBUTIONS) : []);
-  return (await judge(JSON.stringify(key), contributions)) ?? [];
+  return judge(JSON.stringify(key), contributions);
 }
 
 /** The flaws that a prover warns about. Says nothing of other files: provers say what is wrong with them. */
 export const publicFlawsOf = oncePerFile(async (zkey): Promise<string[]> => {
   try {
     const file = await Sections.open(zkey, "zkey");
-    const flaws = await flawsIn(file, await readKey(file));
+    const flaws = (await flawsIn(file, await readKey(file))) ?? [];
     return flaws.filter(({ isDevelopment }) => !isDevelopment).map(({ text }) => text);
   } catch {
     return [];
@@ -146,7 +148,7 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger): Promise<{
   }
   offerCurve();
   const library = await platform().findLibrary();
-  const flaws = await (library ? completeInLibrary(key, file, library) : completeElsewhere(key, zkeyName, logger));
+  const flaws = await (library ? completeInLibrary(key, file, library, logger) : completeElsewhere(key, zkeyName, logger));
   warnOfKey(flaws, logger);
   return { key, flaws };
 }

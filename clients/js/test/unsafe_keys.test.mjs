@@ -1,6 +1,6 @@
 // Each prover has its own way to pass on the flaws of a key. test/interop/forgeable.mjs has all kinds of unsafe keys.
 import assert from "node:assert/strict";
-import { cpSync } from "node:fs";
+import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -58,4 +58,13 @@ test("without the addon and WebAssembly, exports ask the program, or say that th
   assert.equal(countOfWarnings(asked), 1);
   const alone = run(`await zkp.zKey.exportVerificationKey(${JSON.stringify(testdata("product_plonk.zkey"))});`);
   assert.match(alone.stderr, /does not check whether the key is safe/);
+});
+
+test("exports say that they have not judged if the WebAssembly does not load", withWasm, () => {
+  const folder = scratchFolder();
+  cpSync(dist, folder, { recursive: true, filter: (path) => !/zkp-wasm|\.node$/.test(path) });
+  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  const script = `await zkp.zKey.exportSolidityVerifier(${JSON.stringify(testdata("product_plonk.zkey"))}, { plonk: "" });`;
+  const { stderr } = succeeding(script, { main: join(folder, "cjs/node.js"), env: { ZKP_WASM: "true" } });
+  assert.match(stderr, /does not check whether the key is safe/);
 });

@@ -127,9 +127,9 @@ base::Status audit_files(const AuditArguments& arguments, const Environment& env
   }
   std::fflush(stdout);
   if (has_passed) return {};
-  return base::Error{
-      base::ErrorCode::failed_precondition,
-      fmt::format("do not ship these files. Errors: {}. Warnings: {}", errors, warnings)};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("do not ship these files. Errors: {}. Warnings: {}{}", errors,
+                                 warnings, errors == 0 ? ", which --strict does not allow" : "")};
 }
 
 }  // namespace
@@ -147,7 +147,9 @@ void add_audit_command(CLI::App& app, Chosen& chosen) {
             ->type_name("FILE")
             ->required();
         command.add_flag("--json", arguments.json, "Print the report as JSON");
-        command.add_flag("--strict", arguments.strict, "Also fail because of a warning");
+        command.add_flag("--strict", arguments.strict,
+                         "Also fail because of a warning, a missing file, or a contract that zkp "
+                         "did not export");
         command.add_flag("--trust-ptau", arguments.trust_powers,
                          "Do not verify the powers of tau, which takes long for a large file");
       },

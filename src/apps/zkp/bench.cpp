@@ -4,6 +4,7 @@
 #include <malloc.h>
 
 #include <fmt/format.h>
+#include <sys/prctl.h>
 
 #include "cli/output/table.h"
 
@@ -30,7 +31,11 @@ double peak_memory_mb() {
 
 void forget_peak_memory() {
   malloc_trim(0);
+  // While core dumps are forbidden, only root can write to this file.
+  const int was_dumpable = prctl(PR_GET_DUMPABLE);
+  prctl(PR_SET_DUMPABLE, 1);
   std::ofstream("/proc/self/clear_refs") << "5";
+  if (was_dumpable != 1) prctl(PR_SET_DUMPABLE, 0);
 }
 
 double median(const std::vector<double>& sorted) { return sorted[sorted.size() / 2]; }

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <unistd.h>
+
+#include <sys/stat.h>
 
 namespace zkp::apps {
 namespace {
@@ -11,9 +14,15 @@ namespace {
 // passes files of other curves on to the real snarkjs. It prints all other errors to standard output.
 bool is_run_by_npm_command() { return std::getenv("ZKP_SNARKJS_COMMAND") != nullptr; }
 
+bool leads_to_standard_output(const std::string& path) {
+  struct stat file = {}, output = {};
+  return stat(path.c_str(), &file) == 0 && fstat(STDOUT_FILENO, &output) == 0 &&
+         file.st_dev == output.st_dev && file.st_ino == output.st_ino;
+}
+
 bool puts_data_on_standard_output(const std::string& word) {
   return word == "-" || word == "/dev/stdout" || word.ends_with("/fd/1") ||
-         word == "soliditycalldata";
+         word == "soliditycalldata" || leads_to_standard_output(word);
 }
 
 }  // namespace

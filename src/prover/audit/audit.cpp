@@ -82,7 +82,7 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
     return nullptr;
   }
   report.checked.push_back(
-      fmt::format("{} has the secrets of {}.", key.file.name, files.ptau->name));
+      fmt::format("{} fits the powers of tau of {}.", key.file.name, files.ptau->name));
   return &*files.ptau;
 }
 
@@ -100,13 +100,14 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
     const auto layout = groth16::ZkeyLayout::parse(key.file.bytes).value();
     audit_record(key.file, judge::read_phase_2_record(layout.contributions).value(), report);
   } else if (is_groth16) {
-    report.not_checked.push_back(fmt::format(
+    report.needs_file(fmt::format(
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",
         key.file.name));
   }
   // The provers refuse to read a key that leaks.
   if (std::ranges::count(flaws, Flaw::Kind::leak, &Flaw::kind) > 0) {
-    report.not_checked.push_back(fmt::format("The rest of {}.", key.file.name));
+    report.not_checked.push_back(
+        fmt::format("Anything else about {}, because it leaks.", key.file.name));
     return false;
   }
   if (is_zkey) {
@@ -153,21 +154,30 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
   ZKP_TRY(const Key* zkey, audit_keys(keys, files, options, job, report));
   if (keys.empty()) {
     if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
-    report.not_checked.emplace_back(
-        "Any key: give the .zkey, the verification key or the contract.");
+    report.needs_file("Any key: give the .zkey, the verification key or the contract.");
   }
   if (files.ptau) {
     ZKP_CHECK(audit_powers(*files.ptau, options, job, report));
   } else {
-    report.not_checked.emplace_back(
-        "Whether the powers of tau come from a ceremony: give the .ptau.");
+    report.needs_file("Whether the powers of tau come from a ceremony: give the .ptau.");
   }
-  if (files.wasm && zkey == nullptr) {
-    report.not_checked.push_back(fmt::format("{}: give the .zkey.", files.wasm->name));
+  if (files.wasm) {
+    report.not_checked.push_back(fmt::format(
+        "Whether {} calculates this circuit. A proof with `fullprove` shows that for its inputs.",
+        files.wasm->name));
+  }
+  if (files.sym) {
+    report.not_checked.push_back(
+        fmt::format("Whether {} has the names of this circuit.", files.sym->name));
   }
   ZKP_CHECK(audit_public_signals(files, zkey, report));
   report.not_checked.emplace_back(
       "Whether the constraints say what you mean. That needs a review of the circuit.");
+  if (options.is_strict && report.lacks_a_file) {
+    const File& first = !keys.empty() ? keys.front().file : files.r1cs ? *files.r1cs : *files.ptau;
+    report.warning("incomplete", first,
+                   "some checks need more files. The list of what was not checked names them");
+  }
   return report;
 }
 

@@ -18,7 +18,7 @@ struct Files {
 
 struct Options {
   bool trusts_powers = false;  // The ceremony of the .ptau is not verified.
-  bool is_strict = false;      // Any contract whose code cannot be compared gets a warning.
+  bool is_strict = false;      // A missing file and a contract with unknown code get warnings.
 };
 
 // Takes as long as the verification of the ceremony, if the files allow that. Uses the threads of the

@@ -159,9 +159,8 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
     if (!files.r1cs) missing.push_back("the .r1cs");
     if (is_groth16 && !has_powers) missing.push_back("the prepared .ptau");
     if (!is_groth16 && !is_zkey && !has_powers) missing.push_back("the .ptau or the .zkey");
-    report.not_checked.push_back(
-        fmt::format("Whether {} proves your circuit and nothing weaker: give {}.", key.file.name,
-                    fmt::join(missing, ", and ")));
+    report.needs_file(fmt::format("Whether {} proves your circuit and nothing weaker: give {}.",
+                                  key.file.name, fmt::join(missing, ", and ")));
     return audit_without_setup(key, files, has_chain, job, report);
   }
   const auto system = formats::read_r1cs(files.r1cs->bytes);
@@ -173,7 +172,7 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   if (is_groth16 && !has_chain) {
     passed = fmt::format("The public signals of {} fit {} and {}.", key.file.name, files.r1cs->name,
                          ptau->name);
-    report.not_checked.push_back(fmt::format(
+    report.needs_file(fmt::format(
         "Whether {} proves your circuit and nothing weaker: give the .zkey of the ceremony.",
         key.file.name));
   }

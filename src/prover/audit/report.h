@@ -34,12 +34,18 @@ struct Finding {
 struct Report {
   std::vector<Finding> findings;
   std::vector<std::string> checked, not_checked;
+  bool lacks_a_file = false;
 
   void error(std::string kind, const File& file, std::string text) {
     findings.push_back({Severity::error, std::move(kind), file.name, std::move(text)});
   }
   void warning(std::string kind, const File& file, std::string text) {
     findings.push_back({Severity::warning, std::move(kind), file.name, std::move(text)});
+  }
+  // Records a check that would have been possible with a further file.
+  void needs_file(std::string text) {
+    not_checked.push_back(std::move(text));
+    lacks_a_file = true;
   }
   [[nodiscard]] std::size_t count(Severity severity) const {
     return static_cast<std::size_t>(std::ranges::count(findings, severity, &Finding::severity));

@@ -86,7 +86,7 @@ std::string list_unused(const Uses& uses, std::size_t first, std::size_t last,
 
 base::Status audit_public_signals(const Files& files, const Key* zkey, Report& report) {
   if (!files.r1cs && zkey == nullptr) {
-    report.not_checked.emplace_back("Whether constraints use each public signal: give the .r1cs.");
+    report.needs_file("Whether constraints use each public signal: give the .r1cs.");
     return {};
   }
   const File& file = files.r1cs ? *files.r1cs : zkey->file;
@@ -102,8 +102,6 @@ base::Status audit_public_signals(const Files& files, const Key* zkey, Report& r
     auto read = formats::read_wire_names(base::as_text(files.sym->bytes), uses->wire_count);
     if (!read.ok()) return files.sym->blame(std::move(read).error());
     names = *std::move(read);
-    report.not_checked.push_back(
-        fmt::format("Whether {} has the names of this circuit.", files.sym->name));
   }
   const std::string outputs = list_unused(*uses, 1, uses->output_count, names);
   const std::string others =
@@ -118,9 +116,10 @@ base::Status audit_public_signals(const Files& files, const Key* zkey, Report& r
   if (!others.empty()) {
     report.warning(
         "unused_signal", file,
-        fmt::format("no constraint uses these public signals: {}. A prover can choose their "
-                    "values, though nobody can change them in a finished proof",
+        fmt::format("no constraint uses the public signals at these positions: {}. A prover can "
+                    "choose their values, though nobody can change them in a finished proof",
                     others));
+    if (!files.r1cs) report.needs_file("Whether an unused signal is an output: give the .r1cs.");
   }
   if (outputs.empty() && others.empty()) {
     report.checked.emplace_back("Constraints use each public signal.");

@@ -38,6 +38,8 @@ class Findings {
   // `cause` is a sentence without its full stop.
   void add_known_secret(Phase phase, Flaw::Kind kind, std::string_view cause);
   void add_small_secret(Phase phase, std::string_view name, std::uint64_t secret);
+  template <class Point>
+  void guess_factor(Phase phase, std::string_view name, const Point& point, const Point& generator);
 
   bool is_thorough_;
   bool is_known_[2] = {};

@@ -58,8 +58,8 @@ Fr root_of_order_3_times(unsigned log) {
 }
 
 // point, factor * point, factor^2 * point, ...
-std::vector<G2Affine> multiples_by_powers(const G2Affine& point, const Fr& factor,
-                                          std::size_t count) {
+template <class Point>
+std::vector<Point> multiples_by_powers(const Point& point, const Fr& factor, std::size_t count) {
   std::vector<Fr> powers(count, Fr::one());
   for (std::size_t i = 1; i < count; ++i) powers[i] = powers[i - 1] * factor;
   return curve::multiply_fixed_base(point, powers, backend::portable_kernels()).value();
@@ -92,13 +92,18 @@ template std::optional<std::uint64_t> find_small_ratio(const curve::G1Affine&,
                                                        const curve::G1Affine&, unsigned);
 template std::optional<std::uint64_t> find_small_ratio(const G2Affine&, const G2Affine&, unsigned);
 
-bool is_root_of_unity(const G2Affine& point, unsigned log) {
+template <class Params>
+bool is_root_of_unity(const AffinePoint<Params>& point, const AffinePoint<Params>& generator,
+                      unsigned log) {
   const Fr root = root_of_order_3_times(log);
   const std::size_t m = std::size_t{2} << log / 2, order = std::size_t{3} << log;
-  return find_meeting(multiples_by_powers(curve::g2_generator(), root, m),
+  return find_meeting(multiples_by_powers(generator, root, m),
                       multiples_by_powers(point, root.power(m), order / m + 1))
       .has_value();
 }
+
+template bool is_root_of_unity(const curve::G1Affine&, const curve::G1Affine&, unsigned);
+template bool is_root_of_unity(const G2Affine&, const G2Affine&, unsigned);
 
 // The other six roots are the negatives of these.
 bool is_twelfth_root_of_unity(const curve::G1Affine& point) {

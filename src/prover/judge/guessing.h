@@ -16,7 +16,9 @@ std::optional<std::uint64_t> find_small_ratio(const curve::AffinePoint<Params>& 
                                               unsigned bits);
 
 // Whether the secret of `point` is a root of unity whose order divides 3 * 2^log. REQUIRES: log <= 28.
-bool is_root_of_unity(const curve::G2Affine& point, unsigned log);
+template <class Params>
+bool is_root_of_unity(const curve::AffinePoint<Params>& point,
+                      const curve::AffinePoint<Params>& generator, unsigned log);
 
 // The same for the order 12, in half a millisecond.
 bool is_twelfth_root_of_unity(const curve::G1Affine& point);

@@ -110,7 +110,8 @@ base::Status judge_plonkish(const Evidence& evidence, const plonkish::Dialect& d
   findings.check_powers(powers);
   const std::size_t rows = key.table.size();
   if (rows < powers.size() && is_twelfth_root_of_unity(powers[rows])) findings.add_root_of_unity();
-  if (findings.is_thorough() && is_root_of_unity(key.tau, key.table.domain_log + 2)) {
+  if (findings.is_thorough() &&
+      is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log + 2)) {
     findings.add_root_of_unity();
   }
   if (plonkish::has_unit_tau(key) || plonkish::cancels_blinding(powers, key.table, dialect)) {

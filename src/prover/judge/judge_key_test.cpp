@@ -116,6 +116,18 @@ TEST(JudgeKey, GuessesMoreOnRequest) {
   EXPECT_EQ(verdict_after(change, true), "guessed_secret");
 }
 
+TEST(JudgeKey, TriesRootsOfUnityForEachSecretOnRequest) {
+  for (const unsigned log : {2U, 12U}) {
+    const Fr root = poly::root_of_order(log);
+    const std::vector<std::function<void(VerifyingKey&)>> changes = {
+        [&](VerifyingKey& k) { k.alpha1 = times(curve::g1_generator(), root); },
+        [&](VerifyingKey& k) { k.beta2 = times(curve::g2_generator(), root); },
+        [&](VerifyingKey& k) { k.delta2 = times(curve::g2_generator(), root); }};
+    for (const auto& change : changes) EXPECT_EQ(verdict_after(change, true), "guessed_secret");
+  }
+  EXPECT_EQ(verdict_after([](VerifyingKey&) {}, true), "");
+}
+
 TEST(JudgeKey, FindsThatBeaconsAreNoContributions) {
   const auto with_beacon = [](const Bytes& zkey) {
     const ceremony::Parameters parameters{"", ceremony::Beacon{{4, 7}, 10}};
@@ -216,10 +228,11 @@ TEST(Guessing, FindsEachRootOfUnity) {
   const Fr root =
       poly::root_of_order(3) *
       Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
+  const curve::G2Affine& g2 = curve::g2_generator();
   for (std::uint64_t i = 0; i < 24; ++i) {
-    EXPECT_TRUE(is_root_of_unity(times(curve::g2_generator(), root.power(i)), 3)) << i;
+    EXPECT_TRUE(is_root_of_unity(times(g2, root.power(i)), g2, 3)) << i;
   }
-  EXPECT_FALSE(is_root_of_unity(times(curve::g2_generator(), poly::root_of_order(5)), 3));
+  EXPECT_FALSE(is_root_of_unity(times(g2, poly::root_of_order(5)), g2, 3));
 }
 
 }  // namespace

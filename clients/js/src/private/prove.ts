@@ -115,7 +115,7 @@ export async function provePrivately(
       `private proving is only for Groth16, and '${circuit}' has a key for ${system}`,
     );
   }
-  warnOfKey(await flawsOfVerificationKey(key));
+  warnOfKey((await flawsOfVerificationKey(key)) ?? []);
   const witness = await calculateWitness(inputs, program);
   const plainShares = await split(constraints, toWtns(witness));
 
