@@ -28,7 +28,7 @@ async function requestProof(t, zkey, ...options) {
   const answer = await fetch(`${url}/api/v1/proof`, {
     method: "POST",
     headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ circuit_type: "product", inputs: { x: 5, y: 7 } }),
+    body: JSON.stringify({ circuit_type: "product@1", inputs: { x: 5, y: 7 } }),
   });
   return { url, id: (await answer.json()).task_id };
 }
@@ -51,7 +51,7 @@ async function showProofSystems({ page, t }) {
 
 async function showUnsafeKey({ page, t }) {
   const { url, id } = await requestProof(t, "product_0000.zkey", "--allow-insecure-setup");
-  await page.goto(`${url}/#/circuits/product`);
+  await page.goto(`${url}/#/circuits/product@1`);
   await shows(page, "main", "anyone can forge proofs");
   await page.goto(`${url}/#/tasks/${id}`);
   await shows(page, "#proof-title", "Groth16");
