@@ -58,6 +58,7 @@ async function showUnsafeKey({ page, t }) {
   await page.click("#verify");
   await shows(page, "#verdict.bad", "anyone can forge proofs");
 }
+
 export async function testDevelopmentNetwork(inPage) {
   await inPage("without API keys, the dashboard makes the token that a website needs", async ({ page, t }) => {
     const url = await startDevelopmentNetwork(t, "--cors-origin", origin);

@@ -1,4 +1,4 @@
-// Whether the kernel would write a core dump of a running program.
+// Checks whether the kernel would write a core dump of a running program.
 import { strict as assert } from "node:assert";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -8,7 +8,8 @@ import { dirname, join } from "node:path";
 import { file, zkpProgram } from "./tools.mjs";
 import { testdata, witness } from "./unsafe_keys.mjs";
 
-// If a process forbids core dumps, its files in /proc belong to root and its group. So root runs the program in another group.
+// If a process forbids core dumps, its files in /proc belong to user 0 and group 0.
+// To see that difference as root, the test runs the program in another group.
 async function isDumpable([program, ...words], variables) {
   const files = [testdata("product.zkey"), file("witness.pipe"), file("proof.json"), file("public.json")];
   const gid = process.getuid() === 0 ? 65534 : undefined;

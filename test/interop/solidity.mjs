@@ -84,7 +84,7 @@ export async function assertRejectsEachChange(statement, call) {
   await rejects("only zeros", words.map(() => 0n), { malformed: true });
 }
 
-// Scripts read the key from these constants. snarkjs' others are positions in memory.
+// Scripts read the key from these constants. The other constants of snarkjs are offsets in memory, and are not compared.
 function assertConstantsOfSnarkjs(ours, theirs) {
   const constantsOf = (source) => [...source.matchAll(/constant +(\w+) *= *(\w+);/g)].map(([, name, value]) => [name, value]);
   const values = new Map(constantsOf(ours));

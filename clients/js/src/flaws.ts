@@ -44,7 +44,7 @@ export async function judge(key: string, contributions?: Uint8Array): Promise<Fl
 
 const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
 
-/** Judges each key once, because a server verifies many proofs with it. Returns nothing where judge() does. */
+/** Judges each key once, because a server verifies many proofs with it. Returns undefined if it cannot judge the key. */
 export async function flawsOfVerificationKey(given: Untyped): Promise<string[] | undefined> {
   const key = JSON.stringify(given);
   // Groth16 accepts a damaged point in IC as long as its signal is 0. The other points can still be judged.

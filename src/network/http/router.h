@@ -25,7 +25,7 @@ class Router {
   void add_streamed(std::string method, std::string pattern, std::uint64_t most_body_bytes,
                     StreamedHandler handler);
   // A page for monitoring, such as /health. It is served for every Host header, and also when
-  // most_connections is reached.
+  // max_connections is reached.
   void add_probe(std::string pattern, Handler handler);
 
   struct Found {

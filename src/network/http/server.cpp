@@ -175,7 +175,7 @@ class AsioServer final : public Server {
   void accept_waiting() {
     error_code error;
     acceptor_.non_blocking(true, error);
-    while (!error && connection_count_ < context_.options.most_connections) {
+    while (!error && connection_count_ < context_.options.max_connections) {
       tcp::socket socket(asio::make_strand(io_));
       acceptor_.accept(socket, error);
       if (!error) begin(std::move(socket));
@@ -185,7 +185,7 @@ class AsioServer final : public Server {
   // Runs on the acceptor's strand, like the counting in forget(), so no wake-up is missed.
   Task<void> wait_for_room() {
     const Options& options = context_.options;
-    while (connection_count_ >= options.most_connections &&
+    while (connection_count_ >= options.max_connections &&
            probe_connection_count_ >= options.probe_connections && !context_.stopping) {
       room_.expires_at(std::chrono::steady_clock::time_point::max());
       co_await room_.async_wait(kNoThrow);
@@ -194,10 +194,10 @@ class AsioServer final : public Server {
 
   void begin(tcp::socket socket) {
     const auto executor = socket.get_executor();
-    const bool only_probes = connection_count_ >= context_.options.most_connections;
+    const bool only_probes = connection_count_ >= context_.options.max_connections;
     auto connection = std::make_shared<Connection>(std::move(socket), context_, only_probes);
     ++(only_probes ? probe_connection_count_ : connection_count_);
-    context_.is_crowded = 2 * connection_count_ > context_.options.most_connections;
+    context_.is_crowded = 2 * connection_count_ > context_.options.max_connections;
     {
       const std::lock_guard lock(mutex_);
       connections_.insert(connection);
@@ -210,7 +210,7 @@ class AsioServer final : public Server {
   void forget(const std::shared_ptr<Connection>& connection) {
     asio::post(acceptor_.get_executor(), [this, only_probes = connection->only_probes()] {
       --(only_probes ? probe_connection_count_ : connection_count_);
-      context_.is_crowded = 2 * connection_count_ > context_.options.most_connections;
+      context_.is_crowded = 2 * connection_count_ > context_.options.max_connections;
       room_.cancel();
     });
     const std::lock_guard lock(mutex_);

@@ -36,7 +36,7 @@ class Server {
     std::optional<CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
     std::size_t threads = 2;
     Sites sites;
-    std::size_t most_connections = 4800;  // one Request::owner gets seven eighths of them
+    std::size_t max_connections = 4800;  // one Request::owner gets seven eighths of them
     // Further connections, which serve one probe each and answer 503 to other requests. Clients
     // beyond these wait in the kernel's queue.
     std::size_t probe_connections = 64;
@@ -46,7 +46,7 @@ class Server {
     // For the bodies of all requests and what handlers store of them. Above it, requests get 503.
     std::uint64_t most_memory_bytes = 384 << 20;
     std::chrono::milliseconds header_timeout{30'000};
-    // Between two requests. While more than half of most_connections are open, header_timeout applies.
+    // Between two requests. While more than half of max_connections are open, header_timeout applies.
     std::chrono::milliseconds idle_timeout{30'000};
     // The longest pause within a body. A whole body may take this long, plus one second for each
     // least_bytes_per_second bytes.

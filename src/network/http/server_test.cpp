@@ -337,7 +337,7 @@ TEST_F(ServerTest, IdleConnectionsHaveTheirOwnTimeLimit) {
 }
 
 TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
-  options_.most_connections = 1;
+  options_.max_connections = 1;
   options_.probe_connections = 0;
   start();
   auto first = std::make_unique<TestClient>(server_->address());
@@ -349,7 +349,7 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
 }
 
 TEST_F(ServerTest, GivesThePlaceOfAClosedConnectionToTheNext) {
-  options_.most_connections = 1;
+  options_.max_connections = 1;
   options_.probe_connections = 0;
   start();
   const auto count_refusals = [this] {
@@ -363,7 +363,7 @@ TEST_F(ServerTest, GivesThePlaceOfAClosedConnectionToTheNext) {
 }
 
 TEST_F(ServerTest, KeepsTheLastConnectionsForOtherOwners) {
-  options_.most_connections = 16;
+  options_.max_connections = 16;
   options_.admit = [](Request& request, const Router::Route&) -> Task<std::optional<Response>> {
     request.owner = request.parameters.empty() ? "" : request.parameter("name");
     co_return std::nullopt;
@@ -381,7 +381,7 @@ TEST_F(ServerTest, KeepsTheLastConnectionsForOtherOwners) {
 }
 
 TEST_F(ServerTest, ServesProbesWhenAllConnectionsAreTaken) {
-  options_.most_connections = 1;
+  options_.max_connections = 1;
   options_.probe_connections = 1;
   options_.probe_timeout = 50ms;
   start();

@@ -15,15 +15,16 @@ using solidity::Tokens;
 
 constexpr const char* kExportAgain = "Export it again with `zkp zkey export solidityverifier`";
 
-// Since 0.7, snarkjs checks each signal in a call of its own. Before, it checked them in a loop.
-// The first two cases are the loops of zkp's contracts: since release 3, and before.
 bool omits_range_check(const Key& key, const Tokens& code) {
+  // zkp has used this loop since release 3.
   if (code.has("mstore(add(input, 64), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
+  // Releases 1 and 2 used this one.
   if (code.has("calldataload(add(signals, i))")) {
     return !code.has("lt(calldataload(add(signals, i)), R)");
   }
+  // Since 0.7, snarkjs checks each signal in a call of its own. Before, it checked them in a loop.
   if (code.has("vk.alfa1 =")) return !code.has("input[i] <") && !code.has("input[i] >=");
   if (!code.has("function checkField(") && !code.has("g1_mulAccC(")) return false;
   if (!code.has("lt(v, r)") && !code.has("lt(v, q)")) return true;

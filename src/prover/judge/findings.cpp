@@ -51,11 +51,11 @@ void Findings::add_small_secret(Phase phase, std::string_view name, std::uint64_
 template <class Point>
 void Findings::guess_factor(Phase phase, std::string_view name, const Point& point,
                             const Point& generator) {
-  constexpr unsigned kRootLog = 12;
+  constexpr unsigned kMaxOrderLog = 12;
   if (is_known(phase)) return;
   if (const auto secret = find_small_ratio(point, generator, guessed_bits())) {
     add_small_secret(phase, name, *secret);
-  } else if (is_thorough_ && is_root_of_unity(point, generator, kRootLog)) {
+  } else if (is_thorough_ && is_root_of_unity(point, generator, kMaxOrderLog)) {
     add_known_secret(phase, Kind::guessed_secret, fmt::format("{} is a root of unity", name));
   }
 }
@@ -66,8 +66,9 @@ void Findings::guess_secret(Phase phase, std::string_view name, const G1Affine& 
 
 void Findings::guess_secret(Phase phase, std::string_view name, const G2Affine& point) {
   guess_factor(phase, name, point, curve::g2_generator());
-  if (is_of_known_beacon(point))
+  if (is_of_known_beacon(point)) {
     add_known_secret(phase, Kind::only_beacons, only_beacons_in(phase));
+  }
 }
 
 void Findings::guess_ratio(Phase phase, std::string_view names, const G2Affine& first,
