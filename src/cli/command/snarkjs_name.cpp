@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <unistd.h>
+
+#include <sys/stat.h>
 
 #include "cli/program/program.h"
 
@@ -12,9 +15,15 @@ namespace {
 // The npm package's command sets this variable. It is "fallback" if the real snarkjs is installed too.
 const char* npm_command_setting() { return std::getenv("ZKP_SNARKJS_COMMAND"); }
 
+bool leads_to_standard_output(const std::string& path) {
+  struct stat file = {}, output = {};
+  return stat(path.c_str(), &file) == 0 && fstat(STDOUT_FILENO, &output) == 0 &&
+         file.st_dev == output.st_dev && file.st_ino == output.st_ino;
+}
+
 bool puts_data_on_standard_output(const std::string& word) {
   return word == "-" || word == "/dev/stdout" || word.ends_with("/fd/1") ||
-         word == "soliditycalldata";
+         word == "soliditycalldata" || leads_to_standard_output(word);
 }
 
 }  // namespace
