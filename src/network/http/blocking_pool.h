@@ -25,7 +25,9 @@ class BlockingPool {
     co_return *std::move(result);
   }
 
-  // Waits for the calls in the queue. REQUIRES: run() is not called afterwards.
+  // Waits for the calls in the queue. Call it after the server has stopped and before the server is
+  // destroyed: a thread of the pool still uses the caller's executor after the caller has resumed.
+  // REQUIRES: run() is not called afterwards.
   void join();
 
  private:

@@ -90,6 +90,11 @@ class ServerTest : public testing::Test {
     });
   }
 
+  ~ServerTest() override {
+    if (server_) server_->stop();
+    gate_.pool().join();
+  }
+
   void start() {
     auto server = Server::start(options_, router_, random_);
     ASSERT_TRUE(server.ok()) << server.error().message;
