@@ -66,7 +66,7 @@ jobs:
             groups: library projects wasm
             run: >-
               scripts/ci library && scripts/ci library git &&
-              for part in quick managers libraries git; do scripts/ci projects "$part"; done
+              for part in quick managers libraries hardhat versions git; do scripts/ci projects "$part"; done
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci noble dev && scripts/ci requests

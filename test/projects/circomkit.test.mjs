@@ -1,21 +1,20 @@
 // circomkit, as npm has it, goes from a circuit to its contract with each proof system, in a project without the real
 // snarkjs. An EVM runs the contracts.
 import assert from "node:assert/strict";
-import { cpSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import { compile, deploy, wordsOf } from "../interop/evm.mjs";
-import { assertSnarkjsAccepts, interop, Project, testdata, top } from "./project.mjs";
+import { assertSnarkjsAccepts, interop, Project, testdata } from "./project.mjs";
 
 const snarkjs = "node_modules/.bin/snarkjs";
 const circomkit = "node_modules/.bin/circomkit";
 
 test("circomkit", async (t) => {
   const project = new Project(t, "npm-11");
-  cpSync(join(top, "test/projects/circomkit"), project.folder, { recursive: true });
-  project.env.npm_config_ignore_scripts = project.env.npm_config_prefer_offline = "true";
-  await project.run(["npm ci", ...project.steps().slice(0, -1)].join("\n"));
+  await project.install("circomkit");
+  await project.run(project.steps().slice(0, -1).join("\n"));
   const report = await project.check(0);
   assert.deepEqual([report.fallback, report.command], [null, "zkp-network"]);
 

@@ -129,7 +129,15 @@ test("check finds who is not replaced, and copies", async (t) => {
   cpSync(project.path("node_modules/snarkjs/build"), project.path("public"), { recursive: true }); // ours is no copy
   assert.equal((await check(0)).proofs.place, "server");
   delete project.env.ZKP_URL;
-  assert.equal((await check(0)).proofs.place, "wasm");
+  const { proofs } = await check(0);
+  assert.equal(proofs.place, "wasm");
+  assert.match(proofs.why, /^in WebAssembly.* Not by the addon: .*@zkp-network\/linux/);
+
+  // A bundler may drop the prover's log messages. Code that only knows its errors is no copy.
+  const prover = readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8").replaceAll(/QAP AB|Reading Coeffs/g, "");
+  const errors = '["Invalid witness length. Circuit: ", "Curve of the witness does not match the curve of the proving key"]';
+  project.write({ "node_modules/inlines/quiet.js": prover, "node_modules/inlines/errors.js": errors });
+  assert.deepEqual((await check(3)).copies, [{ package: "inlines@1.0.0", files: ["quiet.js"] }]);
 
   project.write({ "package.json": { dependencies: { nests: "1" } } });
   assert.match((await check(1)).steps[0], /^add zkp-network/);
@@ -152,36 +160,107 @@ test("switch replaces other rules for snarkjs, and keeps the rest of a file", as
   assert.equal((await project.run(`${zkpNetwork} switch`)).stdout, "Nothing has to change.\n");
 });
 
-test("switch edits pnpm-workspace.yaml", async (t) => {
-  const project = projectWith(t, ["zkp-network"], { "package.json": { dependencies: { "zkp-network": SPEC } }, "pnpm-lock.yaml": "" });
-  const rule = `snarkjs: "${SPEC}"\n`;
+test("switch edits pnpm-workspace.yaml, and changes no other text in it", async (t) => {
+  const manifest = { dependencies: { "zkp-network": SPEC } };
+  const project = projectWith(t, ["zkp-network"], { "package.json": manifest, "pnpm-lock.yaml": "" });
+  const rule = `snarkjs: "${SPEC}"`;
+  const crlf = (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`;
+  const commented = [
+    "overrides: # why\n    'a>snarkjs': 0.7.0\n\n    # b\n    b:   &b '1'\n    snarkjs: '^0.7.5' # c\ncatalog:\n    snarkjs: *b\n",
+    `overrides: # why\n\n    # b\n    b:   &b '1'\n    snarkjs: '${SPEC}' # c\ncatalog:\n    snarkjs: *b\n`,
+  ];
   for (const [before, after] of [
-    ["packages: [a]", `packages: [a]\noverrides:\n  ${rule}`],
-    ["overrides: {}\nx: 1\n", `overrides:\n  ${rule}x: 1\n`],
-    [
-      "overrides: # why\n    'a>snarkjs': 0.7.0\n\n    # b\n    b: '1'\n    snarkjs: ^0.7.5 # c\ncatalog:\n    snarkjs: 1\n",
-      `overrides: # why\n    ${rule}\n    # b\n    b: '1'\ncatalog:\n    snarkjs: 1\n`,
-    ],
+    ["packages: [a]", `packages: [a]\noverrides:\n  ${rule}\n`],
+    commented,
+    commented.map(crlf),
+    ['"overrides":\n# none\nx: 1\n', `"overrides":\n  ${rule}\n# none\nx: 1\n`],
+    ["overrides: {a>snarkjs: 1, b: 2} # c\n", `overrides: {${rule}, b: 2} # c\n`],
+    ['{\n  "packages": []\n}', `{\n  overrides: { ${rule} },\n  "packages": []\n}`],
+    ["---\nx: &x {a: 1}\noverrides:\n  <<: *x\n...\n", `---\nx: &x {a: 1}\noverrides:\n  ${rule}\n  <<: *x\n...\n`],
   ]) {
     project.write({ "pnpm-workspace.yaml": before });
     await project.run(`${zkpNetwork} switch`);
     assert.equal(project.read("pnpm-workspace.yaml"), after);
   }
-  project.write({ "pnpm-workspace.yaml": "overrides: {a: 1}\n" });
-  assert.match((await project.run(`${zkpNetwork} switch`, 2)).stderr, /on a line of its own/);
+
+  for (const [text, reason] of [
+    ["catalog: &all\n  a: 1\noverrides: *all\n", /anchors and aliases.*\n +set overrides.snarkjs to file:/],
+    ["overrides: &all\n  a: 1\ncatalog: *all\n", /anchors and aliases/],
+    ["overrides:\n\ta: 1\n", /pnpm-workspace.yaml: Tabs .* line 2/],
+    ["overrides: [a]\n", /want a map in overrides/],
+  ]) {
+    project.write({ "package.json": manifest, "pnpm-workspace.yaml": text });
+    assert.match((await project.run(`${zkpNetwork} switch`, 2)).stderr, reason);
+    assert.deepEqual([JSON.parse(project.read("package.json")), project.read("pnpm-workspace.yaml")], [manifest, text]);
+  }
+});
+
+test("switch puts pnpm's overrides where the installed version reads them", async (t) => {
+  const project = projectWith(t, ["zkp-network"], { "pnpm-lock.yaml": "" });
+  for (const [modules, workspace, file] of [
+    ["packageManager: 'pnpm@9.15.9'\n", "overrides: {}\n", "package.json"],
+    ['{"packageManager":"pnpm@10.34.10"}', "packages: []\n", "package.json"],
+    ["packageManager: pnpm@10.0.0\n", "'overrides': {}\n", "pnpm-workspace.yaml"],
+  ]) {
+    const manifest = { dependencies: { "zkp-network": SPEC } };
+    project.write({ "package.json": manifest, "node_modules/.modules.yaml": modules, "pnpm-workspace.yaml": workspace });
+    assert.equal(/^(\S+): set \S*overrides/m.exec((await project.run(`${zkpNetwork} switch`)).stdout)[1], file);
+  }
+});
+
+const installedLibrary = (name, manifest, code = "") => ({
+  [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...manifest },
+  [`node_modules/${name}/index.js`]: code,
+});
+const installedSnarkjs = (version) => ({ "node_modules/snarkjs/package.json": { name: "snarkjs", version } });
+
+test("switch stops if code needs its old snarkjs and no override can leave it that", async (t) => {
+  const usesPlonk = 'require("snarkjs").plonk';
+  const cases = [
+    ["package.json", { snarkjs: "^0.5.0" }, { "prove.js": usesPlonk }],
+    ["package.json", { brings: "1" }, { "prove.js": usesPlonk, ...installedLibrary("brings", { dependencies: { snarkjs: "0.5.0" } }) }],
+    ["package.json", { snarkjs: "github:someone/snarkjs" }, {}],
+    ["peer", { peer: "1", snarkjs: "0.5.0" }, installedLibrary("peer", { peerDependencies: { snarkjs: "^0.5.0" } }, usesPlonk)],
+  ];
+  const project = projectWith(t, ["zkp-network"], { "package-lock.json": { packages: {} }, ...installedSnarkjs("0.5.0") });
+  for (const [name, dependencies, files] of cases) {
+    const manifest = { dependencies: { "zkp-network": SPEC, ...dependencies } };
+    project.write({ "package.json": manifest, "prove.js": "", ...files });
+    assert.match((await project.run(`${zkpNetwork} switch`, 2)).stderr, RegExp(`cannot keep it[^]*switch --replace ${name}\n`));
+    assert.deepEqual(JSON.parse(project.read("package.json")), manifest);
+    assert.match((await project.run(`${zkpNetwork} switch --replace ${name}`)).stdout, /and gets zkp-network\n/);
+  }
+  assert.match((await project.run(`${zkpNetwork} switch --replace absent`, 2)).stderr, /want one of package.json, peer, got 'absent'/);
+});
+
+test("switch goes by the snarkjs that the project's overrides have given a library", async (t) => {
+  const project = projectWith(t, ["zkp-network"], { "package-lock.json": { packages: {} }, ...installedSnarkjs("0.7.5") });
+  const switched = async (declared, overrides) => {
+    const manifest = { dependencies: { "zkp-network": SPEC, library: "1", renamed: "npm:snarkjs@0.6" }, overrides };
+    project.write({ "package.json": manifest, ...installedLibrary("library", { dependencies: { snarkjs: declared } }) });
+    assert.match((await project.run(`${zkpNetwork} switch`)).stdout, /package.json asks for npm:snarkjs@0.6 under the name renamed/);
+    assert.match((await project.run(`${zkpNetwork} switch`)).stdout, /Nothing has to change/);
+    return JSON.parse(project.read("package.json"));
+  };
+  const fork = "github:someone/snarkjs";
+  const upgraded = await switched(fork, { snarkjs: "0.7.5" });
+  assert.deepEqual([upgraded.overrides, upgraded["zkp-network"]], [{ snarkjs: "$snarkjs" }, { replace: ["library"] }]);
+  assert.deepEqual((await switched("^0.7.0", { snarkjs: fork })).overrides, { library: { snarkjs: fork }, snarkjs: "$snarkjs" });
+  assert.deepEqual((await switched(fork, { library: "1" })).overrides, { library: { ".": "1", snarkjs: "*" }, snarkjs: "$snarkjs" });
 });
 
 test("switch finds workspaces by their patterns, from any folder", async (t) => {
-  const folders = ["apps/a", "apps/b", "deep/x/y", "tool-1", "apps/left", "other"];
+  const folders = ["apps/a", "apps/b", "deep/x/y", "tool-1", "kit-2", "apps/left", "other", "deep/x/test/y", "kit-a"];
+  const patterns = ["./apps/*/", "!apps/left", "deep/**", "!**/test/**", "{tool,kit}-[0-9]"];
   const project = projectWith(t, ["zkp-network"], {
-    "package.json": { workspaces: ["./apps/*/", "!apps/left", "deep/**", "{tool,kit}-*"], dependencies: { "zkp-network": SPEC } },
+    "package.json": { workspaces: patterns, dependencies: { "zkp-network": SPEC } },
     "package-lock.json": { packages: {} },
     ...Object.fromEntries(folders.map((folder) => [`${folder}/package.json`, { dependencies: { snarkjs: "1" } }])),
   });
   await project.run("cd apps/a; node ../../node_modules/zkp-network/dist/cjs/command.cjs switch");
   assert.deepEqual(
     folders.map((folder) => JSON.parse(project.read(`${folder}/package.json`)).dependencies.snarkjs),
-    [...["../../", "../../", "../../../", "../"].map((up) => `file:${up}vendor/client.tgz`), "1", "1"],
+    [...["../../", "../../", "../../../", "../", "../"].map((up) => `file:${up}vendor/client.tgz`), "1", "1", "1", "1"],
   );
 });
 
@@ -201,6 +280,8 @@ test("switch says why it cannot work, and changes nothing", async (t) => {
   await refuses(/npm 9.2 cannot/, "npm_config_user_agent=npm/9.2.0");
   project.write({ "yarn.lock": "" });
   await refuses(/lock files of npm and yarn/);
+  project.write({ "bun.lockb": "" });
+  await refuses(/Bun 1.3 cannot override/, "npm_config_user_agent=bun/1.3.14");
 });
 
 test("the templates are where tools look for those of snarkjs", (t) => {

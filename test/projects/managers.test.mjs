@@ -10,7 +10,7 @@ import { assertSnarkjsAccepts, MANAGERS, packages, Project } from "./project.mjs
 import { startRegistry } from "./registry.mjs";
 
 const isThorough = process.env.ZKP_MANAGERS === "all";
-const managers = isThorough ? Object.keys(MANAGERS) : (process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp").split(" ");
+const managers = isThorough ? Object.keys(MANAGERS) : (process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp bun").split(" ");
 
 async function withLibraries() {
   const registry = await startRegistry();
@@ -149,9 +149,66 @@ async function onlyThroughLibraries(t, manager) {
   assert.equal(await project.node("is_new.js"), true);
 }
 
+// Each library has one line of code that uses snarkjs, and exports the version that it gets.
+const NEEDS = {
+  ancient: ["^0.1.20", "snarkjs.bn128"],
+  "old-plonk": ["^0.5.0", "snarkjs.plonk", { below: "1.0.0" }],
+  "old-groth16": ["^0.5.0", "snarkjs.groth16"],
+  contracts: ["0.6.11", "snarkjs.zKey?.exportSolidityVerifier"],
+  below: ["^0.7.0", "snarkjs.plonk"],
+  forked: ["npm:fork@1.0.0", "snarkjs.groth16"],
+  wide: [">=0.4.0 <0.7.6", "snarkjs.plonk"],
+};
+
+async function withOldVersions(t, manager) {
+  const registry = await startRegistry();
+  const publish = (name, version) => registry.publish({ name, version }, { "index.js": `exports.version = "${name} ${version}";` });
+  for (const version of ["0.1.20", "0.5.0", "0.6.11", "0.7.6"]) publish("snarkjs", version);
+  publish("fork", "1.0.0");
+  for (const [name, [snarkjs, use, more]] of Object.entries(NEEDS)) {
+    const below = more ? ', ...require("below")' : "";
+    const code = `const snarkjs = require("snarkjs"); ${use};
+      module.exports = { "${name}": snarkjs.zkpNetwork ? "ours" : snarkjs.version${below} };`;
+    registry.publish({ name, version: "1.0.0", dependencies: { snarkjs, ...more } }, { "index.js": code });
+  }
+  const project = new Project(t, manager, registry.url);
+  const direct = Object.keys(NEEDS).filter((name) => name !== "below");
+  project.write({
+    "package.json": { dependencies: Object.fromEntries(direct.map((name) => [name, "^1.0.0"])) },
+    "versions.js": `console.log(JSON.stringify(Object.assign(...${JSON.stringify(direct)}.map(require))));`,
+  });
+  await project.run(`${project.manager.name} install`);
+  const before = await project.node("versions.js");
+  for (const version of ["0.1.21", "0.5.1"]) publish("snarkjs", version); // the lock file must keep these out
+
+  const steps = project.steps();
+  const [change, install] = steps.slice(-3);
+  const { stdout } = await project.run(steps.join("\n"), 3);
+  assert.match(stdout, /^old-plonk@1.0.0 asks for snarkjs \^0.5.0, and keeps it\n.*PLONK.*index\.js.*\n.*--replace old-plonk$/m);
+  const expected = { ...before, "old-groth16": "ours", below: "ours" };
+  assert.deepEqual(await project.node("versions.js"), expected);
+  await project.reinstallElsewhere();
+  assert.deepEqual(await project.node("versions.js"), expected);
+  const report = await project.check(3);
+  const kept = report.requests.filter(({ keeps }) => keeps).map((one) => one.package);
+  assert.deepEqual(kept.sort(), ["ancient", "contracts", "forked", "old-plonk", "wide"].map((name) => `${name}@1.0.0`));
+  assert.equal(report.fallback, null);
+
+  const replaceAll = kept.map((label) => `--replace ${label}`).join(" ");
+  await project.run(`${change} ${replaceAll}\n${install}`);
+  assert.deepEqual([...new Set(Object.values(await project.node("versions.js")))], ["ours"]);
+  await project.check(0);
+  await project.run(`${change} --keep contracts\n${install}`);
+  assert.equal((await project.node("versions.js")).contracts, "snarkjs 0.6.11");
+  await project.check(3);
+}
+
 describe("package managers", { concurrency: 2 }, () => {
   for (const manager of managers) {
     test(`${manager}: a project with workspaces and a direct dependency`, (t) => withWorkspaces(t, manager));
+    if (isThorough || manager === managers[0]) {
+      test(`${manager}: libraries that need an old snarkjs or a fork keep it`, (t) => withOldVersions(t, manager));
+    }
     if (isThorough) test(`${manager}: a project with libraries, and a new build`, (t) => onlyThroughLibraries(t, manager));
   }
 });

@@ -55,6 +55,15 @@ const yarn = (folder, more) => ({
   exec: "yarn run",
   ...more,
 });
+const bun = (lock, files) => ({
+  name: "bun",
+  programs: { bun: installed("bun/bin/bun.exe") },
+  lock,
+  files,
+  add: "bun add",
+  exec: "bun run --silent",
+  frozen: "bun install --frozen-lockfile",
+});
 export const MANAGERS = {
   "npm-11": npm("npm-11"),
   "npm-10": npm("npm-10"),
@@ -64,6 +73,8 @@ export const MANAGERS = {
   "yarn-1": yarn("yarn-1", { atRoot: "-W", exec: "yarn --silent run", frozen: "yarn install --frozen-lockfile" }),
   "yarn-4": yarn("yarn-4", { frozen: "yarn install --immutable", env: { YARN_NODE_LINKER: "node-modules" } }),
   "yarn-4-pnp": yarn("yarn-4", { frozen: "yarn install --immutable", env: { YARN_NODE_LINKER: "pnp" }, node: "yarn node" }),
+  bun: bun("bun.lock"),
+  "bun-lockb": bun("bun.lockb", { "bunfig.toml": "[install]\nsaveTextLockfile = false\n" }),
 };
 
 /** The block of the guide that starts with these words. */
@@ -81,7 +92,7 @@ export class Project {
     this.scratch = mkdtempSync(join(tmpdir(), "zkp-project-"));
     this.folder = join(this.scratch, "project");
     test.after(() => rmSync(this.scratch, { recursive: true }));
-    writeFiles(this.folder, { ".gitignore": "" });
+    writeFiles(this.folder, { ".gitignore": "", ...this.manager.files });
     for (const [name, path] of Object.entries(this.manager.programs)) {
       writeFiles(this.scratch, { [`bin/${name}`]: `#!/bin/sh\nexec ${path.endsWith("js") ? "node " : ""}"${path}" "$@"\n` });
     }
@@ -94,6 +105,8 @@ export class Project {
       XDG_CACHE_HOME: join(this.scratch, "cache"),
       XDG_DATA_HOME: join(this.scratch, "cache"),
       XDG_STATE_HOME: join(this.scratch, "cache"),
+      BUN_INSTALL_CACHE_DIR: join(this.scratch, "cache/bun"),
+      DO_NOT_TRACK: "1",
       npm_config_audit: "false",
       npm_config_update_notifier: "false",
       pnpm_config_update_notifier: "false",
@@ -152,6 +165,13 @@ export class Project {
   steps(from = packages) {
     const copy = documented("mkdir -p vendor").replace("/path/to/clone/build/packages", from);
     return (copy + this.#atRoot(documented(`${this.manager.add} ./vendor`))).trim().split("\n");
+  }
+
+  /** Installs the project in this folder of test/projects from its lock file. */
+  async install(name) {
+    cpSync(join(top, "test/projects", name), this.folder, { recursive: true });
+    this.env.npm_config_ignore_scripts = this.env.npm_config_prefer_offline = "true";
+    await this.run("npm ci");
   }
 
   installOriginal() {

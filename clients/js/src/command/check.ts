@@ -1,16 +1,18 @@
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, normalize, relative } from "node:path";
 
 import { where, type Place } from "../node/index.js";
-import { findPackage, isOurs } from "../node/packages.js";
+import { isOurs } from "../node/packages.js";
 import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
 import { platform } from "../platform.js";
-import { findSource, missingEdits } from "./edits.js";
-import { textOf, type Project } from "./project.js";
-import { labelOf, survey, type Finding, type Survey } from "./survey.js";
+import { findSource, missingEdits, readChoices, type Plan } from "./edits.js";
+import { dependsOnSnarkjs, installedIn, labelOf } from "./installed.js";
+import { commandsOf, type Project } from "./project.js";
+import { describeRequests, findRequests, type Request } from "./requests.js";
+import { survey, type Finding, type Survey } from "./survey.js";
 
 /** What `zkp-network check --json` prints. */
-export interface Report extends Survey {
+interface Report extends Survey {
   project: string;
   manager: string;
   proofs: Place & { why: string };
@@ -18,17 +20,19 @@ export interface Report extends Survey {
   fallback: string | null;
   /** Whose command `snarkjs` the scripts of the project run. Unknown without node_modules/.bin. */
   command: "zkp-network" | "snarkjs" | null;
+  /** The packages that have asked for something else than snarkjs 0.7. */
+  requests: (Pick<Request, "wants" | "alias" | "keeps" | "changes"> & { package: string })[];
   /** What the user still has to do. */
   steps: string[];
 }
 
 async function explain(place: Place): Promise<string> {
   if (place.place === "server") return "on the server of ZKP_URL";
-  const notInProcess = platform().whyNotInProcess?.();
-  const reason = notInProcess ? `. Not in the process of Node: ${notInProcess}` : "";
+  const whyNoAddon = (place.place !== "nowhere" && "reason" in place && place.reason) || platform().whyNotInProcess?.();
+  const reason = whyNoAddon ? `. Not by the addon: ${whyNoAddon}` : "";
   if (place.place === "nowhere") return `nowhere. ${place.reason}${reason}`;
   if (place.place === "snarkjs") return `by the real snarkjs, because there is no server and no program zkp${reason}`;
-  if (place.place === "wasm") return `in WebAssembly, on ${place.threads} threads`;
+  if (place.place === "wasm") return `in WebAssembly, on ${place.threads} threads${reason}`;
   if ((await platform().findNative())?.inProcess) return "in the process of Node";
   return `by the program ${place.program}${reason}`;
 }
@@ -38,41 +42,32 @@ function ownerOfCommand({ root }: Project): Report["command"] {
   const path = join(root.folder, "node_modules/.bin/snarkjs");
   if (!existsSync(path)) return null;
   const file = "dist/cjs/cli.cjs";
-  return realpathSync(path).endsWith(normalize(file)) || textOf(path).includes(file) ? "zkp-network" : "snarkjs";
+  return realpathSync(path).endsWith(normalize(file)) || readFileSync(path).includes(file) ? "zkp-network" : "snarkjs";
 }
 
-function stepsFor(project: Project, { importers }: Survey): string[] {
-  const { manager, root } = project;
-  const install = `${manager} install`;
-  const both = [`${manager === "npm" ? "npx" : manager} zkp-network switch`, install];
+function stepsFor({ source, ...rest }: Omit<Plan, "source"> & Partial<Plan>): string[] {
+  const { project, installed, requests } = rest;
+  const { self, install } = commandsOf(project);
+  const importers = installed.filter(dependsOnSnarkjs);
   if (importers.length === 0) return [];
-  if (!findSource(project)) return [`add zkp-network to the dependencies in ${root.folder}`, ...both];
-  if (missingEdits(project).length > 0) return both;
-  const direct = findPackage("snarkjs", join(root.folder, "package.json"));
-  return direct && isOurs(direct) && importers.every(({ gets, replaced }) => replaced || !gets) ? [] : [install];
+  const blocked = new Set(requests.filter(({ obstacle }) => obstacle).map(({ by }) => ` --replace ${by.name}`));
+  const both = [`${self} switch${[...blocked].join("")}`, install];
+  if (!source) return [`add zkp-network to the dependencies in ${project.root.folder}`, ...both];
+  if (blocked.size > 0 || missingEdits({ ...rest, source }).length > 0) return both;
+  const direct = installed[0].snarkjs;
+  const isDone = importers.every((one) => {
+    const keeps = requests.some(({ by, keeps, alias }) => by === one && keeps && !alias);
+    return !one.snarkjs || isOurs(one.snarkjs) !== keeps;
+  });
+  return direct && isOurs(direct) && isDone ? [] : [install];
 }
 
-export async function check(project: Project): Promise<Report> {
-  const place = await where();
-  const real = locateSnarkjs();
-  const installed = survey(project);
-  return {
-    project: project.root.folder,
-    manager: project.manager,
-    proofs: { ...place, why: await explain(place) },
-    fallback: real ? labelOf(real) : null,
-    command: ownerOfCommand(project),
-    ...installed,
-    steps: stepsFor(project, installed),
-  };
-}
-
-export function statusOf({ steps, proofs, copies }: Report): number {
+function statusOf({ steps, proofs, copies, requests }: Report): number {
   if (steps.length > 0 || proofs.place === "snarkjs" || proofs.place === "nowhere") return 1;
-  return copies.length > 0 ? 3 : 0;
+  return copies.length > 0 || requests.some(({ keeps }) => keeps) ? 3 : 0;
 }
 
-export function describe(report: Report): string {
+function describe(report: Report, requests: string[]): string {
   const section = (title: string, lines: string[]): string[] =>
     lines.length > 0 ? ["", title, ...lines.map((line) => `  ${line}`)] : [];
   const files = (findings: Finding[]): string[] => findings.map((one) => `${one.package}: ${one.files.join(", ")}`);
@@ -85,7 +80,28 @@ export function describe(report: Report): string {
     `BLS12-381: ${report.fallback ?? `not available. For it, install ${ORIGINAL}@npm:snarkjs@0.7`}`,
     ...(report.command ? [`The command snarkjs is that of ${report.command}`] : []),
     ...section("Packages that depend on snarkjs:", importers),
+    ...section("Packages that asked for another snarkjs:", requests),
     ...section("Copies of snarkjs. Programs that load these files do not use zkp-network:", files(report.copies)),
     ...section("Steps that are missing:", report.steps),
   ].join("\n");
+}
+
+/** Prints the report, and returns the exit status. */
+export async function check(project: Project, asJson: boolean): Promise<number> {
+  const place = await where();
+  const real = locateSnarkjs();
+  const [installed, source, choices] = [installedIn(project), findSource(project), readChoices(project)];
+  const requests = findRequests(project, installed, choices, source?.spec);
+  const report: Report = {
+    project: project.root.folder,
+    manager: project.manager,
+    proofs: { ...place, why: await explain(place) },
+    fallback: real ? labelOf(real) : null,
+    command: ownerOfCommand(project),
+    ...survey(project, installed),
+    requests: requests.map(({ by, wants, alias, keeps, changes }) => ({ package: by.label, wants, alias, keeps, changes })),
+    steps: stepsFor({ project, source, installed, choices, requests }),
+  };
+  console.log(asJson ? JSON.stringify(report, null, 2) : describe(report, describeRequests(project, requests)));
+  return statusOf(report);
 }

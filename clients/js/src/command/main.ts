@@ -1,22 +1,24 @@
 #!/usr/bin/env node
 // The command `zkp-network`.
-import { writeFileSync } from "node:fs";
-import { relative } from "node:path";
+import { parseArgs } from "node:util";
 
 import { findCommands } from "../node/command.js";
-import { check, describe, statusOf } from "./check.js";
+import { check } from "./check.js";
 import { endAs, run, type Ending } from "./child.js";
-import { missingEdits } from "./edits.js";
-import { findProject, type Project } from "./project.js";
+import { findProject } from "./project.js";
+import { switchProject } from "./switch.js";
 
 const FILE_COMMANDS = ["groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"];
 
-const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm or Yarn.
+const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm, Yarn or Bun.
 
   zkp-network switch [--dry-run]   changes package.json and the overrides. Install afterwards
+    --replace PACKAGE              gives it zkp-network, although it needs an old snarkjs or a fork
+    --keep PACKAGE                 leaves it its own snarkjs. Both options can be repeated, and are remembered
   zkp-network check [--json]       says where proofs are made, who gets which snarkjs, and what is left to do
 
-Exit status of check: 0 snarkjs is replaced, 1 it is not, 3 it is but for copies inside of other files. 2 is an error.
+Exit status of check: 0 snarkjs is replaced, 1 it is not, 3 it is, but some packages have copies or keep their own.
+2 is an error.
 
 It also has the commands of zkp for files, on any system. zkp-network COMMAND --help explains them:
 
@@ -28,20 +30,10 @@ async function runFileCommand(args: string[]): Promise<Ending> {
   return run(zkp, args);
 }
 
-function switchProject(project: Project, isDryRun: boolean): number {
-  // With such an override, each later command of these versions would fail with "Invalid comparator".
-  const oldNpm = /^npm\/([0-8]\.\d+|9\.[0-2])\./.exec(process.env.npm_config_user_agent ?? "");
-  if (project.manager === "npm" && oldNpm) {
-    throw new Error(`npm ${oldNpm[1]} cannot override a package with a file. Use npm 10 or later for this project`);
-  }
-  const edits = missingEdits(project);
-  for (const { path, text, changes } of edits) {
-    if (!isDryRun) writeFileSync(path, text);
-    for (const change of changes) console.log(`${relative(".", path)}: ${change}`);
-  }
-  if (edits.length === 0) console.log("Nothing has to change.");
-  else console.log(isDryRun ? "Nothing was written." : `Now run: ${project.manager} install`);
-  return 0;
+function parseSwitch(args: string[]): Parameters<typeof switchProject>[1] {
+  const names = { type: "string", multiple: true } as const;
+  const { values } = parseArgs({ args, options: { "dry-run": { type: "boolean" }, replace: names, keep: names } });
+  return { isDryRun: values["dry-run"] ?? false, replace: values.replace ?? [], keep: values.keep ?? [] };
 }
 
 async function main(args: string[]): Promise<Ending> {
@@ -50,13 +42,13 @@ async function main(args: string[]): Promise<Ending> {
     console.log(USAGE);
     return 0;
   }
-  const line = args.join(" ");
-  if (line === "switch" || line === "switch --dry-run") return switchProject(findProject(process.cwd()), args.length > 1);
-  if (line === "check" || line === "check --json") {
-    const report = await check(findProject(process.cwd()));
-    console.log(args.length > 1 ? JSON.stringify(report, null, 2) : describe(report));
-    return statusOf(report);
+  if (args[0] === "switch") {
+    const options = parseSwitch(args.slice(1));
+    switchProject(findProject(process.cwd()), options);
+    return 0;
   }
+  const line = args.join(" ");
+  if (line === "check" || line === "check --json") return check(findProject(process.cwd()), args.length > 1);
   throw new Error(`want switch, check or a command for files, got ${line ? `'${line}'` : "nothing"}\n\n${USAGE}`);
 }
 

@@ -1,9 +1,12 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+
+import picomatch from "picomatch";
 
 import { readPackage, type Package } from "../node/packages.js";
+import { readYaml } from "./yaml_file.js";
 
-export type Manager = "npm" | "pnpm" | "yarn";
+export type Manager = "npm" | "pnpm" | "yarn" | "bun";
 
 /** What one lock file covers. */
 export interface Project {
@@ -17,15 +20,9 @@ export const LOCK_FILES: Record<Manager, string[]> = {
   npm: ["npm-shrinkwrap.json", "package-lock.json"],
   pnpm: ["pnpm-lock.yaml"],
   yarn: ["yarn.lock"],
+  bun: ["bun.lock", "bun.lockb"],
 };
 const MANAGERS = Object.keys(LOCK_FILES) as Manager[];
-
-export const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, "utf8") : "");
-
-/** The lines below a key at the top of a YAML file. */
-export function yamlBlock(text: string, key: string): string | undefined {
-  return new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?\\n((?:(?:[ \\t#-].*)?(?:\\r?\\n|$))*)`, "m").exec(text)?.[1];
-}
 
 function managersIn(folder: string): Manager[] {
   return MANAGERS.filter((manager) => LOCK_FILES[manager].some((name) => existsSync(join(folder, name))));
@@ -42,50 +39,56 @@ function managerOf({ folder, manifest }: Package): Manager {
 }
 
 function workspacePatterns(manager: Manager, { folder, manifest }: Package): string[] {
-  if (manager === "pnpm") {
-    const yaml = textOf(join(folder, "pnpm-workspace.yaml"));
-    const list = yamlBlock(yaml, "packages") ?? /^packages:\s*\[(.*?)\]/ms.exec(yaml)?.[1].replaceAll(",", "\n") ?? "";
-    return [...list.matchAll(/^[ \t]*(?:- +)?["']?([^\s"'#]+)/gm)].map((match) => match[1]);
+  const path = join(folder, manager === "pnpm" ? "pnpm-workspace.yaml" : "package.json");
+  const { workspaces } = manifest as { workspaces?: { packages?: unknown } };
+  const list = (manager === "pnpm" ? readYaml(path).packages : Array.isArray(workspaces) ? workspaces : workspaces?.packages) ?? [];
+  if (!Array.isArray(list) || !list.every((pattern) => typeof pattern === "string")) {
+    throw new Error(`${path}: want a list of patterns for the workspaces, got ${JSON.stringify(list)}`);
   }
-  const { workspaces } = manifest as { workspaces?: string[] | { packages?: string[] } };
-  return Array.isArray(workspaces) ? workspaces : (workspaces?.packages ?? []);
+  // With pnpm, an exclusion wins wherever it stands. With the others, the last pattern that matches decides.
+  return manager === "pnpm" ? [...list, ...list.filter((pattern) => pattern.startsWith("!"))] : list;
 }
 
-// The folders that match a pattern with *, ** and {a,b}, whose parts were separated by slashes.
-function expand(folder: string, [part, ...rest]: string[]): string[] {
-  if (!existsSync(folder)) return [];
-  if (part === undefined) return [folder];
-  if (!/[*{]/.test(part)) return expand(join(folder, part), rest);
-  const names = readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && entry.name !== "node_modules" && !entry.name.startsWith("."))
-    .map(({ name }) => name);
-  if (part === "**") {
-    return [...expand(folder, rest), ...names.flatMap((name) => expand(join(folder, name), [part, ...rest]))];
+/** The folder and those below it, as paths from `root`. Links are followed only where the depth has a limit. */
+function* foldersIn(root: string, folder: string, depth: number): Generator<string> {
+  if (!statSync(join(root, folder), { throwIfNoEntry: false })?.isDirectory()) return;
+  yield folder;
+  for (const entry of depth > 0 ? readdirSync(join(root, folder), { withFileTypes: true }) : []) {
+    const isFolder = entry.isDirectory() || (entry.isSymbolicLink() && depth < Infinity);
+    if (isFolder && !["node_modules", ".git"].includes(entry.name)) yield* foldersIn(root, posix.join(folder, entry.name), depth - 1);
   }
-  const source = part
-    .replace(/[.+?^$()|[\]\\]/g, "\\$&")
-    .replaceAll("*", ".*")
-    .replace(/\{(.*?)\}/g, (_, choices: string) => `(${choices.replaceAll(",", "|")})`);
-  return names.filter((name) => RegExp(`^${source}$`).test(name)).flatMap((name) => expand(join(folder, name), rest));
 }
 
 function workspacesOf(manager: Manager, root: Package): Package[] {
+  const manifestIn = (folder: string): string => posix.join(folder, "package.json");
   const folders = new Set<string>();
   for (const pattern of workspacePatterns(manager, root)) {
-    for (const folder of expand(root.folder, pattern.replace(/^!/, "").split("/"))) {
-      if (pattern.startsWith("!")) folders.delete(folder);
-      else folders.add(folder);
+    const isExclusion = pattern.startsWith("!");
+    const glob = posix.normalize(pattern.replace(/^!?\/*/, ""));
+    const matches = picomatch(manifestIn(glob));
+    const { base, glob: rest } = picomatch.scan(manifestIn(glob));
+    const depth = rest.includes("**") ? Infinity : rest.split("/").length - 1;
+    for (const folder of isExclusion ? folders : foldersIn(root.folder, rest ? base : posix.dirname(base), depth)) {
+      if (matches(manifestIn(folder))) folders[isExclusion ? "delete" : "add"](folder);
     }
   }
-  folders.delete(root.folder);
-  return [...folders].filter((folder) => existsSync(join(folder, "package.json"))).map(readPackage);
+  const found = [...folders].map((folder) => join(root.folder, folder)).filter((folder) => existsSync(join(folder, "package.json")));
+  return [...new Set(found.map((folder) => realpathSync(folder)))].filter((folder) => folder !== root.folder).map(readPackage);
+}
+
+/** How the user runs this command, and how the user installs. Without --force, Bun 1.4 leaves nested packages in place. */
+export function commandsOf({ manager }: Project): { self: string; install: string } {
+  return {
+    self: `${manager === "npm" ? "npx" : manager} zkp-network`,
+    install: `${manager} install${manager === "bun" ? " --force" : ""}`,
+  };
 }
 
 /** The project of the nearest lock file. */
 export function findProject(start: string): Project {
   let folder = start;
   while (managersIn(folder).length === 0) {
-    if (folder === dirname(folder)) throw new Error(`there is no lock file of npm, pnpm or Yarn in ${start} or above`);
+    if (folder === dirname(folder)) throw new Error(`there is no lock file of npm, pnpm, Yarn or Bun in ${start} or above`);
     folder = dirname(folder);
   }
   const root = readPackage(folder);

@@ -1,0 +1,66 @@
+// The packages that a project has installed.
+import { readdirSync } from "node:fs";
+import { join, relative, sep } from "node:path";
+
+import { DEPENDENCY_KINDS, findPackage, isOurs, type Package } from "../node/packages.js";
+import { ORIGINAL } from "../node/snarkjs.js";
+import type { Project } from "./project.js";
+
+export interface Installed extends Package {
+  /** Whether it is the project's root or one of its workspaces. */
+  isOwn: boolean;
+  /** The name under which it is installed, or the path of its package.json if it is the project's own. */
+  name: string;
+  /** NAME@VERSION, or the path of its package.json if it is the project's own. */
+  label: string;
+  /** The ranges or addresses in its package.json, by name. */
+  declared: Record<string, string>;
+  /** The installed ones, without snarkjs and zkp-network. */
+  dependencies: Installed[];
+  /** What it gets under the name snarkjs, whether it has declared that or not. */
+  snarkjs: Package | undefined;
+}
+
+export const labelOf = ({ manifest: { name, version } }: Package): string => `${name}@${version}`;
+export const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
+
+/** Whether it has the real snarkjs in its own tarball, where no installation replaces it. */
+export function bundlesSnarkjs({ manifest, isOwn, declared, snarkjs }: Installed): boolean {
+  const bundled = manifest.bundleDependencies ?? manifest.bundledDependencies;
+  if (isOwn || !("snarkjs" in declared) || !snarkjs || isOurs(snarkjs)) return false;
+  return bundled === true || (Array.isArray(bundled) && bundled.includes("snarkjs"));
+}
+
+export const dependsOnSnarkjs = (one: Installed): boolean => "snarkjs" in one.declared && !bundlesSnarkjs(one);
+
+/** The project's own packages first, then all that they depend on at any depth. */
+export function installedIn({ root, workspaces }: Project): Installed[] {
+  const packages = new Map<string, Installed>();
+  function add(one: Package, name: string, isOwn: boolean): Installed {
+    const kinds = ["peerDependencies" as const, ...DEPENDENCY_KINDS].filter((kind) => isOwn || kind !== "devDependencies");
+    const declared = Object.assign({}, ...kinds.map((kind) => one.manifest[kind]));
+    const snarkjs = isOwn || "snarkjs" in declared ? findPackage("snarkjs", join(one.folder, "package.json")) : undefined;
+    const added = { ...one, isOwn, name, label: isOwn ? name : labelOf(one), declared, dependencies: [], snarkjs };
+    packages.set(one.folder, added);
+    return added;
+  }
+  for (const one of [root, ...workspaces]) add(one, pathFrom(root.folder, join(one.folder, "package.json")), true);
+  // The loop also visits what is added while it runs.
+  for (const { folder, declared, dependencies } of packages.values()) {
+    for (const name of Object.keys(declared)) {
+      const found = name === "snarkjs" || name === ORIGINAL ? undefined : findPackage(name, join(folder, "package.json"));
+      if (found && !isOurs(found)) dependencies.push(packages.get(found.folder) ?? add(found, name, false));
+    }
+  }
+  return [...packages.values()];
+}
+
+/** The files with such names in a folder and below it, without hidden folders, dependencies and the project's other packages. */
+export function* filesIn(project: Project, folder: string, names: RegExp): Generator<string> {
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (entry.name === "node_modules" || entry.name.startsWith(".")) continue;
+    if (entry.isFile() && names.test(entry.name)) yield path;
+    if (entry.isDirectory() && !project.workspaces.some((one) => one.folder === path)) yield* filesIn(project, path, names);
+  }
+}
