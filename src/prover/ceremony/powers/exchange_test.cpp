@@ -15,7 +15,9 @@ void expect_round_trip(const curve::AffinePoint<Params>& generator) {
   for (const Form form : {Form::compressed, Form::uncompressed}) {
     const Bytes bytes = encode<Params>(points, form);
     EXPECT_EQ(bytes.size(), points.size() * encoded_bytes<Params>(form));
-    EXPECT_TRUE(decode<Params>(bytes, form, {"list"}, fast_job()).value() == points);
+    EXPECT_TRUE(
+        decode<Params>(bytes, form, {base::Subject::response, "list"}, fast_job()).value() ==
+        points);
   }
 }
 
@@ -30,14 +32,16 @@ TEST(Exchange, NamesTheWrongPoint) {
     bytes.resize(2 * bytes.size());
     bytes[bytes.size() / 2] = first_byte;
     bytes.back() = last_byte;
-    return decode<curve::G1Params>(bytes, form, {"list", 10}, fast_job()).error().message;
+    return decode<curve::G1Params>(bytes, form, {base::Subject::response, "list", 10}, fast_job())
+        .error()
+        .message;
   };
   for (const Form form : {Form::compressed, Form::uncompressed}) {
-    EXPECT_EQ(error_with(form, 0x40, 0), "list[11] is infinity");
-    EXPECT_EQ(error_with(form, 0x3f, 0), "list[11] has a coordinate not below the prime");
-    EXPECT_EQ(error_with(form, 0, 4), "list[11] is not on its curve");
+    EXPECT_EQ(error_with(form, 0x40, 0), "response: list[11] is infinity");
+    EXPECT_EQ(error_with(form, 0x3f, 0), "response: list[11] has a coordinate not below the prime");
+    EXPECT_EQ(error_with(form, 0, 4), "response: list[11] is not on its curve");
   }
-  EXPECT_EQ(error_with(Form::uncompressed, 0, 0), "list[11] is infinity");
+  EXPECT_EQ(error_with(Form::uncompressed, 0, 0), "response: list[11] is infinity");
 }
 
 TEST(Exchange, TellsThePowerFromTheSize) {
