@@ -44,8 +44,9 @@ class Solver {
       if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);  // of a constant
     }
     while (true) {
-      auto* const queue = std::ranges::find_if(queues_, [](const Queue& q) { return !q.empty(); });
-      if (queue == queues_.end()) return;
+      const std::span<Queue> queues = queues_;
+      const auto queue = std::ranges::find_if(queues, [](const Queue& q) { return !q.empty(); });
+      if (queue == queues.end()) return;
       const std::uint32_t constraint = queue->top();
       queue->pop();
       for_each_wire(system_, constraint, [&](std::uint32_t wire) { assign(wire, constraint); });
