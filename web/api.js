@@ -2,9 +2,10 @@
 
 // Why a call failed. `status` is 0 if the gateway did not answer.
 export class Problem extends Error {
-  constructor(status, detail, errors = []) {
+  constructor(status, detail, errors = [], reason) {
     super(detail);
     this.status = status;
+    this.reason = reason;
     this.errors = errors; // [{ pointer, detail }]
   }
 }
@@ -33,6 +34,7 @@ export async function call(method, path, { body, json = JSON.stringify(body), ke
     response.status,
     content.detail ?? `The server answered with status ${response.status}.`,
     content.errors,
+    content.reason,
   );
 }
 

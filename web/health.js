@@ -10,8 +10,8 @@ const unreachable = {
     "This page tries again every few seconds. Check your connection, and that the gateway runs. Accepted tasks continue.",
 };
 
-const unavailable = (details) => ({
-  code: details.includes("database") && "the-database-is-down",
+const unavailable = (reason, details) => ({
+  code: reason === "database_failed" && "the-database-is-down",
   severity: "error",
   message: "The network cannot take or show tasks now.",
   advice: `Reason: ${details}. Accepted tasks are safe, and continue as soon as this is repaired.`,
@@ -21,7 +21,7 @@ const unavailable = (details) => ({
 export function problemOf(error) {
   if (error.status === 0) return unreachable;
   // By text: this only keeps a full stop from standing twice.
-  if (error.status === 503) return unavailable(error.message.replace(/\.$/, ""));
+  if (error.status === 503) return unavailable(error.reason, error.message.replace(/\.$/, ""));
   throw error;
 }
 

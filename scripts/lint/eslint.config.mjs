@@ -13,5 +13,6 @@ export default defineConfig(
     files: ["web/**", "docs/site/**", "test/{dashboard,browsers}/**", "test/perf/browser.mjs"],
     languageOptions: { globals: globals.browser },
   },
+  { files: ["test/projects/hardhat-*/test/**"], languageOptions: { globals: globals.mocha } },
   { ignores: ["web/**", "docs/site/**"], languageOptions: { globals: globals.node } },
 );

@@ -22,6 +22,7 @@ enum class Reason : std::uint8_t {
   mismatch,  // It belongs to another circuit, ceremony or proof system than the other files.
   wrong_input,
   unsatisfied,
+  program_failed,  // The witness program has stopped, for example at a division by zero.
   invalid_proof,
   invalid_ceremony,
   unsafe_key,
@@ -33,6 +34,7 @@ enum class Reason : std::uint8_t {
   wrong_arguments,
   unknown_route,
   upload_lost,
+  database_failed,
   storage_failed,
   disk_failed,
 };

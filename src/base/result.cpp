@@ -55,6 +55,7 @@ Error fault_in(Subject subject, Reason reason, std::string_view text, ErrorCode 
 }
 
 std::string_view text_after_subject(const Error& error) {
+  // By text: this only keeps the subject from standing twice.
   const std::string prefix = prefix_of(error.subject);
   const std::string_view text = error.message;
   return text.starts_with(prefix) ? text.substr(prefix.size()) : text;

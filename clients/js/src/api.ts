@@ -1,5 +1,6 @@
 import { explain } from "./explain.js";
 import * as ceremony from "./key_ceremony.js";
+import { lenient } from "./lenient.js";
 import * as powers from "./powers_of_tau.js";
 import { proversOf } from "./proving.js";
 import * as constraints from "./r1cs.js";
@@ -31,25 +32,25 @@ export type * from "./types.js";
 export type { Amounts, Usage, UsageOptions, UsageRow } from "./usage.js";
 
 // These are plain objects, as in snarkjs, because automatic mocks and spies leave out getters.
-export const groth16 = {
+export const groth16 = lenient({
   ...proversOf("groth16"),
   ...orSnarkjs("groth16", { verify: verifierOf("groth16") }),
   exportSolidityCallData: groth16CallData,
-};
-export const plonk = {
+});
+export const plonk = lenient({
   ...proversOf("plonk"),
   ...orSnarkjs("plonk", { setup: plonkSetup, verify: verifierOf("plonk") }),
   exportSolidityCallData: plonkCallData,
-};
-export const fflonk = {
+});
+export const fflonk = lenient({
   ...proversOf("fflonk"),
   ...orSnarkjs("fflonk", { setup: fflonkSetup, verify: verifierOf("fflonk"), exportSolidityVerifier: renderVerifier }),
   exportSolidityCallData: fflonkCallData,
-};
-export const powersOfTau = orSnarkjs("powersOfTau", { ...powers });
-export const r1cs = orSnarkjs("r1cs", { ...constraints });
-export const wtns = { calculate, debug, explain, exportJson, ...orSnarkjs("wtns", { check }) };
-export const zKey = orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier, exportVerificationKey });
+});
+export const powersOfTau = lenient(orSnarkjs("powersOfTau", { ...powers }));
+export const r1cs = lenient(orSnarkjs("r1cs", { ...constraints }));
+export const wtns = lenient({ calculate, debug, explain, exportJson, ...orSnarkjs("wtns", { check }) });
+export const zKey = lenient(orSnarkjs("zKey", { ...ceremony, newZKey, exportSolidityVerifier, exportVerificationKey }));
 
 /** Tells this package from snarkjs, where an alias has given it that name. */
 export const zkpNetwork = true;

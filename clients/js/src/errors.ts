@@ -17,6 +17,7 @@ export type Reason =
   | "mismatch"
   | "wrong_input"
   | "unsatisfied"
+  | "program_failed"
   | "invalid_proof"
   | "invalid_ceremony"
   | "unsafe_key"
@@ -27,6 +28,7 @@ export type Reason =
   | "wrong_arguments"
   | "unknown_route"
   | "upload_lost"
+  | "database_failed"
   | "storage_failed";
 
 /** Which file or argument of a call is at fault. */

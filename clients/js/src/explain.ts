@@ -1,8 +1,8 @@
 // Why a witness is wrong, from `zkp wtns debug` and `zkp wtns check --sym`. Inputs and witnesses go there by standard input.
-import { ZkpError, blameOf } from "./errors.js";
-import { artifactOf } from "./files.js";
+import { blameOf } from "./errors.js";
+import { artifactOf, pathIn } from "./files.js";
 import { toDecimals } from "./inputs.js";
-import { checkReport, type Report, type Word } from "./platform.js";
+import { checkReport, platform, type Report, type Word } from "./platform.js";
 import type { CircuitInputs, InputFile, Logger } from "./types.js";
 import { input, reportOf } from "./zkp.js";
 
@@ -124,8 +124,27 @@ export async function explain(files: FailedInputs | FailedWitness): Promise<Expl
 
 // Loggers and JSON.stringify() leave out a member that is not enumerable.
 function withCause(error: Error, { explanation, missing_inputs: missing }: Partial<WitnessReport>): Error {
-  if (missing) error.message += ` Missing: ${missing.join(", ")}`;
+  // By text: this only keeps the names from standing twice.
+  if (missing && !error.message.includes(". Missing: ")) error.message += `. Missing: ${missing.join(", ")}`;
   return explanation ? Object.defineProperty(error, "explanation", { value: explanation }) : error;
+}
+
+/** Returns the .sym that circom has written beside the program or beside its folder, if Node finds one. */
+async function symbolsOf(wasm: string): Promise<string | undefined> {
+  const beside = wasm.replace(/\.wasm(\.gz)?$|$/, ".sym");
+  for (const path of [beside, beside.replace(/[^/\\]*$/, "../$&")]) {
+    if (await platform().rangesOf?.(path).catch(() => undefined)) return path;
+  }
+  return undefined;
+}
+
+/** For catch(). A program has only hashes of its inputs' names, so this looks for the names of those that are missing. */
+export function namingMissing(input: CircuitInputs, wasm: InputFile): (error: Error) => Promise<never> {
+  return async (error) => {
+    const path = blameOf(error).reason === "wrong_input" && pathIn(wasm);
+    const sym = path && (await symbolsOf(path));
+    throw sym ? withCause(error, await Promise.resolve({ input, wasm, sym }).then(reportOnInputs).catch(() => ({}))) : error;
+  };
 }
 
 /** Runs the calculation, and gives its error an `explanation`. With `r1cs`, a broken constraint is an error too. */
@@ -137,7 +156,8 @@ export async function calculateExplained(files: FailedInputs, calculate: () => P
     if (report && (isOfFiles || report.explanation?.kind === "constraint")) checkReport(report);
     await calculate();
   } catch (error) {
-    const isOfInputs = error instanceof WebAssembly.RuntimeError || (error instanceof ZkpError && blameOf(error).subject === "inputs");
+    const { reason, subject } = blameOf(error);
+    const isOfInputs = subject === "inputs" || reason === "program_failed";
     // Where zkp cannot run, such as in a browser, the error stays as it is.
     const found = report ?? (isOfInputs ? await Promise.resolve(files).then(reportOnInputs).catch(() => ({})) : {});
     throw withCause(error as Error, found);

@@ -56,10 +56,12 @@ export function artifactOf(file: InputFile): ZKArtifact {
   throw new TypeError(`expected ${forms}, got ${got}`);
 }
 
+const failToWrite = (error: Error): Promise<never> => Promise.reject(Object.assign(error, { reason: "io_error" }));
+
 /** Returns the function that writes the file. A file in memory gets new arrays: earlier ones stay as they are. */
 export function writerOf(file: OutputFile): (bytes: Uint8Array) => unknown {
   const path = pathIn(file);
-  if (path !== undefined) return (bytes) => platform().write(path, bytes);
+  if (path !== undefined) return (bytes) => platform().write(path, bytes).catch(failToWrite);
   if (classOf(file) !== "Object" || typeOf(file) === "file") {
     const forms = 'a path, {type: "mem"}, {type: "bigMem"} or {type: "file", fileName}';
     throw new TypeError(`expected ${forms} to write to, got ${classOf(file)}`);

@@ -17,7 +17,7 @@ export interface Problem extends Blame {
 // By text: gateways up to release 3 send no reasons.
 function reasonInRelease({ status, detail }: Problem): Blame["reason"] {
   if (status === 404 && detail?.startsWith("no such path")) return "unknown_route";
-  return status === 409 && detail === "another request has used this upload" ? "upload_lost" : undefined;
+  return status === 409 && detail?.endsWith("another request has used this upload") ? "upload_lost" : undefined;
 }
 
 export function errorOfProblem(problem: Problem): ZkpError {

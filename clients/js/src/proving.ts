@@ -3,6 +3,7 @@ import { orAborted } from "./abort.js";
 import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "./artifact.js";
 import type { Client } from "./client.js";
 import { blameOf, reading } from "./errors.js";
+import { namingMissing } from "./explain.js";
 import { SCALAR_ORDER } from "./field.js";
 import { artifactOf } from "./files.js";
 import { warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
@@ -41,7 +42,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
     return job.withSnarkjs(prover.snarkjs);
   }
   const zkey = artifactOf(job.zkey);
-  const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381"));
+  const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381", "zkey"));
 
   if (prover.place === "native") {
     try {
@@ -123,7 +124,7 @@ async function fullProve(
       return result;
     },
   };
-  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
+  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs).catch(namingMissing(inputs, wasmFile));
   return result.finally(() => {
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
   });

@@ -1,5 +1,5 @@
 // The real snarkjs, for what this package lacks. It is loaded when it is first needed.
-import { ZkpError, needsSnarkjs } from "./errors.js";
+import { ZkpError, needsOtherCurve, type Subject } from "./errors.js";
 import { keepingRealCurve, offerCurve } from "./global_curve.js";
 import { platform } from "./platform.js";
 
@@ -13,11 +13,11 @@ export function findSnarkjs(): Promise<Snarkjs | undefined> {
   return found;
 }
 
-/** `what` needs it, says the error. */
-export async function loadSnarkjs(what: string): Promise<Snarkjs> {
+/** Returns snarkjs for another curve than BN254. Without it, the error says that `what` needs it. */
+export async function loadSnarkjs(what: string, subject?: Subject): Promise<Snarkjs> {
   const module = await findSnarkjs();
   if (module) return module;
-  throw needsSnarkjs(what);
+  throw needsOtherCurve(what, subject);
 }
 
 type Functions = Record<string, (...args: never[]) => Promise<unknown>>;

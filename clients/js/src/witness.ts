@@ -1,4 +1,4 @@
-import { ZkpError } from "./errors.js";
+import { blamed, ZkpError } from "./errors.js";
 import { signalsOf } from "./inputs.js";
 import type { CircuitInputs } from "./types.js";
 import { startCircom05 } from "./witness/circom05.js";
@@ -12,17 +12,16 @@ export interface Witness {
   values: Uint8Array;
 }
 
-// Errors about inputs end with snarkjs' words, because the tests of applications look for them.
-const NOT_ALL = "(Not all inputs have been set.)";
-
-// Programs do not notice a value that is set twice, and old ones not even a wrong size.
+// Programs do not notice a value that is set twice, and old ones not even a wrong size. The errors end with snarkjs'
+// words, because the tests of applications look for them.
 function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
   const buses = new Map<string, number>(); // with the number of values in their fields
   let count = 0;
   for (const [name, { length }] of signals) {
     const size = program.sizeOf(name) ?? length;
     if (length !== size) {
-      const what = size === 0 ? `the circuit has no input '${name}'` : `the input '${name}' has ${length} values, want ${size}`;
+      const what =
+        size === 0 ? `the circuit has no input '${name}'` : `the input '${name}' has ${length} values, want ${size}`;
       throw wrongInput(`${what} (${length < size ? "Not enough" : "Too many"} values for input signal ${name})`);
     }
     count += length;
@@ -33,27 +32,32 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
     }
     buses.set(bus, (buses.get(bus) ?? 0) + length);
   }
+  const notAll = `(Not all inputs have been set. Only ${count} out of ${program.inputCount})`;
   for (const [bus, given] of buses) {
     const size = program.sizeOf(bus) ?? given;
     if (given < size) {
-      throw wrongInput(`fields of the input '${bus}' are missing: got ${given} values, want ${size} ${NOT_ALL}`);
+      throw wrongInput(`fields of the input '${bus}' are missing: got ${given} values, want ${size} ${notAll}`);
     }
   }
   if (count < program.inputCount) {
-    throw wrongInput(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing ${NOT_ALL}`);
+    throw wrongInput(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing ${notAll}`);
   }
 }
 
 const compile = (bytes: Uint8Array): Promise<WebAssembly.Module> =>
   WebAssembly.compile(bytes as BufferSource).catch((error: Error) => {
-    throw error.name === "CompileError" && !WebAssembly.validate(bytes as BufferSource) ? noProgram(error) : error;
+    if (error.name !== "CompileError" || WebAssembly.validate(bytes as BufferSource)) throw error;
+    throw noProgram(String.fromCharCode(...bytes.subarray(0, 4)) === "\0asm" ? "malformed" : "wrong_file", error);
   });
 
-/** snarkjs wraps the error of an assertion in another one, and applications look for the words that result. */
+/** Gives the error of an assertion the message that it has in snarkjs, because the tests of applications compare it. */
 export function asErrorOfSnarkjs(error: unknown): never {
   if (error instanceof ZkpError && error.reason === "unsatisfied") {
     // By text: this changes only the message.
-    error.message = error.message.replace(/(Error: )?(?=Assert Failed\.)/, "Error: ");
+    const places = error.message.split("Assert Failed.").at(-1)!.match(/Error in \w+ \S+ line: \d+/g);
+    error.message = places
+      ? `Error: Assert Failed. ${places.join("\n")}\n`
+      : error.message.replace(/(Error: )?(?=Assert Failed\.)/, "Error: ");
   }
   throw error;
 }
@@ -70,7 +74,11 @@ export async function calculateWitness(
   const { prime, words, witnessSize } = program;
   const signals = signalsOf(inputs, prime);
   checkInputs(program, signals);
-  for (const [name, values] of signals) program.setInput(name, values);
+  try {
+    for (const [name, values] of signals) program.setInput(name, values);
+  } catch (error) {
+    throw (error as Error).name === "RuntimeError" ? blamed(error, { reason: "program_failed", subject: "wasm" }) : error;
+  }
 
   const values = new Uint32Array(witnessSize * words);
   for (let wire = 0; wire < witnessSize; ++wire) program.readWire(wire, values, wire * words);

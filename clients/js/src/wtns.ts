@@ -1,6 +1,6 @@
 import { blobOf, bytesOf } from "./artifact.js";
 import { blameOf, faultIn, reading } from "./errors.js";
-import { calculateExplained, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
+import { calculateExplained, namingMissing, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
 import { fromWords } from "./field.js";
 import { artifactOf, writerOf } from "./files.js";
 import { copyOf, toDecimals, warnOnConsole } from "./inputs.js";
@@ -65,7 +65,8 @@ export async function calculate(
   options?: WitnessOptions,
 ): Promise<void> {
   const write = writerOf(wtnsFileName);
-  await write(await witnessOf(copyOf(input), artifactOf(wasmFileName), options).catch(asErrorOfSnarkjs));
+  const [inputs, wasm] = [copyOf(input), artifactOf(wasmFileName)];
+  await write(await witnessOf(inputs, wasm, options).catch(asErrorOfSnarkjs).catch(namingMissing(inputs, wasm)));
 }
 
 export interface DebugOptions extends WitnessOptions, SourceOptions {

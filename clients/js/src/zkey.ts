@@ -52,7 +52,7 @@ export async function kindOf(zkey: Ranges): Promise<KeyKind> {
 }
 
 /** Adds vk_alphabeta_12, which is e(alpha, beta), to a key for Groth16. Returns the key's flaws. */
-async function completeInLibrary(key: Untyped, file: Sections, library: Library, logger?: Logger): Promise<string[]> {
+async function completeInLibrary(key: Untyped, file: Sections, library: Library, logger?: Logger | null): Promise<string[]> {
   if (key.protocol === "groth16") {
     const { vk_alpha_1: alpha, vk_beta_2: beta } = key;
     const part = JSON.stringify({ vk_alpha_1: alpha, vk_beta_2: beta, vk_gamma_2: beta, vk_delta_2: beta, IC: [alpha] });
@@ -147,7 +147,7 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger | null): Pr
   const file = await Sections.open(await reading("zkey", rangesOf(zkeyName)), "zkey");
   const key = await readKey(file);
   if (!key) {
-    const snarkjs = await loadSnarkjs("a key on another curve than BN254");
+    const snarkjs = await loadSnarkjs("a key on another curve than BN254", "zkey");
     return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger), flaws: [] };
   }
   offerCurve();

@@ -15,7 +15,7 @@ function folderNamed(name) {
     copyFileSync(testdata(file), join(folder, file));
   }
   for (const file of ["product_0000.zkey", "powers6.ptau"]) copyFileSync(testdata(file), join(folder, file));
-  for (const file of ["weigh.wasm", "weigh.r1cs", "choose-0.5.46.wasm"]) {
+  for (const file of ["weigh.wasm", "weigh.r1cs", "weigh.sym", "choose-0.5.46.wasm"]) {
     copyFileSync(testdata(`../witness/testdata/${file}`), join(folder, file));
   }
   const witness = readFileSync(testdata("product.wtns"));
@@ -47,7 +47,7 @@ function assertOutcomes(calls, folder, env) {
   for (const [i, outcome] of outcomesOf(calls, folder, env).entries()) {
     const [call, wanted, words = ""] = calls[i];
     assert.equal(outcome?.message ? `${outcome.reason} ${outcome.subject}` : outcome, wanted, `${call}: ${outcome?.message}`);
-    if (words) assert.ok(outcome.message.includes(words), `${call}: ${outcome.message}`);
+    if (words) assert.match(outcome.message, RegExp(words), `${call}: ${outcome.message}`);
   }
 }
 
@@ -57,8 +57,8 @@ const WITNESS_CALLS = [
   (inputs) => `groth16.fullProve(${inputs}, "weigh.wasm", "weigh.zkey")`,
 ];
 const WRONG_INPUTS = [
-  ["{ a, b: 256 }", "unsatisfied inputs", "Error: Assert Failed. Error in template Range_0 line: 7"],
-  ["{ a }", "wrong_input inputs", "Not all inputs have been set."],
+  ["{ a, b: 256 }", "unsatisfied inputs", /^Error: Assert Failed. Error in template Range_0 line: 7\nError in template Weigh_1 line: 25\n$/],
+  ["{ a }", "wrong_input inputs", /Not all inputs have been set. Only 6 out of 7\). Missing: b$/],
   ["{ a: [1], b: 1 }", "wrong_input inputs", "Not enough values for input signal a"],
   ["{ a, b: [1, 2] }", "wrong_input inputs", "Too many values for input signal b"],
   ["{ a, b: 1, c: 1 }", "wrong_input inputs", "Too many values for input signal c"],
@@ -75,9 +75,12 @@ const PROVING = [
   ['groth16.fullProve(xy, "product.wasm", "short.zkey")', "damaged_file zkey"],
   ['plonk.fullProve(xy, "product.wasm", "product.zkey")', "wrong_file zkey"],
   ['groth16.prove("product.zkey", "wrong.wtns")', "unsatisfied wtns"],
-  ['groth16.prove("weigh.zkey", "product.wtns")', "mismatch wtns"],
+  ['groth16.prove("weigh.zkey", "product.wtns")', "mismatch wtns", /Invalid witness length. Circuit: \d+, witness: \d+/],
+  ['groth16.fullProve(xy, "product.wasm", "weigh.zkey")', "mismatch wasm", "Invalid witness length"],
   ['groth16.prove("product.zkey", "absent.wtns")', "missing_file wtns"],
   ['wtns.calculate(xy, "absent.wasm", out)', "missing_file wasm"],
+  ['wtns.calculate(xy, "product.r1cs", out)', "wrong_file wasm"],
+  ['wtns.calculate(xy, "product.wasm", "absent/product.wtns")', "io_error undefined"],
   ['wtns.exportJson("page")', "wrong_file wtns"],
   ['r1cs.info("absent.r1cs")', "missing_file r1cs"],
   ['zKey.exportVerificationKey("short.zkey")', "damaged_file zkey"],

@@ -37,6 +37,24 @@ export async function steps(wasm: Uint8Array, zkey: string) {
 // Each of our functions takes the arguments of its namesake, and returns what that returns.
 export const all: typeof snarkjs = ours;
 
+// Where @types/snarkjs has `any`, our functions take a value of any type.
+type Unknowns<List> = { [Index in keyof List]: 0 extends 1 & List[Index] ? unknown : List[Index] };
+type WithUnknowns<Group> = {
+  [Name in keyof Group]: Group[Name] extends (...args: infer List extends unknown[]) => unknown
+    ? (...args: Unknowns<List>) => unknown
+    : Group[Name];
+};
+type Group = "groth16" | "plonk" | "fflonk" | "powersOfTau" | "r1cs" | "wtns" | "zKey";
+export const lenient: { [Name in Group]: WithUnknowns<(typeof snarkjs)[Name]> } = ours;
+
+export async function sloppy(verbose: boolean, { proof, publicSignals }: FullProof) {
+  await groth16.verify(await snarkjs.zKey.exportVerificationKey(process.env.ZKEY), publicSignals, proof, null);
+  await groth16.fullProve({ a: 1 }, "circuit.wasm", "circuit.zkey", verbose && console);
+  await ours.groth16.prove("circuit.zkey", "witness.wtns", null, { onProgress: (fraction) => fraction.toFixed() });
+  // @ts-expect-error: the proof and the signals are swapped.
+  await groth16.verify({}, proof, publicSignals);
+}
+
 export async function ceremony(templates: Record<string, string>) {
   const [first, second] = [{ type: "mem" }, { type: "mem" }];
   const hash: Uint8Array = await snarkjs.powersOfTau.newAccumulator({ name: "bn128" }, 8, first, console);

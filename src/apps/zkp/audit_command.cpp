@@ -24,7 +24,8 @@ struct AuditArguments {
 };
 
 base::Error wrong_file(const std::string& path, std::string message) {
-  return about_file(path, {base::ErrorCode::invalid_argument, std::move(message)});
+  return about_file(path, base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
+                              base::Reason::wrong_file));
 }
 
 // A contract's pragma can come after a long comment, where no kind is looked for.
@@ -131,8 +132,7 @@ base::Status audit_files(const AuditArguments& arguments, const Environment& env
   if (has_passed) return {};
   return base::Error{base::ErrorCode::failed_precondition,
                      fmt::format("do not ship these files. Errors: {}. Warnings: {}{}", errors,
-                                 warnings, errors == 0 ? ", which --strict does not allow" : "")}
-      .with(base::Reason::unsafe_key);
+                                 warnings, errors == 0 ? ", which --strict does not allow" : "")};
 }
 
 }  // namespace

@@ -44,7 +44,7 @@ base::Status refuse_missing_inputs(const witness::Image& program, const witness:
                                        all.begin() + std::min(std::ssize(all), kMaxNames));
   report("missing_inputs", names);
   base::Error error = arranged.error();
-  error.message += fmt::format(" Missing: {}", fmt::join(names, ", "));
+  error.message += fmt::format(". Missing: {}", fmt::join(names, ", "));
   if (names.size() < all.size())
     error.message += fmt::format(" and {} more", all.size() - names.size());
   return about_file(files.wasm, std::move(error));

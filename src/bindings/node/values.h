@@ -24,7 +24,7 @@ struct Proof {
   std::string public_signals;
 };
 
-// The last two are those of zkp.h.
+// `reason` and `subject` are the names that zkp_error_reason() and zkp_error_subject() return.
 struct Failure {
   std::string message;
   std::string_view reason = {};

@@ -53,9 +53,10 @@ base::Reason reason_of(const Json& problem) {
   if (problem.contains("reason")) return base::reason_named(text_at(problem, "reason"));
   const std::string detail = text_at(problem, "detail");
   for (const char* words :
-       {"there is no upload ", "another request has used this upload", "the upload lacks "}) {
+       {"there is no upload ", "another request has used this upload", "the upload lacks ",
+        "the parts of the upload do not have its sha256"}) {
     // By text: gateways of release 3 send no reason.
-    if (detail.starts_with(words)) return base::Reason::upload_lost;
+    if (detail.find(words) != std::string::npos) return base::Reason::upload_lost;
   }
   return base::Reason::none;
 }

@@ -26,7 +26,8 @@ CLI::App* add_command_group(CLI::App& parent, const std::string& name,
 void add_report_option(CLI::App& command) {
   for (CLI::App* below : command.get_subcommands([](CLI::App*) { return true; }))
     add_report_option(*below);
-  if (command.get_require_subcommand_min() > 0) return;
+  // All that `r1cs print` does is to write data to standard output.
+  if (command.get_require_subcommand_min() > 0 || command.get_name() == "print") return;
   const auto begin = [] {
     begin_report();
     OutputFiles::reserve_stdout();
@@ -70,10 +71,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   }
   const bool is_snarkjs = is_named_snarkjs(argv[0]);
   auto translation = translate_snarkjs({argv + 1, argv + argc}, is_snarkjs);
-  if (!is_snarkjs) {
-    for (const std::string& option : translation.ignored)
-      warn({option, "this option has no effect"});
-  } else if (translation.is_of_snarkjs) {
+  if (is_snarkjs && translation.is_of_snarkjs) {
     speak_as_snarkjs(snarkjs_streams_for(translation.words));
   }
   std::vector<char*> words = {argv[0]};
@@ -88,6 +86,9 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     return is_snarkjs && status != 0 ? kWrongSnarkjsCommandLine : status;
   }
 
+  for (const std::string& option : translation.ignored) {
+    if (!is_snarkjs) warn({option, "this option has no effect"});
+  }
   std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
   const auto kernels = prover::backend::choose_kernels();
   if (!kernels.ok()) return report_error("zkp", kernels.error());

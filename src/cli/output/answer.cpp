@@ -18,7 +18,8 @@ bool owes_json = false;
 
 void add_answer_format(CLI::App& command, AnswerFormat& format) {
   command.add_flag("--json", format.json, "Print JSON, for programs")
-      ->each([](const std::string& value) { owes_json = value != "false"; });
+      ->each([](const std::string& value) { owes_json = value != "false"; })
+      ->trigger_on_parse();
 }
 
 void add_api_answer_format(CLI::App& command, AnswerFormat& format) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/similar_name.h"
+#include "cli/output/answer.h"
 #include "cli/output/report.h"
 #include "cli/output/table.h"
 
@@ -168,15 +169,17 @@ int end_parsing(const CLI::App& program, int argc, char** argv, const CLI::Parse
   const std::string name = command_name(*place.command);
   const bool lacks_command = place.unknown.empty() && place.option == nullptr &&
                              place.command->get_require_subcommand_min() > 0;
+  const base::Error wrong{.code = base::ErrorCode::invalid_argument,
+                          .message = explain(place, error),
+                          .reason = base::Reason::wrong_arguments};
+  print_error_as_answer(wrong);
   if (has_report()) {
-    end_report(base::Error{base::ErrorCode::invalid_argument, explain(place, error)}.with(
-        base::Reason::wrong_arguments));
+    end_report(wrong);
   } else if (lacks_command) {
     const CLI::App* const parent = place.command->get_parent();
     fmt::print(stderr, "{}", place.command->help(parent == nullptr ? "" : command_name(*parent)));
   } else {
-    fmt::print(stderr, "{}: {}\n`{} --help` shows what is possible.\n", name, explain(place, error),
-               name);
+    fmt::print(stderr, "{}: {}\n`{} --help` shows what is possible.\n", name, wrong.message, name);
   }
   return kWrongCommandLine;
 }

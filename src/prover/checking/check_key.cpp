@@ -46,7 +46,9 @@ Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& opti
   const auto image = witness::read_image(wasm, {});
   if (options.forget) options.forget(wasm);
   if (!image.ok()) {
-    return in_file("/wasm", {ErrorCode::invalid_argument, image.error().message});
+    Error error = image.error();
+    error.code = ErrorCode::invalid_argument;
+    return in_file("/wasm", about(base::Subject::wasm, std::move(error)));
   }
   return ProgramFacts{.witness_size = image->witness_size, .inputs = image->inputs.signals()};
 }
@@ -63,7 +65,7 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
   if (files.symbols) {
     auto named = witness::match_symbols(base::as_text(*files.symbols), std::move(inputs));
     if (options.forget) options.forget(*files.symbols);
-    if (!named.ok()) return in_file("/sym", std::move(named).error());
+    if (!named.ok()) return in_file("/sym", about(base::Subject::sym, std::move(named).error()));
     inputs = *std::move(named);
   }
   if (!files.example) return inputs;

@@ -15,8 +15,10 @@ base::Error with_blame(const base::Error& error) {
       return error.with(base::Reason::wrong_input, base::Subject::inputs);
     case base::ErrorCode::failed_precondition:
       return error.with(base::Reason::unsatisfied, base::Subject::inputs);
+    case base::ErrorCode::cancelled:
+      return error;
     default:
-      return about(base::Subject::wasm, error);
+      return error.with(base::Reason::program_failed, base::Subject::wasm);
   }
 }
 

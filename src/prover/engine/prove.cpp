@@ -37,6 +37,18 @@ Result<circuit::Witness> calculate(const Program& program, const witness::Inputs
                                     .is_verified = is_verified});
 }
 
+// The tests of applications look for these words of snarkjs.
+std::string words_for_length(const LoadedKey& key, std::size_t values) {
+  return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
+                     values);
+}
+
+// The caller has given inputs, and no witness.
+Result<statement::Proof> blaming_inputs(Result<statement::Proof> proof) {
+  if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
+  return proof.error().with(proof.error().reason, base::Subject::inputs);
+}
+
 }  // namespace
 
 base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
@@ -44,15 +56,16 @@ base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
   if (wires == key.wire_count()) return {};
   return Error{
       ErrorCode::conflict,
-      fmt::format("the witness program is of another circuit: it has {} wires, the key has {}",
-                  wires, key.wire_count())}
+      fmt::format("the witness program is of another circuit: it has {} wires, the key has {} {}",
+                  wires, key.wire_count(), words_for_length(key, wires))}
       .with(base::Reason::mismatch, base::Subject::wasm);
 }
 
 base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
   if (witness.size() == key.wire_count()) return {};
-  return Error{ErrorCode::conflict, fmt::format("the witness has {} values, the circuit {} wires",
-                                                witness.size(), key.wire_count())}
+  return Error{ErrorCode::conflict,
+               fmt::format("the witness has {} values, the circuit {} wires {}", witness.size(),
+                           key.wire_count(), words_for_length(key, witness.size()))}
       .with(base::Reason::mismatch, base::Subject::wtns);
 }
 
@@ -97,7 +110,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& pr
   ZKP_TRY(const circuit::Witness witness, calculate(program, inputs, options, true));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
-  auto proof = prove(*key, witness, options);
+  auto proof = blaming_inputs(prove(*key, witness, options));
   if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
     return proof;
   }
@@ -108,7 +121,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& pr
   again.log = nullptr;
   ZKP_TRY(const circuit::Witness interpreted, calculate_witness(program, inputs, again));
   if (std::ranges::equal(interpreted.reveal(), witness.reveal())) return proof;
-  return prove(*key, interpreted, again);
+  return blaming_inputs(prove(*key, interpreted, again));
 }
 
 Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,

@@ -185,7 +185,7 @@ const char* name_of(Kind kind) {
 }
 
 bool tells_of_flaw(std::string_view text) {
-  // By text: a contract has a warning only as a comment for people.
+  // By text: the words are part of contracts that users have exported, so they never change.
   return text.find(" can forge proofs") != std::string_view::npos ||
          text.find(" so proofs do not hide ") != std::string_view::npos;
 }

@@ -342,7 +342,8 @@ class HttpGateway final : public Gateway {
       return unavailable("the database cannot be used", store.error().message,
                          "Check that it and its synchronous standby run, that the gateway can "
                          "reach it, and that its disk is not full. "
-                         "The gateway's log has the details");
+                         "The gateway's log has the details")
+          .with(base::Reason::database_failed);
     }
     const ClusterState state = ports_.cluster.cluster();
     if (state.leader_id.empty()) {

@@ -1,8 +1,9 @@
 import { logging, warnOnce, type Log } from "../log.js";
 import { checkReport, textOfWarning } from "../platform.js";
-import type { Command, NativeFile, NativeProof, NativeProver, Word } from "../platform.js";
+import type { Command, NativeFile, NativeProof, NativeProver, Report, Word } from "../platform.js";
 import { Queue } from "../queue.js";
 import type { System } from "../systems.js";
+import { publicFlawsOf } from "../zkey.js";
 import { anchoredCommand, execute, OldProgram, withJsonOption } from "./command.js";
 import type { Limits } from "./limits.js";
 
@@ -22,23 +23,27 @@ export class Program implements NativeProver {
 
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, system: System): Promise<NativeProof> {
     const words = [system, "fullprove", "-", { input: wasm, name: "the .wasm in memory" }, keyIn(zkey)];
-    return logging(log, (onOther) => this.prover({ words, secret: inputs, onOther }));
+    return logging(log, (onOther) => this.prover(zkey, { words, secret: inputs, onOther }));
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, system: System): Promise<NativeProof> {
-    return this.prover({ words: [system, "prove", keyIn(zkey), "-"], secret: witness });
+    return this.prover(zkey, { words: [system, "prove", keyIn(zkey), "-"], secret: witness });
   }
 
   async release(): Promise<void> {} // nothing is cached
 
-  private async prover({ words, ...rest }: Command): Promise<NativeProof> {
+  private async prover(zkey: NativeFile, { words, ...rest }: Command): Promise<NativeProof> {
     const made: NativeProof = { proof: "", publicSignals: "" };
     const into = (part: "proof" | "publicSignals"): Word => ({
       output: (bytes) => (made[part] = new TextDecoder().decode(bytes)),
     });
     const command = anchoredCommand({ ...rest, words: [...words, into("proof"), into("publicSignals")] });
-    const withoutReport = (error: unknown) =>
-      error instanceof OldProgram ? execute(this.program, command) : Promise.reject(error);
+    // A program of release 3 or older has no report, and does not judge the key.
+    const withoutReport = async (error: unknown): Promise<Report> => {
+      if (!(error instanceof OldProgram)) throw error;
+      const [report, flaws] = await Promise.all([execute(this.program, command), publicFlawsOf(zkey)]);
+      return { ...report, warnings: flaws.map((message) => ({ reason: "unsafe_key", message })) };
+    };
     const report = await this.proofs.run(() => execute(this.program, withJsonOption(command)).catch(withoutReport));
     // The client has given the other warnings, about inputs, itself.
     const withReason = (reason: string) => report.warnings.filter((warning) => warning.reason === reason);

@@ -1,4 +1,4 @@
-import { ZkpError } from "../errors.js";
+import { ZkpError, type Reason } from "../errors.js";
 import type { WitnessTrace } from "../types.js";
 
 export interface ProgramOptions extends WitnessTrace {
@@ -27,13 +27,10 @@ export const wrongInput = (message: string): ZkpError =>
   new ZkpError("native", message, { reason: "wrong_input", subject: "inputs" });
 export const failedAssertion = (where: string): ZkpError =>
   new ZkpError("native", `Assert Failed. ${where}`.trim(), { reason: "unsatisfied", subject: "inputs" });
-export const failedProgram = (message: string): ZkpError => new ZkpError("native", message, { subject: "wasm" });
-export const noProgram = (cause?: unknown): ZkpError =>
-  new ZkpError("native", "the .wasm is not a witness program of circom 0.5 or 2", {
-    reason: "malformed",
-    subject: "wasm",
-    cause,
-  });
+export const failedProgram = (message: string): ZkpError =>
+  new ZkpError("native", message, { reason: "program_failed", subject: "wasm" });
+export const noProgram = (reason: Reason = "malformed", cause?: unknown): ZkpError =>
+  new ZkpError("native", "the .wasm is not a witness program of circom 0.5 or 2", { reason, subject: "wasm", cause });
 export const NO_MEMORY = "the program has no memory left";
 
 /** 64-bit FNV-1a of the signal's name, as circom calculates it. */

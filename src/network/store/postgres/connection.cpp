@@ -87,7 +87,10 @@ Error error_of(const PGresult* result) {
   const ErrorCode code = known == kCodes.end() ? ErrorCode::internal : known->second;
   return {.code = code,
           .message = fmt::format("database: {} ({})", message, state),
-          .for_clients = text_for_clients(code, state)};
+          .for_clients = text_for_clients(code, state),
+          .reason = code == ErrorCode::unavailable || state == kDiskFull
+                        ? base::Reason::database_failed
+                        : base::Reason::none};
 }
 
 bool ends_the_session(const PGresult* result) {
@@ -344,7 +347,8 @@ Error Connection::give_up(std::string_view why) {
   if (stop_.stop_requested()) reason = "the server is no longer the primary";
   return {.code = ErrorCode::unavailable,
           .message = fmt::format("database: {}{}{}", why, reason.empty() ? "" : ": ", reason),
-          .for_clients = text_for_clients(ErrorCode::unavailable)};
+          .for_clients = text_for_clients(ErrorCode::unavailable),
+          .reason = base::Reason::database_failed};
 }
 
 base::Status Connection::script(const char* sql, std::chrono::milliseconds timeout) {

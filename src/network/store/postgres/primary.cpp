@@ -59,7 +59,8 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
       return base::Error{
           .code = base::ErrorCode::unavailable,
           .message = "database: the server is read-only, and no other one takes writes",
-          .for_clients = "the database is read-only"};
+          .for_clients = "the database is read-only",
+          .reason = base::Reason::database_failed};
     }
     use((*connection)->session().server_started_at);
     (*connection)->break_on(in_use_.get_token());
@@ -74,7 +75,8 @@ base::Status Primary::check_commits() {
                      .message =
                          "database: commits wait for a synchronous standby. Start it, or "
                          "remove it from synchronous_standby_names",
-                     .for_clients = "the database waits for its standby"};
+                     .for_clients = "the database waits for its standby",
+                     .reason = base::Reason::database_failed};
 }
 
 void Primary::watch(std::size_t index, const std::stop_token& stop) {

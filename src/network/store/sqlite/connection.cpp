@@ -87,7 +87,8 @@ Error Connection::last_error() const {
   const int code = sqlite3_errcode(handle());
   return {.code = code_of(code),
           .message = fmt::format("database: {}", sqlite3_errmsg(handle())),
-          .for_clients = code == SQLITE_FULL ? "the database's disk is full" : ""};
+          .for_clients = code == SQLITE_FULL ? "the database's disk is full" : "",
+          .reason = code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none};
 }
 
 Query::Query(Connection& connection, std::string_view sql) : connection_(connection) {

@@ -121,14 +121,17 @@ base::Result<base::SecretVector<field::Limbs>> DeclaredInputs::arrange(const Inp
 // What is missing has no known name, but its bus has one if another field is given.
 base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
   std::map<std::string_view, std::size_t> counts;
-  for (const Input& input : inputs) counts[outer_name(input.name)] += input.values.size();
   std::size_t sum = 0;
+  for (const Input& input : inputs) {
+    counts[outer_name(input.name)] += input.values.size();
+    sum += input.values.size();
+  }
   for (const auto& [name, count] : counts) {
     if (const DeclaredInput* bus = find(hash_of_name(name)); bus != nullptr && count < bus->size) {
       return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {} {}",
-                                      name, count, bus->size, kNotAllInputs));
+                                      name, count, bus->size,
+                                      words_for_missing(sum, value_count_)));
     }
-    sum += count;
   }
   return missing_inputs(sum, value_count_);
 }
@@ -171,6 +174,11 @@ statement::InputSignals DeclaredInputs::signals() const {
   return outer;
 }
 
+std::string words_for_missing(std::size_t given_values, std::size_t wanted_values) {
+  return fmt::format("(Not all inputs have been set. Only {} out of {})", given_values,
+                     wanted_values);
+}
+
 std::string words_for_size(std::string_view name, std::size_t given_values,
                            std::size_t wanted_values) {
   return fmt::format("({} values for input signal {})",
@@ -188,7 +196,7 @@ base::Status check_size(const Input& input, std::uint32_t size) {
 
 base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values) {
   return wrong_inputs(fmt::format("inputs are missing: got {} values, want {} {}", given_values,
-                                  wanted_values, kNotAllInputs));
+                                  wanted_values, words_for_missing(given_values, wanted_values)));
 }
 
 }  // namespace zkp::prover::witness

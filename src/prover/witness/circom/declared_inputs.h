@@ -71,7 +71,7 @@ constexpr std::string_view outer_name(std::string_view name) {
 constexpr bool is_field(std::string_view name) { return name.find('.') != std::string_view::npos; }
 
 // Errors about inputs end with snarkjs' words, because the tests of applications look for them.
-inline constexpr const char* kNotAllInputs = "(Not all inputs have been set.)";
+std::string words_for_missing(std::size_t given_values, std::size_t wanted_values);
 std::string words_for_size(std::string_view name, std::size_t given_values,
                            std::size_t wanted_values);
 

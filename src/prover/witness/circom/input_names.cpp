@@ -167,11 +167,17 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
     }
     given[*place] = input.name;
   }
-  if (errors.count() == 0) words_of_snarkjs = kNotAllInputs;
+  const bool are_given_right = errors.count() == 0;
+  std::size_t wanted_values = 0, missing_values = 0;
   for (std::size_t i = 0; i < signals.size(); ++i) {
-    if (given[i].empty()) report_missing(signals[i], errors);
+    wanted_values += signals[i].value_count;
+    if (!given[i].empty()) continue;
+    missing_values += signals[i].value_count;
+    report_missing(signals[i], errors);
   }
   if (errors.count() == 0) return signals;
+  if (are_given_right)
+    words_of_snarkjs = words_for_missing(wanted_values - missing_values, wanted_values);
   Error error = base::as_wrong_input(errors.status()).error();
   if (!words_of_snarkjs.empty()) error.message += " " + words_of_snarkjs;
   return error;

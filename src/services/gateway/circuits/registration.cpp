@@ -34,12 +34,12 @@ struct Files {
 };
 
 base::Result<Files> files_of(const CircuitUpload& upload) {
-  for (const auto& [name, part] :
-       {std::pair("wasm", &upload.wasm), std::pair("zkey", &upload.zkey)}) {
-    if (*part) continue;
-    return below(fmt::format("/{}", name),
-                 {ErrorCode::invalid_argument,
-                  fmt::format("part {} is missing: want wasm and zkey, and perhaps r1cs", name)});
+  if (!upload.wasm || !upload.zkey) {
+    const base::Subject part = upload.wasm ? base::Subject::zkey : base::Subject::wasm;
+    const base::Error missing{
+        ErrorCode::invalid_argument,
+        fmt::format("part {} is missing: want wasm and zkey, and perhaps r1cs", name_of(part))};
+    return below(fmt::format("/{}", name_of(part)), missing.with(base::Reason::missing_file, part));
   }
   ZKP_TRY(MappedFile wasm, upload.wasm->map());
   ZKP_TRY(MappedFile zkey, upload.zkey->map());
@@ -56,7 +56,8 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
 // The checks that the proof system does not make.
 base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
-  if (!key.forgeable.empty() && !allow_insecure) {
+  const bool is_unsafe = !key.forgeable.empty() && !allow_insecure;
+  if (is_unsafe) {
     problem = key.forgeable +
               ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
               "--allow-insecure-setup)";
@@ -65,7 +66,10 @@ base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
                           key.public_signal_count, statement::kMostPublicSignals);
   }
   if (problem.empty()) return {};
-  return below("/zkey", {ErrorCode::invalid_argument, std::move(problem)});
+  return below("/zkey", {.code = ErrorCode::invalid_argument,
+                         .message = std::move(problem),
+                         .reason = is_unsafe ? base::Reason::unsafe_key : base::Reason::none,
+                         .subject = base::Subject::zkey});
 }
 
 bool have_same_files(const Circuit& a, const Circuit& b) {

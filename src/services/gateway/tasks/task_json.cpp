@@ -54,14 +54,21 @@ const char* advice_after(FailureCode code) {
   ZKP_ASSERT(false);
 }
 
-// Adds a reason and a subject if the client's inputs or witness are at fault.
+// Adds a reason and a subject if the client's files are at fault.
 void add_reason(ordered_json& error, const Task& task) {
-  const FailureCode code = task.failure->code;
-  if (code != FailureCode::invalid_input && code != FailureCode::unsatisfied) return;
-  error["reason"] = name_of(code == FailureCode::unsatisfied ? base::Reason::unsatisfied
-                                                             : base::Reason::wrong_input);
+  using base::Reason;
+  using base::Subject;
+  const auto add = [&error](Reason reason, Subject subject) {
+    error["reason"] = name_of(reason);
+    error["subject"] = name_of(subject);
+  };
   const bool has_signals = task.statement.inputs == statement::InputKind::signals;
-  error["subject"] = name_of(has_signals ? base::Subject::inputs : base::Subject::wtns);
+  const Subject given = has_signals ? Subject::inputs : Subject::wtns;
+  const FailureCode code = task.failure->code;
+  if (code == FailureCode::unsatisfied) add(Reason::unsatisfied, given);
+  if (code == FailureCode::witness_error) add(Reason::program_failed, Subject::wasm);
+  if (code == FailureCode::invalid_input)
+    add(has_signals ? Reason::wrong_input : Reason::malformed, given);
 }
 
 ordered_json attempt_json(const AttemptRecord& attempt) {

@@ -214,7 +214,8 @@ base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
   ZKP_CHECK(remove(upload));
   return Error{ErrorCode::conflict,
                "the parts of the upload do not have its sha256, so it is deleted. Did the file "
-               "change while it was sent?"};
+               "change while it was sent?"}
+      .with(base::Reason::upload_lost);
 }
 
 base::Status Uploads::remove(const Upload& upload) {
