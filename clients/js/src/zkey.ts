@@ -147,7 +147,7 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger | null): Pr
   const file = await Sections.open(await reading("zkey", rangesOf(zkeyName)), "zkey");
   const key = await readKey(file);
   if (!key) {
-    const snarkjs = await loadSnarkjs("a key on another curve than BN254");
+    const snarkjs = await loadSnarkjs("a key on another curve than BN254", "zkey");
     return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger), flaws: [] };
   }
   offerCurve();
