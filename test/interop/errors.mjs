@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 
 import { startDev } from "./network.mjs";
-import { check, file, here, zkpOk, zkpProgram } from "./tools.mjs";
+import { check, compileInto, file, here, zkpOk, zkpProgram } from "./tools.mjs";
 
 const top = join(here, "../..");
 const root = () => file("errors");
@@ -30,15 +30,26 @@ function makeFiles(folder) {
     "input.json": '{"x": 5, "y": 7}',
     "few.json": '{"x": 5}',
     "large.json": JSON.stringify({ a, b: 256 }),
+    "zero.json": '{"x": 5, "y": 0}',
     "other.json": '["1"]',
     "page.zkey": "<html>",
     "short.zkey": read("product.zkey").subarray(0, 900),
+    "short.wasm": read("product.wasm").subarray(0, 900),
     "short.gz": gzipSync(read("product.ptau")).subarray(0, 900),
     "wrong.wtns": changed("product.wtns", (bytes) => (bytes[bytes.length - 32] ^= 1)),
     "curve.r1cs": changed("product.r1cs", (bytes) => (bytes[bytes.indexOf("010000f093f5e143", "hex")] ^= 2)),
     "forged.zkey": changed("product.zkey", (bytes) => (bytes[bytes.lastIndexOf("last") + 5] ^= 1)),
   };
   for (const [name, content] of Object.entries(made)) writeFileSync(path(name), content);
+  // Both circuits have the same wires, so only a proof shows that a key belongs to the other one.
+  for (const [name, lines] of Object.entries({ divides: "z <-- x \\ y; z * y === x;", adds: "z <== x * y + 1;" })) {
+    const template = `template T() { signal input x, y; signal output z; ${lines} }`;
+    writeFileSync(path(`${name}.circom`), `pragma circom 2.0.0; ${template} component main = T();`);
+    compileInto(file("."), path(`${name}.circom`));
+    copyFileSync(file(`${name}_js/${name}.wasm`), path(`${name}.wasm`));
+  }
+  zkpOk("groth16", "setup", file("divides.r1cs"), path("divides.zkey"));
+  zkpOk("groth16", "setup", path("weigh.r1cs"), path("weigh.zkey"));
   zkpOk("powersoftau", "prepare", "phase2", path("powers6.ptau"), path("6.ptau"));
   zkpOk("powersoftau", "truncate", path("6.ptau"));
   zkpOk("powersoftau", "export", "challenge", path("product.ptau"), path("a.challenge"));
@@ -58,6 +69,10 @@ const CASES = [
   ["wtns check curve.r1cs product.wtns", "unsupported_curve", "r1cs", "curve.r1cs"],
   ["wtns calculate product.wasm few.json out.wtns", "wrong_input", "inputs", "product.wasm"],
   ["wtns calculate weigh.wasm large.json out.wtns", "unsatisfied", "inputs", "weigh.wasm"],
+  ["wtns calculate divides.wasm zero.json out.wtns", "program_failed", "wasm", "divides.wasm"],
+  ["groth16 fullprove input.json product.wasm weigh.zkey p.json s.json", "mismatch", "wasm"],
+  ["groth16 fullprove zero.json adds.wasm divides.zkey p.json s.json", "unsatisfied", "inputs"],
+  ["audit product.wtns", "wrong_file", undefined, "product.wtns"],
   ["wtns calculate product.wasm absent.json out.wtns", "missing_file", "inputs", "absent.json"],
   ["wtns calculate product.wasm input.json absent/out.wtns", "io_error", undefined, "absent/out.wtns"],
   ["groth16 prove page.zkey product.wtns p.json s.json", "wrong_file", "zkey", "page.zkey"],
@@ -122,6 +137,9 @@ async function checkCommands() {
     const logged = run(["wtns", "calculate", "plain/weigh.wasm", "weigh.json", "out.wtns", "--json"]);
     assert.deepEqual(JSON.parse(logged.stderr), { type: "log", message: "b is 7" });
     assert.equal(JSON.parse(run(["zkey", "export", "json", "plain/product.zkey", "-", "--json"]).stdout).error.reason, "wrong_arguments");
+    const ignored = run(["r1cs", "info", "plain/product.r1cs", "-x", "--json"]);
+    assert.deepEqual([ignored.stderr, JSON.parse(ignored.stdout).warnings[0].about], ["", "-x"]);
+    assert.equal(JSON.parse(run(["proof", "status", "--json"]).stdout).error.reason, "wrong_arguments");
     assert.equal(outcomeIn("plain", "r1cs info product.r1cs").counts.constraints, 2);
     assert.equal(outcomeIn("plain", "file info product.zkey").sections.length, 10);
     const { calldata } = outcomeIn("plain", "zkey export soliditycalldata public.json proof.json");
@@ -144,8 +162,13 @@ async function checkNetwork() {
       const add = (zkey, ...more) => ask("circuit", "add", "weigh", "--wasm", "plain/weigh.wasm", "--zkey", zkey, ...more);
       assert.deepEqual(blameOf(add("plain/product.zkey").error), ["mismatch", "wasm"]);
       assert.deepEqual(blameOf(add("plain/short.zkey").error), ["damaged_file", "zkey"]);
-      assert.equal(run(["groth16", "setup", "plain/weigh.r1cs", "weigh.zkey"]).status, 0);
-      assert.equal(add("weigh.zkey").circuit, "weigh@1");
+      assert.equal(add("plain/weigh.zkey").circuit, "weigh@1");
+      const addOther = (wasm, zkey) => ask("circuit", "add", "other", "--wasm", `plain/${wasm}`, "--zkey", `plain/${zkey}`);
+      assert.deepEqual(blameOf(addOther("product.wasm", "product_0000.zkey").error), ["unsafe_key", "zkey"]);
+      assert.deepEqual(blameOf(addOther("short.wasm", "product.zkey").error), ["malformed", "wasm"]);
+      assert.equal(addOther("divides.wasm", "divides.zkey").circuit, "other@1");
+      const { error } = ask("proof", "submit", "other", "--inputs", "plain/zero.json", "--wait");
+      assert.deepEqual(blameOf(error), ["program_failed", "wasm"]);
 
       const submit = (inputs) => ask("proof", "submit", "weigh", "--inputs", inputs, "--wait").error;
       writeFileSync(join(root(), "few.json"), '{"b": 7}');

@@ -42,10 +42,11 @@ class Leader {
   // Goes on until the proof is complete, or the helpers are needed.
   base::Status advance(zkp_buffer** proof_json, zkp_buffer** public_json) {
     while (!team_ || team_->is_idle()) {
-      ZKP_TRY(const auto proof, proving_->resume());
-      if (!proof) continue;
+      const auto proof = proving_->resume();
+      if (!proof.ok()) return prover::engine::with_reason_of_proof(proof.error());
+      if (!*proof) continue;
       end();
-      return deliver(*proof, proof_json, public_json);
+      return deliver(**proof, proof_json, public_json);
     }
     return {};
   }

@@ -54,6 +54,10 @@ class ClientTest : public testing::Test {
       }
       co_return json(200, "{}");
     });
+    router_.add("POST", "/refuses",
+                [](const http::Request& request) -> Task<base::Result<Response>> {
+                  co_return json(404, std::string(request.body));
+                });
     router_.add("DELETE", "/task", [this](const http::Request&) -> Task<base::Result<Response>> {
       ++looks_;
       co_return base::Error{base::ErrorCode::unavailable, "the answer is lost"};
@@ -168,6 +172,16 @@ TEST_F(ClientTest, SendsAChangeOnce) {
   const auto answer = client().call({.method = "DELETE", .target = "/task"});
   EXPECT_EQ(answer.error().message, "the answer is lost");
   EXPECT_EQ(looks_, 1);
+}
+
+TEST_F(ClientTest, KnowsALostUploadByItsReasonOrByTheWordsOfRelease3) {
+  const auto reason_of = [this](const std::string& problem) {
+    return client().call({.method = "POST", .target = "/refuses", .body = problem}).error().reason;
+  };
+  using enum base::Reason;
+  EXPECT_EQ(reason_of(R"({"detail": "gone", "reason": "upload_lost"})"), upload_lost);
+  EXPECT_EQ(reason_of(R"({"detail": "zkey_upload: there is no upload 7"})"), upload_lost);
+  EXPECT_EQ(reason_of(R"({"detail": "there is no circuit upload"})"), none);
 }
 
 TEST_F(ClientTest, SendsJson) {

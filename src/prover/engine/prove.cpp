@@ -86,7 +86,11 @@ Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& wit
   auto proof =
       parallel::run_on(options.threads, [&] { return key.prove(witness, job_of(options)); });
   if (proof.ok()) return proof;
-  switch (const Error& error = proof.error(); error.code) {
+  return with_reason_of_proof(proof.error());
+}
+
+Error with_reason_of_proof(const Error& error) {
+  switch (error.code) {
     case ErrorCode::failed_precondition:
       return error.with(base::Reason::unsatisfied, base::Subject::wtns);
     case ErrorCode::invalid_argument:

@@ -73,7 +73,11 @@ export class WasmProver implements NativeProver {
     const program = this.anchored(wasm);
     return this.proveWith(this.anchored(zkey), nameOf("program", program), options, async (turn, helpers) =>
       sourceOfOwn(await this.witness(turn, helpers, inputs, program, log), "the witness"),
-    );
+    ).catch((error: ZkpError) => {
+      // The caller has given no witness, so its program or its inputs are at fault.
+      if (error?.subject === "wtns") Reflect.set(error, "subject", error.reason === "mismatch" ? "wasm" : "inputs");
+      throw error;
+    });
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, _system: System, options: ProverOptions = {}): Promise<NativeProof> {
