@@ -41,7 +41,7 @@ class Solver {
   void solve(std::span<const std::uint32_t> input_wires) {
     for (const std::uint32_t wire : input_wires) assign(wire, kNever);
     for (std::uint32_t i = 0; i < states_.size(); ++i) {
-      if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);  // of a constant
+      if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);  // It assigns a constant.
     }
     while (true) {
       const std::span<Queue> queues = queues_;
@@ -54,7 +54,7 @@ class Solver {
   }
 
  private:
-  // How sure it is that a constraint assigns its unknown wires. The surest are taken first.
+  // A rank tells how sure it is that a constraint assigns its unknown wires. The surest come first.
   enum Rank : std::uint8_t {
     kAssignment,
     kOnlyHints,
@@ -65,7 +65,8 @@ class Solver {
   };
   using Queue = std::priority_queue<std::uint32_t, std::vector<std::uint32_t>, std::greater<>>;
   struct State {
-    std::uint32_t unknown = 0, unknown_without_hints = 0;  // numbers of terms
+    // These count the terms whose wires are not assigned yet.
+    std::uint32_t unknown = 0, unknown_without_hints = 0, unknown_assignable = 0;
     Rank rank = kRanks;
   };
 
@@ -89,35 +90,42 @@ class Solver {
     }
     std::partial_sum(use_starts_.begin(), use_starts_.end(), use_starts_.begin());
     uses_.resize(use_starts_.back());
+    is_assignable_use_.resize(uses_.size());
     for (std::uint32_t i = 0; i < states_.size(); ++i) {
       for_each_wire(system_, i, [&](std::uint32_t wire) {
         uses_[--use_starts_[wire]] = i;
         ++states_[i].unknown;
         if (!is_hint_[wire]) ++states_[i].unknown_without_hints;
       });
+      // The wire's latest use is one in this constraint.
+      for (const circuit::Term& term : system_.c.row(i)) {
+        if (!may_be_assigned(term) || is_assignable_use_[use_starts_[term.wire]]) continue;
+        is_assignable_use_[use_starts_[term.wire]] = true;
+        ++states_[i].unknown_assignable;
+      }
     }
   }
 
   [[nodiscard]] Rank rank_of(std::uint32_t constraint) const {
     const State& state = states_[constraint];
     const std::span<const circuit::Term> c = system_.c.row(constraint);
-    const auto assigns = [&] {
-      return std::ranges::any_of(c, [&](const circuit::Term& term) {
-        return times_[term.wire] == kNever && may_be_assigned(term);
-      });
-    };
-    if (state.unknown == 1 && assigns()) return kAssignment;
+    const bool assigns = state.unknown_assignable > 0;
+    if (state.unknown == 1 && assigns) return kAssignment;
     if (state.unknown_without_hints == 0) return kOnlyHints;
-    if (state.unknown_without_hints == 1 && state.rank > kAssignmentWithHints && assigns()) {
+    if (state.unknown_without_hints == 1 && state.rank > kAssignmentWithHints && assigns) {
       return kAssignmentWithHints;
     }
-    return state.unknown == 1 && !c.empty() ? kOneUnknown : kAnyOther;  // `x * y === 0` is a check
+    // A constraint without C, such as `x * y === 0`, is a check.
+    return state.unknown == 1 && !c.empty() ? kOneUnknown : kAnyOther;
   }
 
   void assign(std::uint32_t wire, std::uint32_t definer) {
     if (times_[wire] != kNever) return;
     times_[wire] = now_++;
     definers_[wire] = definer;
+    for (std::size_t use = use_starts_[wire]; use < use_starts_[wire + 1]; ++use) {
+      if (is_assignable_use_[use]) --states_[uses_[use]].unknown_assignable;
+    }
     for (std::size_t use = use_starts_[wire]; use < use_starts_[wire + 1]; ++use) {
       const std::uint32_t constraint = uses_[use];
       State& state = states_[constraint];
@@ -133,11 +141,13 @@ class Solver {
   const ConstraintSystem& system_;
   std::vector<std::uint32_t>& definers_;
   std::vector<std::uint32_t>& times_;
-  std::vector<State> states_;  // of the constraints
+  std::vector<State> states_;  // Each constraint has one.
   std::vector<bool> is_hint_;
   // The constraints of a wire's terms are uses_[use_starts_[wire] .. use_starts_[wire + 1]).
   std::vector<std::size_t> use_starts_;
   std::vector<std::uint32_t> uses_;
+  std::vector<bool>
+      is_assignable_use_;  // It marks one use in each constraint that may assign the wire.
   std::array<Queue, kRanks> queues_;
   std::uint32_t now_ = 0;
 };
@@ -164,7 +174,8 @@ std::uint32_t Flow::last_of(std::span<const std::uint32_t> wires) const {
 // `x === y` looks like `x <== y`, and may have been taken for the assignment of x. So this follows all
 // constraints of that form.
 std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> definitions;  // wire and constraint
+  // Each pair is a wire and a constraint that may assign it.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> definitions;
   for (std::uint32_t wire = 0; wire < system_.wire_count; ++wire) {
     if (definers_[wire] != kNever) definitions.emplace_back(wire, definers_[wire]);
   }

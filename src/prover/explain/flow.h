@@ -8,7 +8,7 @@
 
 namespace zkp::prover::explain {
 
-// The wires of a constraint without the constant 1. The result is sorted.
+// Returns the wires of a constraint without the constant 1. The result is sorted.
 std::vector<std::uint32_t> wires_of(const circuit::ConstraintSystem& system,
                                     std::size_t constraint);
 
@@ -19,15 +19,15 @@ class Flow {
   // REQUIRES: `system` outlives this object, and its terms name existing wires.
   Flow(const circuit::ConstraintSystem& system, std::span<const std::uint32_t> input_wires);
 
-  // The one of these wires that is calculated last. REQUIRES: there is a wire.
+  // Returns the one of these wires that is calculated last. REQUIRES: there is a wire.
   [[nodiscard]] std::uint32_t last_of(std::span<const std::uint32_t> wires) const;
-  // For each wire, whether it is one of these or they are calculated from it.
+  // Tells for each wire whether it is one of these or they are calculated from it.
   [[nodiscard]] std::vector<bool> sources_of(std::vector<std::uint32_t> wires) const;
 
  private:
   const circuit::ConstraintSystem& system_;
-  std::vector<std::uint32_t> definers_;  // the constraint that assigns each wire
-  std::vector<std::uint32_t> times_;     // when each wire is assigned
+  std::vector<std::uint32_t> definers_;  // It tells which constraint assigns each wire.
+  std::vector<std::uint32_t> times_;     // It tells when each wire is assigned.
 };
 
 }  // namespace zkp::prover::explain
