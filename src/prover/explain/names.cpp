@@ -10,6 +10,9 @@
 namespace zkp::prover::explain {
 namespace {
 
+// Buses are taken to be nested no deeper, so that the work for a name is linear in its length.
+constexpr int kMaxBusDepth = 16;
+
 struct ArrayElement {
   std::string_view array;
   std::uint64_t index = 0;
@@ -72,17 +75,19 @@ Owners::Owners(Symbols symbols) {
     previous = parent;
     components_[parent] = symbol.component;
     // An instance that has only buses is not the parent of any signal.
-    do {
+    for (int depth = 0; depth < kMaxBusDepth; ++depth) {
       parent = parent_of(parent);
-    } while (components_.try_emplace(parent, symbol.component).second);
+      if (!components_.try_emplace(parent, symbol.component).second) break;
+    }
   }
 }
 
 std::string_view Owners::of(const formats::Symbol& symbol) const {
   std::string_view owner = parent_of(symbol.name);
-  for (std::string_view outer = parent_of(owner); !outer.empty(); outer = parent_of(outer)) {
+  for (int depth = 0; depth < kMaxBusDepth; ++depth) {
+    const std::string_view outer = parent_of(owner);
     const auto found = components_.find(outer);
-    if (found == components_.end() || found->second != symbol.component) break;
+    if (outer.empty() || found == components_.end() || found->second != symbol.component) break;
     owner = outer;
   }
   return owner;
@@ -110,7 +115,7 @@ Listed<std::string> as_ranges(std::span<const std::string_view> names) {
 }
 
 std::vector<std::size_t> choose_shown(std::span<const std::string_view> names, std::size_t max) {
-  std::vector<std::size_t> ranks(names.size());  // the position of each name in its array
+  std::vector<std::size_t> ranks(names.size());  // A rank is a name's position in its array.
   for (std::size_t i = 1; i < names.size(); ++i) {
     if (without_indices(names[i]) == without_indices(names[i - 1])) ranks[i] = ranks[i - 1] + 1;
   }

@@ -9,10 +9,10 @@
 #include "prover/explain/explanation.h"
 #include "prover/formats/sym.h"
 
-// What the names of a .sym file tell, such as "main.step[2].out[0]".
+// These functions take apart the names of a .sym file, such as "main.step[2].out[0]".
 namespace zkp::prover::explain {
 
-// circom's number of a signal. It is the index of the signal's symbol.
+// A label is circom's number of a signal. It is the index of the signal's symbol.
 using Label = std::uint32_t;
 using Symbols = std::span<const formats::Symbol>;
 
@@ -20,10 +20,10 @@ using Symbols = std::span<const formats::Symbol>;
 std::string_view parent_of(std::string_view name);
 // Returns the first `count` parts of a name, which dots separate.
 std::string_view first_parts(std::string_view name, std::size_t count);
-// Whether `name` is a signal or an instance anywhere below `instance`.
+// Tells whether `name` is a signal or an instance anywhere below `instance`.
 bool is_below(std::string_view name, std::string_view instance);
 
-// The signals and bus fields of an instance, without those of its components.
+// Returns the signals and bus fields of an instance, without those of its components.
 std::vector<Label> signals_of_instance(Symbols symbols, std::string_view instance);
 
 // Tells the instance that declares a signal. Its name alone does not, because of buses.
@@ -33,14 +33,14 @@ class Owners {
   [[nodiscard]] std::string_view of(const formats::Symbol& symbol) const;
 
  private:
-  // The column `component` of the signals of each instance and bus.
+  // It has the column `component` of the signals of each instance and bus.
   std::unordered_map<std::string_view, std::uint32_t> components_;
 };
 
 // Joins consecutive elements of an array: "a[0]", "a[1]" and "a[2]" become "a[0..2]".
 Listed<std::string> as_ranges(std::span<const std::string_view> names);
 
-// The positions of at most `max` of the names. Long arrays are cut first, so that the signals after
+// Returns the positions of at most `max` names. Long arrays are cut first, so that the signals after
 // them remain.
 std::vector<std::size_t> choose_shown(std::span<const std::string_view> names, std::size_t max);
 

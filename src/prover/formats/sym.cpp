@@ -12,7 +12,7 @@ namespace {
 
 struct SymLine {
   std::size_t number;
-  std::int64_t label, wire, component;  // the wire is negative if the compiler has removed it
+  std::int64_t label, wire, component;  // The wire is negative if circom has removed it.
   std::string_view name;
 };
 
@@ -78,6 +78,10 @@ base::Result<std::vector<Symbol>> read_symbols(std::string_view sym) {
     if (line.label < 1 || line.label > max_label || line.wire >= UINT32_MAX) {
       return sym_error(line.number,
                        "has a number that is too large for a file of this size, or the label 0");
+    }
+    if (line.name.size() > kMaxSymbolBytes) {
+      return sym_error(line.number, fmt::format("has a name of {} bytes, want at most {}",
+                                                line.name.size(), kMaxSymbolBytes));
     }
     const auto label = static_cast<std::size_t>(line.label);
     if (label >= symbols.size()) symbols.resize(label + 1);

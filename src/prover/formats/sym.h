@@ -10,23 +10,28 @@
 
 namespace zkp::prover::formats {
 
-// The names of a circuit's wires from circom's .sym, which has a line LABEL,WIRE,COMPONENT,NAME for
-// each signal. Several names of a wire are joined by '|'. Wire 0 is "one", and a wire without a
+// Reads the names of a circuit's wires from circom's .sym, which has a line LABEL,WIRE,COMPONENT,NAME
+// for each signal. Several names of a wire are joined by '|'. Wire 0 is "one", and a wire without a
 // name is empty.
-// invalid_argument for another kind of line, for a name with control characters, and for a wire that
-// is not below `wire_count`. REQUIRES: wire_count > 0.
+// It fails with invalid_argument for another kind of line, for a name with control characters, and for
+// a wire that is not below `wire_count`. REQUIRES: wire_count > 0.
 base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
                                                        std::uint32_t wire_count);
 
 struct Symbol {
   std::string_view name;
-  std::optional<std::uint32_t> wire = {};  // absent if the compiler has removed the signal
+  std::optional<std::uint32_t> wire = {};  // It is absent if circom has removed the signal.
   // circom 2 has a number for each template with its parameters, and circom 0.5 for each instance.
   std::uint32_t component = 0;
 };
 
-// All signals, at the index of their label. The first is the constant "one". Names point into `sym`.
-// invalid_argument as above, and unless the labels are 1 to the number of lines. Wires are not checked.
+// The names of real circuits have up to a few hundred bytes.
+inline constexpr std::size_t kMaxSymbolBytes = 16 << 10;
+
+// Returns all signals, each at the index of its label. The first is the constant "one". The names
+// point into `sym`. The wires are not checked.
+// It fails with invalid_argument for another kind of line, for a name that has control characters or
+// more than kMaxSymbolBytes, and if the labels are not the numbers from 1 to the number of lines.
 base::Result<std::vector<Symbol>> read_symbols(std::string_view sym);
 
 }  // namespace zkp::prover::formats
