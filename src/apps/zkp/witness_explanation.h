@@ -7,10 +7,10 @@
 #include "cli/command/command.h"
 #include "prover/explain/explanation.h"
 
-// What `wtns debug` and `wtns check --sym` share.
+// The commands `wtns debug` and `wtns check --sym` share these functions.
 namespace zkp::apps {
 
-// The path of the .sym file that belongs to a witness program. It is beside the program, or beside the
+// Returns the path of the .sym file of a witness program. It is beside the program, or beside the
 // folder NAME_js where circom writes it. If there is none, the result is the first of these.
 std::string sym_beside(const std::string& wasm);
 

@@ -70,7 +70,8 @@ class SourceFinder {
     for (const std::filesystem::path& folder : folders_) {
       for (const std::string& output : outputs) {
         const std::string name = std::filesystem::path(output).filename().string();
-        for (const std::size_t end : {name.rfind('.'), name.find('.')}) {  // also NAME.sym.gz
+        // The second is for NAME.sym.gz.
+        for (const std::size_t end : {name.rfind('.'), name.find('.')}) {
           if (add(folder / (name.substr(0, end) + ".circom"))) return;
         }
       }
@@ -79,7 +80,7 @@ class SourceFinder {
 
   void add_includes() {
     for (; followed_ < files_.size(); ++followed_) {
-      const SourceFile& file = files_[followed_];  // until add() moves it
+      const SourceFile& file = files_[followed_];  // It is valid until add() is called.
       const auto folder = std::filesystem::path(file.path()).parent_path();
       for (const std::string& name : std::vector(file.includes().begin(), file.includes().end())) {
         const auto is_in = [&](const std::filesystem::path& other) { return add(other / name); };
@@ -108,7 +109,7 @@ class SourceFinder {
   SourcePaths own_, libraries_, folders_;
   std::vector<SourceFile> files_;
   std::set<std::size_t> hashes_;
-  std::size_t followed_ = 0;  // the number of files whose includes have been added
+  std::size_t followed_ = 0;  // The includes of this many files have been added.
 };
 
 }  // namespace

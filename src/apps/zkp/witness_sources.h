@@ -11,7 +11,7 @@ namespace zkp::apps {
 // What the user tells about the .circom files. All of it is optional.
 struct SourceArguments {
   std::string main_file;
-  std::vector<std::string> libraries;  // folders, like those of circom's -l
+  std::vector<std::string> libraries;  // These are folders, like those of circom's -l.
 };
 
 // Looks for the circuit's .circom files, and adds their lines to the explanation. The main file has

@@ -17,8 +17,8 @@ base::Status fit_symbols(std::span<formats::Symbol> symbols,
 
 base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program);
 
-// The inputs that have no value, such as "path[1].x" or "key", without "main.". An array is named
-// once. Empty unless the hash of each name is the one that the program has, so the symbols may be any.
+// Returns the inputs that have no value, such as "path[1].x" or "key", without "main.". An array is named
+// once. The result is empty unless the program has the hash of each name, so any symbols are accepted.
 std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness::Image& program,
                                                   const witness::Inputs& inputs);
 

@@ -15,7 +15,7 @@ inline std::string test_file(const std::string& name) {
   return base::read_file(base::source_path("src/prover/witness/testdata/" + name)).value();
 }
 
-// For tests and fuzz targets. It must not be moved, because the symbols point into `sym`.
+// Tests and fuzz targets use this circuit. It must not be moved, because the symbols point into `sym`.
 struct TestCircuit {
   TestCircuit(const std::string& wasm_name, const std::string& sym_name,
               const std::string& r1cs_name)

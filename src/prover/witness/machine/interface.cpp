@@ -28,7 +28,7 @@ base::Result<std::uint32_t> constant_of(const Module& module, std::string_view n
   return *value;
 }
 
-// The position of an exported function in the code.
+// Returns the position of an exported function in the code.
 base::Result<std::uint32_t> function_of(const Module& module, std::string_view name,
                                         const FunctionType& type) {
   if (!module.exports.contains(name)) return not_exported(name);
@@ -39,7 +39,7 @@ base::Result<std::uint32_t> function_of(const Module& module, std::string_view n
   return function - static_cast<std::uint32_t>(module.imports.size());
 }
 
-// An item of the array at this address, before the program runs.
+// Returns an item of the array at this address, before the program runs.
 template <class T = std::uint32_t>
 T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
   constexpr std::uint32_t kBytes = sizeof(T);
@@ -77,7 +77,8 @@ std::optional<SignalMemory> if_in_memory(const SignalMemory& signals, const Modu
 // and a word with the address of the next free component.
 // Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 
-constexpr std::uint32_t kOldTableBytes = 3072;  // before circom 2.0.4; a gap follows
+// Before circom 2.0.4, the table has this size, and a gap follows.
+constexpr std::uint32_t kOldTableBytes = 3072;
 
 struct Counter {
   std::uint32_t address, value;
@@ -151,7 +152,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
   found.logs_texts = std::ranges::count(module.imports, Import::write_buffer_message) != 0;
 
   const auto counter = find_counter(code, code.functions[found.init]);
-  if (counter && !module.exports.contains("getInputSize")) {  // before circom 2.0.2
+  if (counter && !module.exports.contains("getInputSize")) {  // It is older than circom 2.0.2.
     found.input_count = counter->value;
   } else {
     ZKP_TRY(found.input_count, constant_of(module, "getInputSize"));
@@ -185,7 +186,7 @@ struct Header {
   }
 
   std::uint32_t free_address, signal_count, input_count, output_count;
-  std::uint32_t signals_of_wires, components, input_bits, signals;  // addresses
+  std::uint32_t signals_of_wires, components, input_bits, signals;  // These are addresses.
 };
 
 std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {
@@ -221,7 +222,8 @@ void order_by_wires(const Module& module, const Header& header,
       initial_bytes(module.data, header.signals_of_wires,
                     std::min(4 * (1 + header.output_count + header.input_count), kMostTableBytes));
   std::ranges::sort(inputs, {}, &DeclaredInput::signal);
-  std::uint32_t run = 0, next = 0;  // of wires with consecutive signals, from the end
+  // `run` counts the wires with consecutive signals, from the end.
+  std::uint32_t run = 0, next = 0;
   for (auto wire = static_cast<std::uint32_t>(wires.size() / 4); wire-- > 0;) {
     const auto signal = base::load_le<std::uint32_t>(&wires[4 * wire]);
     run = signal + 1 == next ? run + 1 : 1;

@@ -20,7 +20,7 @@ constexpr std::size_t kMostRegisters = 1 << 22;
 constexpr std::size_t kMostCalls = 100'000;
 // Limits are checked after this many instructions, which take less than 10 ms.
 constexpr std::int64_t kInstructionsBetweenChecks = 1 << 18;
-constexpr std::int64_t kPowerCost = 500;  // of Fr_pow, in instructions
+constexpr std::int64_t kPowerCost = 500;  // Fr_pow counts as this many instructions.
 
 constexpr std::size_t kMostMessages = 32;
 constexpr std::size_t kMostMessageLength = 256;
@@ -58,7 +58,7 @@ base::Result<Machine> Machine::start(const Image& image, const MachineOptions& o
 base::Result<std::uint32_t> Machine::call(std::uint32_t function,
                                           std::initializer_list<std::uint32_t> arguments) {
   ZKP_ASSERT(image_->code.functions[function].type.parameters == arguments.size());
-  ZKP_CHECK(check_limits());  // many short calls take long, too
+  ZKP_CHECK(check_limits());  // Many short calls take long, too.
   auto* registers = reinterpret_cast<std::uint64_t*>(registers_.data());
   std::ranges::copy(arguments, registers + 1);
   ZKP_TRY(const std::uint64_t result, (this->*run_)(function, registers));
@@ -92,7 +92,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     std::uint64_t* registers;
   };
   std::vector<Caller> callers;
-  std::size_t depth = 0;  // how many of them wait
+  std::size_t depth = 0;  // This many callers wait.
   std::int64_t budget = kInstructionsBetweenChecks;
   std::uint8_t* memory = memory_.data();
   std::uint64_t* r = registers;
@@ -294,7 +294,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
   in_import_ = true;
   switch (import) {
     case Import::exception_handler:
-      if (messages_.empty()) {  // before circom 2.0.7, the message is only in the buffer
+      if (messages_.empty()) {  // Before circom 2.0.7, the message is only in the buffer.
         ZKP_TRY(messages_.emplace_back(), read_message(registers));
       }
       return error_of_exception(arguments[0], messages_, image_->locations);
