@@ -167,7 +167,8 @@ async function checkFeatures() {
   const files = compile("features", "O1");
   const pair = (x, y) => ({ x, y });
   const right = { pairs: [pair(1, 1), pair(2, 2)], flags: [0, 1], total: 9, parts: 3, mode: 0, many: Array(1500).fill(1), sum: 1500, copy: [9, 3, 1500] };
-  const explain = (change) => reportOf(debug(files, { ...right, ...change }, "--r1cs", files.r1cs, "--json")).explanation;
+  Object.assign(right, { keys: [4, 10, 1, 1, 1, 1, 4, 1], list: [4, 5, 6], amount: 0, code: 7, wanted: 7, flag: 1 });
+  const explain = (change, used = files) => reportOf(debug(used, { ...right, ...change }, "--r1cs", used.r1cs, "--json")).explanation;
   await check("a bus is no instance, and a signal that is not assigned yet has no value", () => {
     const found = explain({ pairs: [pair(1, 1), pair(2, 3)] });
     assertStack(found, { "main.diagonals[1]": "pair.x === pair.y;", main: "diagonals[i].pair <== pairs[i];" });
@@ -190,6 +191,37 @@ async function checkFeatures() {
     assertInputs(zero, "parts");
   });
   await check("a signal depends on the condition that selects its value", () => assertInputs(explain({ mode: 1 }), "mode"));
+  const withKey = (index, value) => explain({ keys: Object.assign([...right.keys], { [index]: value }) });
+  for (const [index, [what, value, inputs]] of [
+    ["a branch that is never taken", 9, "keys[0] list[0..2]"],
+    ["an else that is not taken", 9, "keys[1]"],
+    ["a loop that does not run", 0, "keys[2]"],
+    ["a call that is skipped", 0, "keys[3]"],
+    ["a signal that is never assigned", 0, "keys[4]"],
+    ["the index of a write to another element, in a function", 0, "keys[5]"],
+    ["a write to an element that is skipped", 9, "keys[6] list[0..2]"],
+    ["the index of a write to another element", 0, "keys[7]"],
+  ].entries()) {
+    await check(`a failure depends on ${what}`, () => assertInputs(withKey(index, value), inputs));
+  }
+  await check("a skipped branch adds nothing to values that it does not write", () => {
+    assertInputs(explain({ list: [4, 5, 50] }), "list[2]");
+    const found = explain({ list: [4, 5, 100] });
+    assertInputs(found, "list[2]");
+    assert.deepEqual(found.signals, [{ name: "main.search.list[2]", value: "100" }]);
+  });
+  for (const level of LEVELS) {
+    const used = level === "O1" ? files : compile("features", level);
+    await check(`--${level}: the broken constraint of a later line is not shown`, () => {
+      for (const change of [{ amount: 5000, flag: 2 }, { code: 8, flag: 2 }, { total: 1000, flag: 2 }]) {
+        assert.equal(explain(change, used).constraint, null, JSON.stringify(change));
+      }
+      const { constraint } = explain({ sum: 7, flag: 2 }, used);
+      assert.doesNotMatch(JSON.stringify(constraint), /main\.flag"/);
+      const { a, b } = explain({ amount: 5, flag: 2 }, used).constraint;
+      assert.deepEqual(new Set([...a.terms, ...b.terms].map(({ name }) => name)), new Set(["one", "main.flag"]));
+    });
+  }
   await check("of two arrays, the first different elements are shown", () => {
     const found = explain({ copy: [9, 4, 1500] });
     assert.deepEqual([found.comparison.left, found.comparison.right].sort(), ["3", "4"]);
@@ -229,6 +261,15 @@ async function checkFiles(right) {
       assert.equal(stdout, "");
       assert.match(stderr, RegExp(`${cause.source}[^]*Assert Failed`));
     }
+  });
+  await check("an endless name is refused, and only by the commands that explain", async () => {
+    const [sym, witness] = [file("build/long.sym"), file("long.wtns")];
+    writeFileSync(sym, readFileSync(files.sym, "utf8").replace("main.tag.out", `main${".a".repeat(10_000)}.out`));
+    writeFileSync(witness, (await witnessOf(files.wasm, right)).data);
+    const { error } = reportOf(zkp("wtns", "check", files.r1cs, witness, "--sym", sym, "--json"));
+    assert.equal(error.subject, "sym");
+    assert.match(error.message, /name of 20008 bytes/);
+    assert.equal(zkp("r1cs", "print", files.r1cs, sym).status, 0);
   });
   await check("symbols may be compressed, and have CRLF and a byte order mark", () => {
     const sym = file("build/packed.sym.gz");

@@ -38,7 +38,7 @@ class Values {
     }
   }
 
-  // The signal that has the wire's value, if there is one yet.
+  // Returns the signal that has the wire's value, if there is one yet.
   [[nodiscard]] std::optional<Label> label_of(std::uint32_t wire) const { return labels_[wire]; }
 
   // REQUIRES: the wires have values.
@@ -64,13 +64,27 @@ class Values {
     return listed;
   }
 
-  // The constraints that do not hold, among those whose wires all have values.
+  // Returns the signals that the wires stand for.
+  [[nodiscard]] std::vector<Label> wired_labels() const {
+    std::vector<Label> labels;
+    for (const std::optional<Label> label : labels_) {
+      if (label) labels.push_back(*label);
+    }
+    return labels;
+  }
+
+  // Returns a * b - c of a constraint, or 0 if one of its wires has no value.
+  [[nodiscard]] Fr difference_of(const ConstraintSystem& system, std::size_t index) const {
+    const auto a = evaluate(system.a.row(index)), b = evaluate(system.b.row(index)),
+               c = evaluate(system.c.row(index));
+    return a && b && c ? *a * *b - *c : Fr();
+  }
+
+  // Returns the constraints that do not hold, among those whose wires all have values.
   [[nodiscard]] std::vector<std::size_t> find_broken(const ConstraintSystem& system) const {
     std::vector<std::size_t> broken;
     for (std::size_t i = 0; i < system.constraint_count(); ++i) {
-      const auto a = evaluate(system.a.row(i)), b = evaluate(system.b.row(i)),
-                 c = evaluate(system.c.row(i));
-      if (a && b && c && *a * *b != *c) broken.push_back(i);
+      if (difference_of(system, i) != Fr()) broken.push_back(i);
     }
     return broken;
   }
@@ -121,9 +135,9 @@ class Values {
   }
 
   Symbols symbols_;
-  base::SecretVector<Fr> values_;  // by label
+  base::SecretVector<Fr> values_;  // The index is a label.
   std::vector<bool> has_value_;
-  std::vector<std::optional<Label>> labels_;  // by wire
+  std::vector<std::optional<Label>> labels_;  // The index is a wire.
 };
 
 template <class T>
@@ -140,6 +154,18 @@ bool is_simplified(const ConstraintSystem& system) {
 void set_inputs(Explanation& explanation, const Values& values, std::span<const Label> inputs) {
   explanation.inputs = values.list(inputs);
   explanation.input_names = as_ranges(values.names_of(inputs));
+}
+
+// Recursive templates and functions can be thousands of calls deep. This keeps both ends of a stack,
+// and returns the number of the calls that it removes.
+template <class T>
+std::size_t shorten_stack(std::vector<T>& stack) {
+  constexpr std::ptrdiff_t kKeptAtEachEnd = 32;
+  const std::size_t size = stack.size();
+  if (std::ssize(stack) > 2 * kKeptAtEachEnd) {
+    stack.erase(stack.begin() + kKeptAtEachEnd, stack.end() - kKeptAtEachEnd);
+  }
+  return size - stack.size();
 }
 
 // --- A witness that breaks a constraint -----------------------------------------------------------
@@ -163,18 +189,22 @@ std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols,
 
 void set_stack(Explanation& explanation, std::string_view instance) {
   if (instance.empty()) instance = "main";
-  for (; !instance.empty(); instance = parent_of(instance)) {
-    explanation.stack.push_back({.instance = std::string(instance)});
+  std::vector<std::string_view> instances;
+  for (; !instance.empty(); instance = parent_of(instance)) instances.push_back(instance);
+  explanation.omitted_locations = shorten_stack(instances);
+  for (const std::string_view name : instances) {
+    explanation.stack.push_back({.instance = std::string(name)});
   }
 }
 
-// The innermost instance that has all of these signals, itself or in its components.
+// Returns the innermost instance that has all of these signals, itself or in its components.
 std::string_view common_instance(Symbols symbols, const Owners& owners,
                                  std::span<const Label> labels) {
   std::string_view instance = labels.empty() ? "" : owners.of(symbols[labels[0]]);
   for (const Label label : labels) {
-    while (!instance.empty() && !is_below(symbols[label].name, instance))
-      instance = parent_of(instance);
+    const std::string_view name = symbols[label].name;
+    if (is_below(name, instance)) continue;
+    instance = parent_of({instance.begin(), std::ranges::mismatch(instance, name).in1});
   }
   return instance;
 }
@@ -253,24 +283,35 @@ std::string_view instance_name(const witness::Image& image, Symbols symbols, std
   return first == named.end() ? "" : parent_of(first->name);
 }
 
-std::vector<Location> stack_of(const Stop& stop, const witness::Image& image, Symbols symbols) {
-  std::vector<Location> stack;
-  std::string_view instance = "main";
+void set_stack(Explanation& explanation, const Stop& stop, const witness::Image& image,
+               Symbols symbols) {
+  struct NumberedCall {
+    const Call* call;
+    std::uint32_t instance;
+    std::size_t depth;
+  };
+  std::vector<NumberedCall> calls;
+  std::uint32_t instance = 0;
   std::size_t depth = 0;
   for (const Call& call : stop.calls) {
-    const auto name = call.instance ? instance_name(image, symbols, *call.instance, ++depth) : "";
-    if (!name.empty()) instance = name;
-    stack.push_back({std::string(instance), !call.instance, source_name(image, call), call.line});
+    if (call.instance) {
+      instance = *call.instance;
+      ++depth;
+    }
+    calls.push_back({&call, instance, depth});
+  }
+  explanation.omitted_locations = shorten_stack(calls);
+  std::vector<Location>& stack = explanation.stack;
+  std::string_view name = "main";
+  for (const NumberedCall& each : calls) {
+    const std::string_view found = instance_name(image, symbols, each.instance, each.depth);
+    if (!found.empty()) name = found;
+    const Call& call = *each.call;
+    stack.push_back({std::string(name), !call.instance, source_name(image, call), call.line});
   }
   if (stack.empty()) stack.push_back({.instance = "main"});
   std::ranges::reverse(stack);
   stack[0].file = stop.file;
-  // A recursive function can be thousands of calls deep.
-  constexpr std::ptrdiff_t kKeptAtEachEnd = 32;
-  if (std::ssize(stack) > 2 * kKeptAtEachEnd) {
-    stack.erase(stack.begin() + kKeptAtEachEnd, stack.end() - kKeptAtEachEnd);
-  }
-  return stack;
 }
 
 // Signals that are copies of each other become one. The result is sorted.
@@ -281,24 +322,46 @@ std::vector<Label> originals_of(std::vector<Label> labels, const Trace& trace) {
   return labels;
 }
 
-// Of the constraints that do not hold, returns the one that is most like the failed line.
+std::size_t count_among(const std::vector<Label>& labels, const std::vector<Label>& sorted) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      labels, [&](Label label) { return std::ranges::binary_search(sorted, label); }));
+}
+
+// Later lines may have broken constraints on the assigned signals too. The constraint of the failed
+// line has only signals that the line reads, and its sides differ by as much as those of the line.
+// But if circom has replaced one of these signals, the line may be merged into any constraint on the
+// signals that they are calculated from. Then the one that is most like the line is returned.
 std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& system,
                                                        const Values& values, const Trace& trace,
-                                                       const std::vector<Label>& read) {
-  const std::vector<Label> wanted = originals_of(read, trace);
+                                                       const Stop& stop,
+                                                       const Origins::Sources& read,
+                                                       const Origins::Sources& sources) {
+  const bool is_in_function = !stop.calls.empty() && !stop.calls.back().instance;
+  if (!stop.comparison || stop.comparison->op != "==" || is_in_function) return std::nullopt;
+  const Fr difference = stop.comparison->left - stop.comparison->right;
+  const std::vector<Label> wanted = originals_of(read.labels, trace);
+  const std::vector<Label> related = originals_of(sources.labels, trace);
+  const bool may_be_merged =
+      count_among(wanted, originals_of(values.wired_labels(), trace)) < wanted.size();
   std::optional<std::size_t> best;
-  std::pair<std::size_t, std::size_t> fewest;  // foreign signals, and lacking ones
+  // A distance tells whether a constraint is off by another amount, and counts its foreign and lacking signals.
+  std::tuple<bool, std::size_t, std::size_t> least;
   for (const std::size_t index : values.find_broken(system)) {
     const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);
-    const std::size_t common = common_items(found, wanted).size();
-    const std::pair differences(found.size() - common, wanted.size() - common);
-    if (best && differences >= fewest) continue;
+    const std::size_t common = count_among(found, wanted);
+    const Fr off = values.difference_of(system, index);
+    const std::tuple distance(off != difference && off != -difference, found.size() - common,
+                              wanted.size() - common);
+    const bool is_as_written =
+        !std::get<0>(distance) && ((common > 0 && common == found.size()) || !read.is_complete);
+    const bool is_merged = may_be_merged && count_among(found, related) > 0;
+    if ((!is_as_written && !is_merged) || (best && distance >= least)) continue;
     best = index;
-    fewest = differences;
+    least = distance;
   }
   if (!best) return std::nullopt;
   BrokenConstraint constraint = values.describe(system, *best);
-  constraint.is_simplified = fewest.first + fewest.second > 0 && is_simplified(system);
+  constraint.is_simplified = may_be_merged && least != decltype(least)();
   return constraint;
 }
 
@@ -318,9 +381,13 @@ std::vector<Label> inputs_among(std::vector<Label> labels, const witness::Image&
 base::Result<Explanation> explain_inputs(const witness::Program& program,
                                          const witness::Inputs& inputs, Symbols symbols,
                                          const ConstraintSystem* system,
-                                         const std::stop_token& stop) {
+                                         const std::stop_token& stop, const ExplainLimits& limits) {
   const bool finds_copies = system != nullptr && is_simplified(*system);
-  ZKP_TRY(Trace traced, trace(program, inputs, {.finds_later_copies = finds_copies, .stop = stop}));
+  ZKP_TRY(Trace traced, trace(program, inputs,
+                              {.finds_later_copies = finds_copies,
+                               .stop = stop,
+                               .limits = limits.program,
+                               .max_origins = limits.max_origins}));
   // A finished program leaves 0 in the wires that it does not assign.
   for (Label label = 1; !traced.stop && label < symbols.size(); ++label) {
     if (!traced.is_assigned(label) && symbols[label].wire) {
@@ -329,17 +396,20 @@ base::Result<Explanation> explain_inputs(const witness::Program& program,
   }
   const Values values(symbols, traced);
   Explanation explanation;
-  std::vector<Origins::Id> origins;
+  Origins::Sources sources;
   if (traced.stop) {
-    origins = {traced.stop->origin};
-    const std::vector<Label> read = traced.origins.nearest_signals(origins);
+    const std::array origins{traced.stop->origin};
+    const Origins::Sources read = traced.origins.nearest_signals(origins);
+    sources = traced.origins.all_signals(origins);
     explanation = {.failure = traced.stop->failure,
-                   .stack = stack_of(*traced.stop, program.image(), symbols),
                    .comparison = traced.stop->comparison,
-                   .signals = values.list(read),
+                   .signals = values.list(read.labels),
+                   .may_lack_signals = !read.is_complete,
                    .has_r1cs = system != nullptr};
+    set_stack(explanation, *traced.stop, program.image(), symbols);
     if (system != nullptr && explanation.failure == Failure::assertion) {
-      explanation.constraint = find_failed_constraint(*system, values, traced, read);
+      explanation.constraint =
+          find_failed_constraint(*system, values, traced, *traced.stop, read, sources);
     }
     explanation.instance_signals =
         values.list(signals_of_instance(symbols, explanation.stack[0].instance));
@@ -356,10 +426,12 @@ base::Result<Explanation> explain_inputs(const witness::Program& program,
       const Label last = values.label_of(std::ranges::max(wires, {}, origin_of)).value_or(0);
       return finds_copies ? traced.originals[last] : last;
     });
+    std::vector<Origins::Id> origins;
     std::ranges::transform(wires_of(*system, broken[0]), std::back_inserter(origins), origin_of);
+    sources = traced.origins.all_signals(origins);
   }
-  set_inputs(explanation, values,
-             inputs_among(traced.origins.all_signals(std::move(origins)), program.image()));
+  set_inputs(explanation, values, inputs_among(std::move(sources.labels), program.image()));
+  explanation.may_lack_inputs = !sources.is_complete;
   return explanation;
 }
 

@@ -6,18 +6,25 @@
 #include "prover/circuit/constraint_system.h"
 #include "prover/explain/explanation.h"
 #include "prover/explain/names.h"
+#include "prover/explain/origins.h"
 #include "prover/witness/program.h"
 
 // Finds out why a witness is wrong. source_lines.h adds the text of the lines.
 // REQUIRES: the arguments fit each other, which fit.h checks.
 namespace zkp::prover::explain {
 
+struct ExplainLimits {
+  witness::Limits program = {};
+  Origins::Id max_origins = Origins::kDefaultMaxSize;
+};
+
 // Explains why the program fails with these inputs, or else why its witness does not satisfy `system`.
-// `system` may be null. Errors: those of trace(); failed_precondition if nothing is found.
+// `system` may be null. It fails like trace(), and with failed_precondition if nothing is wrong.
 base::Result<Explanation> explain_inputs(const witness::Program& program,
                                          const witness::Inputs& inputs, Symbols symbols,
                                          const circuit::ConstraintSystem* system,
-                                         const std::stop_token& stop);
+                                         const std::stop_token& stop,
+                                         const ExplainLimits& limits = {});
 
 // Explains the first constraint that the witness breaks. Without the program, the instance and the
 // inputs are inferred from the constraints: see flow.h.

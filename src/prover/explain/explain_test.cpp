@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "prover/explain/fit.h"
+#include "prover/explain/flow.h"
 #include "prover/explain/source_lines.h"
 #include "prover/explain/test_circuit.h"
 
@@ -54,6 +55,7 @@ TEST(ExplainInputs, AnAssertShowsOnlyAssignedSignalsAndBlamesNoConstraint) {
   EXPECT_THAT(shown(found.inputs), ElementsAre("main.b = 256"));
   EXPECT_FALSE(found.constraint);
   EXPECT_THAT(to_text(found), HasSubstr("It requires 256 < 256"));
+  EXPECT_THAT(to_text(found), HasSubstr("It is an assert(), which makes no constraint."));
 }
 
 TEST(ExplainInputs, Circom203HasNoLinesOfCallers) {
@@ -79,6 +81,24 @@ TEST(ExplainInputs, Circom05) {
   EXPECT_TRUE(found.constraint);
 }
 
+TEST(ExplainInputs, Circom05DependsOnWritesThatDoNotHappen) {
+  const auto read = [](const std::string& name) {
+    return base::read_file(base::source_path("src/prover/explain/testdata/" + name)).value();
+  };
+  const auto program = witness::Program::read(base::as_bytes(read("search-0.5.46.wasm"))).value();
+  const std::string sym = read("search.sym");
+  auto symbols = formats::read_symbols(sym).value();
+  ASSERT_TRUE(fit_symbols(symbols, program.image()).ok());
+  const auto inputs_with = [&](const std::string& keys) {
+    const auto inputs = inputs_from(R"({"list": [4, 5], "keys": )" + keys + "}");
+    return explain_inputs(program, inputs, symbols, nullptr, {}).value().input_names.items;
+  };
+  EXPECT_THAT(inputs_with("[9, 2, 1, 1]"), ElementsAre("main.keys[0]", "main.list[0..1]"));
+  EXPECT_THAT(inputs_with("[4, 0, 1, 1]"), ElementsAre("main.keys[1]"));
+  EXPECT_THAT(inputs_with("[4, 2, 0, 1]"), ElementsAre("main.keys[2]"));
+  EXPECT_THAT(inputs_with("[4, 2, 1, 0]"), ElementsAre("main.keys[3]"));
+}
+
 TEST(ExplainInputs, FindsNothingInRightInputs) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   const auto found =
@@ -87,10 +107,69 @@ TEST(ExplainInputs, FindsNothingInRightInputs) {
   EXPECT_EQ(found.error().code, base::ErrorCode::failed_precondition);
 }
 
+TEST(ExplainInputs, AFullGraphSaysWhatIsUnknown) {
+  const TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
+  const auto found = explain_inputs(choose.program, inputs_from(kLargeB), choose.symbols, nullptr,
+                                    {}, {.max_origins = 0})
+                         .value();
+  EXPECT_THAT(to_text(found), HasSubstr("It is unknown which signals it reads"));
+  EXPECT_THAT(to_text(found), HasSubstr("It is unknown on which inputs it depends"));
+  EXPECT_THAT(to_text(found), testing::Not(testing::ContainsRegex("no (signal|input)")));
+  EXPECT_EQ(to_json(found)["may_lack_inputs"], true);
+}
+
+TEST(Origins, AFullGraphAddsOnlySignals) {
+  Origins origins(5);
+  const Origins::Id a = origins.add_signal(1, Origins::kNone), b = origins.add_signal(2, a);
+  const Origins::Id both = origins.join(a, origins.add_signal(3, b));
+  EXPECT_EQ(origins.size(), 5U);
+  const std::array late{origins.add_signal(4, both), b};
+  EXPECT_THAT(origins.nearest_signals(late), testing::FieldsAre(ElementsAre(2, 4), true));
+  EXPECT_THAT(origins.all_signals(late), testing::FieldsAre(ElementsAre(1, 2, 4), false));
+}
+
+TEST(ExplainWitness, ADeepInstanceHasAShortStack) {
+  TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
+  std::string instance = "main";
+  for (int i = 0; i < 5000; ++i) instance += ".a";
+  std::vector<std::string> names(weigh.symbols.size());
+  for (Label label = 1; label < names.size(); ++label) {
+    weigh.symbols[label].name = names[label] = fmt::format("{}.s{}", instance, label);
+  }
+  circuit::Witness wires = witness::calculate(weigh.program, inputs_from(kRightInputs)).value();
+  wires.reveal_mutable()[11] = {1};
+  const Explanation found = explain_witness(wires, weigh.symbols, weigh.system);
+  ASSERT_EQ(found.stack.size(), 64U);
+  EXPECT_EQ(found.stack.back().instance, "main");
+  const auto depth = std::ranges::count(found.stack.front().instance, '.') + 1;
+  EXPECT_GT(depth, 4900);
+  EXPECT_EQ(to_json(found)["omitted"]["stack"], depth - 64);
+}
+
+// This would take hours if each hint made the solver read the row again.
+TEST(Flow, ALongRowIsReadOnce) {
+  constexpr std::uint32_t kHints = 1'000'000, kSum = kHints + 1, kResult = kHints + 2;
+  circuit::ConstraintSystem system{.wire_count = kResult + 1};
+  std::vector<std::uint32_t> hints;
+  std::vector<circuit::Term> sum{{kSum, Fr::one()}};
+  for (std::uint32_t wire = 1; wire <= kHints; ++wire) {
+    hints.push_back(wire);
+    sum.push_back({wire, Fr::one()});
+  }
+  for (const auto& row : {sum, {{kSum, -Fr::one()}, {kResult, -Fr::one()}}}) {
+    system.a.append_row({});
+    system.b.append_row({});
+    system.c.append_row(row);
+  }
+  const Flow flow(system, hints);
+  EXPECT_EQ(flow.last_of(std::array{1U, kResult, kSum}), kResult);
+  EXPECT_TRUE(flow.sources_of({kResult})[1]);
+}
+
 TEST(ExplainWitness, FollowsTheConstraintsBackToTheInputs) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   circuit::Witness wires = witness::calculate(weigh.program, inputs_from(kRightInputs)).value();
-  wires.reveal_mutable()[11] = {1};  // partial[2]
+  wires.reveal_mutable()[11] = {1};  // This is partial[2].
   Explanation found = explain_witness(wires, weigh.symbols, weigh.system);
   add_lines(found, weigh, "weigh.circom");
   EXPECT_THAT(shown(found.stack), ElementsAre(HasSubstr("main Weigh:28 partial[i + 1] <==")));
@@ -102,7 +181,7 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
   TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   ASSERT_TRUE(fit_symbols(choose.symbols, choose.system).ok());
   circuit::Witness wires = witness::calculate(choose.program, inputs_from(kRightInputs)).value();
-  wires.reveal_mutable()[1] = {1};  // product
+  wires.reveal_mutable()[1] = {1};  // This is the product.
   EXPECT_THAT(shown(explain_witness(wires, choose.symbols, choose.system).inputs),
               testing::UnorderedElementsAre("main.a[0][0] = 2", "main.a[2][1] = 6", "main.b = 7"));
 }
@@ -139,6 +218,13 @@ TEST(Symbols, LabelsMustBeComplete) {
   }
 }
 
+TEST(Symbols, NamesHaveALimit) {
+  const std::string sym = "1,1,0," + std::string(formats::kMaxSymbolBytes, 'a');
+  EXPECT_TRUE(formats::read_symbols(sym).ok());
+  EXPECT_FALSE(formats::read_symbols(sym + "a").ok());
+  EXPECT_TRUE(formats::read_wire_names(sym + "a", 2).ok());
+}
+
 TEST(Names, ABusBelongsToItsInstance) {
   const auto symbols =
       formats::read_symbols("1,1,2,main.p.x\n2,2,1,main.c.q.x\n3,3,1,main.c.r.x\n4,4,0,main.c.d.y")
@@ -172,7 +258,7 @@ TEST(SourceFile, SkipsCommentsAndStrings) {
   const SourceFile::Definition& definition = file.definitions()[0];
   EXPECT_EQ(definition.name, "New");
   EXPECT_TRUE(file.contains(definition, 8) && !file.contains(definition, 9));
-  EXPECT_TRUE(file.has_assertion(5) && !file.has_assertion(4));
+  EXPECT_TRUE(file.has_token(5, "===") && !file.has_token(4, "==="));
   EXPECT_THAT(file.constraints(definition),
               ElementsAre(testing::Field(&SourceFile::Constraint::line, 5)));
   EXPECT_EQ(file.instantiation(definition, "c").value_or(SourceFile::Instantiation()).template_name,

@@ -9,7 +9,7 @@
 
 #include "prover/field/field.h"
 
-// Why a witness is wrong. An explanation has the values of private signals, so it is only for the
+// An explanation says why a witness is wrong. It has the values of private signals, so it is only for the
 // caller who has asked for it. It must never get into an Error, into a log or onto a network.
 namespace zkp::prover::explain {
 
@@ -27,13 +27,14 @@ struct Listed {
 
 struct SignalValue {
   std::string name;
-  std::optional<Fr> value;  // absent if the signal is not assigned yet, or is not in the witness
+  // The value is absent if the signal is not assigned yet, or is not in the witness.
+  std::optional<Fr> value;
 };
 
 struct Term {
   Fr coefficient;
   std::uint32_t wire = 0;
-  std::string signal;  // "one" for wire 0
+  std::string signal;  // Wire 0 is called "one".
   Fr value;
 };
 
@@ -54,15 +55,15 @@ struct BrokenConstraint {
 struct Location {
   std::string instance;
   bool is_function = false;
-  std::string name;        // of the template or function; empty if it is unknown
-  std::uint32_t line = 0;  // 0 if it is unknown
-  std::string file;        // empty if it is unknown
-  std::string source;      // the text of the line; empty if the file was not found
+  std::string name;        // It names the template or function, and is empty if that is unknown.
+  std::uint32_t line = 0;  // It is 0 if the line is unknown.
+  std::string file;        // It is empty if the file is unknown.
+  std::string source;      // This is the text of the line, or empty if the file was not found.
 };
 
 // The comparison that was false.
 struct Comparison {
-  std::string op;  // as in circom, such as "==" or "<"
+  std::string op;  // It is written as in circom, such as "==" or "<".
   Fr left, right;
 };
 
@@ -74,28 +75,33 @@ enum class Failure : std::uint8_t {
 
 struct Explanation {
   Failure failure = Failure::assertion;
-  // The failure's location, followed by its callers up to `main`. Never empty.
+  // The failure's location comes first, and then its callers up to `main`. It is never empty.
   std::vector<Location> stack;
+  // This many locations are left out in the middle of a very deep stack.
+  std::size_t omitted_locations = 0;
   // The instance is inferred from a constraint that may have come from a neighbour.
   bool is_instance_inferred = false;
   std::optional<Comparison> comparison;
-  Listed<SignalValue> signals;  // that the failed line or constraint reads
+  Listed<SignalValue> signals;  // The failed line or constraint reads these.
+  // The calculation was too long to follow all values, so these lists may lack signals.
+  bool may_lack_signals = false, may_lack_inputs = false;
 
   bool has_r1cs = false;
   std::optional<BrokenConstraint> constraint;
-  // Only for Failure::constraint: how many constraints fail, and, if there are several, the signals
+  // Only Failure::constraint sets how many constraints fail, and, if there are several, the signals
   // that all of them have.
   std::size_t broken_count = 0;
   Listed<SignalValue> common_signals;
 
   Listed<SignalValue> instance_signals;
-  Listed<SignalValue> inputs;       // that the failure depends on
-  Listed<std::string> input_names;  // the same, with ranges such as "main.siblings[0..19]"
+  Listed<SignalValue> inputs;  // The failure depends on these.
+  // These are the names of `inputs`, with ranges such as "main.siblings[0..19]".
+  Listed<std::string> input_names;
   // These inputs are not in the witness, so nothing tells whether the failure depends on them.
   Listed<std::string> removed_inputs;
 };
 
-// Several lines for people, without a line feed at the end. Long lists are shortened.
+// Returns several lines for people, without a line feed at the end. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
 // The type Explanation of clients/js/src/explain.ts describes the result.
 nlohmann::ordered_json to_json(const Explanation& explanation);

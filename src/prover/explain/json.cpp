@@ -67,11 +67,14 @@ nlohmann::ordered_json to_json(const Explanation& explanation) {
                                                 : "division_by_zero"},
       {"instance", explanation.stack[0].instance},
       {"is_instance_inferred", explanation.is_instance_inferred},
+      {"may_lack_signals", explanation.may_lack_signals},
+      {"may_lack_inputs", explanation.may_lack_inputs},
       {"stack", json_of(explanation.stack)},
       {"comparison", explanation.comparison ? json_of(*explanation.comparison) : Json()},
       {"constraint", explanation.constraint ? json_of(*explanation.constraint) : Json()},
       {"broken_count", failure == Failure::constraint ? Json(explanation.broken_count) : Json()}};
   Json omitted = Json::object();
+  if (explanation.omitted_locations > 0) omitted["stack"] = explanation.omitted_locations;
   const auto add = [&](const char* key, const auto& list) {
     json[key] = json_of(list.items);
     if (list.omitted > 0) omitted[key] = list.omitted;

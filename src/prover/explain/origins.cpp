@@ -14,7 +14,7 @@ Origins::Id Origins::join(Id a, Id b) {
   if (a == b || b == kNone) return a;
   const Node& newer = nodes_[a];
   if ((newer.second & kSignalBit) == 0 && (newer.first == b || newer.second == b)) return a;
-  if (size() >= kMaxNodes) return kAnything;
+  if (size() >= max_size_) return kUnknown;
   nodes_.push_back({a, b});
   return size() - 1;
 }
@@ -24,33 +24,27 @@ std::optional<Label> Origins::signal_of(Id id) const {
   return nodes_[id].second & ~kSignalBit;
 }
 
-std::vector<Label> Origins::nearest_signals(std::vector<Id> ids) const {
-  return collect(std::move(ids), false);
+Origins::Sources Origins::nearest_signals(std::span<const Id> ids) const {
+  return collect(ids, false);
 }
 
-std::vector<Label> Origins::all_signals(std::vector<Id> ids) const {
-  return collect(std::move(ids), true);
-}
+Origins::Sources Origins::all_signals(std::span<const Id> ids) const { return collect(ids, true); }
 
-std::vector<Label> Origins::collect(std::vector<Id> ids, bool passes_signals) const {
+// An origin refers only to older ones, so one pass from the newest to the oldest finds all.
+Origins::Sources Origins::collect(std::span<const Id> ids, bool passes_signals) const {
   std::vector<Label> labels;
-  std::vector<bool> is_seen(nodes_.size());
-  while (!ids.empty()) {
-    const Id id = ids.back();
-    ids.pop_back();
-    if (is_seen[id]) continue;
-    is_seen[id] = true;
+  std::vector<bool> is_reached(nodes_.size());
+  for (const Id id : ids) is_reached[id] = true;
+  for (Id id = size() - 1; id > kUnknown; --id) {
+    if (!is_reached[id]) continue;
     const auto label = signal_of(id);
     if (label) labels.push_back(*label);
-    if (!label) ids.push_back(nodes_[id].second);
-    if (!label || passes_signals) ids.push_back(nodes_[id].first);
-  }
-  for (Id id = 0; passes_signals && is_seen[kAnything] && id < size(); ++id) {
-    if (const auto label = signal_of(id)) labels.push_back(*label);
+    if (!label) is_reached[nodes_[id].second] = true;
+    if (!label || passes_signals) is_reached[nodes_[id].first] = true;
   }
   std::ranges::sort(labels);
   labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
-  return labels;
+  return {std::move(labels), !is_reached[kUnknown]};
 }
 
 }  // namespace zkp::prover::explain

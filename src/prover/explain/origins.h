@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <vector>
 
@@ -13,32 +14,42 @@ namespace zkp::prover::explain {
 class Origins {
  public:
   using Id = std::uint32_t;
-  static constexpr Id kNone = 0;  // the origin of constants
+  static constexpr Id kNone = 0;  // Constants have this origin.
+  // An origin takes 8 bytes, so this many take 1 GiB.
+  static constexpr Id kDefaultMaxSize = 1 << 27;
 
-  // The origin of a signal that gets a value from `source`.
+  // The signals from which values come.
+  struct Sources {
+    std::vector<Label> labels;  // They are sorted.
+    bool is_complete = true;    // It is false if the graph was too full to note all of them.
+  };
+
+  // Once the graph has `max_size` origins, it adds only signals, and new unions are unknown.
+  explicit Origins(Id max_size = kDefaultMaxSize) : max_size_(max_size) {}
+
+  // Returns the origin of a signal that gets a value from `source`.
   Id add_signal(Label label, Id source);
   Id join(Id a, Id b);
 
   [[nodiscard]] Id size() const { return static_cast<Id>(nodes_.size()); }
   [[nodiscard]] std::optional<Label> signal_of(Id id) const;
 
-  // The signals from which the values were calculated directly. The result is sorted.
-  [[nodiscard]] std::vector<Label> nearest_signals(std::vector<Id> ids) const;
-  // The same, and all signals from which those were calculated.
-  [[nodiscard]] std::vector<Label> all_signals(std::vector<Id> ids) const;
+  // Returns the signals from which the values were calculated directly.
+  [[nodiscard]] Sources nearest_signals(std::span<const Id> ids) const;
+  // Returns the nearest signals, and all signals from which those were calculated.
+  [[nodiscard]] Sources all_signals(std::span<const Id> ids) const;
 
  private:
-  // A full graph takes 1 GiB. Further unions are kAnything, which stands for all signals.
-  static constexpr Id kMaxNodes = 1 << 27;
-  static constexpr Id kAnything = 1;
+  static constexpr Id kUnknown = 1;
   static constexpr std::uint32_t kSignalBit = 0x80000000;
   struct Node {
     Id first = kNone;
-    std::uint32_t second = kNone;  // an origin, or kSignalBit and a label
+    std::uint32_t second = kNone;  // This is an origin, or kSignalBit and a label.
   };
-  [[nodiscard]] std::vector<Label> collect(std::vector<Id> ids, bool passes_signals) const;
+  [[nodiscard]] Sources collect(std::span<const Id> ids, bool passes_signals) const;
 
-  std::vector<Node> nodes_{2};
+  Id max_size_;
+  std::deque<Node> nodes_{2};  // A vector would need three times its size while it grows.
 };
 
 }  // namespace zkp::prover::explain

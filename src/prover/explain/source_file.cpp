@@ -18,7 +18,7 @@ bool is_constraint_operator(std::string_view text) {
   return text == "===" || text == "<==" || text == "==>";
 }
 
-// The size of the comment, string, word or operator with which the text begins.
+// Returns the size of the comment, string, word or operator with which the text begins.
 std::size_t size_of_first(std::string_view text) {
   const auto through = [&](std::string_view close, std::size_t from) {
     const std::size_t at = text.find(close, from);
@@ -109,12 +109,12 @@ bool SourceFile::contains(const Definition& definition, std::uint32_t line) cons
   return tokens_[definition.first].line <= line && line <= tokens_[definition.end - 1].line;
 }
 
-bool SourceFile::has_assertion(std::uint32_t line) const {
+bool SourceFile::has_token(std::uint32_t line, std::string_view wanted) const {
   const auto first = std::ranges::lower_bound(tokens_, line, {}, &Token::line) - tokens_.begin();
-  bool is_open = false;  // whether a statement goes on in the next line
+  bool is_open = false;  // An open statement goes on in the next line.
   for (auto i = static_cast<std::size_t>(first);
        i < tokens_.size() && (is_open || tokens_[i].line == line); ++i) {
-    if (token(i) == "===" || token(i) == "assert") return true;
+    if (token(i) == wanted) return true;
     is_open = token(i) != ";" && token(i) != "{" && token(i) != "}";
   }
   return false;

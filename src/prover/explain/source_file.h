@@ -42,25 +42,25 @@ class SourceFile {
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] std::span<const std::string> includes() const { return includes_; }
   [[nodiscard]] std::span<const Definition> definitions() const { return definitions_; }
-  // The template of `component main`, or nothing.
+  // Returns the template of `component main`, or nothing.
   [[nodiscard]] const std::string& main_template() const { return main_template_; }
 
   [[nodiscard]] bool contains(const Definition& definition, std::uint32_t line) const;
-  // Whether a statement that begins in this line has an `===` or an assert().
-  [[nodiscard]] bool has_assertion(std::uint32_t line) const;
+  // Tells whether a statement that begins in this line has the token, such as "===".
+  [[nodiscard]] bool has_token(std::uint32_t line, std::string_view wanted) const;
   // `component` has no indices. There is no result unless the component gets exactly one template.
   [[nodiscard]] std::optional<Instantiation> instantiation(const Definition& parent,
                                                            std::string_view component) const;
   [[nodiscard]] std::vector<Constraint> constraints(const Definition& definition) const;
-  // The line without the spaces around it, in printable ASCII, and shortened if it is very long.
+  // Returns the line in printable ASCII, without the spaces around it. A very long one is shortened.
   [[nodiscard]] std::string text_of_line(std::uint32_t line) const;
 
  private:
   void split_into_tokens();
   void find_definitions();
-  // Empty beyond the last token.
+  // The result is empty beyond the last token.
   [[nodiscard]] std::string_view token(std::size_t index) const;
-  // The index after the bracket that closes the one at `index`.
+  // Returns the index after the bracket that closes the one at `index`.
   [[nodiscard]] std::size_t after_brackets(std::size_t index, std::string_view close) const;
 
   std::string path_, text_;

@@ -41,19 +41,24 @@ std::string_view file_name_of(std::string_view path) {
   return path.substr(path.find_last_of("/\\") + 1);
 }
 
-void complete_known_line(Location& location, bool is_assertion, std::span<const SourceFile> files) {
+// Returns the file of the line, or null.
+const SourceFile* complete_known_line(Location& location, bool is_assertion,
+                                      std::span<const SourceFile> files) {
   const auto place = find_definition(
       files, location.line, [&](const SourceFile& file, const SourceFile::Definition& definition) {
         const bool is_named = location.name.empty()
                                   ? file_name_of(file.path()) == file_name_of(location.file)
                                   : definition.name == location.name;
         return is_named && (location.line == 0 || file.contains(definition, location.line)) &&
-               (!is_assertion || file.has_assertion(location.line));
+               (!is_assertion || file.has_token(location.line, "===") ||
+                file.has_token(location.line, "assert"));
       });
-  if (place) show_line(location, *place, location.line);
+  if (!place) return nullptr;
+  show_line(location, *place, location.line);
+  return place->file;
 }
 
-// The words by which a template refers to a signal: "step" and "out" for "step[2].out".
+// Returns the words by which a template refers to a signal: "step" and "out" for "step[2].out".
 void add_words(std::string_view local_name, Words& words) {
   while (!local_name.empty()) {
     words.insert(local_name.substr(0, local_name.find_first_of("[.")));
@@ -61,7 +66,7 @@ void add_words(std::string_view local_name, Words& words) {
   }
 }
 
-// The line of the only statement that can have made the constraint, or 0.
+// Returns the line of the only statement that can have made the constraint, or 0.
 std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols,
                                  const Place& place) {
   const std::string& instance = explanation.stack.front().instance;
@@ -104,6 +109,8 @@ void follow_instantiations(Explanation& explanation, Symbols symbols,
     if (i == 0)
       return show_line(location, *place, line_of_constraint(explanation, symbols, *place));
     std::string_view component = explanation.stack[i - 1].instance;
+    // The middle of a very deep stack is left out.
+    if (parent_of(component) != location.instance) return show_line(location, *place, 0);
     component.remove_prefix(location.instance.size() + 1);
     const auto child =
         place->file->instantiation(*place->definition, component.substr(0, component.find('[')));
@@ -123,7 +130,12 @@ void add_source_lines(Explanation& explanation, Symbols symbols,
   }
   bool is_assertion = explanation.failure == Failure::assertion;
   for (Location& location : explanation.stack) {
-    complete_known_line(location, std::exchange(is_assertion, false), files);
+    const SourceFile* const file = complete_known_line(location, is_assertion, files);
+    // A program does not tell `assert(a == b)` from `a === b`, but only the second has a constraint.
+    if (is_assertion && file != nullptr && !file->has_token(location.line, "===")) {
+      explanation.constraint.reset();
+    }
+    is_assertion = false;
   }
 }
 

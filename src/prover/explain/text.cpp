@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -9,6 +10,7 @@ namespace zkp::prover::explain {
 namespace {
 
 constexpr std::size_t kMaxShownSignals = 16, kMaxShownTerms = 8, kMaxShownNames = 40;
+constexpr const char* kTooLong = "the calculation is too long to follow all values";
 
 using Lines = std::vector<std::string>;
 
@@ -73,6 +75,9 @@ void add_stack(Lines& lines, const Explanation& explanation) {
                               explanation.is_instance_inferred ? "in or next to" : "in",
                               explanation.stack[0].instance));
   for (const Location& location : explanation.stack) {
+    const bool follows_gap = explanation.omitted_locations > 0 &&
+                             &location == &explanation.stack[explanation.stack.size() / 2];
+    if (follows_gap) lines.push_back(fmt::format("  ({} more)", explanation.omitted_locations));
     std::string line = "  " + location.instance;
     if (!location.name.empty()) {
       line += fmt::format(", {} {}", location.is_function ? "function" : "template", location.name);
@@ -92,20 +97,25 @@ void add_check(Lines& lines, const Explanation& explanation) {
     lines.push_back(fmt::format("It requires {} {} {}", value_text(comparison->left),
                                 comparison->op, value_text(comparison->right)));
   }
-  if (explanation.signals.items.empty()) {
-    lines.emplace_back("It reads no signal.");
-  } else {
-    lines.emplace_back(explanation.failure == Failure::assertion ? "It reads:"
-                                                                 : "The divisor comes from:");
+  const bool is_assertion = explanation.failure == Failure::assertion;
+  if (!explanation.signals.items.empty()) {
+    lines.emplace_back(is_assertion ? "It reads:" : "The divisor comes from:");
     add_signals(lines, explanation.signals);
+  } else if (!explanation.may_lack_signals) {
+    lines.emplace_back("It reads no signal.");
+  }
+  if (explanation.may_lack_signals) {
+    lines.push_back(fmt::format("It is unknown which {}signals it reads: {}.",
+                                explanation.signals.items.empty() ? "" : "other ", kTooLong));
   }
 }
 
 Listed<SignalValue> signals_in(const BrokenConstraint& constraint) {
   Listed<SignalValue> signals;
+  std::set<std::string_view> names;
   for (const LinearCombination* sum : {&constraint.a, &constraint.b, &constraint.c}) {
     for (const Term& term : sum->terms.items) {
-      const bool is_new = std::ranges::count(signals.items, term.signal, &SignalValue::name) == 0;
+      const bool is_new = names.insert(term.signal).second;
       if (term.wire != 0 && is_new) signals.items.push_back({term.signal, term.value});
     }
     signals.omitted += sum->terms.omitted;
@@ -131,11 +141,17 @@ void add_constraint(Lines& lines, const BrokenConstraint& constraint) {
 
 void add_inputs(Lines& lines, const Explanation& explanation) {
   lines.emplace_back();
-  if (explanation.inputs.items.empty()) {
-    lines.emplace_back("It depends on no input.");
-  } else {
+  if (!explanation.inputs.items.empty()) {
     lines.push_back("It depends on the inputs " + names_text(explanation.input_names));
     add_signals(lines, explanation.inputs);
+  } else if (!explanation.may_lack_inputs) {
+    lines.emplace_back(explanation.removed_inputs.items.empty()
+                           ? "It depends on no input."
+                           : "It depends on no input that is in the witness.");
+  }
+  if (explanation.may_lack_inputs) {
+    lines.push_back(fmt::format("It is unknown on which {}inputs it depends: {}.",
+                                explanation.inputs.items.empty() ? "" : "other ", kTooLong));
   }
   if (explanation.removed_inputs.items.empty()) return;
   lines.push_back("It may also depend on inputs that circom has removed from the witness: " +
@@ -152,9 +168,12 @@ std::string to_text(const Explanation& explanation) {
   if (explanation.constraint) {
     add_constraint(lines, *explanation.constraint);
   } else if (explanation.has_r1cs && explanation.failure == Failure::assertion) {
-    lines.emplace_back(
-        "No constraint on the signals so far fails: this is an assert(), or circom has simplified "
-        "the constraint away.");
+    const bool may_be_constraint = explanation.comparison && explanation.comparison->op == "==" &&
+                                   !explanation.stack[0].is_function;
+    lines.emplace_back(may_be_constraint
+                           ? "No constraint belongs to this line: it is an assert(), or circom has "
+                             "simplified the constraint away."
+                           : "It is an assert(), which makes no constraint.");
   }
   if (explanation.broken_count > 1) {
     const bool has_common = !explanation.common_signals.items.empty();

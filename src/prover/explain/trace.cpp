@@ -4,6 +4,7 @@
 #include <charconv>
 #include <numeric>
 
+#include "prover/explain/possible_writes.h"
 #include "prover/witness/machine/element.h"
 #include "prover/witness/machine/observer.h"
 
@@ -18,6 +19,9 @@ using witness::Kind;
 
 // A failed assertion may have guarded an endless loop. These steps take about a second.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
+// If a skipped branch has more writes, it is taken to change all variables.
+constexpr std::size_t kMaxSkippedWrites = 1024;
+constexpr std::uint32_t kMaxElementsOfWrite = 64;
 constexpr Instruction kEndOfTrace{.kind = Kind::unreachable};
 
 bool is_import(const Instruction& instruction, Import import) {
@@ -77,14 +81,16 @@ T load_or_zero(base::ByteView memory, std::uint64_t address) {
 }
 
 // A value depends on the operands and indices from which it is calculated, and on the conditions under
-// which that happens.
+// which that happens. It also depends on the conditions and indices that have kept it from being
+// overwritten.
 class Tracer final : public witness::Observer {
  public:
   Tracer(const witness::Image& image, const TraceOptions& options)
       : image_(image),
         signals_(*image.signals),
         options_(options),
-        is_template_(image.code.functions.size()) {
+        is_template_(image.code.functions.size()),
+        trace_{.origins = Origins(options.max_origins)} {
     for (const std::uint32_t function : image.table) {
       if (function < is_template_.size()) is_template_[function] = true;
     }
@@ -104,10 +110,11 @@ class Tracer final : public witness::Observer {
 
   void enter(std::uint32_t function, std::uint32_t first_argument, const Instruction* return_to,
              base::ByteView memory) override {
-    if (return_to == nullptr) frames_.clear();
+    while (return_to == nullptr && !frames_.empty()) leave();
     Frame frame{.call = {.function = function}, .return_to = return_to};
     if (is_template_[function]) {
       frame.call.instance = instance_of(first_argument, memory);
+      scopes_.push_back({.locals = image_.code.functions[function].locals});
     } else if (!frames_.empty()) {
       frame.condition = condition_at(return_to - 1);
     }
@@ -118,6 +125,11 @@ class Tracer final : public witness::Observer {
   void leave() override {
     if (frames_.empty()) return;
     branches_.resize(frames_.back().first_branch);
+    if (frames_.back().call.instance) {
+      const Id skipped = scopes_.back().skipped_signals;
+      scopes_.pop_back();
+      scopes_.back().skipped_signals = trace_.origins.join(scopes_.back().skipped_signals, skipped);
+    }
     frames_.pop_back();
   }
 
@@ -136,10 +148,10 @@ class Tracer final : public witness::Observer {
         copy(i, operands[0], operands[1], operands[2], memory);
         break;
       case Kind::field_is_true:
-        test(i, operands[0]);
+        test(i, operands[0], memory);
         break;
       case Kind::field_to_integer:
-        index_ = trace_.origins.join(index_, origin_at(operands[0]));
+        use_as_index(i, origin_at(operands[0]));
         break;
       case Kind::call_import:
         return call_import(i, operands, memory);
@@ -161,8 +173,26 @@ class Tracer final : public witness::Observer {
   struct Frame {
     Call call;
     const Instruction* return_to = nullptr;
-    Id condition = Origins::kNone;  // holds until the function returns
+    Id condition = Origins::kNone;  // It holds until the function returns.
     std::size_t first_branch = 0;
+  };
+  // What is known of the memory of a running template.
+  struct Scope {
+    std::uint16_t locals = 0;
+    // These are the values of the registers to which its copies have added their offsets, or 0.
+    std::array<std::uint32_t, 32> bases{};
+    // A signal that it or its components have left unassigned depends on these conditions.
+    Id skipped_signals = Origins::kNone;
+    // A program does not tell where an array ends. So a write to an unknown element makes all
+    // variables from `first_uncertain` on depend on `uncertainty`, if they are older than `epoch`.
+    std::uint32_t first_uncertain = UINT32_MAX;
+    Id uncertainty = Origins::kNone;
+    std::uint32_t epoch = 0;
+  };
+  // What is known of an element in the program's memory.
+  struct Shadow {
+    Id marked = Origins::kNone;
+    std::uint32_t epoch = 0;  // It was written in this epoch.
   };
   // Instructions of a template that run only under a condition.
   struct Branch {
@@ -172,7 +202,10 @@ class Tracer final : public witness::Observer {
   struct Operation {
     FieldOperator op = FieldOperator::add;
     std::uint32_t result_address = 0;
-    Element left, right;  // only of a comparison
+    // Only a comparison sets the other members.
+    Element left, right;
+    const Instruction* instruction = nullptr;
+    std::array<std::uint32_t, 3> addresses{};
   };
 
   // circom 2 passes the address of a component, whose second word is the address of its signals.
@@ -186,13 +219,27 @@ class Tracer final : public witness::Observer {
     return image_.code.instructions.data() + static_cast<std::uint32_t>(jump.offsets[2]);
   }
 
-  [[nodiscard]] Id marked_origin_at(std::uint32_t address) const {
+  Shadow& shadow_at(std::uint32_t address) {
     const std::size_t slot = address / Element::kBytes;
-    return slot < shadow_.size() ? shadow_[slot] : Origins::kNone;
+    if (slot >= shadow_.size()) shadow_.resize(slot + 1);
+    return shadow_[slot];
   }
-  [[nodiscard]] Id origin_at(std::uint32_t address) const {
-    return marked_origin_at(address) & ~kCalculated;
+
+  Id marked_origin_at(std::uint32_t address) {
+    const std::size_t slot = address / Element::kBytes;
+    const Shadow shadow = slot < shadow_.size() ? shadow_[slot] : Shadow{};
+    const Scope& scope = scopes_.back();
+    const bool is_uncertain = address >= scope.first_uncertain && shadow.epoch < scope.epoch;
+    if (shadow.marked != Origins::kNone && !is_uncertain) return shadow.marked;
+    if (const auto label = signals_.label_at(address)) {
+      if (trace_.stop || trace_.is_assigned(*label)) return shadow.marked;
+      trace_.signal_origins[*label] = trace_.origins.add_signal(*label, scope.skipped_signals);
+      return shadow_at(address).marked = trace_.signal_origins[*label] | kCalculated;
+    }
+    if (!is_uncertain) return shadow.marked;
+    return trace_.origins.join(shadow.marked & ~kCalculated, scope.uncertainty) | kCalculated;
   }
+  Id origin_at(std::uint32_t address) { return marked_origin_at(address) & ~kCalculated; }
 
   Id condition_at(const Instruction* at) {
     const Frame& frame = frames_.back();
@@ -204,7 +251,7 @@ class Tracer final : public witness::Observer {
     return frame.condition;
   }
 
-  // What a value that is written here depends on, apart from its operands.
+  // Returns what a value that is written here depends on, apart from its operands.
   Id context_at(const Instruction& at) {
     return trace_.origins.join(condition_at(&at), std::exchange(index_, Origins::kNone));
   }
@@ -220,14 +267,87 @@ class Tracer final : public witness::Observer {
       marked = trace_.origins.add_signal(*label, source);
       if (!trace_.stop) trace_.signal_origins[*label] = marked;
     }
-    const std::size_t slot = address / Element::kBytes;
-    if (slot >= shadow_.size()) shadow_.resize(slot + 1);
-    shadow_[slot] = marked;
+    shadow_at(address) = {marked, epoch_};
+  }
+
+  const PossibleWrites& writes_of_function() {
+    const std::uint32_t function = frames_.back().call.function;
+    return writes_.try_emplace(function, image_.code, image_.code.functions[function])
+        .first->second;
+  }
+
+  // Tells whether the operand has a fixed address in the running template.
+  [[nodiscard]] bool is_fixed(const Instruction& i, std::size_t operand) const {
+    const std::uint16_t base = i.registers[operand];
+    return frames_.back().call.instance && base != 0 && base <= scopes_.back().locals &&
+           base < scopes_.back().bases.size();
+  }
+
+  void make_uncertain(std::uint32_t first_address, Id cause) {
+    Scope& scope = scopes_.back();
+    scope.first_uncertain = std::min(scope.first_uncertain, first_address);
+    scope.uncertainty = trace_.origins.join(scope.uncertainty, cause);
+    scope.epoch = ++epoch_;
+  }
+
+  // Notes that this write could have happened, or could have gone to another element, if `cause` had
+  // other values.
+  void note_possible_write(const PossibleWrites::Write& possible, Id cause) {
+    Scope& scope = scopes_.back();
+    const std::uint32_t base = possible.base < scope.bases.size() ? scope.bases[possible.base] : 0;
+    const std::uint32_t address = base + possible.offset;
+    if (base == 0 || signals_.label_at(address)) {
+      scope.skipped_signals = trace_.origins.join(scope.skipped_signals, cause);
+    } else if (possible.count == 0 || possible.count > kMaxElementsOfWrite) {
+      make_uncertain(address, cause);
+    } else if (address / Element::kBytes < shadow_.size()) {
+      for (std::uint32_t i = 0; i < possible.count; ++i) {
+        const std::uint32_t element = address + i * std::uint32_t{Element::kBytes};
+        const Id origin = trace_.origins.join(origin_at(element), cause);
+        shadow_at(element) = {origin | kCalculated, epoch_};
+      }
+    }
+  }
+
+  void skip(const Instruction* start, const Instruction* end, Id condition) {
+    const auto writes = writes_of_function().between(start, end);
+    if (writes.size() <= kMaxSkippedWrites) {
+      for (const PossibleWrites::Write& skipped : writes) note_possible_write(skipped, condition);
+      return;
+    }
+    for (std::size_t base = 0; base < scopes_.back().bases.size(); ++base) {
+      note_possible_write({.base = static_cast<std::uint16_t>(base)}, condition);
+    }
+  }
+
+  void use_as_index(const Instruction& i, Id index) {
+    if (index == Origins::kNone) return;
+    index_ = trace_.origins.join(index_, index);
+    const PossibleWrites::Write* const indexed = writes_of_function().indexed_by(i);
+    if (indexed == nullptr) return;
+    Frame& frame = frames_.back();
+    if (frame.call.instance) {
+      note_possible_write(*indexed, index);
+    } else {
+      frame.condition = trace_.origins.join(frame.condition, index);
+    }
+  }
+
+  // The variables that a loop compares are no elements of an array. If they became uncertain, all
+  // that the loop calculates would.
+  void keep_loop_counters(std::uint32_t tested_address) {
+    if (comparison_sign(last_.op) == nullptr || last_.result_address != tested_address) return;
+    for (const std::size_t operand : {1U, 2U}) {
+      const std::size_t slot = last_.addresses[operand] / Element::kBytes;
+      if (is_fixed(*last_.instruction, operand) && slot < shadow_.size()) {
+        shadow_[slot].epoch = UINT32_MAX;
+      }
+    }
   }
 
   const Instruction* calculate(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
                                base::ByteView memory) {
-    if (operands[0] >= memory.size()) return nullptr;  // the machine refuses it
+    if (operands[0] >= memory.size()) return nullptr;  // The machine refuses it.
     const auto op = static_cast<FieldOperator>(i.detail);
     const Id right = is_unary(op) ? Origins::kNone : origin_at(operands[2]);
     const Id context = context_at(i);
@@ -240,6 +360,8 @@ class Tracer final : public witness::Observer {
     last_.op = op;
     last_.result_address = operands[0];
     if (comparison_sign(op) != nullptr) {
+      last_.instruction = &i;
+      last_.addresses = operands;
       last_.left = load_or_zero<Element>(memory, operands[1]);
       last_.right = load_or_zero<Element>(memory, operands[2]);
     }
@@ -252,6 +374,9 @@ class Tracer final : public witness::Observer {
             base::ByteView memory) {
     if (std::max(to, from) + std::uint64_t{count} * Element::kBytes > memory.size()) return;
     last_.op = FieldOperator::add;
+    if (is_fixed(i, 0)) {
+      scopes_.back().bases[i.registers[0]] = to - static_cast<std::uint32_t>(i.offsets[0]);
+    }
     const Id context = context_at(i);
     for (; count > 0; --count, to += Element::kBytes, from += Element::kBytes) {
       write(to, context == Origins::kNone
@@ -260,19 +385,31 @@ class Tracer final : public witness::Observer {
     }
   }
 
-  void test(const Instruction& i, std::uint32_t address) {
+  void test(const Instruction& i, std::uint32_t address, base::ByteView memory) {
     const Id condition = trace_.origins.join(origin_at(address), condition_at(&i));
     last_test_ = &i;
     tested_address_ = address;
     tested_origin_ = condition;
     const Instruction& jump = (&i)[1];
-    if (condition == Origins::kNone || report_after(&jump).import != nullptr) return;
     if (!frames_.back().call.instance) {
-      frames_.back().condition = condition;  // a function may return early
-    } else if (is_branch(jump) && target_of(jump) > &jump) {
-      const Instruction* end = target_of(jump);
-      if (end[-1].kind == Kind::jump) end = std::max(end, target_of(end[-1]));  // over an `else`
-      branches_.push_back({&i, end, condition});
+      // A function may return early, so a condition holds until its end.
+      if (condition != Origins::kNone && report_after(&jump).import == nullptr) {
+        frames_.back().condition = condition;
+      }
+      return;
+    }
+    if (!is_branch(jump) || target_of(jump) <= &jump) return;
+    // The instructions before the target end with a jump if they are a loop, or if `else` follows.
+    const Instruction* const target = target_of(jump);
+    const Instruction* const after = target[-1].kind == Kind::jump ? target_of(target[-1]) : target;
+    if (after <= &i) keep_loop_counters(address);
+    if (condition == Origins::kNone || report_after(&jump).import != nullptr) return;
+    const Instruction* const end = std::max(target, after);
+    branches_.push_back({&i, end, condition});
+    if (load_or_zero<Element>(memory, address).is_true() == (jump.kind == Kind::jump_if)) {
+      skip(&jump, target, condition);
+    } else {
+      skip(target, end, condition);
     }
   }
 
@@ -284,7 +421,7 @@ class Tracer final : public witness::Observer {
       return nullptr;
     }
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
-    if (report.import != &i) return nullptr;  // it is no assertion of the circuit
+    if (report.import != &i) return nullptr;  // It is no assertion of the circuit.
     stop(failed_test(), report.line, memory);
     const bool goes_on =
         options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
@@ -295,7 +432,8 @@ class Tracer final : public witness::Observer {
                                        const std::array<std::uint32_t, 3>& arguments,
                                        base::ByteView memory) {
     if (!failed_checks_.is_fatal(arguments[0])) return &i + 1;
-    const auto location = witness::location_of_check(arguments, image_.data);  // FILE:LINE:COLUMN
+    // A location has the form FILE:LINE:COLUMN.
+    const auto location = witness::location_of_check(arguments, image_.data);
     if (!location) return nullptr;
     Stop failed = failed_test();
     const std::string file_and_line = location->substr(0, location->rfind(':'));
@@ -348,14 +486,17 @@ class Tracer final : public witness::Observer {
   const witness::Image& image_;
   const witness::SignalMemory signals_;
   const TraceOptions& options_;
-  std::vector<bool> is_template_;  // for each function
+  std::vector<bool> is_template_;  // The index is a function's position.
   Trace trace_;
 
-  std::vector<Id> shadow_;        // the marked origin of each element in the program's memory
-  std::vector<bool> is_written_;  // for each signal, also after the stop
+  std::vector<Shadow> shadow_;
+  std::vector<bool> is_written_;  // The index is a label. Writes after the stop count too.
   std::vector<Frame> frames_;
+  std::vector<Scope> scopes_{1};  // The first stands for the code around `main`.
   std::vector<Branch> branches_;
-  Id index_ = Origins::kNone;  // of the array indices that the next value is read or written with
+  std::unordered_map<std::uint32_t, PossibleWrites> writes_;  // The key is a function's position.
+  std::uint32_t epoch_ = 0;    // It counts the writes to unknown elements.
+  Id index_ = Origins::kNone;  // The next value is read or written with indices of this origin.
   Operation last_;
   const Instruction* last_test_ = nullptr;
   std::uint32_t tested_address_ = 0;

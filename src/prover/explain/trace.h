@@ -16,19 +16,19 @@ namespace zkp::prover::explain {
 
 // A template or a function that is running.
 struct Call {
-  std::uint32_t function = 0;  // its position in the program's code
+  std::uint32_t function = 0;  // This is its position in the program's code.
   // Only templates have this. For circom 2, it is the label of the instance's first signal. For circom
   // 0.5, it is the number of the component.
   std::optional<std::uint32_t> instance;
-  std::uint32_t line = 0;  // 0 if the program does not tell it
+  std::uint32_t line = 0;  // It is 0 if the program does not tell it.
 };
 
 // Where a program has failed first.
 struct Stop {
   Failure failure = Failure::assertion;
-  std::vector<Call> calls;              // `main` is the first
+  std::vector<Call> calls;              // The first is `main`.
   std::string file;                     // Only programs of circom 0.5 tell it.
-  Origins::Id origin = Origins::kNone;  // of the value that was tested
+  Origins::Id origin = Origins::kNone;  // This is the origin of the tested value.
   std::optional<Comparison> comparison;
 };
 
@@ -36,10 +36,10 @@ struct Trace {
   std::optional<Stop> stop;
   Origins origins;
   // The vectors are indexed by labels. These two have the state at the stop, if there is one. A signal
-  // that is not assigned has the origin kNone.
+  // that is not assigned has the origin kNone, unless the program has read its initial 0.
   std::vector<Origins::Id> signal_origins;
   base::SecretVector<field::Limbs> values;
-  // The first signal of which each one is a plain copy, or else the signal itself.
+  // A signal's original is the first signal of which it is a plain copy, or else itself.
   std::vector<Label> originals;
 
   [[nodiscard]] bool is_assigned(Label label) const {
@@ -53,9 +53,10 @@ struct TraceOptions {
   bool finds_later_copies = false;
   std::stop_token stop = {};
   witness::Limits limits = {};
+  Origins::Id max_origins = Origins::kDefaultMaxSize;
 };
 
-// Errors: failed_precondition if the layout of the program's memory is unknown; those of
+// It fails with failed_precondition if the layout of the program's memory is unknown, and like
 // witness::calculate(), except for the failures that a Stop describes.
 base::Result<Trace> trace(const witness::Program& program, const witness::Inputs& inputs,
                           const TraceOptions& options);
