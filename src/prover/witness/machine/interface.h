@@ -16,8 +16,8 @@ namespace zkp::prover::witness {
 // the order of their labels, which are the first numbers in the lines of a .sym file.
 struct SignalMemory {
   std::uint32_t address = 0;
-  std::uint32_t count = 0;           // includes the constant 1
-  std::uint32_t labels_address = 0;  // of a table with the label of each wire
+  std::uint32_t count = 0;           // It includes the constant 1.
+  std::uint32_t labels_address = 0;  // A table there has the label of each wire.
 
   [[nodiscard]] std::uint32_t address_of(std::uint32_t label) const {
     return address + label * std::uint32_t{Element::kBytes};
@@ -36,22 +36,24 @@ struct SignalMemory {
 //   get_witness  (wire) puts the value into the buffer     (wire) returns the address of an Element
 struct Interface {
   Compiler compiler = Compiler::circom_2;
-  // Positions in Code::functions.
+  // These are positions in Code::functions.
   std::uint32_t init = 0, set_input = 0, get_witness = 0;
-  std::optional<std::uint32_t> input_size;         // from circom 2.0.4 on
-  std::optional<std::uint32_t> message_character;  // from circom 2 on
-  bool logs_texts = false;           // from circom 2.0.7 on; before, each number is a line
-  std::uint32_t buffer_address = 0;  // of four limbs; for circom 0.5, of an Element
-  std::uint32_t witness_size = 0;    // number of wires, including the constant 1
-  std::uint32_t input_count = 0;     // number of values of all input signals
-  DeclaredInputs inputs;             // always known for circom 0.5
-  bool inputs_are_wires = false;   // circom has removed none, and DeclaredInput::number is the wire
-  std::optional<Lookups> lookups;  // of circom 0.5, unless its functions were rearranged
-  std::optional<SignalMemory>
-      signals;  // absent if the program has another layout than circom gives it
+  std::optional<std::uint32_t> input_size;         // Programs have it from circom 2.0.4 on.
+  std::optional<std::uint32_t> message_character;  // Programs have it from circom 2 on.
+  // Before circom 2.0.7, a program logs only numbers, and each is a line.
+  bool logs_texts = false;
+  std::uint32_t buffer_address = 0;  // The buffer has four limbs, or an Element for circom 0.5.
+  std::uint32_t witness_size = 0;    // It counts the wires, including the constant 1.
+  std::uint32_t input_count = 0;     // It counts the values of all input signals.
+  DeclaredInputs inputs;             // They are always known for circom 0.5.
+  bool inputs_are_wires = false;  // circom has removed none, and DeclaredInput::number is the wire
+  // A program of circom 0.5 has them, unless its functions were rearranged.
+  std::optional<Lookups> lookups;
+  // They are absent if the program has another layout than circom gives it.
+  std::optional<SignalMemory> signals;
 };
 
-// Does not run the program. invalid_argument if it is not from circom, or for another field.
+// Does not run the program. It fails with invalid_argument if it is not from circom, or has another field.
 base::Result<Interface> read_interface(const Module& module, const Code& code,
                                        const ModuleLimits& limits);
 

@@ -20,7 +20,7 @@ namespace zkp::prover::witness {
 struct MachineOptions {
   std::chrono::milliseconds time;
   std::stop_token stop = {};
-  // Called with each line that the circuit logs with log(). Lines may contain private inputs.
+  // It is called with each line that the circuit logs with log(). Lines may contain private inputs.
   std::function<void(std::string_view line)> log = {};
 };
 
@@ -49,7 +49,7 @@ class Machine {
   [[nodiscard]] base::ByteView memory() const {
     return {memory_.data(), static_cast<std::size_t>(memory_bytes_)};
   }
-  // Access to the program's memory. T is Limbs or Element.
+  // These read and write the program's memory. T is Limbs or Element.
   template <class T>
   base::Result<T> read(std::uint32_t address) const {
     ZKP_CHECK(check_access(address, sizeof(T)));
@@ -83,8 +83,8 @@ class Machine {
   base::Pages memory_;
   base::Pages registers_;
   std::uint64_t memory_bytes_;
-  std::vector<std::string> messages_;  // that the program printed before it failed
-  std::string line_;                   // what it has logged of the current line
+  std::vector<std::string> messages_;  // The program printed these before it failed.
+  std::string line_;                   // It has logged this much of the current line.
   FailedChecks failed_checks_;
   bool in_import_ = false;
   Observer* observer_ = nullptr;

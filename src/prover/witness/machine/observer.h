@@ -19,7 +19,7 @@ class Observer {
                      const Instruction* return_to, base::ByteView memory) = 0;
   virtual void leave() = 0;
 
-  // Called before each instruction that works on field elements or calls an import. Returns null to
+  // This is called before each instruction that works on field elements or calls an import. Returns null to
   // have it carried out, or else the instruction at which the function goes on.
   virtual const Instruction* step(const Instruction& instruction,
                                   const std::array<std::uint32_t, 3>& operands,
