@@ -60,8 +60,11 @@ export interface Explanation {
   input_names: string[];
   /** Inputs that circom has removed from the witness. The failure may depend on them too. */
   removed_inputs: string[];
+  /** If the calculation is too large to follow, `signals` or `inputs` may be incomplete. */
+  may_lack_signals: boolean;
+  may_lack_inputs: boolean;
   /** A list has at most 1,000 items. This has the number of the others. */
-  omitted: Partial<Record<SignalList | "input_names" | "removed_inputs", number>>;
+  omitted: Partial<Record<SignalList | "stack" | "input_names" | "removed_inputs", number>>;
   /** What the command prints for people. */
   text: string;
 }
