@@ -19,6 +19,8 @@ const isPrivate = ({ declarations = [] }) => declarations.some((each) => ts.getC
 const isOptional = (member) => member.flags & ts.SymbolFlags.Optional;
 const membersOf = (type) => type.getProperties().filter((member) => !isStandard(member) && !isPrivate(member));
 const signaturesOf = (type) => [...type.getCallSignatures(), ...type.getConstructSignatures()];
+// A rest parameter whose type is a tuple stands for the parameters in it.
+const parametersOf = (signature) => checker.getExpandedParameters(signature)[0];
 const words = (found) => [...new Set(found)].sort().map((word) => ` ${word}`).join("");
 
 // One word for a type that is not a union: "string", "function", "object", or the name of a standard type.
@@ -49,7 +51,7 @@ function innerOf(types, isInput) {
     }
     if (type.getStringIndexType()) add(".*", type.getStringIndexType(), isInput);
     for (const signature of signaturesOf(type)) {
-      signature.parameters.forEach((parameter, i) => add(`(${i + 1})`, checker.getTypeOfSymbol(parameter), !isInput));
+      parametersOf(signature).forEach((parameter, i) => add(`(${i + 1})`, checker.getTypeOfSymbol(parameter), !isInput));
       add("()", signature.getReturnType(), isInput);
     }
   }
@@ -58,7 +60,12 @@ function innerOf(types, isInput) {
 
 const common = (lists) => lists.reduce((all, list) => all.filter((name) => list.includes(name)));
 const requiredMembers = (type) => membersOf(type).filter((member) => !isOptional(member)).map(({ name }) => name);
-const requiredArguments = ({ minArgumentCount }) => Array.from({ length: minArgumentCount }, (_, i) => i + 1);
+function requiredArguments(signature) {
+  const isRequired = ({ links }) => links && !(links.checkFlags & (ts.CheckFlags.OptionalParameter | ts.CheckFlags.RestParameter));
+  const parameters = parametersOf(signature);
+  const length = parameters === signature.parameters ? signature.minArgumentCount : parameters.filter(isRequired).length;
+  return Array.from({ length }, (_, i) => i + 1);
+}
 
 // `isInput`: the caller makes this value, so later releases may accept more. Otherwise they may not return more.
 function describe(place, { types, isInput }, above = []) {
@@ -80,7 +87,7 @@ function describe(place, { types, isInput }, above = []) {
 function printNames(name, symbol, depth) {
   console.log(`declaration ${name}`);
   const type = symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol);
-  for (const { parameters } of type.getNonNullableType().getCallSignatures()) {
+  for (const parameters of type.getNonNullableType().getCallSignatures().map(parametersOf)) {
     for (let i = 1; i <= parameters.length; ++i) console.log(`declaration ${name} argument ${i}`);
   }
   if (depth > 0) for (const member of membersOf(type)) printNames(`${name}.${member.name}`, resolved(member), depth - 1);
