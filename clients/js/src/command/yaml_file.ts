@@ -17,15 +17,15 @@ export function readYaml(path: string): Table {
   const text = textOf(path);
   let data: unknown;
   try {
-    data = parse(text, OPTIONS) ?? {};
+    data = parse(text.replace(/^\uFEFF/, ""), OPTIONS) ?? {};
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message.trim()}`, { cause: error });
   }
-  if (!isTable(data)) throw new Error(`${path}: want a map at the top, got ${Array.isArray(data) ? "a list" : "a single value"}`);
-  return data;
+  if (isTable(data)) return data;
+  throw new Error(`${path}: want a map at the top, got ${Array.isArray(data) ? "a list" : "a single value"}`);
 }
 
-const splice = (text: string, start: number, end: number, part: string): string => text.slice(0, start) + part + text.slice(end);
+const splice = (text: string, start: number, end: number, part: string) => text.slice(0, start) + part + text.slice(end);
 const startOfLine = (text: string, at: number): number => text.slice(0, at).lastIndexOf("\n") + 1;
 /** The position after the first line end from `at` on. */
 const endOfLine = (text: string, at: number): number => text.indexOf("\n", at) + 1 || text.length;
@@ -48,6 +48,20 @@ function insertInFlow(text: string, map: YAMLMap.Parsed, entry: string): string 
   return splice(text, at, at, entry + separator);
 }
 
+function setValue(text: string, entry: Entry, value: unknown): string {
+  const [start, end] = entry.value?.range ?? [0, 0];
+  if (start === end) {
+    // The value is empty, and in a map with braces the colon may be missing too.
+    const at = entry.key.range[1];
+    return splice(text, at, at + /^(?: *:)?/.exec(text.slice(at))![0].length, `: ${JSON.stringify(value)}`);
+  }
+  // The range of a block scalar includes the comment in its first line, and its last line end.
+  const old = text.slice(start, end).trimEnd();
+  const comment = /^[|>]\S*([ \t]+#.*)/.exec(old)?.[1] ?? "";
+  const quoted = old.startsWith("'") ? `'${String(value).replaceAll("'", "''")}'` : JSON.stringify(value);
+  return splice(text, start, start + old.length, quoted + comment);
+}
+
 /** Adds the entry to the map `name` at the top of the file, or gives it a new value. */
 function setEntry(text: string, name: string, key: string, value: unknown): string {
   const top = parseDocument(text, OPTIONS).contents;
@@ -55,18 +69,13 @@ function setEntry(text: string, name: string, key: string, value: unknown): stri
   const entry = `${/^[a-z]+$/.test(key) ? key : JSON.stringify(key)}: ${JSON.stringify(value)}`;
   if (!section) {
     if (isMap(top) && top.flow) return insertInFlow(text, top, `${name}: { ${entry} }`);
-    const [at, indent] = isMap(top) ? [endOfLine(text, top.range[1] - 1), indentAt(text, top.range[0])] : [text.length, ""];
+    const end = /^\.\.\./m.exec(text)?.index ?? text.length;
+    const [at, indent] = isMap(top) ? [endOfLine(text, top.range[1] - 1), indentAt(text, top.range[0])] : [end, ""];
     return insertLine(text, at, `${indent}${name}:${newlineOf(text)}${indent}  ${entry}`);
   }
   const map = section.value;
-  const old = entryOf(map, key)?.value;
-  if (old) {
-    const [start, end] = old.range;
-    const isSingleQuoted = text[start] === "'";
-    const quoted = isSingleQuoted ? `'${String(value).replaceAll("'", "''")}'` : JSON.stringify(value);
-    // The range of a block scalar includes its last line end.
-    return splice(text, start, start + text.slice(start, end).trimEnd().length, quoted);
-  }
+  const old = entryOf(map, key);
+  if (old) return setValue(text, old, value);
   if (isMap(map) && map.flow) return insertInFlow(text, map, entry);
   const below = endOfLine(text, section.key.range[1]);
   if (isMap(map)) return insertLine(text, below, indentAt(text, map.range[0]) + entry);
