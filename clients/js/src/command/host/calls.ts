@@ -34,7 +34,7 @@ export function readerOf(stream: AsyncIterable<Buffer>): (room: Uint8Array) => P
   return async (room) => {
     if (rest.length === 0) rest = (await chunks.next()).value ?? rest;
     const size = rest.copy(room);
-    rest.fill(0, 0, size); // it may be a witness
+    rest.fill(0, 0, size); // It may be a witness.
     rest = rest.subarray(size);
     return size;
   };
@@ -45,7 +45,7 @@ const ANSWER_BYTES = 32;
 const [NUMBER, TEXT] = [0, 1];
 
 function bytesAt(memory: WebAssembly.Memory, address: number, size: number): Buffer {
-  if (address + size > memory.buffer.byteLength) memory.grow(0); // to learn that another thread has grown it
+  if (address + size > memory.buffer.byteLength) memory.grow(0); // This shows what another thread has added.
   return Buffer.from(memory.buffer, address, size);
 }
 

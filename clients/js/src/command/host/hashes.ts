@@ -13,7 +13,7 @@ export const hashes = {
   finishBlake2b(hash: number, room: Buffer): void {
     const digest = running.get(hash)!.digest();
     room.set(digest);
-    digest.fill(0); // it may be the seed of a contribution
+    digest.fill(0); // It may be the seed of a contribution.
   },
 
   repeatedSha256(bytes: Buffer, times: number, room: Buffer): void {

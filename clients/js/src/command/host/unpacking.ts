@@ -14,8 +14,8 @@ export const unpacking = {
   beginUnpacking(compression: string, file: Buffer): number {
     const decoder = DECODERS[compression]?.();
     if (!decoder) throw failure("ENOSYS");
-    decoder.on("error", () => {}); // reading gets it
-    decoder.end(Buffer.from(file)); // a copy: the decoder reads on another thread, perhaps after the end
+    decoder.on("error", () => {}); // The reader gets the error.
+    decoder.end(Buffer.from(file)); // The decoder needs a copy, because its thread may read after the end.
     return streams.add({ decoder, read: readerOf(decoder) });
   },
 
