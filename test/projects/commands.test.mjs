@@ -1,32 +1,16 @@
 // The commands snarkjs and zkp-network, in projects whose node_modules the test lays out itself.
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { chmodSync, cpSync, lstatSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts, packages, Project, realSnarkjs, testdata, top } from "./project.mjs";
+import { projectWith, SPEC, unpack, zkpNetwork } from "./layout.mjs";
+import { assertSnarkjsAccepts, realSnarkjs, testdata, top } from "./project.mjs";
 
-const SPEC = "file:vendor/client.tgz";
 const snarkjs = "node node_modules/snarkjs/dist/cjs/cli.cjs";
-const zkpNetwork = "node node_modules/zkp-network/dist/cjs/command.cjs";
-
-function unpack(project, pattern, name) {
-  const folder = project.path(`node_modules/${name}`);
-  mkdirSync(folder, { recursive: true });
-  const tarball = readdirSync(packages).find((file) => pattern.test(file));
-  execFileSync("tar", ["-xzf", join(packages, tarball), "-C", folder, "--strip-components=1"]);
-}
-
-/** With the client under these names. */
-function projectWith(t, names, files = {}) {
-  const project = new Project(t, "npm-11");
-  for (const name of names) unpack(project, /^zkp-network-\d/, name);
-  project.write(files);
-  return project;
-}
 
 const standIn = (name, script) => ({
   [`node_modules/${name}/package.json`]: { name: "snarkjs", version: "0.7.0", bin: { snarkjs: "run.js" } },
@@ -37,7 +21,9 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   const project = projectWith(t, ["snarkjs"], { "input.json": { x: 3, y: 5 } });
   unpack(project, RegExp(`^zkp-network-linux-${process.arch}`), `@zkp-network/linux-${process.arch}`);
   project.copyCircuit();
-  for (const name of ["product.circom", "product.ptau", "product_0000.zkey"]) cpSync(join(testdata, name), project.path(name));
+  for (const name of ["product.circom", "product.ptau", "product_0000.zkey"]) {
+    cpSync(join(testdata, name), project.path(name));
+  }
 
   for (const path of ["dist/cjs/cli.cjs", "cli.js", "build/cli.cjs"]) {
     await project.run(`rm -f proof.json; node node_modules/snarkjs/${path} g16f input.json product.wasm product.zkey`);
@@ -75,7 +61,7 @@ test("the command snarkjs passes on arguments, input, the exit status and signal
     if (process.argv[2] === "wait") setInterval(() => console.log(process.pid), 20);
     else console.log(process.argv.slice(2).join("|"), require("fs").readFileSync(0, "utf8")), (process.exitCode = 99);`;
   const project = projectWith(t, ["snarkjs"], standIn("snarkjs-original", script));
-  rmSync(project.path("node_modules/snarkjs/dist/cjs/zkp.cjs")); // without WebAssembly, it gets all commands
+  rmSync(project.path("node_modules/snarkjs/dist/cjs/zkp.cjs")); // Without WebAssembly, it gets all commands.
   assert.equal((await project.run(`printf text | ${snarkjs} plonk "a b" -e=c`, 99)).stdout, "plonk|a b|-e=c text\n");
 
   const child = spawn(process.execPath, [snarkjs.split(" ")[1], "wait"], { cwd: project.folder, env: project.env });
@@ -86,7 +72,8 @@ test("the command snarkjs passes on arguments, input, the exit status and signal
 });
 
 test("the command snarkjs is the real one in a project that has not replaced it", async (t) => {
-  const project = projectWith(t, ["zkp-network"], { ...standIn("snarkjs", 'console.log("real")'), zkp: "#!/bin/sh\necho zkp" });
+  const files = { ...standIn("snarkjs", 'console.log("real")'), zkp: "#!/bin/sh\necho zkp" };
+  const project = projectWith(t, ["zkp-network"], files);
   const { stdout } = await project.run("ZKP_PROGRAM=./zkp node node_modules/zkp-network/cli.js groth16 prove");
   assert.equal(stdout, "real\n");
 });
@@ -95,12 +82,13 @@ test("the real snarkjs is found where only the application sees it", async (t) =
   const project = projectWith(t, ["snarkjs"], {
     "part/node_modules/snarkjs-original/package.json": { name: "snarkjs" },
     "part/node_modules/snarkjs-original/index.js": 'exports.curves = { getCurveFromName: () => "real" };',
-    "part/main.js": 'require("snarkjs").curves.getCurveFromName("bls12381").then((result) => console.log(JSON.stringify(result)));',
+    "part/main.js": 'require("snarkjs").curves.getCurveFromName("bls12381").then(JSON.stringify).then(console.log);',
   });
   assert.equal(await project.node("part/main.js"), "real");
 });
 
 test("check finds who is not replaced, and copies", async (t) => {
+  const minified = readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8");
   const library = (name, more) => ({ [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...more } });
   const project = projectWith(t, ["snarkjs", "zkp-network"], {
     "package.json": {
@@ -111,7 +99,7 @@ test("check finds who is not replaced, and copies", async (t) => {
     ...library("nests", { dependencies: { snarkjs: "0.7.0" } }),
     ...standIn("nests/node_modules/snarkjs", ""),
     ...library("inlines"),
-    "node_modules/inlines/dist/all.mjs": readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8"),
+    "node_modules/inlines/dist/all.mjs": minified,
   });
   project.env.ZKP_URL = "http://localhost";
   const check = async (status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);
@@ -125,8 +113,8 @@ test("check finds who is not replaced, and copies", async (t) => {
   project.write(library("nests", { dependencies: { snarkjs: "0.7.0" }, bundleDependencies: ["snarkjs"] }));
   assert.deepEqual((await check(3)).copies[0], { package: "nests@1.0.0", files: ["node_modules/snarkjs"] });
 
-  for (const name of ["nests/node_modules", "inlines/dist"]) rmSync(project.path(`node_modules/${name}`), { recursive: true });
-  cpSync(project.path("node_modules/snarkjs/build"), project.path("public"), { recursive: true }); // ours is no copy
+  await project.run("rm -r node_modules/{nests/node_modules,inlines/dist}");
+  cpSync(project.path("node_modules/snarkjs/build"), project.path("public"), { recursive: true }); // Ours is no copy.
   assert.equal((await check(0)).proofs.place, "server");
   delete project.env.ZKP_URL;
   const { proofs } = await check(0);
@@ -134,7 +122,7 @@ test("check finds who is not replaced, and copies", async (t) => {
   assert.match(proofs.why, /^in WebAssembly.* Not by the addon: .*@zkp-network\/linux/);
 
   // A bundler may drop the prover's log messages. Code that only knows its errors is no copy.
-  const prover = readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8").replaceAll(/QAP AB|Reading Coeffs/g, "");
+  const prover = minified.replaceAll(/QAP AB|Reading Coeffs/g, "");
   const errors = '["Invalid witness length. Circuit: ", "Curve of the witness does not match the curve of the proving key"]';
   project.write({ "node_modules/inlines/quiet.js": prover, "node_modules/inlines/errors.js": errors });
   assert.deepEqual((await check(3)).copies, [{ package: "inlines@1.0.0", files: ["quiet.js"] }]);
@@ -148,9 +136,11 @@ test("check finds who is not replaced, and copies", async (t) => {
 test("switch replaces other rules for snarkjs, and keeps the rest of a file", async (t) => {
   const text = (document) => `${JSON.stringify(document, null, "\t")}\n`.replaceAll("\n", "\r\n");
   const others = { "@fork/snarkjs": "1", "snarkjs-original": "2", "a/@fork/snarkjs": "3" };
-  const before = text({ devDependencies: { "zkp-network": "^0.1.0" }, resolutions: { "**/snarkjs": "0.7.0", "@a/b/snarkjs": "0.6.0", ...others } });
+  const resolutions = { "**/snarkjs": "0.7.0", "@a/b/snarkjs": "0.6.0", ...others };
+  const before = text({ devDependencies: { "zkp-network": "^0.1.0" }, resolutions });
   const project = projectWith(t, ["zkp-network"], { "package.json": before, "yarn.lock": "" });
-  assert.match((await project.run(`${zkpNetwork} switch --dry-run`)).stdout, /remove resolutions.\*\*\/snarkjs \(was "0.7.0"\)/);
+  const { stdout } = await project.run(`${zkpNetwork} switch --dry-run`);
+  assert.match(stdout, /remove resolutions.\*\*\/snarkjs \(was "0.7.0"\)/);
   assert.equal(project.read("package.json"), before);
 
   await project.run(`${zkpNetwork} switch`);
@@ -166,14 +156,15 @@ test("switch edits pnpm-workspace.yaml, and changes no other text in it", async 
   const rule = `snarkjs: "${SPEC}"`;
   const crlf = (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`;
   const commented = [
-    "overrides: # why\n    'a>snarkjs': 0.7.0\n\n    # b\n    b:   &b '1'\n    snarkjs: '^0.7.5' # c\ncatalog:\n    snarkjs: *b\n",
-    `overrides: # why\n\n    # b\n    b:   &b '1'\n    snarkjs: '${SPEC}' # c\ncatalog:\n    snarkjs: *b\n`,
-  ];
+    "overrides: # why\n    'a>snarkjs': 0.7.0\n\n    # b\n    b:   &b '1'\n    snarkjs: '^0.7.5' # c\n",
+    `overrides: # why\n\n    # b\n    b:   &b '1'\n    snarkjs: '${SPEC}' # c\n`,
+  ].map((text) => `${text}catalog:\n    snarkjs: *b\n`);
   for (const [before, after] of [
     ["packages: [a]", `packages: [a]\noverrides:\n  ${rule}\n`],
     commented,
     commented.map(crlf),
     ['"overrides":\n# none\nx: 1\n', `"overrides":\n  ${rule}\n# none\nx: 1\n`],
+    ["overrides:\n  snarkjs: # c\n  b: 1\n", `overrides:\n  ${rule} # c\n  b: 1\n`],
     ["overrides: {a>snarkjs: 1, b: 2} # c\n", `overrides: {${rule}, b: 2} # c\n`],
     ['{\n  "packages": []\n}', `{\n  overrides: { ${rule} },\n  "packages": []\n}`],
     ["---\nx: &x {a: 1}\noverrides:\n  <<: *x\n...\n", `---\nx: &x {a: 1}\noverrides:\n  ${rule}\n  <<: *x\n...\n`],
@@ -206,47 +197,6 @@ test("switch puts pnpm's overrides where the installed version reads them", asyn
     project.write({ "package.json": manifest, "node_modules/.modules.yaml": modules, "pnpm-workspace.yaml": workspace });
     assert.equal(/^(\S+): set \S*overrides/m.exec((await project.run(`${zkpNetwork} switch`)).stdout)[1], file);
   }
-});
-
-const installedLibrary = (name, manifest, code = "") => ({
-  [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...manifest },
-  [`node_modules/${name}/index.js`]: code,
-});
-const installedSnarkjs = (version) => ({ "node_modules/snarkjs/package.json": { name: "snarkjs", version } });
-
-test("switch stops if code needs its old snarkjs and no override can leave it that", async (t) => {
-  const usesPlonk = 'require("snarkjs").plonk';
-  const cases = [
-    ["package.json", { snarkjs: "^0.5.0" }, { "prove.js": usesPlonk }],
-    ["package.json", { brings: "1" }, { "prove.js": usesPlonk, ...installedLibrary("brings", { dependencies: { snarkjs: "0.5.0" } }) }],
-    ["package.json", { snarkjs: "github:someone/snarkjs" }, {}],
-    ["peer", { peer: "1", snarkjs: "0.5.0" }, installedLibrary("peer", { peerDependencies: { snarkjs: "^0.5.0" } }, usesPlonk)],
-  ];
-  const project = projectWith(t, ["zkp-network"], { "package-lock.json": { packages: {} }, ...installedSnarkjs("0.5.0") });
-  for (const [name, dependencies, files] of cases) {
-    const manifest = { dependencies: { "zkp-network": SPEC, ...dependencies } };
-    project.write({ "package.json": manifest, "prove.js": "", ...files });
-    assert.match((await project.run(`${zkpNetwork} switch`, 2)).stderr, RegExp(`cannot keep it[^]*switch --replace ${name}\n`));
-    assert.deepEqual(JSON.parse(project.read("package.json")), manifest);
-    assert.match((await project.run(`${zkpNetwork} switch --replace ${name}`)).stdout, /and gets zkp-network\n/);
-  }
-  assert.match((await project.run(`${zkpNetwork} switch --replace absent`, 2)).stderr, /want one of package.json, peer, got 'absent'/);
-});
-
-test("switch goes by the snarkjs that the project's overrides have given a library", async (t) => {
-  const project = projectWith(t, ["zkp-network"], { "package-lock.json": { packages: {} }, ...installedSnarkjs("0.7.5") });
-  const switched = async (declared, overrides) => {
-    const manifest = { dependencies: { "zkp-network": SPEC, library: "1", renamed: "npm:snarkjs@0.6" }, overrides };
-    project.write({ "package.json": manifest, ...installedLibrary("library", { dependencies: { snarkjs: declared } }) });
-    assert.match((await project.run(`${zkpNetwork} switch`)).stdout, /package.json asks for npm:snarkjs@0.6 under the name renamed/);
-    assert.match((await project.run(`${zkpNetwork} switch`)).stdout, /Nothing has to change/);
-    return JSON.parse(project.read("package.json"));
-  };
-  const fork = "github:someone/snarkjs";
-  const upgraded = await switched(fork, { snarkjs: "0.7.5" });
-  assert.deepEqual([upgraded.overrides, upgraded["zkp-network"]], [{ snarkjs: "$snarkjs" }, { replace: ["library"] }]);
-  assert.deepEqual((await switched("^0.7.0", { snarkjs: fork })).overrides, { library: { snarkjs: fork }, snarkjs: "$snarkjs" });
-  assert.deepEqual((await switched(fork, { library: "1" })).overrides, { library: { ".": "1", snarkjs: "*" }, snarkjs: "$snarkjs" });
 });
 
 test("switch finds workspaces by their patterns, from any folder", async (t) => {
@@ -284,6 +234,31 @@ test("switch says why it cannot work, and changes nothing", async (t) => {
   await refuses(/Bun 1.3 cannot override/, "npm_config_user_agent=bun/1.3.14");
 });
 
+test("switch changes no file if it cannot write all, and keeps modes and links", async (t) => {
+  const files = {
+    "shared/package.json": { dependencies: { "zkp-network": SPEC } },
+    "package-lock.json": { packages: { "node_modules/snarkjs": { resolved: "old" } }, large: "x".repeat(2000) },
+  };
+  const project = projectWith(t, ["zkp-network"], files);
+  symlinkSync("shared/package.json", project.path("package.json"));
+  chmodSync(project.path("package.json"), 0o660);
+  const namesIn = (folder) => readdirSync(project.path(folder));
+  const state = () => [Object.keys(files).map(project.read), ...[".", "shared"].map(namesIn)];
+  const before = state();
+  // A limit for the size of files has the effect of a full disk. The second lets package.json through.
+  for (const kibibytes of [0, 1]) {
+    const { stdout, stderr } = await project.run(`ulimit -f ${kibibytes}; ${zkpNetwork} switch`, 2);
+    assert.deepEqual([stdout, state()], ["", before]);
+    assert.match(stderr, /nothing was changed.*package(-lock)?\.json.*EFBIG/);
+  }
+
+  await project.run(`${zkpNetwork} switch`);
+  assert.deepEqual(state().slice(1), before.slice(1));
+  assert.match(project.read("shared/package.json"), /overrides/);
+  assert.ok(lstatSync(project.path("package.json")).isSymbolicLink());
+  assert.equal(statSync(project.path("package.json")).mode & 0o777, 0o660);
+});
+
 test("the templates are where tools look for those of snarkjs", (t) => {
   const project = projectWith(t, ["snarkjs"]);
   const main = createRequire(project.path("package.json")).resolve("snarkjs");
@@ -295,12 +270,12 @@ test("the templates are where tools look for those of snarkjs", (t) => {
 });
 
 test("the package of a git URL is the client's", () => {
-  const [root, client] = ["package.json", "clients/js/package.json"].map((path) => JSON.parse(readFileSync(join(top, path))));
+  const [root, client] = [".", "clients/js"].map((folder) => JSON.parse(readFileSync(join(top, folder, "package.json"))));
   for (const key of ["type", "devDependencies"]) delete client[key];
   assert.deepEqual(root, {
     ...client,
     version: /^project\(.* VERSION ([\d.]+)/m.exec(readFileSync(join(top, "CMakeLists.txt"), "utf8"))[1],
-    bin: { "zkp-network": client.bin["zkp-network"] }, // in a clone, `npx snarkjs` must not be ours
+    bin: { "zkp-network": client.bin["zkp-network"] }, // In a clone, `npx snarkjs` must not be ours.
     files: client.files.filter((name) => name !== "src"),
     scripts: { prepare: "node clients/js/prepare.mjs" },
   });

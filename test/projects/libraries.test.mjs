@@ -1,5 +1,5 @@
-// Libraries from npm prove and verify unmodified, in a project that has replaced snarkjs. Installs about 600 MB.
-// ZKP_MANAGERS: names from project.mjs. Only npm has a lock file here; the others make one.
+// Libraries from npm prove and verify unmodified, in a project that has replaced snarkjs. It installs about 600 MB.
+// ZKP_MANAGERS has names from project.mjs. Only npm has a lock file here; the others make one.
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { join } from "node:path";

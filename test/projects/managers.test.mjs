@@ -1,5 +1,5 @@
-// Projects with a lock file replace snarkjs by the steps of docs/guides/from-snarkjs.md. Their libraries and their snarkjs are
-// small stand-ins in a registry of the test. ZKP_MANAGERS: names from project.mjs, or "all" for all, with more cases.
+// Projects with a lock file replace snarkjs by the steps of docs/guides/from-snarkjs.md. Their libraries and their snarkjs
+// are small stand-ins in a registry of the test. ZKP_MANAGERS has names from project.mjs, or "all", which adds cases.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, readdirSync } from "node:fs";
@@ -10,7 +10,8 @@ import { assertSnarkjsAccepts, MANAGERS, packages, Project } from "./project.mjs
 import { startRegistry } from "./registry.mjs";
 
 const isThorough = process.env.ZKP_MANAGERS === "all";
-const managers = isThorough ? Object.keys(MANAGERS) : (process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp bun").split(" ");
+const chosen = process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp bun";
+const managers = isThorough ? Object.keys(MANAGERS) : chosen.split(" ");
 
 async function withLibraries() {
   const registry = await startRegistry();
@@ -121,7 +122,7 @@ async function withWorkspaces(t, manager) {
   assert.deepEqual([...registry.unknown].filter((path) => path.includes("zkp-network")), []);
 }
 
-// The same version with other contents, as two commits give.
+// Makes the same version with other contents, as two commits do.
 function anotherBuild(folder) {
   mkdirSync(folder);
   const tarballs = readdirSync(packages).filter((name) => name.endsWith(".tgz"));
@@ -162,7 +163,8 @@ const NEEDS = {
 
 async function withOldVersions(t, manager) {
   const registry = await startRegistry();
-  const publish = (name, version) => registry.publish({ name, version }, { "index.js": `exports.version = "${name} ${version}";` });
+  const publish = (name, version) =>
+    registry.publish({ name, version }, { "index.js": `exports.version = "${name} ${version}";` });
   for (const version of ["0.1.20", "0.5.0", "0.6.11", "0.7.6"]) publish("snarkjs", version);
   publish("fork", "1.0.0");
   for (const [name, [snarkjs, use, more]] of Object.entries(NEEDS)) {
@@ -173,20 +175,27 @@ async function withOldVersions(t, manager) {
   }
   const project = new Project(t, manager, registry.url);
   const direct = Object.keys(NEEDS).filter((name) => name !== "below");
+  const ranges = (names) => Object.fromEntries(names.map((name) => [name, "^1.0.0"]));
+  const devDependencies = ranges(["ancient", "old-plonk"]);
+  const dependencies = ranges(Object.keys(NEEDS).filter((name) => !(name in devDependencies)));
   project.write({
-    "package.json": { dependencies: Object.fromEntries(direct.map((name) => [name, "^1.0.0"])) },
+    "package.json": { dependencies, devDependencies },
     "versions.js": `console.log(JSON.stringify(Object.assign(...${JSON.stringify(direct)}.map(require))));`,
   });
   await project.run(`${project.manager.name} install`);
   const before = await project.node("versions.js");
-  for (const version of ["0.1.21", "0.5.1"]) publish("snarkjs", version); // the lock file must keep these out
+  for (const version of ["0.1.21", "0.5.1"]) publish("snarkjs", version); // The lock file must keep these out.
 
   const steps = project.steps();
   const [change, install] = steps.slice(-3);
   const { stdout } = await project.run(steps.join("\n"), 3);
-  assert.match(stdout, /^old-plonk@1.0.0 asks for snarkjs \^0.5.0, and keeps it\n.*PLONK.*index\.js.*\n.*--replace old-plonk$/m);
+  assert.match(stdout, /^old-plonk@1.0.0 asks for snarkjs \^0.5.0, and keeps it\n.*PLONK.*index\.js.*\n.*--replace old-/m);
   const expected = { ...before, "old-groth16": "ours", below: "ours" };
   assert.deepEqual(await project.node("versions.js"), expected);
+  await project.run(`rm -rf node_modules; ${project.manager.production}`);
+  const partly = await project.run(`${project.manager.exec} zkp-network switch`);
+  assert.match(partly.stdout, /not installed.*: ancient, old-plonk\nNothing has to change/);
+  await project.check(3);
   await project.reinstallElsewhere();
   assert.deepEqual(await project.node("versions.js"), expected);
   const report = await project.check(3);
@@ -203,12 +212,37 @@ async function withOldVersions(t, manager) {
   await project.check(3);
 }
 
+// Only pnpm and Bun have patchedDependencies.
+async function withPatch(t, manager) {
+  const patchedDependencies = { "snarkjs@0.7.5": "patches/snarkjs@0.7.5.patch" };
+  const manifest = { dependencies: { pinned: "^1.0.0", plain: "^1.0.0" } };
+  const line = 'exports.curves = { getCurveFromName: async () => "snarkjs 0.7.5" };';
+  const end = "\\ No newline at end of file";
+  const patch = ["diff --git a/index.js b/index.js", "--- a/index.js", "+++ b/index.js", "@@ -1 +1 @@"];
+  const [isInYaml, isBun] = [manager === "pnpm-12", manager.startsWith("bun")];
+  const { project } = await lockedProject(t, manager, {
+    "package.json": { ...manifest, ...(isBun ? { patchedDependencies } : !isInYaml && { pnpm: { patchedDependencies } }) },
+    ...(isInYaml && { "pnpm-workspace.yaml": { patchedDependencies } }),
+    "patches/snarkjs@0.7.5.patch": [...patch, `-${line}`, end, "+exports.isPatched = true;", end, ""].join("\n"),
+    "is_patched.js": 'console.log(require("pinned").isPatched ?? false);',
+  });
+  assert.equal(await project.node("is_patched.js"), true);
+  const steps = project.steps();
+  const { stdout } = await project.run(steps.slice(0, -1).join("\n"));
+  assert.equal(await project.node("is_patched.js"), true);
+  assert.match(stdout, /^pinned@1.0.0 asks for snarkjs 0.7.5, and keeps it\n.*the patch patches/m);
+  await project.check(3);
+  assert.match((await project.run(`${steps.at(-3)} --replace pinned`, 2)).stderr, /remove the patch patches/);
+}
+
 describe("package managers", { concurrency: 2 }, () => {
   for (const manager of managers) {
     test(`${manager}: a project with workspaces and a direct dependency`, (t) => withWorkspaces(t, manager));
     if (isThorough || manager === managers[0]) {
       test(`${manager}: libraries that need an old snarkjs or a fork keep it`, (t) => withOldVersions(t, manager));
     }
-    if (isThorough) test(`${manager}: a project with libraries, and a new build`, (t) => onlyThroughLibraries(t, manager));
+    if (!isThorough) continue;
+    test(`${manager}: a project with libraries, and a new build`, (t) => onlyThroughLibraries(t, manager));
+    if (/^(pnpm|bun)/.test(manager)) test(`${manager}: a library keeps a patched snarkjs`, (t) => withPatch(t, manager));
   }
 });

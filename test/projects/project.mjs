@@ -37,6 +37,7 @@ const npm = (folder) => ({
   add: "npm install",
   exec: "npx",
   frozen: "npm ci",
+  production: "npm ci --omit=dev",
 });
 const pnpm = (program) => ({
   name: "pnpm",
@@ -46,6 +47,7 @@ const pnpm = (program) => ({
   atRoot: "-w",
   exec: "pnpm exec",
   frozen: "pnpm install --frozen-lockfile",
+  production: "pnpm install --prod",
 });
 const yarn = (folder, more) => ({
   name: "yarn",
@@ -53,6 +55,8 @@ const yarn = (folder, more) => ({
   lock: "yarn.lock",
   add: "yarn add",
   exec: "yarn run",
+  frozen: "yarn install --immutable",
+  production: "yarn workspaces focus --production",
   ...more,
 });
 const bun = (lock, files) => ({
@@ -63,6 +67,7 @@ const bun = (lock, files) => ({
   add: "bun add",
   exec: "bun run --silent",
   frozen: "bun install --frozen-lockfile",
+  production: "bun install --production",
 });
 export const MANAGERS = {
   "npm-11": npm("npm-11"),
@@ -70,9 +75,14 @@ export const MANAGERS = {
   "pnpm-12": pnpm("pnpm-12/pnpm"),
   "pnpm-10": pnpm("pnpm-10/bin/pnpm.cjs"),
   "pnpm-9": pnpm("pnpm-9/bin/pnpm.cjs"),
-  "yarn-1": yarn("yarn-1", { atRoot: "-W", exec: "yarn --silent run", frozen: "yarn install --frozen-lockfile" }),
-  "yarn-4": yarn("yarn-4", { frozen: "yarn install --immutable", env: { YARN_NODE_LINKER: "node-modules" } }),
-  "yarn-4-pnp": yarn("yarn-4", { frozen: "yarn install --immutable", env: { YARN_NODE_LINKER: "pnp" }, node: "yarn node" }),
+  "yarn-1": yarn("yarn-1", {
+    atRoot: "-W",
+    exec: "yarn --silent run",
+    frozen: "yarn install --frozen-lockfile",
+    production: "yarn install --production",
+  }),
+  "yarn-4": yarn("yarn-4", { env: { YARN_NODE_LINKER: "node-modules" } }),
+  "yarn-4-pnp": yarn("yarn-4", { env: { YARN_NODE_LINKER: "pnp" }, node: "yarn node" }),
   bun: bun("bun.lock"),
   "bun-lockb": bun("bun.lockb", { "bunfig.toml": "[install]\nsaveTextLockfile = false\n" }),
 };
@@ -80,13 +90,13 @@ export const MANAGERS = {
 /** The block of the guide that starts with these words. */
 function documented(start) {
   const guide = readFileSync(join(top, "docs/guides/from-snarkjs.md"), "utf8");
-  const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]).filter((text) => text.startsWith(start));
+  const blocks = guide.match(/(?<=^```sh\n).*?(?=^```)/gms).filter((text) => text.startsWith(start));
   assert.equal(blocks.length, 1, `blocks that start with ${start}`);
   return blocks[0];
 }
 
 export class Project {
-  /** `registry`: a URL. By default, the one that npm has on this machine. */
+  /** `registry` is a URL. By default, it is the one that npm has on this machine. */
   constructor(test, manager, registry) {
     this.manager = MANAGERS[manager];
     this.scratch = mkdtempSync(join(tmpdir(), "zkp-project-"));
@@ -96,7 +106,7 @@ export class Project {
     for (const [name, path] of Object.entries(this.manager.programs)) {
       writeFiles(this.scratch, { [`bin/${name}`]: `#!/bin/sh\nexec ${path.endsWith("js") ? "node " : ""}"${path}" "$@"\n` });
     }
-    // As at a user's terminal: no prover from elsewhere, and lock files that may change.
+    // As at a user's terminal, there is no prover from elsewhere, and lock files may change.
     const inherited = Object.entries(process.env).filter(([name]) => !/^(ZKP|CI$|GITHUB_|NODE_TEST)/.test(name));
     this.env = {
       ...Object.fromEntries(inherited),
@@ -178,7 +188,7 @@ export class Project {
     return this.run(this.#atRoot(documented("npm install snarkjs-original").replace("npm install", this.manager.add)));
   }
 
-  /** As a checkout on another machine: in another folder, with nothing installed or cached. */
+  /** Installs as on another machine: in another folder, with nothing installed or cached. */
   async reinstallElsewhere() {
     const lock = this.read(this.manager.lock);
     await this.run("find . -name node_modules -prune -exec rm -r {} +; rm -rf .yarn .pnp.*");

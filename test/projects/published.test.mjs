@@ -1,5 +1,5 @@
-// A program outside the clone proves a published circuit in its own process. ZKP_SOURCE: "packages", or "git" for the last
-// commit of this clone as a git URL, which compiles for minutes.
+// A program outside the clone proves a published circuit in its own process. ZKP_SOURCE is "packages", or "git" for the
+// last commit of this clone as a git URL, which compiles for minutes.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -8,7 +8,8 @@ import { test } from "node:test";
 import { assertSnarkjsAccepts, packages, Project, top } from "./project.mjs";
 
 const isGit = process.env.ZKP_SOURCE === "git";
-const source = isGit ? `git+file://${top.replace(/\/$/, "")}` : join(packages, `zkp-network-{linux-${process.arch}-,}[0-9]*.tgz`);
+const tarballs = join(packages, `zkp-network-{linux-${process.arch}-,}[0-9]*.tgz`);
+const source = isGit ? `git+file://${top.replace(/\/$/, "")}` : tarballs;
 const circuit = "node_modules/@zk-kit/semaphore-artifacts/semaphore-1";
 
 const APPLICATION = `
@@ -33,7 +34,7 @@ test("Semaphore's circuit, whose proof snarkjs accepts", async (t) => {
   await assertSnarkjsAccepts(await project.node("application.mjs"), project.path(`${circuit}.json`));
 });
 
-test("a git URL under the name snarkjs, on a machine that can build neither the addon nor WebAssembly", { skip: !isGit }, async (t) => {
+test("a git URL as snarkjs, where neither the addon nor WebAssembly can be built", { skip: !isGit }, async (t) => {
   const project = new Project(t, "npm-11");
   project.env.ZKP_EMXX = "/absent/em++";
   project.write({ "package.json": {}, "../bin/cmake": "#!/bin/sh\necho 'no compiler' >&2; exit 1" });

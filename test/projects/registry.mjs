@@ -25,8 +25,8 @@ function pack(files) {
 }
 
 export async function startRegistry() {
-  const answers = new Map(); // by path: a tarball, or the description of a package
-  const unknown = new Set(); // what was asked for in vain
+  const answers = new Map(); // Each path has a tarball, or the description of a package.
+  const unknown = new Set(); // These paths were asked for in vain.
   const server = createServer((request, response) => {
     const path = decodeURIComponent(request.url.slice(1));
     const answer = answers.get(path);
@@ -47,7 +47,7 @@ export async function startRegistry() {
       name,
       "dist-tags": { latest: version },
       versions: { ...before?.versions, [version]: { ...manifest, dist: { tarball: `${url}/${path}`, integrity } } },
-      time: { ...before?.time, [version]: "2020-01-01T00:00:00.000Z" }, // managers shun new versions
+      time: { ...before?.time, [version]: "2020-01-01T00:00:00.000Z" }, // Package managers shun new versions.
     });
   }
   return { url, publish, unknown };

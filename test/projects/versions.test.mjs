@@ -6,7 +6,8 @@ import { assertSnarkjsAccepts, Project } from "./project.mjs";
 
 const APPLICATION = `
   const hash = require("circomlib").mimc7.hash(1, 2).toString();
-  require("@zk-kit/protocols").Semaphore.verifyProof(require("./verification_key.json"), require("./result.json")).then((isValid) => {
+  const { Semaphore } = require("@zk-kit/protocols");
+  Semaphore.verifyProof(require("./verification_key.json"), require("./result.json")).then((isValid) => {
     console.log(JSON.stringify({ hash, isValid }));
     process.exit();
   });
@@ -44,8 +45,9 @@ test("libraries with an old snarkjs or a copy of it", async (t) => {
   await t.test("check lists all copies of the prover, and nothing else", () => {
     const copies = Object.fromEntries(report.copies.map((one) => [one.package, one.files.sort()]));
     const bundles = ["dist/index.browser.mjs", "dist/index.node.js", "dist/index.node.mjs"];
+    const chunks = ["dist/esm/index-CQrg64NA.js", "dist/node/index-BtC_fNPW.js", "dist/types/index-DPeRIREC.js"];
     assert.deepEqual(copies, {
-      "@0xbow/privacy-pools-core-sdk@1.5.0": ["dist/esm/index-CQrg64NA.js", "dist/node/index-BtC_fNPW.js", "dist/types/index-DPeRIREC.js"],
+      "@0xbow/privacy-pools-core-sdk@1.5.0": chunks,
       "@zk-kit/groth16@0.3.0": bundles,
       "@zk-kit/groth16@0.5.0": bundles,
     });
@@ -60,7 +62,8 @@ test("@zk-email/helpers keeps its fork from git", async (t) => {
     "package.json": {},
     "../fork/package.json": { name: "snarkjs", version: "0.7.0" },
     "../fork/index.js": "exports.readsChunks = true;",
-    "application.js": 'console.log(require(require.resolve("snarkjs", { paths: ["node_modules/@zk-email/helpers"] })).readsChunks ?? false);',
+    "application.js": `const path = require.resolve("snarkjs", { paths: ["node_modules/@zk-email/helpers"] });
+      console.log(require(path).readsChunks ?? false);`,
   });
   project.env.npm_config_ignore_scripts = "true";
   await project.run(`

@@ -1,8 +1,10 @@
-require("ts-node/register/transpile-only"); // hardhat-zkit generates TypeScript for each circuit
+require("ts-node/register/transpile-only"); // hardhat-zkit generates TypeScript for each circuit.
 require("@solarity/hardhat-zkit");
 require("@solarity/chai-zkit");
 
 module.exports = {
-  zkit: { setupSettings: { ptauDir: "ptau", ptauDownload: false, contributionSettings: { provingSystem: ["groth16", "plonk"] } } },
+  zkit: {
+    setupSettings: { ptauDir: "ptau", ptauDownload: false, contributionSettings: { provingSystem: ["groth16", "plonk"] } },
+  },
   mocha: { timeout: 0, reporter: "json", reporterOptions: { output: "results.json" } },
 };

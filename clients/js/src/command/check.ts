@@ -7,8 +7,9 @@ import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
 import { platform } from "../platform.js";
 import { findSource, missingEdits, readChoices, type Plan } from "./edits.js";
 import { dependsOnSnarkjs, installedIn, labelOf } from "./installed.js";
+import { findPatches } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
-import { describeRequests, findRequests, type Request } from "./requests.js";
+import { describeRequests, findRequests, keptBy, stepsForPatches, type Request } from "./requests.js";
 import { survey, type Finding, type Survey } from "./survey.js";
 
 /** What `zkp-network check --json` prints. */
@@ -37,7 +38,7 @@ async function explain(place: Place): Promise<string> {
   return `by the program ${place.program}${reason}`;
 }
 
-// A link, or with pnpm and on Windows a script that names the file.
+// The command is a link, or with pnpm and on Windows a script that names the file.
 function ownerOfCommand({ root }: Project): Report["command"] {
   const path = join(root.folder, "node_modules/.bin/snarkjs");
   if (!existsSync(path)) return null;
@@ -51,14 +52,13 @@ function stepsFor({ source, ...rest }: Omit<Plan, "source"> & Partial<Plan>): st
   const importers = installed.filter(dependsOnSnarkjs);
   if (importers.length === 0) return [];
   const blocked = new Set(requests.filter(({ obstacle }) => obstacle).map(({ by }) => ` --replace ${by.name}`));
-  const both = [`${self} switch${[...blocked].join("")}`, install];
+  const patches = stepsForPatches(rest, requests);
+  // Without its patch, a package may need no option.
+  const both = [...patches, `${self} switch${patches.length > 0 ? "" : [...blocked].join("")}`, install];
   if (!source) return [`add zkp-network to the dependencies in ${project.root.folder}`, ...both];
-  if (blocked.size > 0 || missingEdits({ ...rest, source }).length > 0) return both;
+  if (patches.length + blocked.size > 0 || missingEdits({ ...rest, source }).length > 0) return both;
   const direct = installed[0].snarkjs;
-  const isDone = importers.every((one) => {
-    const keeps = requests.some(({ by, keeps, alias }) => by === one && keeps && !alias);
-    return !one.snarkjs || isOurs(one.snarkjs) !== keeps;
-  });
+  const isDone = importers.every((one) => !one.snarkjs || isOurs(one.snarkjs) !== keptBy(requests).includes(one));
   return direct && isOurs(direct) && isDone ? [] : [install];
 }
 
@@ -90,8 +90,9 @@ function describe(report: Report, requests: string[]): string {
 export async function check(project: Project, asJson: boolean): Promise<number> {
   const place = await where();
   const real = locateSnarkjs();
-  const [installed, source, choices] = [installedIn(project), findSource(project), readChoices(project)];
-  const requests = findRequests(project, installed, choices, source?.spec);
+  const [installed, source] = [installedIn(project), findSource(project)];
+  const facts = { project, installed, patches: findPatches(project, installed), choices: readChoices(project) };
+  const requests = findRequests(facts, source?.spec);
   const report: Report = {
     project: project.root.folder,
     manager: project.manager,
@@ -100,7 +101,7 @@ export async function check(project: Project, asJson: boolean): Promise<number> 
     command: ownerOfCommand(project),
     ...survey(project, installed),
     requests: requests.map(({ by, wants, alias, keeps, changes }) => ({ package: by.label, wants, alias, keeps, changes })),
-    steps: stepsFor({ project, source, installed, choices, requests }),
+    steps: stepsFor({ ...facts, source, requests }),
   };
   console.log(asJson ? JSON.stringify(report, null, 2) : describe(report, describeRequests(project, requests)));
   return statusOf(report);

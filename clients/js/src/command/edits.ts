@@ -1,13 +1,13 @@
 // What has to change in the files of a project, so that its package manager installs this package as snarkjs.
-import { existsSync } from "node:fs";
 import { isAbsolute, join, resolve } from "node:path";
 
 import { DEPENDENCY_KINDS, findPackage, isOurs, type Manifest, type Package } from "../node/packages.js";
 import { dependsOnSnarkjs, pathFrom, type Installed } from "./installed.js";
 import { editNpmLock } from "./npm_lock.js";
-import { locateOverrides, pathOfRule, readOverrides, setRule, setRules, type Overrides, type Rule } from "./overrides.js";
-import { LOCK_FILES, type Project } from "./project.js";
-import type { Choices, Request } from "./requests.js";
+import { locateOverrides, pathOfRule, readOverrides, rulesOfAbsent, setRule, setRules } from "./overrides.js";
+import type { Overrides, Rule } from "./overrides.js";
+import { lockFileOf, type Project } from "./project.js";
+import { keptBy, needsRule, type Choices, type Facts, type Request } from "./requests.js";
 import { editJson, type Edit } from "./text_file.js";
 import { editYaml } from "./yaml_file.js";
 
@@ -21,11 +21,8 @@ export interface Source {
   spec: string;
 }
 
-export interface Plan {
-  project: Project;
+export interface Plan extends Facts {
   source: Source;
-  installed: Installed[];
-  choices: Choices;
   requests: Request[];
 }
 
@@ -64,50 +61,56 @@ function setDependency(manifest: Manifest, spec: string, otherwise?: Source["kin
   return kinds.flatMap((kind) => setRule((manifest[kind] ??= {}), kind, { path: ["snarkjs"], value: spec }));
 }
 
-const keptIn = ({ requests }: Plan): Request[] => requests.filter(({ keeps, alias }) => keeps && !alias);
-
-/** The rules that leave packages their own snarkjs. */
-function narrowRules(plan: Plan): Rule[] {
-  const { project } = plan;
+/** The rules that leave installed packages their own snarkjs. */
+function narrowRules({ project, requests }: Plan): Rule[] {
   const table = readOverrides(project);
   const rule = (one: Installed, value: string): Rule => ({ path: pathOfRule(project, one, table), value });
-  const kept = keptIn(plan);
+  const kept = requests.filter(needsRule);
   if (project.manager !== "npm") return kept.map(({ by, wants }) => rule(by, wants));
   // With "*", npm installs what the package declares, also after an upgrade. The rule also holds for all packages below
   // it, so those need a rule of their own. The loop visits what is added while it runs.
-  const below = new Set(kept.map(({ by }) => by));
+  const below = new Set(keptBy(requests));
   for (const one of below) for (const dependency of one.dependencies) below.add(dependency);
-  const others = [...below].filter((one) => dependsOnSnarkjs(one) && !one.isOwn && !kept.some(({ by }) => by.name === one.name));
-  return [...kept.map(({ by, wants }) => rule(by, wants === by.declared.snarkjs ? "*" : wants)), ...others.map((one) => rule(one, "$snarkjs"))];
+  const isReplaced = (one: Installed) => dependsOnSnarkjs(one) && !one.isOwn && !kept.some(({ by }) => by.name === one.name);
+  return [
+    ...kept.map(({ by, wants }) => rule(by, wants === by.declared.snarkjs ? "*" : wants)),
+    ...[...below].filter(isReplaced).map((one) => rule(one, "$snarkjs")),
+  ];
 }
 
 function editManifest({ folder }: Package, change: (manifest: RootManifest) => string[]): Edit {
   return editJson(join(folder, "package.json"), change);
 }
 
-function onlyForNpm(plan: Plan): Edit[] {
-  const { project, source, installed } = plan;
+/** `absent` has the names of the packages that are not installed and keep their snarkjs. */
+function onlyForNpm({ project, source, installed, requests }: Plan, absent: string[]): Edit[] {
   const { root, workspaces } = project;
-  const lock = LOCK_FILES.npm.map((name) => join(root.folder, name)).find(existsSync)!;
   const specIn = ({ folder }: Package): string =>
     source.spec.replace(/^file:(?![/~])(.*)/, (_, path) => `file:${pathFrom(folder, resolve(root.folder, path))}`);
-  const kept = keptIn(plan).map(({ by }) => by);
+  const kept = keptBy(requests);
   const replaced = installed.filter((one) => dependsOnSnarkjs(one) && !kept.includes(one));
   return [
     // npm 10 does not override the dependencies of workspaces.
     ...workspaces.map((workspace) => editManifest(workspace, (manifest) => setDependency(manifest, specIn(workspace)))),
-    editNpmLock(lock, source.name, { kept, replaced }),
+    editNpmLock(lockFileOf(project), source.name, {
+      kept: [...kept.map(({ name }) => name), ...absent],
+      replaced: replaced.map(({ folder }) => pathFrom(root.folder, folder)),
+    }),
   ];
 }
 
-/** None once they have been made. Writes nothing. REQUIRES: no request of the plan has an obstacle. */
+/** Returns the edits that have not been made yet, and writes nothing. REQUIRES: no request has an obstacle. */
 export function missingEdits(plan: Plan): Edit[] {
-  const { project, source } = plan;
+  const { project, source, installed, choices } = plan;
   const { file, keys } = locateOverrides(project);
   // Only through a direct dependency does npm look for a relative path in the right place.
   const general = project.manager === "npm" ? "$snarkjs" : source.spec;
-  const override = (table: Overrides): string[] => setRules(table, keys.join("."), narrowRules(plan), general);
-  const tableIn = (manifest: Overrides): Overrides => keys.reduce((table, key) => (table[key] ??= {}) as Overrides, manifest);
+  const absent = rulesOfAbsent(project, installed, choices.keep);
+  const wanted = narrowRules(plan);
+  const narrow = [...absent.filter(({ path }) => !wanted.some((rule) => rule.path.join() === path.join())), ...wanted];
+  const keepers = absent.filter(({ value }) => value !== general).map(({ name }) => name);
+  const override = (table: Overrides): string[] => setRules(table, keys.join("."), narrow, general);
+  const tableIn = (manifest: Overrides) => keys.reduce((table, key) => (table[key] ??= {}) as Overrides, manifest);
   const edits = [
     editManifest(project.root, (manifest) => [
       ...setDependency(manifest, source.spec, source.kind),
@@ -115,7 +118,7 @@ export function missingEdits(plan: Plan): Edit[] {
       ...recordChoices(manifest, plan),
     ]),
     ...(file === "package.json" ? [] : [editYaml(join(project.root.folder, file), keys[0], override)]),
-    ...(project.manager === "npm" ? onlyForNpm(plan) : []),
+    ...(project.manager === "npm" ? onlyForNpm(plan, keepers) : []),
   ];
   return edits.filter(({ changes }) => changes.length > 0);
 }

@@ -24,10 +24,12 @@ export interface Installed extends Package {
 export const labelOf = ({ manifest: { name, version } }: Package): string => `${name}@${version}`;
 export const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
+export const getsRealSnarkjs = ({ snarkjs }: Installed): boolean => snarkjs !== undefined && !isOurs(snarkjs);
+
 /** Whether it has the real snarkjs in its own tarball, where no installation replaces it. */
-export function bundlesSnarkjs({ manifest, isOwn, declared, snarkjs }: Installed): boolean {
-  const bundled = manifest.bundleDependencies ?? manifest.bundledDependencies;
-  if (isOwn || !("snarkjs" in declared) || !snarkjs || isOurs(snarkjs)) return false;
+export function bundlesSnarkjs(one: Installed): boolean {
+  const bundled = one.manifest.bundleDependencies ?? one.manifest.bundledDependencies;
+  if (one.isOwn || !("snarkjs" in one.declared) || !getsRealSnarkjs(one)) return false;
   return bundled === true || (Array.isArray(bundled) && bundled.includes("snarkjs"));
 }
 
@@ -39,7 +41,7 @@ export function installedIn({ root, workspaces }: Project): Installed[] {
   function add(one: Package, name: string, isOwn: boolean): Installed {
     const kinds = ["peerDependencies" as const, ...DEPENDENCY_KINDS].filter((kind) => isOwn || kind !== "devDependencies");
     const declared = Object.assign({}, ...kinds.map((kind) => one.manifest[kind]));
-    const snarkjs = isOwn || "snarkjs" in declared ? findPackage("snarkjs", join(one.folder, "package.json")) : undefined;
+    const snarkjs = findPackage("snarkjs", join(one.folder, "package.json"));
     const added = { ...one, isOwn, name, label: isOwn ? name : labelOf(one), declared, dependencies: [], snarkjs };
     packages.set(one.folder, added);
     return added;
@@ -55,7 +57,17 @@ export function installedIn({ root, workspaces }: Project): Installed[] {
   return [...packages.values()];
 }
 
-/** The files with such names in a folder and below it, without hidden folders, dependencies and the project's other packages. */
+/** The names of the project's dependencies that it needs but lacks, as after `npm ci --omit=dev`. */
+export function missingIn({ root, workspaces }: Project): string[] {
+  const missing = [root, ...workspaces].flatMap(({ folder, manifest }) =>
+    Object.keys({ ...manifest.dependencies, ...manifest.devDependencies }).filter(
+      (name) => name !== "snarkjs" && !findPackage(name, join(folder, "package.json")),
+    ),
+  );
+  return [...new Set(missing)];
+}
+
+/** The files with such names in a folder and below it, without hidden folders, dependencies and other workspaces. */
 export function* filesIn(project: Project, folder: string, names: RegExp): Generator<string> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);

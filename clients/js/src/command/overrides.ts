@@ -1,4 +1,5 @@
 // The rules with which package managers give a package another snarkjs than it has declared.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import intersects from "semver/ranges/intersects.js";
@@ -6,7 +7,7 @@ import validRange from "semver/ranges/valid.js";
 
 import type { Manifest } from "../node/packages.js";
 import type { Installed } from "./installed.js";
-import type { Project } from "./project.js";
+import { lockFileOf, type Project } from "./project.js";
 import { textOf } from "./text_file.js";
 import { readYaml } from "./yaml_file.js";
 
@@ -19,22 +20,23 @@ export interface Rule {
   value: unknown;
 }
 
-// Also "snarkjs@0.7", "library>snarkjs" and "library/snarkjs", but not "@scope/snarkjs".
+// This also matches "snarkjs@0.7", "library>snarkjs" and "library/snarkjs", but not "@scope/snarkjs".
 const SELECTS_SNARKJS = /^(?!(?:.*[>/])?@[^/>]+\/snarkjs(?:@|$))(?:(?<parents>.*)[>/])?snarkjs(?:@(?<range>[^/]*))?$/;
-// The last package in a key such as "a>@scope/b@1" or "**/b".
+// This matches the last package in a key such as "a>@scope/b@1" or "**/b".
 const LAST_PACKAGE = /(?<name>(?:@[^/@>]+\/)?[^/@>*]+)(?:@(?<range>[^/]*))?$/;
 
 /** The file that has the project's overrides, and the keys that lead to them. */
-export function locateOverrides({ manager, root }: Project): { file: "package.json" | "pnpm-workspace.yaml"; keys: string[] } {
+export function locateOverrides({ manager, root }: Project): { file: string; keys: string[] } {
+  const inManifest = (...keys: string[]) => ({ file: "package.json", keys });
   const { overrides, resolutions } = root.manifest as Manifest & Record<string, unknown>;
   // Bun ignores resolutions as soon as there are overrides.
-  if (manager === "yarn" || (manager === "bun" && resolutions && !overrides)) return { file: "package.json", keys: ["resolutions"] };
-  if (manager !== "pnpm") return { file: "package.json", keys: ["overrides"] };
+  if (manager === "yarn" || (manager === "bun" && resolutions && !overrides)) return inManifest("resolutions");
+  if (manager !== "pnpm") return inManifest("overrides");
   // pnpm 9 reads overrides only in package.json, and pnpm 11 only in pnpm-workspace.yaml. pnpm 10 does not merge them.
   const installedBy = readYaml(join(root.folder, "node_modules/.modules.yaml")).packageManager;
   const major = Number(/^pnpm@(\d+)/.exec(String(installedBy))?.[1] ?? Infinity);
   const inYaml = major > 10 || (major === 10 && "overrides" in readYaml(join(root.folder, "pnpm-workspace.yaml")));
-  return inYaml ? { file: "pnpm-workspace.yaml", keys: ["overrides"] } : { file: "package.json", keys: ["pnpm", "overrides"] };
+  return inYaml ? { file: "pnpm-workspace.yaml", keys: ["overrides"] } : inManifest("pnpm", "overrides");
 }
 
 export function readOverrides(project: Project): Overrides {
@@ -43,7 +45,7 @@ export function readOverrides(project: Project): Overrides {
   return keys.reduce((table, key) => (table[key] ?? {}) as Overrides, document as Overrides);
 }
 
-export function rulesForSnarkjs(table: Overrides, above: string[] = []): Rule[] {
+function rulesForSnarkjs(table: Overrides, above: string[] = []): Rule[] {
   return Object.entries(table).flatMap(([key, value]) => {
     const path = [...above, key];
     if (SELECTS_SNARKJS.test(key)) return [{ path, value }];
@@ -57,28 +59,52 @@ function overlap(...specs: (string | undefined)[]): boolean {
   return intersects(first, second);
 }
 
-/** Whether a key such as "library" or "library@1" means this package. */
-export function selects(key: string, one: Installed): boolean {
-  const { name, range } = LAST_PACKAGE.exec(key.replace(/\/\*\*$/, ""))?.groups ?? {};
+/** The name and the range in a key such as "library" or "library@1". */
+const packageIn = (key: string): { name?: string; range?: string } =>
+  LAST_PACKAGE.exec(key.replace(/\/\*\*$/, ""))?.groups ?? {};
+
+function selects(key: string, one: Installed): boolean {
+  const { name, range } = packageIn(key);
   return name !== undefined && [one.name, one.manifest.name].includes(name) && overlap(range, one.manifest.version);
+}
+
+/** The key of the package for which a rule holds, or "**" for all, and the versions of snarkjs that it replaces. */
+function scopeOf({ path }: Rule): { parents: string; range?: string } {
+  const { parents = path.at(-2) ?? "**", range } = SELECTS_SNARKJS.exec(path.at(-1)!)!.groups!;
+  return { parents, range };
 }
 
 /** The values of the rules that apply to the package's snarkjs: those that name the package, then the general ones. */
 export function overridesOf(one: Installed, table: Overrides): { narrow: string[]; general: string[] } {
   const result = { narrow: [] as string[], general: [] as string[] };
-  for (const { path, value } of rulesForSnarkjs(table)) {
-    const { parents = path.at(-2) ?? "**", range } = SELECTS_SNARKJS.exec(path.at(-1)!)!.groups!;
-    if (typeof value !== "string" || !overlap(range, one.declared.snarkjs)) continue;
-    if (parents === "**") result.general.push(value);
-    else if (selects(parents, one)) result.narrow.push(value);
+  for (const rule of rulesForSnarkjs(table)) {
+    const { parents, range } = scopeOf(rule);
+    if (typeof rule.value !== "string" || !overlap(range, one.declared.snarkjs)) continue;
+    if (parents === "**") result.general.push(rule.value);
+    else if (selects(parents, one)) result.narrow.push(rule.value);
   }
   return result;
+}
+
+/**
+ * The rules for packages that are not installed, although the lock file or `keep` mentions them. Nothing shows what these
+ * packages need, so their rules have to stay.
+ */
+export function rulesOfAbsent(project: Project, installed: Installed[], keep: string[]): (Rule & { name: string })[] {
+  const lock = readFileSync(lockFileOf(project));
+  const rules = rulesForSnarkjs(readOverrides(project)).map((rule) => ({ ...rule, key: scopeOf(rule).parents }));
+  const named = rules.map((rule) => ({ ...rule, name: packageIn(rule.key).name ?? "" }));
+  const absent = named.filter(
+    ({ key, name }) => name && (lock.includes(name) || keep.includes(name)) && !installed.some((one) => selects(key, one)),
+  );
+  // With npm, the packages below them have rules of their own, and may be installed for another reason.
+  return named.filter((rule) => absent.includes(rule) || (absent.length > 0 && rule.name && rule.value === "$snarkjs"));
 }
 
 export const isYarn1 = ({ manager, root }: Project): boolean =>
   manager === "yarn" && !textOf(join(root.folder, "yarn.lock")).includes("\n__metadata:");
 
-/** The path of a rule for the snarkjs of one package. Where it can, it names the version, so that an upgrade ends the rule. */
+/** The path of a rule for one package. Where it can, it names the version, so that an upgrade ends the rule. */
 export function pathOfRule(project: Project, one: Installed, table: Overrides): string[] {
   const { name, version } = one.manifest;
   // npm takes the first rule that selects a package, and refuses one whose version differs from that of a direct dependency.
@@ -105,7 +131,8 @@ export function setRule(table: Overrides, name: string, { path, value }: Rule): 
   }
   const before = table[path.at(-1)!];
   table[path.at(-1)!] = value;
-  return before === value ? [] : [`set ${dotted(name, path)} to ${value}${before ? ` (was ${JSON.stringify(before)})` : ""}`];
+  const was = before ? ` (was ${JSON.stringify(before)})` : "";
+  return before === value ? [] : [`set ${dotted(name, path)} to ${value}${was}`];
 }
 
 /** Makes `narrow` and `general` the only rules for snarkjs. Returns the changes. */

@@ -16,13 +16,17 @@ export interface Project {
 }
 
 // If one manager has two, it uses the first.
-export const LOCK_FILES: Record<Manager, string[]> = {
+const LOCK_FILES: Record<Manager, string[]> = {
   npm: ["npm-shrinkwrap.json", "package-lock.json"],
   pnpm: ["pnpm-lock.yaml"],
   yarn: ["yarn.lock"],
   bun: ["bun.lock", "bun.lockb"],
 };
 const MANAGERS = Object.keys(LOCK_FILES) as Manager[];
+
+/** The path of the lock file that the package manager uses. */
+export const lockFileOf = ({ manager, root }: Project): string =>
+  LOCK_FILES[manager].map((name) => join(root.folder, name)).find(existsSync)!;
 
 function managersIn(folder: string): Manager[] {
   return MANAGERS.filter((manager) => LOCK_FILES[manager].some((name) => existsSync(join(folder, name))));
@@ -41,7 +45,8 @@ function managerOf({ folder, manifest }: Package): Manager {
 function workspacePatterns(manager: Manager, { folder, manifest }: Package): string[] {
   const path = join(folder, manager === "pnpm" ? "pnpm-workspace.yaml" : "package.json");
   const { workspaces } = manifest as { workspaces?: { packages?: unknown } };
-  const list = (manager === "pnpm" ? readYaml(path).packages : Array.isArray(workspaces) ? workspaces : workspaces?.packages) ?? [];
+  const inManifest = Array.isArray(workspaces) ? workspaces : workspaces?.packages;
+  const list = (manager === "pnpm" ? readYaml(path).packages : inManifest) ?? [];
   if (!Array.isArray(list) || !list.every((pattern) => typeof pattern === "string")) {
     throw new Error(`${path}: want a list of patterns for the workspaces, got ${JSON.stringify(list)}`);
   }
@@ -55,7 +60,8 @@ function* foldersIn(root: string, folder: string, depth: number): Generator<stri
   yield folder;
   for (const entry of depth > 0 ? readdirSync(join(root, folder), { withFileTypes: true }) : []) {
     const isFolder = entry.isDirectory() || (entry.isSymbolicLink() && depth < Infinity);
-    if (isFolder && !["node_modules", ".git"].includes(entry.name)) yield* foldersIn(root, posix.join(folder, entry.name), depth - 1);
+    if (!isFolder || ["node_modules", ".git"].includes(entry.name)) continue;
+    yield* foldersIn(root, posix.join(folder, entry.name), depth - 1);
   }
 }
 
@@ -72,8 +78,9 @@ function workspacesOf(manager: Manager, root: Package): Package[] {
       if (matches(manifestIn(folder))) folders[isExclusion ? "delete" : "add"](folder);
     }
   }
-  const found = [...folders].map((folder) => join(root.folder, folder)).filter((folder) => existsSync(join(folder, "package.json")));
-  return [...new Set(found.map((folder) => realpathSync(folder)))].filter((folder) => folder !== root.folder).map(readPackage);
+  const found = [...folders].filter((folder) => existsSync(join(root.folder, folder, "package.json")));
+  const real = new Set(found.map((folder) => realpathSync(join(root.folder, folder))));
+  return [...real].filter((folder) => folder !== root.folder).map(readPackage);
 }
 
 /** How the user runs this command, and how the user installs. Without --force, Bun 1.4 leaves nested packages in place. */

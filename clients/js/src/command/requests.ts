@@ -1,21 +1,29 @@
 // Which packages have asked for another snarkjs than 0.7, and whether zkp-network can stand in for it.
-import { readFileSync } from "node:fs";
-import { basename } from "node:path";
+import { basename, sep } from "node:path";
 
 import intersects from "semver/ranges/intersects.js";
 import validRange from "semver/ranges/valid.js";
 
-import { DEPENDENCY_KINDS, isOurs } from "../node/packages.js";
+import { DEPENDENCY_KINDS } from "../node/packages.js";
 import { ORIGINAL } from "../node/snarkjs.js";
-import { dependsOnSnarkjs, filesIn, pathFrom, type Installed } from "./installed.js";
+import { bundlesSnarkjs, dependsOnSnarkjs, getsRealSnarkjs, type Installed } from "./installed.js";
 import { isYarn1, overridesOf, readOverrides, type Overrides } from "./overrides.js";
+import type { Patch } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
-import { hasProver } from "./survey.js";
+import { importsSnarkjs, risksOf } from "./sources.js";
 
 /** The user's decisions, by the names of packages. package.json has them under the key "zkp-network". */
 export interface Choices {
   replace: string[];
   keep: string[];
+}
+
+/** What is known of a project before anything is decided. */
+export interface Facts {
+  project: Project;
+  installed: Installed[];
+  patches: Patch[];
+  choices: Choices;
 }
 
 export interface Request {
@@ -29,6 +37,8 @@ export interface Request {
   keeps: boolean;
   /** Why no override can leave it its own snarkjs, although it needs that. */
   obstacle?: string;
+  /** Whether it could break and could keep its snarkjs, but has none to keep, and the user has not decided. */
+  isUndecided?: boolean;
   /** Whether the project's overrides gave it 0.7 already. `switch` removes these, so it records that as a choice. */
   wasOverridden?: boolean;
 }
@@ -36,80 +46,82 @@ export interface Request {
 const CURRENT = "0.7.x";
 // These versions have the keys, proofs and functions of 0.7 for Groth16.
 const SAME_GROTH16 = ">=0.4.0 <0.7.0";
-const SIGNS_OF_OLD_FORMATS = [
-  {
-    sign: /\b(?:plonk|fflonk)\b/,
-    change: "PLONK and FFLONK have other proofs and call data than before 0.7, and the old verifiers refuse them",
-  },
-  {
-    sign: /solidityverifier|generateverifier|\bzkesv\b|verifier_groth16/i,
-    change: "Groth16's contract is named Groth16Verifier in place of Verifier, and needs a newer Solidity than 0.6",
-  },
-];
-const SOURCES = /(?<!\.d)\.(?:[cm]?[jt]sx?|sh)$|^Makefile$/;
-const IMPORTS_SNARKJS = /\b(?:from|import|require)[\s(]*["']snarkjs["']/;
+const ONLY_GROTH16 = "Groth16's keys and proofs stay valid, and its files show no use of PLONK or contracts";
 
 /** The range of versions of the published snarkjs that a dependency means. There is none for a fork, a file or a tag. */
 const rangeOf = (spec: string): string | null => validRange(spec.replace(/^npm:(?:snarkjs(?:@|$))?/, ""));
 const allows = (spec: string, versions: string): boolean => rangeOf(spec) !== null && intersects(rangeOf(spec)!, versions);
-const getsReal = ({ snarkjs }: Installed): boolean => snarkjs !== undefined && !isOurs(snarkjs);
 
-/** The texts of the package's source files that mention snarkjs, by their paths. Copies of snarkjs mention everything. */
-function sourcesOf(project: Project, { folder, manifest }: Installed): [string, string][] {
-  const files = [...filesIn(project, folder, SOURCES)].flatMap((path): [string, string][] => {
-    const bytes = readFileSync(path);
-    return bytes.includes("snarkjs") && !hasProver(bytes) ? [[pathFrom(folder, path), bytes.toString()]] : [];
-  });
-  const scripts = Object.values((manifest as { scripts?: Record<string, string> }).scripts ?? {});
-  return [...files, ["package.json", scripts.filter((script) => String(script).includes("snarkjs")).join("\n")]];
+/** What could break a package that has asked for `wants`, in sentences. */
+function dangersFor(by: Installed, wants: string, { project, installed }: Facts): string[] {
+  if (rangeOf(wants) === null) return ["What this fork or patched copy adds to snarkjs is missing"];
+  if (allows(wants, CURRENT)) return [];
+  if (!allows(wants, "<0.7.0")) return ["What later versions add to snarkjs 0.7 is missing"];
+  if (!allows(wants, SAME_GROTH16)) return ["The functions and files of snarkjs before 0.4 are missing or different"];
+  return risksOf(project, by, installed);
 }
 
-/** What changes for a package that has asked for `wants`, and whether that can break it. */
-function compare(wants: string, sources: () => [string, string][]): { changes: string[]; isSafe: boolean } {
-  const unsafe = (change: string) => ({ changes: [change], isSafe: false });
-  if (rangeOf(wants) === null) return unsafe("What this fork or patched copy adds to snarkjs is missing");
-  if (allows(wants, CURRENT)) return { changes: [], isSafe: true };
-  if (!allows(wants, "<0.7.0")) return unsafe("What later versions add to snarkjs 0.7 is missing");
-  if (!allows(wants, SAME_GROTH16)) return unsafe("The functions and files of snarkjs before 0.4 are missing or different");
-  const texts = sources();
-  const changes = SIGNS_OF_OLD_FORMATS.flatMap(({ sign, change }) => {
-    const [path] = texts.find(([, text]) => sign.test(text)) ?? [];
-    return path ? [`${change} (see ${path})`] : [];
-  });
-  if (changes.length > 0) return { changes, isSafe: false };
-  return { changes: ["Groth16's keys and proofs stay valid, and its files show no use of PLONK or contracts"], isSafe: true };
-}
-
-/** The snarkjs with which the package works today, as a range or an address. `ours` is how the project gets zkp-network. */
-function wantedBy(one: Installed, project: Project, overrides: Overrides, ours: string | undefined): string | undefined {
-  const { manifest } = project.root;
+/**
+ * The snarkjs with which the package works today, as a range or an address, and whether a rule for this package gives it
+ * that. `ours` is how the project gets zkp-network.
+ */
+function wantedBy(one: Installed, { root }: Project, overrides: Overrides, ours?: string) {
   const resolve = (spec: string): string =>
-    DEPENDENCY_KINDS.map((kind) => (spec.startsWith("$") ? manifest[kind]?.[spec.slice(1)] : undefined)).find(Boolean) ?? spec;
-  const isOurSpec = (spec: string): boolean => spec.includes("zkp-network") || (!!ours && basename(spec) === basename(ours));
+    (spec.startsWith("$") && DEPENDENCY_KINDS.map((kind) => root.manifest[kind]?.[spec.slice(1)]).find(Boolean)) || spec;
+  const isOurSpec = (spec: string) => spec.includes("zkp-network") || (!!ours && basename(spec) === basename(ours));
+  const others = (specs: string[]): string[] => specs.map(resolve).filter((spec) => !isOurSpec(spec));
   const declared = one.declared.snarkjs as string | undefined;
-  if (declared !== undefined && (isOurSpec(declared) || (one.isOwn && !getsReal(one) && /[:/]/.test(declared)))) return undefined;
+  const isReal = getsRealSnarkjs(one);
+  if (declared !== undefined && (isOurSpec(declared) || (one.isOwn && !isReal && /[:/]/.test(declared)))) return {};
 
   const { narrow, general } = overridesOf(one, overrides);
+  const hasRule = others(narrow).length > 0;
   // For npm, "*" means what the package has declared.
-  const rules = [...narrow, ...(getsReal(one) ? general : [])].map(resolve).filter((spec) => !isOurSpec(spec));
-  const spec = rules[0] === undefined || rules[0] === "*" ? declared : rules[0];
+  const [rule = "*"] = others([...narrow, ...(isReal ? general : [])]);
+  const spec = rule === "*" ? declared : rule;
   // A tag, a catalog or a wide range says less than the version in the lock file.
   const isVague = spec === undefined || /^(?:catalog:.*|[a-z]+)$/.test(spec) || allows(spec, CURRENT);
-  if (!isVague) return spec;
-  const version = getsReal(one) ? one.snarkjs!.manifest.version : undefined;
-  return version && !allows(version, CURRENT) ? version : spec && allows(spec, CURRENT) ? spec : version;
+  if (!isVague) return { wants: spec, hasRule };
+  const version = isReal ? one.snarkjs!.manifest.version : undefined;
+  const isSpecEnough = spec && allows(spec, CURRENT) && (!version || allows(version, CURRENT));
+  return { wants: isSpecEnough ? spec : version, hasRule };
 }
 
-function obstacleFor({ by, wants }: Request, project: Project, installed: Installed[]): string | undefined {
+function obstacleFor(by: Installed, wants: string, { project, installed, patches }: Facts): string | undefined {
   if (by.isOwn) return "the project's own packages all get the same snarkjs";
-  if (!DEPENDENCY_KINDS.some((kind) => kind !== "devDependencies" && by.manifest[kind]?.snarkjs !== undefined)) {
+  if (!dependsOnSnarkjs(by)) return "it imports snarkjs without declaring it, so it gets the project's";
+  if (!("snarkjs" in { ...by.manifest.dependencies, ...by.manifest.optionalDependencies })) {
     return "it is a peer dependency, so it gets the project's snarkjs";
   }
+  if (patches.some(({ users, isForOwn }) => isForOwn && users.includes(by))) return "the patch is for the project's snarkjs";
   const namesakes = installed.filter((one) => one.name === by.name && one.label !== by.label && dependsOnSnarkjs(one));
   if (isYarn1(project) && namesakes.some(({ declared }) => declared.snarkjs !== wants)) {
     return `Yarn 1 has one rule for all versions of ${by.name}`;
   }
   return undefined;
+}
+
+function requestOf(by: Installed, spec: string, hasRule: boolean, facts: Facts): Request | undefined {
+  const { project, patches, choices } = facts;
+  const patch = patches.find(({ users }) => users.includes(by));
+  const isKept = choices.keep.includes(by.name);
+  if (allows(spec, CURRENT) && !isKept && !patch) {
+    const wants = by.declared.snarkjs ?? "";
+    if (by.isOwn || !/[\d:/]/.test(wants) || allows(wants, CURRENT)) return undefined;
+    const changes = ["Nothing, because the project's overrides gave it 0.7 before"];
+    return { by, wants, changes, keeps: false, wasOverridden: true };
+  }
+  if (!dependsOnSnarkjs(by) && !importsSnarkjs(project, by)) return undefined;
+
+  // A patch fits only one version.
+  const wants = patch && rangeOf(spec) ? by.snarkjs!.manifest.version! : spec;
+  const dangers = [...(patch ? [`What the patch ${patch.label} changes is missing`] : []), ...dangersFor(by, wants, facts)];
+  const changes = dangers.length > 0 || allows(wants, CURRENT) ? dangers : [ONLY_GROTH16];
+  const isInDanger = dangers.length > 0 && !choices.replace.includes(by.name);
+  // A package that gets zkp-network already stays with it.
+  const keeps = isKept || (isInDanger && (getsRealSnarkjs(by) || hasRule));
+  const obstacle = obstacleFor(by, wants, facts);
+  return { by, wants, changes, keeps, ...(keeps ? { obstacle } : { isUndecided: isInDanger && !obstacle }) };
 }
 
 function aliasesOf(by: Installed): Request[] {
@@ -119,39 +131,45 @@ function aliasesOf(by: Installed): Request[] {
 }
 
 /** The packages that have asked for something else than snarkjs 0.7, or that the user wants to keep their snarkjs. */
-export function findRequests(project: Project, installed: Installed[], choices: Choices, ours: string | undefined): Request[] {
+export function findRequests(facts: Facts, ours: string | undefined): Request[] {
+  const { project, installed } = facts;
   const overrides = readOverrides(project);
-  const requests = installed.flatMap((by): Request[] => {
-    // The project's own code may import a snarkjs that a library has brought.
-    const isUndeclared = !dependsOnSnarkjs(by);
-    const wants = isUndeclared && !by.isOwn ? undefined : wantedBy(by, project, overrides, ours);
-    const isKept = choices.keep.includes(by.name);
-    if (wants === undefined) return [];
-    if (allows(wants, CURRENT) && !isKept) {
-      const declared = by.declared.snarkjs;
-      const wasOverridden = !by.isOwn && /[\d:/]/.test(declared) && !allows(declared, CURRENT);
-      if (!wasOverridden) return [];
-      return [{ by, wants: declared, changes: ["Nothing, because the project's overrides gave it 0.7 before"], keeps: false, wasOverridden }];
-    }
-    const sources = () => sourcesOf(project, by).filter(([, text]) => !isUndeclared || IMPORTS_SNARKJS.test(text));
-    if (isUndeclared && sources().length === 0) return [];
-    const { changes, isSafe } = compare(wants, sources);
-    const request = { by, wants, changes, keeps: isKept || (!isSafe && !choices.replace.includes(by.name)) };
-    const obstacle = request.keeps ? obstacleFor(request, project, installed) : undefined;
-    // A package that works without its snarkjs today is no reason to stop.
-    return [obstacle && !getsReal(by) && !isKept ? { ...request, keeps: false } : { ...request, obstacle }];
+  const wishes = installed.map((by) => ({ by, ...wantedBy(by, project, overrides, ours) }));
+  const forks = wishes.filter(({ by, wants }) => getsRealSnarkjs(by) && wants && rangeOf(wants) === null);
+  const requests = wishes.flatMap(({ by, wants, hasRule = false }) => {
+    // A package that has not declared snarkjs uses what another has brought.
+    if (!dependsOnSnarkjs(by)) wants = forks.find((fork) => fork.by.snarkjs!.folder === by.snarkjs?.folder)?.wants ?? wants;
+    return (wants !== undefined && requestOf(by, wants, hasRule, facts)) || [];
   });
-  return [...requests, ...installed.flatMap(aliasesOf)];
+  // What is in the folder of one of these packages stays there, also for those who use it without declaring it.
+  const keepers = [...keptBy(requests), ...installed.filter(bundlesSnarkjs)];
+  const isUntouched = (one: Installed) =>
+    !dependsOnSnarkjs(one) && keepers.some(({ folder }) => one.snarkjs?.folder.startsWith(folder + sep));
+  return [...requests.filter(({ by }) => !isUntouched(by)), ...installed.flatMap(aliasesOf)];
 }
 
-/** Lines for people. */
+/** Whether an override leaves the package its own snarkjs. */
+export const needsRule = ({ keeps, alias, obstacle }: Request): boolean => keeps && !alias && !obstacle;
+export const keptBy = (requests: Request[]): Installed[] => requests.filter(needsRule).map(({ by }) => by);
+
+/** What the user has to do about the patches that nobody keeps. With most tools, the next installation would fail. */
+export function stepsForPatches({ patches }: Facts, requests: Request[]): string[] {
+  const unused = patches.filter(({ users }) => !keptBy(requests).some((one) => users.includes(one)));
+  return unused.map(({ label }) => `remove the patch ${label}, because zkp-network takes the place of its snarkjs`);
+}
+
+/** Returns lines for people. */
 export function describeRequests(project: Project, requests: Request[]): string[] {
-  const texts = requests.map(({ by, wants, alias, changes, keeps, obstacle }) => {
+  const command = `${commandsOf(project).self} switch`;
+  const texts = requests.map(({ by, wants, alias, changes, keeps, obstacle, isUndecided }) => {
     if (alias) return `${by.label} asks for ${wants} under the name ${alias}, and keeps it: overrides go by the name`;
     const outcome = obstacle ? `cannot keep it: ${obstacle}` : keeps ? "keeps it" : "gets zkp-network";
-    const command = `${commandsOf(project).self} switch --replace ${by.name}`;
-    const details = [...changes.map((change) => `With zkp-network: ${change}`), ...(keeps ? [`To replace it anyway: ${command}`] : [])];
-    return [`${by.label} asks for snarkjs ${wants}, and ${outcome}`, ...details].join("\n  ");
+    return [
+      `${by.label} asks for snarkjs ${wants}, and ${outcome}`,
+      ...changes.map((change) => `With zkp-network: ${change}`),
+      ...(keeps ? [`To replace it anyway: ${command} --replace ${by.name}`] : []),
+      ...(isUndecided ? [`To give it its own snarkjs: ${command} --keep ${by.name}`] : []),
+    ].join("\n  ");
   });
   return [...new Set(texts)].flatMap((text) => text.split("\n"));
 }

@@ -47,6 +47,8 @@ export function survey(project: Project, installed: Installed[]): Survey {
       gets: snarkjs ? labelOf(snarkjs) : null,
       replaced: !!snarkjs && isOurs(snarkjs),
     })),
-    copies: installed.map((one) => ({ package: one.label, files: copiesIn(project, one) })).filter(({ files }) => files.length > 0),
+    copies: installed
+      .map((one) => ({ package: one.label, files: copiesIn(project, one) }))
+      .filter(({ files }) => files.length > 0),
   };
 }

@@ -1,11 +1,13 @@
 // The command `zkp-network switch`.
-import { accessSync, constants, existsSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 
 import { findSource, missingEdits, readChoices, type Plan } from "./edits.js";
-import { dependsOnSnarkjs, installedIn, type Installed } from "./installed.js";
+import { dependsOnSnarkjs, installedIn, missingIn, type Installed } from "./installed.js";
+import { findPatches } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
-import { describeRequests, findRequests, type Choices } from "./requests.js";
+import { describeRequests, findRequests, keptBy, stepsForPatches, type Choices } from "./requests.js";
+import { importsSnarkjs } from "./sources.js";
+import { writeAll } from "./text_file.js";
 
 /** Throws if the package manager that has started this command would fail on the overrides. */
 function requireRecentManager({ project, source, requests }: Plan): void {
@@ -19,15 +21,17 @@ function requireRecentManager({ project, source, requests }: Plan): void {
   if (project.manager !== "bun" || !oldBun) return;
   const lacks = (what: string): Error => new Error(`Bun ${oldBun[1]} cannot ${what}. Use Bun 1.4 or later for this project`);
   if (source.spec.startsWith("file:")) throw lacks("override a package with a tarball");
-  const kept = requests.find(({ keeps, alias }) => keeps && !alias);
-  if (kept) throw lacks(`leave ${kept.by.label} its own snarkjs`);
+  const [kept] = keptBy(requests);
+  if (kept) throw lacks(`leave ${kept.label} its own snarkjs`);
 }
 
 /** The recorded choices, changed by those of the command line. A package may be named with its version, as reports do. */
-function withOptions(recorded: Choices, options: Choices, installed: Installed[]): Choices {
+function withOptions(project: Project, installed: Installed[], options: Choices): Choices {
+  const recorded = readChoices(project);
   const candidates = installed.filter((one) => one.isOwn || dependsOnSnarkjs(one));
   const nameOf = (word: string): string => {
-    const found = candidates.find(({ name, label }) => word === name || word === label);
+    const named = installed.filter(({ name, label }) => word === name || word === label);
+    const found = named.find((one) => candidates.includes(one) || importsSnarkjs(project, one));
     if (found) return found.name;
     throw new Error(`want one of ${[...new Set(candidates.map(({ name }) => name))].join(", ")}, got '${word}'`);
   };
@@ -40,28 +44,28 @@ function withOptions(recorded: Choices, options: Choices, installed: Installed[]
   };
 }
 
-/** Prints what it changes. It writes either all files or, if it throws, none. */
+/** Changes the project's files, and prints what it has changed. */
 export function switchProject(project: Project, options: Choices & { isDryRun: boolean }): void {
   const source = findSource(project);
   if (!source) throw new Error(`install zkp-network with ${project.manager} in ${project.root.folder} first`);
   const installed = installedIn(project);
-  const choices = withOptions(readChoices(project), options, installed);
-  const plan = { project, source, installed, choices, requests: findRequests(project, installed, choices, source.spec) };
+  const choices = withOptions(project, installed, options);
+  const facts = { project, installed, patches: findPatches(project, installed), choices };
+  const plan = { ...facts, source, requests: findRequests(facts, source.spec) };
   requireRecentManager(plan);
+  const patches = stepsForPatches(facts, plan.requests);
   const blocked = plan.requests.filter(({ obstacle }) => obstacle);
-  if (blocked.length > 0) {
-    throw new Error(["nothing was changed, because working code could break.", ...describeRequests(project, blocked)].join("\n"));
-  }
+  const reasons = patches.length > 0 ? patches.map((step) => `First ${step}`) : describeRequests(project, blocked);
+  if (reasons.length > 0) throw new Error(["nothing was changed, because working code could break.", ...reasons].join("\n"));
 
   const edits = missingEdits(plan);
-  for (const { path } of options.isDryRun ? [] : edits) {
-    if (existsSync(path)) accessSync(path, constants.W_OK);
-  }
-  for (const { path, text, changes } of edits) {
-    if (!options.isDryRun) writeFileSync(path, text);
+  if (!options.isDryRun) writeAll(edits);
+  for (const { path, changes } of edits) {
     for (const change of changes) console.log(`${relative(".", path)}: ${change}`);
   }
   if (plan.requests.length > 0) console.log(["", ...describeRequests(project, plan.requests), ""].join("\n"));
+  const missing = missingIn(project).join(", ");
+  if (missing) console.log(`These packages are not installed, so it is not known which snarkjs they need: ${missing}`);
   if (edits.length === 0) console.log("Nothing has to change.");
   else console.log(options.isDryRun ? "Nothing was written." : `Now run: ${commandsOf(project).install}`);
 }

@@ -1,5 +1,6 @@
-// Reads the files of a project, and describes changes to them.
-import { existsSync, readFileSync } from "node:fs";
+// Reads the files of a project, describes changes to them, and writes these.
+import { accessSync, chmodSync, chownSync, constants, existsSync, readFileSync, realpathSync } from "node:fs";
+import { renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 
 export interface Edit {
   path: string;
@@ -32,4 +33,34 @@ export function editJson<Document>(path: string, change: (document: Document) =>
   const changes = change(document);
   const text = JSON.stringify(document, null, /^[ \t]+(?=")/m.exec(before)?.[0] ?? "") + /\s*$/.exec(before)![0];
   return { path, changes, text: before.includes("\r\n") ? text.replace(/\r?\n/g, "\r\n") : text };
+}
+
+function writeLike(original: string, path: string, text: string): void {
+  if (!existsSync(original)) return writeFileSync(path, text);
+  accessSync(original, constants.W_OK);
+  const { mode, uid, gid } = statSync(original);
+  writeFileSync(path, text, { mode });
+  // Only root may give a file away, and it often runs in containers on the files of a user.
+  if (process.getuid?.() === 0) chownSync(path, uid, gid);
+  chmodSync(path, mode);
+}
+
+/** Replaces no file before all new ones are written beside them. A file keeps its mode, and a link stays a link. */
+export function writeAll(edits: Edit[]): void {
+  const files = edits.map(({ path, text }) => {
+    const target = existsSync(path) ? realpathSync(path) : path;
+    return { target, temporary: `${target}.${process.pid}.tmp`, text };
+  });
+  try {
+    for (const { target, temporary, text } of files) {
+      try {
+        writeLike(target, temporary, text);
+      } catch (cause) {
+        throw new Error(`nothing was changed, because ${target} cannot be written: ${(cause as Error).message}`, { cause });
+      }
+    }
+    for (const { target, temporary } of files) renameSync(temporary, target);
+  } finally {
+    for (const { temporary } of files) rmSync(temporary, { force: true });
+  }
 }

@@ -1,0 +1,192 @@
+// What `switch` and `check` do about packages that need another snarkjs than 0.7.
+import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
+import { test } from "node:test";
+
+import { projectWith, SPEC, zkpNetwork } from "./layout.mjs";
+
+const USES_PLONK = 'require("snarkjs").plonk';
+const NPM_LOCK = { "package-lock.json": { packages: {} } };
+
+const library = (name, manifest, code = "") => ({
+  [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...manifest },
+  [`node_modules/${name}/index.js`]: code,
+});
+const asksFor = (snarkjs) => ({ dependencies: { snarkjs } });
+const snarkjs = (version, above = "") => ({ [`${above}node_modules/snarkjs/package.json`]: { name: "snarkjs", version } });
+const manifestWith = (dependencies, more) => ({ dependencies: { "zkp-network": SPEC, ...dependencies }, ...more });
+const manifestOf = (project) => JSON.parse(project.read("package.json"));
+
+const change = (project, options = "", status = 0) => project.run(`${zkpNetwork} switch ${options}`, status);
+const check = async (project, status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);
+
+test("switch stops if code needs its old snarkjs and no override can leave it that", async (t) => {
+  const brings = library("brings", asksFor("0.5.0"));
+  const cases = [
+    ["package.json", { snarkjs: "^0.5.0" }, { "prove.js": USES_PLONK }],
+    ["package.json", { brings: "1" }, { "prove.js": USES_PLONK, ...brings }],
+    ["package.json", { snarkjs: "github:someone/snarkjs" }, {}],
+    ["undeclared", { brings: "1", undeclared: "1" }, library("undeclared", {}, USES_PLONK)],
+    ["peer", { peer: "1", snarkjs: "0.5.0" }, library("peer", { peerDependencies: { snarkjs: "^0.5.0" } }, USES_PLONK)],
+  ];
+  const project = projectWith(t, ["zkp-network"], { ...NPM_LOCK, ...snarkjs("0.5.0") });
+  for (const [name, dependencies, files] of cases) {
+    project.write({ "package.json": manifestWith(dependencies), "prove.js": "", ...files });
+    assert.match((await change(project, "", 2)).stderr, RegExp(`cannot keep it[^]*switch --replace ${name}\n`));
+    assert.deepEqual(manifestOf(project), manifestWith(dependencies));
+    assert.match((await change(project, `--replace ${name}`)).stdout, /and gets zkp-network\n/);
+  }
+  assert.match((await change(project, "--replace absent", 2)).stderr, /want one of package.json, peer, got 'absent'/);
+});
+
+test("a library that imports snarkjs without declaring it is named", async (t) => {
+  const project = projectWith(t, ["zkp-network"], {
+    "package.json": manifestWith({ brings: "1", undeclared: "1", tested: "1", outer: "1" }),
+    ...NPM_LOCK,
+    ...snarkjs("0.5.0"),
+    ...library("brings", asksFor("0.5.0")),
+    ...library("undeclared", {}, 'import { groth16 } from "snarkjs";'),
+    ...library("tested"),
+    "node_modules/tested/test/prove.js": USES_PLONK,
+    // The inner library goes on using the snarkjs that the outer one keeps.
+    ...library("outer", { dependencies: { snarkjs: "0.1.20", inner: "1" } }),
+    ...snarkjs("0.1.20", "node_modules/outer/"),
+    ...library("outer/node_modules/inner", { name: "inner" }, USES_PLONK),
+  });
+  const outcomes = async () => (await check(project, 1)).requests.map((one) => `${one.package} ${one.wants} ${one.keeps}`);
+  const expected = ["brings@1.0.0 0.5.0 false", "undeclared@1.0.0 0.5.0 false", "outer@1.0.0 0.1.20 true"];
+  assert.deepEqual(await outcomes(), expected);
+
+  project.write({ ...snarkjs("0.7.0"), ...library("brings", asksFor("github:someone/snarkjs")) });
+  assert.equal((await outcomes())[1], "undeclared@1.0.0 github:someone/snarkjs true");
+});
+
+test("switch goes by the snarkjs that the project's overrides have given a library", async (t) => {
+  const project = projectWith(t, ["zkp-network"], { ...NPM_LOCK, ...snarkjs("0.7.5") });
+  const switched = async (declared, overrides) => {
+    const manifest = manifestWith({ library: "1", renamed: "npm:snarkjs@0.6" }, { overrides });
+    project.write({ "package.json": manifest, ...library("library", asksFor(declared)) });
+    assert.match((await change(project)).stdout, /package.json asks for npm:snarkjs@0.6 under the name renamed/);
+    assert.match((await change(project)).stdout, /Nothing has to change/);
+    return manifestOf(project);
+  };
+  const [fork, general] = ["github:someone/snarkjs", { snarkjs: "$snarkjs" }];
+  const upgraded = await switched(fork, { snarkjs: "0.7.5" });
+  assert.deepEqual([upgraded.overrides, upgraded["zkp-network"]], [general, { replace: ["library"] }]);
+  assert.deepEqual((await switched("^0.7.0", { snarkjs: fork })).overrides, { library: { snarkjs: fork }, ...general });
+  assert.deepEqual((await switched(fork, { library: "1" })).overrides, { library: { ".": "1", snarkjs: "*" }, ...general });
+});
+
+test("a library keeps its old snarkjs unless all of its sources show only Groth16", async (t) => {
+  const reexport = 'module.exports = require("snarkjs");';
+  const unsafe = [
+    { "index.js": reexport, "lib/prove.js": 'require("../index").plonk' },
+    { "index.js": reexport, "prove.js": 'require("./index")[protocol].verify(key)' },
+    { "index.js": reexport, "prove.js": 'const system = require("./index")[protocol]; system.fullProve(input)' },
+    { "index.js": 'const snarkjs = require("snarkjs"); snarkjs[protocol].fullProve(input)' },
+    { "index.js": 'const $z = require("snarkjs"), system = $z?.[protocol];' },
+    { "index.js": 'const system = (await import("snarkjs"))[protocol];' },
+    { "index.ts": 'import * as zk from "snarkjs"; const system = (zk as any)[protocol];' },
+    { "index.js": 'const { [protocol]: system } = require("snarkjs");' },
+    { "index.js": 'import { zKey } from "snarkjs"; zKey[action](key);' },
+    { "prove.sh": "snarkjs pkp a.zkey a.wtns" },
+    { "prove.sh": 'snarkjs "$1" prove a.zkey a.wtns' },
+    { "bin/prove": USES_PLONK },
+    { "index.js": reexport, "../user/index.js": 'require("handed-on").plonk' },
+  ];
+  const safe = [
+    { "index.js": 'const snarkjs = require("snarkjs"); snarkjs.groth16.fullProve(inputs[0]); list[index].push(1);' },
+    { "index.js": 'import { groth16 } from "snarkjs";\nawait groth16\n  .fullProve(input);', "README.md": "No PLONK." },
+    { "index.js": reexport },
+  ];
+  const names = [...unsafe, ...safe].map((files, index) => ("../user/index.js" in files ? "handed-on" : `library-${index}`));
+  const project = projectWith(t, ["zkp-network"], {
+    "package.json": manifestWith(Object.fromEntries([...names, "user"].map((name) => [name, "1"]))),
+    ...NPM_LOCK,
+    ...snarkjs("0.5.0"),
+    ...library("user", { dependencies: { "handed-on": "1" } }),
+  });
+  [...unsafe, ...safe].forEach((files, index) => {
+    project.write(library(names[index], { ...asksFor("^0.5.0"), bin: "bin/prove" }));
+    for (const path in files) project.write({ [`node_modules/${names[index]}/${path}`]: files[path] });
+  });
+  const { requests } = await check(project, 1);
+  assert.deepEqual(
+    requests.map((one) => [one.package, one.keeps]),
+    names.map((name, index) => [`${name}@1.0.0`, index < unsafe.length]),
+  );
+});
+
+test("a library that gets zkp-network already stays with it, and is named", async (t) => {
+  const project = projectWith(t, ["zkp-network", "snarkjs"], {
+    "package.json": manifestWith({ snarkjs: SPEC, old: "1", forked: "1" }, { overrides: { snarkjs: "$snarkjs" } }),
+    ...NPM_LOCK,
+    ...library("old", asksFor("^0.5.0"), USES_PLONK),
+    ...library("forked", asksFor("github:someone/snarkjs")),
+  });
+  const { stdout } = await project.run(`${zkpNetwork} check`);
+  assert.match(stdout, /old@1.0.0 asks for snarkjs \^0.5.0, and gets zkp-network\n.*PLONK.*\n.*switch --keep old\n/);
+  assert.doesNotMatch(stdout, /keeps it/);
+  assert.match((await change(project)).stdout, /Nothing has to change/);
+
+  await change(project, "--keep old");
+  assert.deepEqual(manifestOf(project).overrides.old, { snarkjs: "*" });
+  // The rule holds before the installation too, as when it comes from a colleague.
+  project.write({ "package.json": { ...manifestOf(project), "zkp-network": undefined } });
+  assert.deepEqual((await check(project, 1)).steps, ["npm install"]);
+});
+
+test("the rules and the locked snarkjs of a package stay while it is not installed", async (t) => {
+  const project = projectWith(t, ["zkp-network", "snarkjs"], library("below", asksFor("^0.7.0")));
+  const ours = { resolved: SPEC };
+  const packages = { "node_modules/zkp-network": ours, "node_modules/snarkjs": ours, "node_modules/a": {} };
+  packages["node_modules/a/node_modules/snarkjs"] = { resolved: "old" };
+  const npmRules = { a: { snarkjs: "*" }, below: { snarkjs: "$snarkjs" }, snarkjs: "$snarkjs" };
+  for (const [lock, text, more] of [
+    ["package-lock.json", { packages }, { overrides: npmRules }],
+    ["package-lock.json", { packages }, { overrides: npmRules, "zkp-network": { keep: ["a"] } }],
+    ["yarn.lock", "a@1:\n", { resolutions: { "**/a/snarkjs": "^0.5.0", snarkjs: SPEC } }],
+    ["bun.lock", '{ "a": [] }', { overrides: { "a@1.0.0>snarkjs": "^0.5.0", snarkjs: SPEC } }],
+  ]) {
+    const manifest = manifestWith({ snarkjs: SPEC, below: "1" }, { devDependencies: { a: "1" }, ...more });
+    project.write({ "package.json": manifest, [lock]: text });
+    assert.match((await change(project)).stdout, /not installed.*: a\nNothing has to change/);
+    await check(project, 0);
+    rmSync(project.path(lock));
+  }
+});
+
+test("switch stops at a patch for a snarkjs that nobody keeps", async (t) => {
+  const project = projectWith(t, ["zkp-network"], { ...snarkjs("0.7.5"), ...library("library", asksFor("^0.7.0")) });
+  const patched = (key) => ({ patchedDependencies: { [key]: "patches/a.patch" } });
+  const inYaml = "patchedDependencies:\n  snarkjs: patches/a.patch\n";
+  const own = { snarkjs: "^0.7.0" };
+  for (const [manifest, files] of [
+    [manifestWith(own, { pnpm: patched("snarkjs@0.7.5") }), { "pnpm-lock.yaml": "" }],
+    [manifestWith(own), { "pnpm-lock.yaml": "", "pnpm-workspace.yaml": inYaml }],
+    [manifestWith(own, patched("snarkjs@0.7.5")), { "bun.lock": "" }],
+    [manifestWith(own), { ...NPM_LOCK, "patches/snarkjs+0.7.5.patch": "" }],
+    // This patch is for the folder that zkp-network takes, so the library cannot keep it.
+    [manifestWith({ library: "1" }), { "yarn.lock": "", "fixes/snarkjs+0.7.5+001+initial.patch": "" }],
+  ]) {
+    project.write({ "package.json": manifest, ...files });
+    assert.match((await change(project, "", 2)).stderr, /nothing was changed[^]*remove the patch \S+\.patch/);
+    assert.deepEqual(manifestOf(project), manifest);
+    assert.match((await check(project, 1)).steps[0], /^remove the patch/);
+    for (const name in files) rmSync(project.path(name));
+  }
+
+  const others = { "patches/snarkjs-original+0.7.5.patch": "", "patches/@fork+snarkjs+0.7.5.patch": "" };
+  project.write({ "package.json": manifestWith(own, patched("snarkjs@0.5.0")), "bun.lock": "", ...others });
+  await change(project);
+  rmSync(project.path("bun.lock"));
+
+  project.write({
+    "package.json": manifestWith({ ...own, library: "1" }),
+    "patches/library++snarkjs+0.7.4.patch": "",
+    ...NPM_LOCK,
+    ...snarkjs("0.7.4", "node_modules/library/"),
+  });
+  assert.match((await change(project)).stdout, /library@1.0.0 asks for snarkjs 0.7.4, and keeps it\n.*library\+\+snarkjs/);
+  assert.match((await change(project, "--replace library", 2)).stderr, /remove the patch/);
+});
