@@ -156,6 +156,21 @@ test("the rules and the locked snarkjs of a package stay while it is not install
   }
 });
 
+test("with npm, check accepts that all versions of a library keep their snarkjs if one does", async (t) => {
+  const overrides = { library: { snarkjs: "*" }, snarkjs: "$snarkjs" };
+  const project = projectWith(t, ["zkp-network", "snarkjs"], {
+    "package.json": manifestWith({ snarkjs: SPEC, library: "1", outer: "1" }, { overrides }),
+    ...NPM_LOCK,
+    ...library("library", asksFor("0.1.20")),
+    ...snarkjs("0.1.20", "node_modules/library/"),
+    ...library("outer", { dependencies: { library: "2" } }),
+    ...library("outer/node_modules/library", { name: "library", version: "2.0.0", ...asksFor("^0.7.0") }),
+    ...snarkjs("0.7.5", "node_modules/outer/"),
+  });
+  const { importers } = await check(project, 3);
+  assert.deepEqual(importers.at(-1), { package: "library@2.0.0", gets: "snarkjs@0.7.5", replaced: false });
+});
+
 test("switch stops at a patch for a snarkjs that nobody keeps", async (t) => {
   const project = projectWith(t, ["zkp-network"], { ...snarkjs("0.7.5"), ...library("library", asksFor("^0.7.0")) });
   const patched = (key) => ({ patchedDependencies: { [key]: "patches/a.patch" } });

@@ -6,7 +6,7 @@ import { isOurs } from "../node/packages.js";
 import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
 import { platform } from "../platform.js";
 import { findSource, missingEdits, readChoices, type Plan } from "./edits.js";
-import { dependsOnSnarkjs, installedIn, labelOf } from "./installed.js";
+import { dependsOnSnarkjs, installedIn, labelOf, type Installed } from "./installed.js";
 import { findPatches } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
 import { describeRequests, findRequests, keptBy, stepsForPatches, type Request } from "./requests.js";
@@ -58,7 +58,13 @@ function stepsFor({ source, ...rest }: Omit<Plan, "source"> & Partial<Plan>): st
   if (!source) return [`add zkp-network to the dependencies in ${project.root.folder}`, ...both];
   if (patches.length + blocked.size > 0 || missingEdits({ ...rest, source }).length > 0) return both;
   const direct = installed[0].snarkjs;
-  const isDone = importers.every((one) => !one.snarkjs || isOurs(one.snarkjs) !== keptBy(requests).includes(one));
+  const kept = keptBy(requests);
+  // A rule of npm holds for all versions of a package, so the other versions may have either snarkjs.
+  const sharesRule = (one: Installed) => project.manager === "npm" && kept.some(({ name }) => name === one.name);
+  const isDone = importers.every((one) => {
+    if (!one.snarkjs) return true;
+    return kept.includes(one) ? !isOurs(one.snarkjs) : isOurs(one.snarkjs) || sharesRule(one);
+  });
   return direct && isOurs(direct) && isDone ? [] : [install];
 }
 

@@ -1,5 +1,5 @@
 // The packages that a project has installed.
-import { readdirSync } from "node:fs";
+import { readdirSync, type Dirent } from "node:fs";
 import { join, relative, sep } from "node:path";
 
 import { DEPENDENCY_KINDS, findPackage, isOurs, type Package } from "../node/packages.js";
@@ -67,9 +67,19 @@ export function missingIn({ root, workspaces }: Project): string[] {
   return [...new Set(missing)];
 }
 
+/** A folder that the user may not read, such as the data of a database in a container, counts as empty. */
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch (error) {
+    if (["EACCES", "EPERM"].includes((error as NodeJS.ErrnoException).code!)) return [];
+    throw error;
+  }
+}
+
 /** The files with such names in a folder and below it, without hidden folders, dependencies and other workspaces. */
 export function* filesIn(project: Project, folder: string, names: RegExp): Generator<string> {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+  for (const entry of entriesOf(folder)) {
     const path = join(folder, entry.name);
     if (entry.name === "node_modules" || entry.name.startsWith(".")) continue;
     if (entry.isFile() && names.test(entry.name)) yield path;

@@ -40,9 +40,10 @@ function writeLike(original: string, path: string, text: string): void {
   accessSync(original, constants.W_OK);
   const { mode, uid, gid } = statSync(original);
   writeFileSync(path, text, { mode });
+  const written = statSync(path);
   // Only root may give a file away, and it often runs in containers on the files of a user.
-  if (process.getuid?.() === 0) chownSync(path, uid, gid);
-  chmodSync(path, mode);
+  if (written.uid === 0 && uid !== 0) chownSync(path, uid, gid);
+  if (written.mode !== mode) chmodSync(path, mode);
 }
 
 /** Replaces no file before all new ones are written beside them. A file keeps its mode, and a link stays a link. */
