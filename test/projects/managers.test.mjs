@@ -161,6 +161,8 @@ const NEEDS = {
   wide: [">=0.4.0 <0.7.6", "snarkjs.plonk"],
 };
 
+const notOurs = (versions) => Object.keys(versions).filter((name) => versions[name] !== "ours").sort();
+
 async function withOldVersions(t, manager) {
   const registry = await startRegistry();
   const publish = (name, version) =>
@@ -190,7 +192,8 @@ async function withOldVersions(t, manager) {
   const [change, install] = steps.slice(-3);
   const { stdout } = await project.run(steps.join("\n"), 3);
   assert.match(stdout, /^old-plonk@1.0.0 asks for snarkjs \^0.5.0, and keeps it\n.*PLONK.*index\.js.*\n.*--replace old-/m);
-  const expected = { ...before, "old-groth16": "ours", below: "ours" };
+  // Yarn 1 gives old-groth16 what old-plonk has, because they ask for the same range.
+  const expected = { ...before, ...(manager !== "yarn-1" && { "old-groth16": "ours" }), below: "ours" };
   assert.deepEqual(await project.node("versions.js"), expected);
   await project.run(`rm -rf node_modules; ${project.manager.production}`);
   const partly = await project.run(`${project.manager.exec} zkp-network switch`);
@@ -200,13 +203,15 @@ async function withOldVersions(t, manager) {
   assert.deepEqual(await project.node("versions.js"), expected);
   const report = await project.check(3);
   const kept = report.requests.filter(({ keeps }) => keeps).map((one) => one.package);
-  assert.deepEqual(kept.sort(), ["ancient", "contracts", "forked", "old-plonk", "wide"].map((name) => `${name}@1.0.0`));
+  assert.deepEqual(kept.sort(), notOurs(expected).map((name) => `${name}@1.0.0`));
   assert.equal(report.fallback, null);
 
   const replaceAll = kept.map((label) => `--replace ${label}`).join(" ");
   await project.run(`${change} ${replaceAll}\n${install}`);
-  assert.deepEqual([...new Set(Object.values(await project.node("versions.js")))], ["ours"]);
-  await project.check(0);
+  // Bun overrides no dependency that starts with "npm:".
+  const isBun = manager.startsWith("bun");
+  assert.deepEqual(notOurs(await project.node("versions.js")), isBun ? ["forked"] : []);
+  await project.check(isBun ? 3 : 0);
   await project.run(`${change} --keep contracts\n${install}`);
   assert.equal((await project.node("versions.js")).contracts, "snarkjs 0.6.11");
   await project.check(3);

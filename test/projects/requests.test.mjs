@@ -171,6 +171,24 @@ test("with npm, check accepts that all versions of a library keep their snarkjs 
   assert.deepEqual(importers.at(-1), { package: "library@2.0.0", gets: "snarkjs@0.7.5", replaced: false });
 });
 
+test("switch and check know what the overrides of Yarn 1 and Bun cannot do", async (t) => {
+  const project = projectWith(t, ["zkp-network"], {
+    "package.json": manifestWith({ first: "1", second: "1" }),
+    "yarn.lock": "",
+    ...snarkjs("0.5.0"),
+    ...library("first", asksFor("^0.5.0"), USES_PLONK),
+    ...library("second", asksFor("^0.5.0")),
+  });
+  assert.match((await change(project, "--replace second", 2)).stderr, /first@1.0.0 .* the same snarkjs as second@1.0.0/);
+  await change(project);
+  assert.deepEqual(Object.keys(manifestOf(project).resolutions), ["**/first/snarkjs", "**/second/snarkjs", "snarkjs"]);
+
+  rmSync(project.path("yarn.lock"));
+  project.write({ "package.json": manifestWith({ first: "1" }), "bun.lock": "" });
+  project.write(library("first", asksFor("npm:fork@1")));
+  assert.match((await change(project, "--replace first")).stdout, /first@1.0.0 asks for npm:fork@1.* no override reaches/);
+});
+
 test("switch stops at a patch for a snarkjs that nobody keeps", async (t) => {
   const project = projectWith(t, ["zkp-network"], { ...snarkjs("0.7.5"), ...library("library", asksFor("^0.7.0")) });
   const patched = (key) => ({ patchedDependencies: { [key]: "patches/a.patch" } });

@@ -70,7 +70,7 @@ test("@zk-email/helpers keeps its fork from git", async (t) => {
     (cd ../fork; git init -q; git add .; git -c user.name=test -c user.email=test@localhost commit -qm fork)
     tar -xzf "$(npm pack --silent @zk-email/helpers@6.4.2)"
     (cd package; npm pkg delete dependencies; npm pkg set "dependencies.snarkjs=${url}")
-    tar -czf helpers.tgz package
+    tar -czf helpers.tgz --remove-files package
     npm install ./helpers.tgz`);
   assert.equal(await project.node("application.js"), true);
 

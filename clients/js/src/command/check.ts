@@ -9,7 +9,7 @@ import { findSource, missingEdits, readChoices, type Plan } from "./edits.js";
 import { dependsOnSnarkjs, installedIn, labelOf, type Installed } from "./installed.js";
 import { findPatches } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
-import { describeRequests, findRequests, keptBy, stepsForPatches, type Request } from "./requests.js";
+import { describeRequests, findRequests, isOutOfReach, keptBy, stepsForPatches, type Request } from "./requests.js";
 import { survey, type Finding, type Survey } from "./survey.js";
 
 /** What `zkp-network check --json` prints. */
@@ -62,7 +62,7 @@ function stepsFor({ source, ...rest }: Omit<Plan, "source"> & Partial<Plan>): st
   // A rule of npm holds for all versions of a package, so the other versions may have either snarkjs.
   const sharesRule = (one: Installed) => project.manager === "npm" && kept.some(({ name }) => name === one.name);
   const isDone = importers.every((one) => {
-    if (!one.snarkjs) return true;
+    if (!one.snarkjs || isOutOfReach(project, one)) return true;
     return kept.includes(one) ? !isOurs(one.snarkjs) : isOurs(one.snarkjs) || sharesRule(one);
   });
   return direct && isOurs(direct) && isDone ? [] : [install];

@@ -7,7 +7,7 @@ import validRange from "semver/ranges/valid.js";
 import { DEPENDENCY_KINDS } from "../node/packages.js";
 import { ORIGINAL } from "../node/snarkjs.js";
 import { bundlesSnarkjs, dependsOnSnarkjs, getsRealSnarkjs, type Installed } from "./installed.js";
-import { isYarn1, overridesOf, readOverrides, type Overrides } from "./overrides.js";
+import { isYarn1, overridesOf, readOverrides, rulesOfAbsent, type Overrides } from "./overrides.js";
 import type { Patch } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
 import { importsSnarkjs, risksOf } from "./sources.js";
@@ -30,7 +30,7 @@ export interface Request {
   by: Installed;
   /** The range or address that it has asked for. */
   wants: string;
-  /** The name under which it has asked for it, unless that is snarkjs. No override reaches such a dependency. */
+  /** The name under which it has asked for it, if no override reaches that dependency. */
   alias?: string;
   /** What is different for it with zkp-network, in sentences. */
   changes: string[];
@@ -87,12 +87,13 @@ function wantedBy(one: Installed, { root }: Project, overrides: Overrides, ours?
   return { wants: isSpecEnough ? spec : version, hasRule };
 }
 
+const isPeerOf = ({ manifest }: Installed): boolean =>
+  !("snarkjs" in { ...manifest.dependencies, ...manifest.optionalDependencies });
+
 function obstacleFor(by: Installed, wants: string, { project, installed, patches }: Facts): string | undefined {
   if (by.isOwn) return "the project's own packages all get the same snarkjs";
   if (!dependsOnSnarkjs(by)) return "it imports snarkjs without declaring it, so it gets the project's";
-  if (!("snarkjs" in { ...by.manifest.dependencies, ...by.manifest.optionalDependencies })) {
-    return "it is a peer dependency, so it gets the project's snarkjs";
-  }
+  if (isPeerOf(by)) return "it is a peer dependency, so it gets the project's snarkjs";
   if (patches.some(({ users, isForOwn }) => isForOwn && users.includes(by))) return "the patch is for the project's snarkjs";
   const namesakes = installed.filter((one) => one.name === by.name && one.label !== by.label && dependsOnSnarkjs(one));
   if (isYarn1(project) && namesakes.some(({ declared }) => declared.snarkjs !== wants)) {
@@ -124,9 +125,39 @@ function requestOf(by: Installed, spec: string, hasRule: boolean, facts: Facts):
   return { by, wants, changes, keeps, ...(keeps ? { obstacle } : { isUndecided: isInDanger && !obstacle }) };
 }
 
-function aliasesOf(by: Installed): Request[] {
+/** Yarn 1 gives one snarkjs to all packages that ask for the same range. So if one of them keeps it, all have to. */
+function withSameRanges(requests: Request[], { project, installed, choices }: Facts): Request[] {
+  const result = new Map(requests.map((request) => [request.by, request]));
+  const isReplaced = ({ isOwn, name }: Installed): boolean => isOwn || choices.replace.includes(name);
+  function keepFor(label: string, wants: string, sharers: Installed[]): void {
+    const changes = [`${label} would get it too, because Yarn 1 gives both the same snarkjs`];
+    for (const by of sharers) if (!result.get(by)?.keeps) result.set(by, { by, wants, changes, keeps: true });
+  }
+  // `switch` changes the range of the project's root, and a peer dependency is not installed for its range.
+  const askers = installed.slice(1).filter((one) => dependsOnSnarkjs(one) && (one.isOwn || !isPeerOf(one)));
+  for (const kept of requests.filter(needsRule)) {
+    const sharers = askers.filter(({ declared }) => [kept.by.declared.snarkjs, kept.wants].includes(declared.snarkjs));
+    const replaced = sharers.find(isReplaced);
+    if (replaced) result.set(kept.by, { ...kept, obstacle: `Yarn 1 gives it the same snarkjs as ${replaced.label}` });
+    else keepFor(kept.by.label, kept.wants, sharers);
+  }
+  const overrides = readOverrides(project);
+  for (const { name, value } of rulesOfAbsent(project, installed, choices.keep)) {
+    const wants = String(value);
+    keepFor(name, wants, askers.filter((one) => !isReplaced(one) && overridesOf(one, overrides).narrow.includes(wants)));
+  }
+  return [...result.values()];
+}
+
+/** Bun overrides no dependency that starts with "npm:", even if its name is snarkjs. */
+export const isOutOfReach = ({ manager }: Project, one: Installed): boolean =>
+  manager === "bun" && !one.isOwn && getsRealSnarkjs(one) && /^npm:/.test(one.declared.snarkjs);
+
+function aliasesOf(project: Project, by: Installed): Request[] {
+  const isAlias = (name: string, spec: string): boolean =>
+    name === "snarkjs" ? isOutOfReach(project, by) : name !== ORIGINAL && /^npm:snarkjs(?:@|$)/.test(spec);
   return Object.entries(by.declared)
-    .filter(([alias, spec]) => !["snarkjs", ORIGINAL].includes(alias) && /^npm:snarkjs(?:@|$)/.test(spec))
+    .filter(([name, spec]) => isAlias(name, spec))
     .map(([alias, wants]) => ({ by, wants, alias, changes: [], keeps: true }));
 }
 
@@ -139,13 +170,15 @@ export function findRequests(facts: Facts, ours: string | undefined): Request[] 
   const requests = wishes.flatMap(({ by, wants, hasRule = false }) => {
     // A package that has not declared snarkjs uses what another has brought.
     if (!dependsOnSnarkjs(by)) wants = forks.find((fork) => fork.by.snarkjs!.folder === by.snarkjs?.folder)?.wants ?? wants;
-    return (wants !== undefined && requestOf(by, wants, hasRule, facts)) || [];
+    return (wants !== undefined && !isOutOfReach(project, by) && requestOf(by, wants, hasRule, facts)) || [];
   });
   // What is in the folder of one of these packages stays there, also for those who use it without declaring it.
   const keepers = [...keptBy(requests), ...installed.filter(bundlesSnarkjs)];
   const isUntouched = (one: Installed) =>
     !dependsOnSnarkjs(one) && keepers.some(({ folder }) => one.snarkjs?.folder.startsWith(folder + sep));
-  return [...requests.filter(({ by }) => !isUntouched(by)), ...installed.flatMap(aliasesOf)];
+  const touched = requests.filter(({ by }) => !isUntouched(by));
+  const aliases = installed.flatMap((one) => aliasesOf(project, one));
+  return [...(isYarn1(project) ? withSameRanges(touched, facts) : touched), ...aliases];
 }
 
 /** Whether an override leaves the package its own snarkjs. */
@@ -162,7 +195,7 @@ export function stepsForPatches({ patches }: Facts, requests: Request[]): string
 export function describeRequests(project: Project, requests: Request[]): string[] {
   const command = `${commandsOf(project).self} switch`;
   const texts = requests.map(({ by, wants, alias, changes, keeps, obstacle, isUndecided }) => {
-    if (alias) return `${by.label} asks for ${wants} under the name ${alias}, and keeps it: overrides go by the name`;
+    if (alias) return `${by.label} asks for ${wants} under the name ${alias}, and keeps it: no override reaches that`;
     const outcome = obstacle ? `cannot keep it: ${obstacle}` : keeps ? "keeps it" : "gets zkp-network";
     return [
       `${by.label} asks for snarkjs ${wants}, and ${outcome}`,
