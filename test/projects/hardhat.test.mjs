@@ -52,11 +52,12 @@ describe("Hardhat", { concurrency: 2 }, () => {
   test("hardhat-circom", async (t) => {
     const project = await hardhatProject(t, "hardhat-circom");
     project.write({ "circuits/input.json": { factors: [3, 5], offset: 2 } });
+    await project.run("cd circuits; cp Factors.circom groth16.circom; cp Factors.circom plonk.circom");
     const buildAndTest = async (contract, plonkProof) => {
       await project.run(`${hardhat} circom`);
       assert.match(project.read("contracts/Groth16Verifier.sol"), contract);
       assert.match(project.read("contracts/PlonkVerifier.sol"), plonkProof);
-      await assertTestsPass(project, 11);
+      await assertTestsPass(project, 7);
     };
     const asBefore = () => buildAndTest(/^contract Verifier /m, /function verifyProof\(bytes /);
     await t.test("with snarkjs", asBefore);

@@ -7,7 +7,11 @@ import { assertSnarkjsAccepts, Project } from "./project.mjs";
 const APPLICATION = `
   const hash = require("circomlib").mimc7.hash(1, 2).toString();
   const { Semaphore } = require("@zk-kit/protocols");
-  Semaphore.verifyProof(require("./verification_key.json"), require("./result.json")).then((isValid) => {
+  // The library verifies four public signals. Our circuit has one, so the key gets three more, which are 0.
+  const [key, { proof, publicSignals }] = ["./verification_key.json", "./result.json"].map(require);
+  const signals = { merkleRoot: publicSignals[0], nullifierHash: "0", signalHash: "0", externalNullifier: "0" };
+  const longerKey = { ...key, nPublic: 4, IC: [...key.IC, ...Array(3).fill(key.IC[1])] };
+  Semaphore.verifyProof(longerKey, { proof, publicSignals: signals }).then((isValid) => {
     console.log(JSON.stringify({ hash, isValid }));
     process.exit();
   });

@@ -1,4 +1,4 @@
-require("ts-node/register/transpile-only"); // hardhat-zkit generates TypeScript for each circuit.
+require("ts-node/register/transpile-only"); // hardhat-zkit loads the TypeScript that it may generate.
 require("@solarity/hardhat-zkit");
 require("@solarity/chai-zkit");
 

@@ -17,7 +17,7 @@ for (const system of ["groth16", "plonk"]) {
     it("proves, and verifies only the right product", async () => {
       const proof = await circuit.generateProof(inputs);
       await expect(circuit).to.verifyProof(proof);
-      await expect(circuit).to.not.verifyProof({ ...proof, publicSignals: { product: "18" } });
+      await expect(circuit).to.not.verifyProof({ ...proof, publicSignals: ["18"] });
       expect((await circuit.generateCalldata(proof)).publicSignals.map(BigInt)).to.deep.equal([17n]);
     });
 
