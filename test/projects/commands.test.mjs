@@ -42,8 +42,8 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
     "groth16 verify bls.json": /BLS12-381/,
   };
   for (const [words, reason] of Object.entries(lacking)) {
-    const { stderr } = await project.run(`${snarkjs} ${words}`, 1);
-    assert.match(stderr, reason);
+    const { stdout, stderr } = await project.run(`${snarkjs} ${words}`, 1);
+    assert.match(stdout, reason);
     assert.match(stderr, /install snarkjs-original@npm:snarkjs/, words);
   }
 
