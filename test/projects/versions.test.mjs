@@ -6,7 +6,12 @@ import { assertSnarkjsAccepts, Project } from "./project.mjs";
 
 const APPLICATION = `
   const hash = require("circomlib").mimc7.hash(1, 2).toString();
-  require("@zk-kit/protocols").Semaphore.verifyProof(require("./verification_key.json"), require("./result.json")).then((isValid) => {
+  const { Semaphore } = require("@zk-kit/protocols");
+  // The library verifies four public signals. Our circuit has one, so the key gets three more, which are 0.
+  const [key, { proof, publicSignals }] = ["./verification_key.json", "./result.json"].map(require);
+  const signals = { merkleRoot: publicSignals[0], nullifierHash: "0", signalHash: "0", externalNullifier: "0" };
+  const longerKey = { ...key, nPublic: 4, IC: [...key.IC, ...Array(3).fill(key.IC[1])] };
+  Semaphore.verifyProof(longerKey, { proof, publicSignals: signals }).then((isValid) => {
     console.log(JSON.stringify({ hash, isValid }));
     process.exit();
   });
@@ -44,8 +49,9 @@ test("libraries with an old snarkjs or a copy of it", async (t) => {
   await t.test("check lists all copies of the prover, and nothing else", () => {
     const copies = Object.fromEntries(report.copies.map((one) => [one.package, one.files.sort()]));
     const bundles = ["dist/index.browser.mjs", "dist/index.node.js", "dist/index.node.mjs"];
+    const chunks = ["dist/esm/index-CQrg64NA.js", "dist/node/index-BtC_fNPW.js", "dist/types/index-DPeRIREC.js"];
     assert.deepEqual(copies, {
-      "@0xbow/privacy-pools-core-sdk@1.5.0": ["dist/esm/index-CQrg64NA.js", "dist/node/index-BtC_fNPW.js", "dist/types/index-DPeRIREC.js"],
+      "@0xbow/privacy-pools-core-sdk@1.5.0": chunks,
       "@zk-kit/groth16@0.3.0": bundles,
       "@zk-kit/groth16@0.5.0": bundles,
     });
@@ -60,14 +66,15 @@ test("@zk-email/helpers keeps its fork from git", async (t) => {
     "package.json": {},
     "../fork/package.json": { name: "snarkjs", version: "0.7.0" },
     "../fork/index.js": "exports.readsChunks = true;",
-    "application.js": 'console.log(require(require.resolve("snarkjs", { paths: ["node_modules/@zk-email/helpers"] })).readsChunks ?? false);',
+    "application.js": `const path = require.resolve("snarkjs", { paths: ["node_modules/@zk-email/helpers"] });
+      console.log(require(path).readsChunks ?? false);`,
   });
   project.env.npm_config_ignore_scripts = "true";
   await project.run(`
     (cd ../fork; git init -q; git add .; git -c user.name=test -c user.email=test@localhost commit -qm fork)
     tar -xzf "$(npm pack --silent @zk-email/helpers@6.4.2)"
     (cd package; npm pkg delete dependencies; npm pkg set "dependencies.snarkjs=${url}")
-    tar -czf helpers.tgz package
+    tar -czf helpers.tgz --remove-files package
     npm install ./helpers.tgz`);
   assert.equal(await project.node("application.js"), true);
 
