@@ -78,6 +78,19 @@ async function testLoading(test, browser) {
     assert.deepEqual(site.requests.filter(isModule).map(({ path }) => path), ["/zkp/zkp-wasm.js"]);
   });
 
+  await test("where() says that the faster module is missing or blocked", async (t) => {
+    const answers = [(response) => response.writeHead(404).end(), (response) => response.destroy()];
+    for (const answer of answers) {
+      const site = await startSite(t);
+      let isAskedFor = false;
+      site.handlers.set("/zkp/zkp-wasm-relaxed.js", (request, response) => (isAskedFor = true) && answer(response));
+      await openPage(browser, site);
+      await assertProves(browser, PRODUCT);
+      if (!isAskedFor) return t.skip("this engine or CPU cannot run the faster module");
+      assert.match((await browser.run(() => globalThis.zkp.where())).reason, /slower.*zkp-wasm-relaxed is missing or blocked/);
+    }
+  });
+
   await test("the package proves from another origin, as a module and as snarkjs.min.js", async (t) => {
     const [site, other] = [await startSite(t), await startSite(t, { "/": installed }, { "Access-Control-Allow-Origin": "*" })];
     await browser.open(site.put("/page.html", `<!doctype html><script src="${other.origin}/build/snarkjs.min.js"></script>${browser.tag}`));

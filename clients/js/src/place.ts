@@ -3,6 +3,7 @@ import { INSTALL_SNARKJS, ZkpError } from "./errors.js";
 import type { Settings } from "./network.js";
 import { platform, whyNoLibrary, type NativeProver } from "./platform.js";
 import { findSnarkjs, type Snarkjs } from "./snarkjs.js";
+import { whySlowerModule } from "./wasm/module.js";
 
 // Where the functions of snarkjs' API make their proofs.
 
@@ -71,7 +72,8 @@ export async function where(): Promise<Place> {
     case "native": {
       const { program, inProcess, wasmThreads } = prover.native;
       const reason = platform().whyNotInProcess?.() ?? "a browser runs no native code";
-      if (wasmThreads) return { place: "wasm", threads: wasmThreads, reason };
+      const reasons = [reason, whySlowerModule()].filter(Boolean);
+      if (wasmThreads) return { place: "wasm", threads: wasmThreads, reason: reasons.join(", and ") };
       return { place: "native", program, inProcess, ...(!inProcess && { reason }) };
     }
     case "snarkjs":

@@ -55,13 +55,23 @@ async function importModule(isRelaxed: boolean): Promise<string> {
 export const notLoaded = (cause: Error, remedy: string): ZkpError =>
   new ZkpError("no_prover", `The prover's WebAssembly does not load: ${cause.message}. ${remedy}`, { cause });
 
+let whyNotRelaxed: string | undefined;
+
+/** Why the slower module was loaded, although this engine could run the faster one. Loads nothing. */
+export const whySlowerModule = (): string | undefined => whyNotRelaxed;
+
 async function load(host: ModuleHost): Promise<WebAssembly.Module> {
   const get = (isRelaxed: boolean): Promise<string> =>
     importModule(isRelaxed).catch((cause: Error) => {
       if (host.fetchModule) return host.fetchModule(isRelaxed, cause);
       throw notLoaded(cause, "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src");
     });
-  const packed = await (hasFusedMultiplyAdd() ? get(true).catch(() => get(false)) : get(false));
+  const fallBack = ({ message }: Error): Promise<string> => {
+    whyNotRelaxed = `the slower of two modules is used, because zkp-wasm-relaxed is missing or blocked. ${message}`;
+    return get(false);
+  };
+  whyNotRelaxed = undefined;
+  const packed = await (hasFusedMultiplyAdd() ? get(true).catch(fallBack) : get(false));
   try {
     return await host.compile(packed);
   } catch (cause) {
