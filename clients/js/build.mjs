@@ -32,24 +32,34 @@ execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "--outDir", "
 for (const name of readdirSync("dist/cjs")) cpSync(`dist/cjs/${name}`, `dist/${name}`, { recursive: true });
 writeFileSync("dist/package.json", '{"type": "module"}\n');
 writeFileSync("dist/cjs/package.json", '{"type": "commonjs"}\n');
-// Bundlers accept that a package is missing if it is in a require() in a `try`. Vite does not accept it in an import.
-// webpack warns of it, so there a loader of ours looks for the package first.
-const attempts = (prefix) =>
-  ["snarkjs-original", "snarkjs"].map((name) => `    try { found ??= require("${prefix}${name}"); } catch {}`).join("\n");
-const finder = `exports.find = () => {
+
+// Writes a file whose find() returns the first of these modules that is installed. Bundlers accept that a module is missing
+// if it is in a require() in a `try`. Vite does not accept it in an import. webpack warns of it, so there a loader of ours
+// looks for the module first.
+function writeFinder(file, names) {
+  const attempts = (prefix) => names.map((name) => `    try { found ??= require("${prefix}${name}"); } catch {}`).join("\n");
+  const finder = `exports.find = () => {
   let found;
   if (typeof __webpack_require__ === "function") {
-${attempts("!!./webpack-loader.cjs!./snarkjs.cjs?")}
+${attempts(`!!./webpack-loader.cjs!./${file}?`)}
   } else {
 ${attempts("")}
   }
   return found;
 };
 `;
-writeFileSync("dist/snarkjs.cjs", finder);
+  writeFileSync(`dist/${file}`, finder);
+}
 cpSync("webpack-loader.cjs", "dist/webpack-loader.cjs");
+writeFinder("snarkjs.cjs", ["snarkjs-original", "snarkjs"]);
+writeFinder("ffjavascript-node.cjs", ["ffjavascript"]);
+writeFileSync("dist/cjs/ffjavascript-node.cjs", 'module.exports = require("../ffjavascript-node.cjs");\n');
+// By its name, a page would also get the versions before 0.2.62, which need modules of Node and would stop its build. Only
+// the later ones have this file. The folders are those of npm's and pnpm's layouts, also with workspaces.
+const browserBuilds = [3, 4, 5, 6].map((depth) => `${"../".repeat(depth)}node_modules/ffjavascript/build/browser.esm.js`);
+writeFinder("ffjavascript.cjs", browserBuilds);
 
-const external = ["./snarkjs.cjs"];
+const external = ["./snarkjs.cjs", "./ffjavascript.cjs"];
 const common = { bundle: true, external, target: "es2022", legalComments: "inline", logLevel: "warning" };
 
 // Bundlers copy no files and build no workers unless they are told to. So the modules are texts in files of JavaScript,
@@ -69,7 +79,7 @@ const leftBeside = (filter) => ({
   name: "modules",
   setup: ({ onResolve }) => onResolve({ filter }, ({ path }) => ({ path: path.replace("#dist", "."), external: true })),
 });
-const modules = leftBeside(/^#dist\/zkp-wasm/);
+const modules = leftBeside(/^#dist\/(zkp-wasm|ffjavascript)/);
 
 const inject = ["src/node/globals.ts"];
 const node = { ...common, entryPoints: ["src/node/index.ts"], platform: "node", plugins: [modules], inject };

@@ -14,6 +14,7 @@ const AS_WITH_SNARKJS = [
   "load-circomlibjs poseidon prove terminate",
   "load-circomlibjs prove poseidon later terminate",
   "load-circomlibjs prove ??= verify terminate",
+  "load-circomlibjs prove assign ??= terminate",
   "load-circomlibjs prove buildBn128 verify terminate",
 ];
 // snarkjs keeps the process alive here, because it has started threads that nobody ends.

@@ -1,4 +1,4 @@
-// The curves of snarkjs. Without snarkjs there is only BN254, without its groups.
+// The curves of snarkjs. Without snarkjs there is only BN254, whose groups need ffjavascript.
 import { FIELD_ORDER, SCALAR_ORDER, namesBn254 } from "./field.js";
 import { offerCurve, realCurve, standIn } from "./global_curve.js";
 import { integerOf } from "./integer.js";
@@ -12,7 +12,7 @@ function getCurve(functionName: string, isBn254: (which: unknown) => boolean): G
     if (!isBn254(which) || (await findSnarkjs())) {
       return (await loadSnarkjs(`the curve ${which}`)).curves[functionName](which, options);
     }
-    offerCurve();
+    await offerCurve({ isAskedFor: true });
     return realCurve() ?? standIn;
   };
 }

@@ -5,8 +5,8 @@
 //
 // 1. the real curve, if there is one;
 // 2. else null, before the first proof and after terminate(), as with snarkjs;
-// 3. else the stand-in, which borrows its arithmetic from an installed ffjavascript when a library first uses it;
-// 4. but null if a library has loaded ffjavascript and there is no copy to borrow from, as in a page.
+// 3. else the stand-in, which borrows its arithmetic from the application's ffjavascript;
+// 4. but null if a library has loaded ffjavascript and there is no curve to borrow.
 import { needsSnarkjs } from "./errors.js";
 import { FIELD_ORDER, SCALAR_ORDER } from "./field.js";
 import { F1, Fr, type Field } from "./montgomery.js";
@@ -21,16 +21,28 @@ export interface Curve {
   terminate(): Promise<void>;
 }
 
-/** An installed copy of ffjavascript. */
+/** A copy of ffjavascript that can lend its curve. */
 export interface Ffjavascript {
-  /** Builds a curve before it returns, and starts no threads. The curve's asynchronous methods run on `threaded()`. */
+  /** Has a curve before it returns, and starts no threads. The curve's asynchronous methods may run on `threaded()`. */
   buildAtOnce(threaded: () => Promise<Curve>): Curve;
   /** ffjavascript's buildBn128(), which reads the variable before it returns, and later writes its curve there. */
   buildThreaded(): Promise<Curve>;
 }
 
+/** Where a platform gets such a copy. */
+export interface Lenders {
+  findInstalled?(): Ffjavascript | undefined;
+  /** Loads the copy that a bundler has included, and builds its curve. It never fails. */
+  loadBundled(): Promise<Ffjavascript | undefined>;
+  /** Whether to do that even if no library has loaded ffjavascript yet. */
+  loadsAhead: boolean;
+}
+
 interface State {
   real?: Curve;
+  lender?: Ffjavascript;
+  /** The only call of loadLender(). */
+  loading?: Promise<void>;
   hasFfjavascript: boolean;
   isInUse: boolean;
   releases: Set<() => Promise<void>>;
@@ -55,16 +67,22 @@ const state = (globals[Symbol.for("zkp-network curve 1")] ??= {
   releases: new Set(),
 } as State);
 
-let findFfjavascript: (() => Ffjavascript | undefined) | undefined;
-let lender: Ffjavascript | undefined;
+let lenders: Lenders;
 let borrowed: Curve | undefined;
 
-/** Tells the stand-in how to find a copy of ffjavascript. Only Node can. */
-export function useFfjavascript(find: () => Ffjavascript | undefined): void {
-  findFfjavascript = find;
+export function useLenders(given: Lenders): void {
+  lenders = given;
 }
 
-const findLender = (): Ffjavascript | undefined => (lender ??= findFfjavascript?.());
+const findLender = (): Ffjavascript | undefined => (state.lender ??= lenders.findInstalled?.());
+
+async function loadLender(): Promise<void> {
+  if (findLender()) return;
+  const { hasFfjavascript } = state;
+  state.lender = await lenders.loadBundled();
+  if (!state.lender) state.hasFfjavascript = hasFfjavascript; // the failed attempt may have written the variable
+}
+
 const isWatched = (): boolean => Object.getOwnPropertyDescriptor(globals, NAME)?.get !== undefined;
 
 /** The curve that a copy of ffjavascript has built, until it is terminated. */
@@ -74,7 +92,8 @@ async function threaded(): Promise<Curve> {
   const { isInUse } = state;
   state.isInUse = false; // ffjavascript would return the stand-in instead of building a curve
   try {
-    return realCurve() ?? (state.starting ??= lender!.buildThreaded().finally(() => (state.starting = undefined)));
+    const start = () => state.lender!.buildThreaded().finally(() => (state.starting = undefined));
+    return realCurve() ?? (state.starting ??= start());
   } finally {
     state.isInUse = isInUse;
   }
@@ -93,8 +112,10 @@ async function terminate(): Promise<void> {
 function memberOfCurve(name: string): unknown {
   borrowed ??= findLender()?.buildAtOnce(threaded);
   const curve = borrowed ?? { Fr, F1 };
-  if (!borrowed && !(name in curve)) throw needsSnarkjs(`${name} of a curve`);
-  return Reflect.get(curve, name);
+  if (borrowed || name in curve) return Reflect.get(curve, name);
+  const error = needsSnarkjs(`${name} of a curve`);
+  error.message += ". Or install ffjavascript, which a page must import before it proves or verifies";
+  throw error;
 }
 
 /**
@@ -104,7 +125,14 @@ function memberOfCurve(name: string): unknown {
 export const standIn = { name: "bn128", q: FIELD_ORDER, r: SCALAR_ORDER, terminate } as Curve;
 for (const name of BORROWED_MEMBERS) {
   const enumerable = name === "Fr" || name === "F1"; // reading the others may throw
-  Object.defineProperty(standIn, name, { get: () => memberOfCurve(name), enumerable });
+  Object.defineProperty(standIn, name, {
+    get: () => memberOfCurve(name),
+    set(value: unknown) {
+      Object.defineProperty(this, name, { value, writable: true, configurable: true, enumerable: true });
+    },
+    configurable: true,
+    enumerable,
+  });
 }
 
 function get(): Curve | null {
@@ -124,15 +152,23 @@ async function release(): Promise<void> {
   for (const holder of holders) await holder?.release();
 }
 
-/** From now on, globalThis.curve_bn128.terminate() works. */
-export function offerCurve(): void {
-  state.isInUse = true;
-  clearTimeout(state.releaseTimer);
-  state.releases.add(release);
-  if (isWatched()) return;
+function watch(): void {
   state.real = realCurve();
   state.hasFfjavascript ||= NAME in globals;
   Reflect.defineProperty(globals, NAME, { get, set, configurable: true, enumerable: true });
+}
+
+/**
+ * Afterwards, globalThis.curve_bn128.terminate() works, and libraries can compute with the variable's curve.
+ * `isAskedFor` says that the application itself wants the curve.
+ */
+export async function offerCurve({ isAskedFor = false } = {}): Promise<void> {
+  state.isInUse = true;
+  clearTimeout(state.releaseTimer);
+  state.releases.add(release);
+  if (!isWatched()) watch();
+  const mayBeUsed = isAskedFor || state.hasFfjavascript || lenders.loadsAhead;
+  if (mayBeUsed && !state.real) await (state.loading ??= loadLender());
 }
 
 /** Loading snarkjs would drop the curve of another library, whose threads could then never be ended. */

@@ -83,7 +83,7 @@ async function run(system: System, job: Job, given: unknown, logger?: Logger | n
   const result = await logging(grow, async (report) => {
     // A place that cannot stop, or tells no progress, still ends like the others.
     const options = { singleThread, signal, onProgress: onProgress && report, onUpload };
-    const made = await orAborted(inPlace(system, job, options, logger), signal).finally(offerCurve);
+    const made = await orAborted(inPlace(system, job, options, logger), signal).finally(() => orAborted(offerCurve(), signal));
     report(1);
     return made;
   });

@@ -32,7 +32,7 @@ export function orSnarkjs<Ours extends Functions>(namespace: string, functions: 
       if (!snarkjs) throw error;
       return await snarkjs[namespace][name](...args);
     } finally {
-      offerCurve();
+      await offerCurve();
     }
   };
   return Object.fromEntries(

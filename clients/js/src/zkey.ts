@@ -150,7 +150,7 @@ export async function exportKey(zkeyName: InputFile, logger?: Logger | null): Pr
     const snarkjs = await loadSnarkjs("a key on another curve than BN254", "zkey");
     return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkeyName), logger), flaws: [] };
   }
-  offerCurve();
+  await offerCurve();
   const library = await platform().findLibrary();
   const flaws = await (library ? completeInLibrary(key, file, library, logger) : completeElsewhere(key, zkeyName, logger));
   warnOfKey(flaws, logger);

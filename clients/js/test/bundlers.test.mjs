@@ -5,11 +5,12 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
 
 import { build as esbuild } from "esbuild";
 import webpack from "webpack";
 
-import { withWasm } from "./native.mjs";
+import { scratchFolder, withWasm } from "./native.mjs";
 import { product } from "./product.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "zkp-bundlers-"));
@@ -63,11 +64,18 @@ async function withEsbuild(platform, format) {
   await esbuild({ entryPoints: [application], bundle: true, format, platform, outfile });
   return outfile;
 }
+async function withSplitting() {
+  const outdir = join(folder, "splitting");
+  const options = { bundle: true, format: "esm", splitting: true, outExtension: { ".js": ".mjs" } };
+  await esbuild({ entryPoints: [application], ...options, outdir });
+  return join(outdir, "application.mjs");
+}
 
 const builds = {
   "webpack for browsers": () => withWebpack("web"),
   "vite for browsers": () => withVite(),
   "esbuild for browsers": () => withEsbuild("browser", "esm"),
+  "esbuild with splitting for browsers": withSplitting,
   "webpack for Node": () => withWebpack("node"),
   "esbuild for Node, as ESM": () => withEsbuild("node", "esm"),
   "esbuild for Node, as CommonJS": () => withEsbuild("node", "cjs"),
@@ -96,3 +104,30 @@ for (const [name, build] of Object.entries(builds)) {
     }
   });
 }
+
+// test/frameworks does this with more bundlers and libraries, and in pages.
+test("a bundle for Node lends the curve of its ffjavascript, whenever that is loaded", withWasm, async (t) => {
+  const nodePaths = [fileURLToPath(new URL("../../../test/interop/node_modules", import.meta.url))];
+  const uses = {
+    "terminate()": ['import "ffjavascript";', "console.log(globalThis.curve_bn128.name === 'bn128');"],
+    "a group": [
+      "",
+      `const curve = globalThis.curve_bn128 ?? (await (await import("ffjavascript")).buildBn128());
+      console.log(curve.G1.eq(curve.G1.double(curve.G1.g), curve.G1.timesScalar(curve.G1.g, 2)));`,
+    ],
+    "an assignment": ["", "globalThis.curve_bn128.G1 = true; console.log(globalThis.curve_bn128.G1);"],
+  };
+  for (const [name, [imports, use]] of Object.entries(uses)) {
+    await t.test(name, async () => {
+      const contents = `${imports} import { groth16 } from "zkp-network";
+        groth16.fullProve({ x: 2, y: 5 }, ...process.argv.slice(2)).then(async () => {
+          "use strict";
+          ${use}
+          await globalThis.curve_bn128.terminate();
+        });`;
+      const outfile = join(scratchFolder(), "bundle.cjs"); // where it finds no node_modules
+      await esbuild({ stdin: { contents, resolveDir: folder }, bundle: true, platform: "node", nodePaths, outfile });
+      assert.equal(run([outfile, product.wasm, product.wasm.replace(/wasm$/, "zkey")]), "true");
+    });
+  }
+});

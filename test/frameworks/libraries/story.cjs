@@ -61,6 +61,15 @@ const STEPS = {
   },
   "??=": async () => compute((globalThis.curve_bn128 ??= await (await load("ffjavascript")).buildBn128())),
   buildBn128: async () => compute(await (await load("ffjavascript")).buildBn128()),
+  assign() {
+    "use strict";
+    const curve = globalThis.curve_bn128;
+    const { G1 } = curve;
+    for (const value of ["other", G1]) {
+      curve.G1 = value;
+      assert.equal(globalThis.curve_bn128.G1, value);
+    }
+  },
   later: () => new Promise(setImmediate),
   async terminate() {
     await globalThis.curve_bn128.terminate();

@@ -1,6 +1,9 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
+import { lenderOf } from "../borrowed_curve.js";
+import { foundBy } from "../finder.js";
+import { useLenders } from "../global_curve.js";
 import { slicesOf, usePlatform, type Platform } from "../platform.js";
 import { WasmProver } from "../wasm/prover.js";
 import { downloadBlob } from "./downloads.js";
@@ -42,7 +45,7 @@ const browser: Platform = {
   async findSnarkjs() {
     try {
       // @ts-expect-error build.mjs writes this file
-      return (await import("./snarkjs.cjs")).find();
+      return foundBy(await import("./snarkjs.cjs"));
     } catch {
       return undefined; // there is no bundler
     }
@@ -50,4 +53,12 @@ const browser: Platform = {
 };
 
 usePlatform(browser);
+useLenders({
+  loadBundled() {
+    const { cores, startWorker } = browserHost();
+    // @ts-expect-error build.mjs writes this file
+    return lenderOf(() => import("./ffjavascript.cjs"), startWorker && cores);
+  },
+  loadsAhead: false, // a page that does not use ffjavascript must not download it
+});
 export * from "../api.js";

@@ -5,20 +5,32 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { compileFunction, createContext, runInContext } from "node:vm";
+import { isMainThread } from "node:worker_threads";
 
-import type { Curve, Ffjavascript } from "../global_curve.js";
+import { lenderOf, withThreads } from "../borrowed_curve.js";
+import type { Ffjavascript, Lenders } from "../global_curve.js";
 import type { Untyped } from "../types.js";
 import { machine } from "./limits.js";
 import { findPackage, optionalRequire, startingPoints } from "./packages.js";
 
 const MAIN = join("build", "main.cjs");
-const PARTS = ["Fr", "F1", "F2", "F6", "F12", "G1", "G2", "tm"];
 
 const synchronousWebAssembly = (): object => ({
   Memory: WebAssembly.Memory,
   compile: (code: BufferSource) => new WebAssembly.Module(code),
   instantiate: (module: WebAssembly.Module, imports: WebAssembly.Imports) => new WebAssembly.Instance(module, imports),
 });
+
+/** An array of the context has another prototype than ours, for which deepStrictEqual() would refuse a proof. */
+const withOurArrays = (value: unknown): unknown => (Array.isArray(value) ? Array.from(value, withOurArrays) : value);
+
+function returningOurArrays(curve: Untyped): Untyped {
+  for (const part of [curve.F2, curve.F6, curve.F12, curve.G1, curve.G2]) {
+    const { toObject } = part;
+    part.toObject = (element: unknown) => withOurArrays(toObject.call(part, element));
+  }
+  return curve;
+}
 
 /** Returns ffjavascript's curve for one thread. Its asynchronous methods would never finish. */
 function buildInContext(file: string): Untyped {
@@ -30,31 +42,8 @@ function buildInContext(file: string): Untyped {
   const options = { filename: file, parsingContext: context };
   compileFunction(readFileSync(file, "utf8"), Object.keys(names), options)(...Object.values(names));
   runInContext("exports.buildBn128(true).then((c) => (this.curve = c), (e) => (this.cause = e))", context);
-  if (context.curve) return context.curve;
+  if (context.curve) return returningOurArrays(context.curve);
   throw new Error(`${file} has built no curve for globalThis.curve_bn128`, { cause: context.cause });
-}
-
-/** An array of the context has another prototype than ours, for which deepStrictEqual() would refuse a proof. */
-const withOurArrays = (value: unknown): unknown => (Array.isArray(value) ? Array.from(value, withOurArrays) : value);
-
-/** Makes the asynchronous methods of the curve, or of one of its parts, call those of `twin()`. */
-function adapt(part: Untyped, twin: () => Promise<Untyped>): void {
-  for (const name of [...Object.keys(part), ...Object.getOwnPropertyNames(Object.getPrototypeOf(part))]) {
-    const method = part[name];
-    if (method?.[Symbol.toStringTag] === "AsyncFunction" || name === "queueAction") {
-      part[name] = async (...args: unknown[]) => (await twin())[name](...args);
-    } else if (name === "toObject") {
-      part[name] = (element: unknown) => withOurArrays(method.call(part, element));
-    }
-  }
-}
-
-function buildAtOnce(file: string, threaded: () => Promise<Untyped>): Curve {
-  const curve = buildInContext(file);
-  adapt(curve, threaded);
-  for (const name of PARTS) adapt(curve[name], async () => (await threaded())[name]);
-  Object.assign(curve.tm, { singleThread: false, concurrency: machine().cores });
-  return curve;
 }
 
 /** Whether this engine has contexts that finish their promises before they return. */
@@ -74,15 +63,24 @@ function* copies(): Generator<string> {
   }
 }
 
-export function findFfjavascript(): Ffjavascript | undefined {
+function findInstalled(): Ffjavascript | undefined {
   for (const file of copies()) {
     // Versions that do not know the variable have other curves.
     if (!existsSync(file) || !readFileSync(file, "utf8").includes("globalThis.curve_bn128")) continue;
     if (!finishesPromises()) return undefined;
     return {
-      buildAtOnce: (threaded) => buildAtOnce(file, threaded),
+      buildAtOnce: (threaded) => withThreads(buildInContext(file), threaded, machine().cores),
       buildThreaded: () => optionalRequire(file)(file).buildBn128(),
     };
   }
   return undefined;
 }
+
+export const lenders: Lenders = {
+  findInstalled,
+  // The curve of a bundle stays on the calling thread, because each of ffjavascript's threads would run the whole bundle.
+  // @ts-expect-error build.mjs writes this file
+  loadBundled: () => lenderOf(() => import("#dist/ffjavascript-node.cjs")),
+  // In a worker thread, loading ffjavascript changes the global object.
+  loadsAhead: isMainThread,
+};
