@@ -1,4 +1,4 @@
-// The routes of Next.js prove with the addon, and its builds have no warning.
+// The routes of Next.js prove with the addon and have a global curve, and its builds have no warning.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,6 +14,14 @@ import { recipeFiles } from "./manual.mjs";
 
 const FILES = {
   ...recipeFiles("app/api/prove/route.js", "next.config.mjs"),
+  "app/api/curve/route.js": `import { groth16 } from "snarkjs";
+    export async function POST(request) {
+      await groth16.fullProve(await request.json(), "circuits/product.wasm", "circuits/product.zkey");
+      const { G1 } = globalThis.curve_bn128;
+      const isRight = G1.eq(G1.double(G1.g), G1.timesScalar(G1.g, 2));
+      await globalThis.curve_bn128.terminate();
+      return Response.json(isRight);
+    }`,
   "app/layout.js": "export default function Layout({ children }) { return <html><body>{children}</body></html>; }",
   "app/page.js": `"use client";
     import { groth16 } from "snarkjs";
@@ -46,6 +54,7 @@ async function serve(t, project, cwd, args) {
 
 async function assertProvesNatively(post) {
   await assertSnarkjsAccepts(await post("/api/prove"));
+  assert.equal(await post("/api/curve"), true);
   for (const path of isReal ? [] : ["/api/where", "/api/old"]) {
     const { place, inProcess, reason } = await post(path);
     assert.deepEqual({ place, inProcess, reason }, { place: "native", inProcess: true, reason: undefined }, path);
