@@ -83,7 +83,10 @@ async function testLoading(test, browser) {
     for (const answer of answers) {
       const site = await startSite(t);
       let isAskedFor = false;
-      site.handlers.set("/zkp/zkp-wasm-relaxed.js", (request, response) => (isAskedFor = true) && answer(response));
+      site.handlers.set("/zkp/zkp-wasm-relaxed.js", (request, response) => {
+        isAskedFor = true;
+        answer(response);
+      });
       await openPage(browser, site);
       await assertProves(browser, PRODUCT);
       if (!isAskedFor) return t.skip("this engine or CPU cannot run the faster module");
