@@ -39,10 +39,12 @@ write(`${native}/package.json`, "{}");
 write(`${native}/bin/zkp`, "\x7fELF", { mode: 0o755 });
 
 async function withWebpack(target) {
-  const output = { path: join(folder, `webpack-${target}`), filename: "out.cjs", asyncChunks: false };
+  // The build for browsers runs in Node here, where webpack finds no address of a page.
+  const entry = { main: { import: application, baseUri: "file:///" } };
+  const output = { path: join(folder, `webpack-${target}`), filename: "out.cjs", asyncChunks: false, publicPath: "" };
   const stats = await new Promise((resolve, reject) => {
     const optimization = { minimize: false }; // takes most of the time
-    const options = { mode: "production", context: folder, entry: application, target, output, optimization };
+    const options = { mode: "production", context: folder, entry, target, output, optimization };
     webpack(options, (error, stats) => (error ? reject(error) : resolve(stats)));
   });
   assert.equal(stats.toString("errors-only"), "");
