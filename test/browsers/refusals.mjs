@@ -26,6 +26,16 @@ async function testFiles(test, browser) {
     await assertProves(browser, PRODUCT);
   });
 
+  await test("a 404 has the reason download_failed, and a wrong input has another", async (t) => {
+    await openPage(browser, await startSite(t));
+    const blameOf = ({ inputs, wasm, zkey }) =>
+      globalThis.zkp.groth16.fullProve(inputs, wasm, zkey).catch(({ reason, subject }) => [reason, subject]);
+    for (const file of ["wasm", "zkey"]) {
+      assert.deepEqual(await browser.run(blameOf, { ...PRODUCT, [file]: `missing.${file}` }), ["download_failed", file]);
+    }
+    assert.deepEqual(await browser.run(blameOf, { ...PRODUCT, inputs: { x: [1, 2], y: 3 } }), ["wrong_input", "inputs"]);
+  });
+
   await test("errors name the file that is missing, cut or wrong, and the next proof works", async (t) => {
     const site = await startSite(t);
     const key = readFileSync(join(testdata, "product.zkey"));
