@@ -10,8 +10,8 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
 
+import zopfli from "@gfx/zopfli";
 import { build } from "esbuild";
 
 const wasmFolder = process.env.ZKP_WASM_DIR || "../../build/wasm";
@@ -62,10 +62,13 @@ writeFinder("ffjavascript.cjs", browserBuilds);
 const external = ["./snarkjs.cjs", "./ffjavascript.cjs"];
 const common = { bundle: true, external, target: "es2022", legalComments: "inline", logLevel: "warning" };
 
+// Zopfli's gzip is 5 % smaller than zlib's. More iterations gain almost nothing.
+const pack = async (bytes) => Buffer.from(await zopfli.gzipAsync(bytes, { numiterations: 1 })).toString("base64");
+
 // Bundlers copy no files and build no workers unless they are told to. So the modules are texts in files of JavaScript,
 // which are imported when they are first needed, and the script of the workers is a text too.
 for (const [file, module] of Object.entries(MODULES)) {
-  const packed = whyMissing ? "" : gzipSync(readFileSync(join(wasmFolder, module)), { level: 9 }).toString("base64");
+  const packed = whyMissing ? "" : await pack(readFileSync(join(wasmFolder, module)));
   writeFileSync(`dist/${file}`, `export const packed = "${packed}";\n`);
   writeFileSync(`dist/cjs/${file}`, `exports.packed = "${packed}";\n`);
   writeFileSync(`dist/${file.replace(/js$/, "txt")}`, packed); // for service workers

@@ -223,3 +223,11 @@ test("switch stops at a patch for a snarkjs that nobody keeps", async (t) => {
   assert.match((await change(project)).stdout, /library@1.0.0 asks for snarkjs 0.7.4, and keeps it\n.*library\+\+snarkjs/);
   assert.match((await change(project, "--replace library", 2)).stderr, /remove the patch/);
 });
+
+test("switch warns a package that is published", async (t) => {
+  const project = projectWith(t, ["zkp-network"], NPM_LOCK);
+  for (const [more, warns] of [[{ files: ["dist"] }, true], [{ files: ["dist"], private: true }, false], [{}, false]]) {
+    project.write({ "package.json": manifestWith({}, more) });
+    assert.equal((await change(project)).stdout.includes("Do not publish package.json"), warns);
+  }
+});

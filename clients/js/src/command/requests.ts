@@ -46,7 +46,7 @@ export interface Request {
 const CURRENT = "0.7.x";
 // These versions have the keys, proofs and functions of 0.7 for Groth16.
 const SAME_GROTH16 = ">=0.4.0 <0.7.0";
-const ONLY_GROTH16 = "Groth16's keys and proofs stay valid, and its files show no use of PLONK or contracts";
+const ONLY_GROTH16 = "Groth16's keys and proofs stay valid, and its files show no use of PLONK and no export of contracts";
 
 /** The range of versions of the published snarkjs that a dependency means. There is none for a fork, a file or a tag. */
 const rangeOf = (spec: string): string | null => validRange(spec.replace(/^npm:(?:snarkjs(?:@|$))?/, ""));
@@ -198,9 +198,9 @@ export function describeRequests(project: Project, requests: Request[]): string[
     if (alias) return `${by.label} asks for ${wants} under the name ${alias}, and keeps it: no override reaches that`;
     const outcome = obstacle ? `cannot keep it: ${obstacle}` : keeps ? "keeps it" : "gets zkp-network";
     return [
-      `${by.label} asks for snarkjs ${wants}, and ${outcome}`,
+      `${by.isOwn ? "Your " : ""}${by.label} asks for snarkjs ${wants}, and ${outcome}`,
       ...changes.map((change) => `With zkp-network: ${change}`),
-      ...(keeps ? [`To replace it anyway: ${command} --replace ${by.name}`] : []),
+      ...(keeps ? [`To replace its snarkjs anyway: ${command} --replace ${by.name}`] : []),
       ...(isUndecided ? [`To give it its own snarkjs: ${command} --keep ${by.name}`] : []),
     ].join("\n  ");
   });

@@ -44,6 +44,17 @@ function withOptions(project: Project, installed: Installed[], options: Choices)
   };
 }
 
+/** Whoever installs a published package does not have the tarball that its dependencies name. */
+function warningsForLibraries({ installed, source }: Plan): string[] {
+  const isPublished = (manifest: object): boolean =>
+    !("private" in manifest && manifest.private) && ("files" in manifest || "publishConfig" in manifest);
+  const libraries = installed.filter(({ isOwn, manifest }) => isOwn && isPublished(manifest));
+  if (!source.spec.startsWith("file:") || source.kind === "devDependencies") return [];
+  return libraries.map(
+    ({ label }) => `Do not publish ${label} with a tarball in its dependencies, because nobody else could install it`,
+  );
+}
+
 /** Changes the project's files, and prints what it has changed. */
 export function switchProject(project: Project, options: Choices & { isDryRun: boolean }): void {
   const source = findSource(project);
@@ -66,6 +77,7 @@ export function switchProject(project: Project, options: Choices & { isDryRun: b
   if (plan.requests.length > 0) console.log(["", ...describeRequests(project, plan.requests), ""].join("\n"));
   const missing = missingIn(project).join(", ");
   if (missing) console.log(`These packages are not installed, so it is not known which snarkjs they need: ${missing}`);
+  for (const line of warningsForLibraries(plan)) console.log(line);
   if (edits.length === 0) console.log("Nothing has to change.");
   else console.log(options.isDryRun ? "Nothing was written." : `Now run: ${commandsOf(project).install}`);
 }
