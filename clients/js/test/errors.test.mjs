@@ -139,6 +139,12 @@ test("a program without --json still proves, and the other commands run in WebAs
   const calls = [
     ['groth16.fullProve(xy, "product.wasm", "product.zkey").then(({ publicSignals }) => publicSignals[0])', "178"],
     ['wtns.check("product.r1cs", "wrong.wtns")', false],
+    // The circuit logs this input before the key turns out to be another circuit's.
+    ['groth16.fullProve({ a, b: 77 }, "weigh.wasm", "product.zkey").catch(({ message }) => /b is 77/.test(message))', false],
+    [`(async (warnings) => {
+      await groth16.prove("product_0000.zkey", "product.wtns", { warn: (text) => warnings.push(text) });
+      return /can forge proofs/.test(warnings);
+    })([])`, true],
   ];
   assertOutcomes(calls, folderNamed("old"), { ZKP_PROGRAM: old });
 });

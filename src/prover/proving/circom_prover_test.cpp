@@ -108,7 +108,8 @@ TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().code, ErrorCode::internal);
   EXPECT_EQ(refused.error().message,
-            "the witness program is of another circuit: it has 33554432 wires, the key has 4");
+            "the witness program is of another circuit: it has 33554432 wires, the key has 4 "
+            "(Invalid witness length. Circuit: 4, witness: 33554432)");
   EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::program, Stage::witness}));
 }
 

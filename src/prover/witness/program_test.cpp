@@ -114,22 +114,26 @@ TEST(Program, NamesTheAssertionThatFails) {
 TEST(Program, NamesAnInputThatTheCircuitDoesNotHave) {
   const Error error = weigh_error(R"({"a": [1, 2, 3, 4, 5, 6], "weight": 4711})");
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
-  EXPECT_EQ(error.message, "the circuit has no input weight");
+  EXPECT_EQ(error.message,
+            "the circuit has no input weight (Too many values for input signal weight)");
 }
 
 TEST(Program, SaysHowManyValuesAnInputHas) {
   const Error few = weigh_error(R"({"a": [1, 2, 3, 4, 5], "b": 1})");
   EXPECT_EQ(few.code, ErrorCode::invalid_argument);
-  EXPECT_EQ(few.message, "input a has 5 values, want 6");
+  EXPECT_EQ(few.message, "input a has 5 values, want 6 (Not enough values for input signal a)");
   EXPECT_EQ(weigh_error(R"({"a": [1, 2, 3, 4, 5, 6, 7], "b": 1})").message,
-            "input a has 7 values, want 6");
-  EXPECT_EQ(weigh_error(R"({"b": []})").message, "input b has 0 values, want 1");
+            "input a has 7 values, want 6 (Too many values for input signal a)");
+  EXPECT_EQ(weigh_error(R"({"b": []})").message,
+            "input b has 0 values, want 1 (Not enough values for input signal b)");
 }
 
 TEST(Program, SaysHowManyInputsAreMissing) {
   const Error error = weigh_error(R"({"a": [1, 2, 3, 4, 5, 6]})");
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
-  EXPECT_EQ(error.message, "inputs are missing: got 6 values, want 7");
+  EXPECT_EQ(
+      error.message,
+      "inputs are missing: got 6 values, want 7 (Not all inputs have been set. Only 6 out of 7)");
 }
 
 TEST(Program, RefusesAnInputGivenTwice) {

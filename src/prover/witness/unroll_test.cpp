@@ -132,8 +132,9 @@ TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
   ASSERT_TRUE(swapped.ok());
   EXPECT_THAT(formats::write_wtns(*swapped).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
-  EXPECT_EQ(calculate(program, parsed(R"({"b": 7})")).error().message,
-            "inputs are missing: got 1 values, want 7");
+  EXPECT_EQ(
+      calculate(program, parsed(R"({"b": 7})")).error().message,
+      "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
 }
 
 TEST(Unroll, ARequestToStopEndsIt) {

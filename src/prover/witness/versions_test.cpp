@@ -60,10 +60,14 @@ TEST_P(OldVersion, ItsInputsAreFoundInTheWitnessOfForeignSteps) {
 
 TEST_P(OldVersion, WrongInputsAreNamed) {
   EXPECT_EQ(wire(program_, 1, R"({"a": [1, 2, 3, 4, 5], "b": [6, 7]})"),
-            "input a has 5 values, want 6");
-  EXPECT_EQ(wire(program_, 1, R"({"b": 7})"), "inputs are missing: got 1 values, want 7");
+            "input a has 5 values, want 6 (Not enough values for input signal a)");
+  EXPECT_EQ(
+      wire(program_, 1, R"({"b": 7})"),
+      "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
   for (const std::string name : {"other", "product", "range"}) {
-    EXPECT_EQ(wire(program_, 1, "{\"" + name + "\": 7}"), "the circuit has no input " + name);
+    EXPECT_EQ(
+        wire(program_, 1, "{\"" + name + "\": 7}"),
+        "the circuit has no input " + name + " (Too many values for input signal " + name + ")");
   }
 }
 
@@ -165,8 +169,10 @@ TEST(Buses, WrongFieldsAreNamed) {
   EXPECT_EQ(with(R"("stops": [7, 8, 9, 0], "stops[1].y": 1)"),
             "inputs stops and stops[1].y overlap: give a bus as one list or by its fields");
   EXPECT_EQ(with(R"("k": 2, "stops": [{"x": 7, "y": 8}, {"x": 9}])"),
-            "fields of input stops are missing: got 3 values, want 4");
-  EXPECT_EQ(with(R"("k": 2, "stops": [{"z": 7}])"), "the circuit has no input stops[0].z");
+            "fields of input stops are missing: got 3 values, want 4 (Not all inputs have been "
+            "set. Only 10 out of 11)");
+  EXPECT_EQ(with(R"("k": 2, "stops": [{"z": 7}])"),
+            "the circuit has no input stops[0].z (Too many values for input signal stops[0].z)");
 }
 
 }  // namespace

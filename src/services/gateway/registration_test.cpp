@@ -348,7 +348,8 @@ TEST_F(InputNamesTest, ComeFromTheFirstTask) {
                                       "/inputs/c: the circuit has no input of this name",
                                       "/inputs: an input of 1 value is missing"}));
   EXPECT_EQ(post(R"({"a": [1, 2, 3], "c": 1})").json()["detail"],
-            "/inputs/a: has 3 values, want 6 (the first of 3 errors)");
+            "/inputs/a: has 3 values, want 6 (the first of 3 errors) (Not enough values for input "
+            "signal a)");
   EXPECT_FALSE(schema().contains("properties"));
   EXPECT_EQ(post(inputs_).status, 202U);
   const json named = schema();

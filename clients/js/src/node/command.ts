@@ -111,13 +111,16 @@ async function run(program: string, args: string[], files: FileHandle[], command
 
   // A wrapper may have printed lines of its own before the report.
   const report = objectIn(printed.slice(Math.max(0, printed.search(/^\{$/m)))) as Report | undefined;
-  if (status === 0 || report?.error) {
-    for (const line of foreign) onOther?.(line);
-    return report ?? { messages: [], warnings: [] };
-  }
+  const isReported = status === 0 || report?.error;
+  // By text: release 3 begins its error with its name. The lines before it are from circom's log(), and may be secret.
+  const begin = foreign.map((line) => line.startsWith("zkp: ")).lastIndexOf(true);
+  const error = isReported || typeof status === "string" ? "" : foreign.splice(Math.max(0, begin)).join("\n").trim();
+
+  for (const line of foreign) onOther?.(line);
+  if (isReported) return report ?? { messages: [], warnings: [] };
   const end = `${program} ended with ${typeof status === "number" ? "status" : "signal"} ${status}`;
   const Failure = status === WRONG_COMMAND_LINE && args.includes("--json") ? OldProgram : ZkpError;
-  throw new Failure("native", (typeof status === "number" && foreign.join("\n").trim()) || end);
+  throw new Failure("native", error || end);
 }
 
 // A file without a name. The system deletes it when the last process that uses it ends, even if that is killed.
