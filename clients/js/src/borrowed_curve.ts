@@ -29,13 +29,13 @@ export function withThreads(curve: Untyped, threaded: () => Promise<Untyped>, co
 export async function lenderOf(load: () => Promise<Finder>, cores?: number): Promise<Ffjavascript | undefined> {
   try {
     const copy = foundBy(await load());
-    if (!copy?.buildBn128?.length) return undefined; // early versions have no parameter, and always start threads
+    if (!copy?.buildBn128?.length) return undefined; // Early versions have no parameter, and always start threads.
     const curve = await copy.buildBn128(true);
     return {
       buildAtOnce: (threaded) => (cores ? withThreads(curve, threaded, cores) : curve),
       buildThreaded: () => copy.buildBn128(),
     };
   } catch {
-    return undefined; // the proof that waits for this does not need the curve
+    return undefined; // The proof that waits for this does not need the curve.
   }
 }

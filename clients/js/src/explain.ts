@@ -1,9 +1,9 @@
 // Why a witness is wrong, from `zkp wtns debug` and `zkp wtns check --sym`. Inputs and witnesses go there by standard input.
 import { blameOf } from "./errors.js";
-import { artifactOf, pathIn } from "./files.js";
+import { artifactOf } from "./files.js";
 import { toDecimals } from "./inputs.js";
 import { checkReport, platform, type Report, type Word } from "./platform.js";
-import type { CircuitInputs, InputFile, Logger } from "./types.js";
+import type { CircuitInputs, InputFile, Logger, ZKArtifact } from "./types.js";
 import { input, reportOf } from "./zkp.js";
 
 /** Values are decimal numbers below the prime. */
@@ -120,8 +120,13 @@ export function reportOnWitness(
 
 /** Says why the inputs or the witness do not satisfy the circuit. The result is undefined if they do. Needs Node. */
 export async function explain(files: FailedInputs | FailedWitness): Promise<Explanation | undefined> {
+  const wanted = "wtns" in files ? ["wtns", "r1cs", "sym"] : ["input", "wasm", "sym"];
+  const lacking = wanted.filter((name) => !Reflect.get(files, name));
+  if (lacking.length > 0) throw new TypeError(`want the members ${wanted.join(", ")}, but got no ${lacking.join(" and no ")}`);
   const report = await ("wtns" in files ? reportOnWitness(files) : reportOnInputs(files));
-  if (!report.explanation) checkReport(report);
+  // The command only warns if the files of an explanation do not fit, because its own error is that of the inputs.
+  const obstacle = report.error && report.warnings.find(({ reason }) => reason);
+  if (!report.explanation) checkReport(obstacle ? { ...report, error: obstacle } : report);
   return report.explanation;
 }
 
@@ -141,12 +146,25 @@ async function symbolsOf(wasm: string): Promise<string | undefined> {
   return undefined;
 }
 
+const inputNames = new Map<string, Promise<string[]>>();
+
+/** Returns the names of a program's inputs. It reads the symbols once, because a server may refuse many requests. */
+async function inputNamesOf(wasm: string): Promise<string[]> {
+  const sym = await symbolsOf(wasm);
+  if (!sym) return [];
+  const version = String(await Promise.all([wasm, sym].map(platform().versionOf)));
+  const read = async () => (await reportOnInputs({ input: {}, wasm, sym })).missing_inputs ?? [];
+  if (!inputNames.has(version)) inputNames.set(version, read());
+  return inputNames.get(version)!;
+}
+
 /** For catch(). A program has only hashes of its inputs' names, so this looks for the names of those that are missing. */
-export function namingMissing(input: CircuitInputs, wasm: InputFile): (error: Error) => Promise<never> {
+export function namingMissing(input: CircuitInputs, wasm: ZKArtifact): (error: Error) => Promise<never> {
   return async (error) => {
-    const path = blameOf(error).reason === "wrong_input" && pathIn(wasm);
-    const sym = path && (await symbolsOf(path));
-    throw sym ? withCause(error, await Promise.resolve({ input, wasm, sym }).then(reportOnInputs).catch(() => ({}))) : error;
+    if (blameOf(error).reason !== "wrong_input" || typeof wasm !== "string") throw error;
+    const given = Object.keys(input ?? {}).map((name) => name.replace(/[.[].*/, ""));
+    const missing = (await inputNamesOf(wasm).catch(() => [])).filter((name) => !given.includes(name));
+    throw missing.length > 0 ? withCause(error, { missing_inputs: missing }) : error;
   };
 }
 

@@ -41,7 +41,7 @@ export interface Lenders {
 interface State {
   real?: Curve;
   lender?: Ffjavascript;
-  /** The only call of loadLender(). */
+  /** loadLender() is called once, and this is its result. */
   loading?: Promise<void>;
   hasFfjavascript: boolean;
   isInUse: boolean;
@@ -53,6 +53,7 @@ interface State {
 
 // Libraries call terminate() after each proof. Their next proof should not have to load its key again.
 const RELEASE_AFTER_MS = 10_000;
+const MAX_LOADING_MS = 10_000;
 const NAME = "curve_bn128";
 const BORROWED_MEMBERS = [
   ...["Fr", "F1", "F2", "F6", "F12", "G1", "G2", "Gt", "tm", "prePSize", "preQSize", "array2buffer", "buffer2array"],
@@ -74,13 +75,27 @@ export function useLenders(given: Lenders): void {
   lenders = given;
 }
 
-const findLender = (): Ffjavascript | undefined => (state.lender ??= lenders.findInstalled?.());
+function findLender(): Ffjavascript | undefined {
+  try {
+    return (state.lender ??= lenders.findInstalled?.());
+  } catch {
+    return undefined; // A copy that cannot be read must not fail our proofs.
+  }
+}
 
 async function loadLender(): Promise<void> {
   if (findLender()) return;
   const { hasFfjavascript } = state;
-  state.lender = await lenders.loadBundled();
-  if (!state.lender) state.hasFfjavascript = hasFfjavascript; // the failed attempt may have written the variable
+  state.lender = await keepingRealCurve(lenders.loadBundled);
+  if (!state.lender) state.hasFfjavascript = hasFfjavascript; // The failed attempt may have written the variable.
+}
+
+/** A proof does not wait forever for a download that it does not need itself. */
+function withPatience(loading: Promise<void>): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, MAX_LOADING_MS);
+    void loading.finally(() => clearTimeout(timer)).then(resolve);
+  });
 }
 
 const isWatched = (): boolean => Object.getOwnPropertyDescriptor(globals, NAME)?.get !== undefined;
@@ -168,7 +183,7 @@ export async function offerCurve({ isAskedFor = false } = {}): Promise<void> {
   state.releases.add(release);
   if (!isWatched()) watch();
   const mayBeUsed = isAskedFor || state.hasFfjavascript || lenders.loadsAhead;
-  if (mayBeUsed && !state.real) await (state.loading ??= loadLender());
+  if (mayBeUsed && !state.real) await (state.loading ??= withPatience(loadLender()));
 }
 
 /** Loading snarkjs would drop the curve of another library, whose threads could then never be ended. */

@@ -19,6 +19,7 @@ const wrongInput = (message: string): TypeError =>
 // An object that converts itself to a number or a text is a value.
 export function isBus(value: unknown): value is Record<string, unknown> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  if ("then" in value && typeof value.then === "function") return false; // The caller has forgotten an await.
   if (typeof value.toString !== "function" || typeof value.valueOf !== "function") return true;
   return value.valueOf() === value && String(value).startsWith("[object ");
 }

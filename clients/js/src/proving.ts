@@ -111,7 +111,8 @@ async function fullProve(
     async natively(native, zkey, control) {
       const wasm = artifactOf(wasmFile);
       if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system, control);
-      return native.fullProve(JSON.stringify(toDecimals(inputs, warn)), wasm, zkey, printLog, system, control);
+      const json = JSON.stringify(toDecimals(inputs, warn));
+      return native.fullProve(json, wasm, zkey, printLog, system, control).catch(namingMissing(inputs, wasm));
     },
     onServer: (client, circuit, control) => client.prove(circuit, inputs, { ...control, onWarning: warn }),
     async withSnarkjs(snarkjs) {
@@ -124,7 +125,7 @@ async function fullProve(
       return result;
     },
   };
-  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs).catch(namingMissing(inputs, wasmFile));
+  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
   return result.finally(() => {
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
   });

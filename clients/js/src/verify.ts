@@ -1,5 +1,5 @@
 // Verification, always on this machine.
-import { blameOf, needsOtherCurve } from "./errors.js";
+import { blamed, blameOf, needsOtherCurve } from "./errors.js";
 import { namesBn254 } from "./field.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { isBus } from "./inputs.js";
@@ -71,6 +71,10 @@ export function usedPartOf(key: VerificationKey, signals: string[]): Verificatio
 
 /** A key that is wrong is an error, but only if the proof is well-formed and uses the wrong part. */
 async function isValidGroth16(given: VerificationKey, publicSignals: PublicSignals, of: Groth16Proof): Promise<boolean> {
+  if (!given.IC) {
+    const error = new TypeError("want the content of a verification key, got something without IC");
+    throw blamed(error, { reason: "wrong_file", subject: "verification_key" });
+  }
   if (publicSignals.length + 1 !== given.IC.length) return false;
   const [key, signals] = [pointsOf(given), decimals(Array.from(publicSignals), 1)];
   const proof = { pi_a: decimals(of?.pi_a, 1), pi_b: decimals(of?.pi_b, 2), pi_c: decimals(of?.pi_c, 1) };

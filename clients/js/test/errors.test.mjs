@@ -63,6 +63,7 @@ const WRONG_INPUTS = [
   ["{ a, b: [1, 2] }", "wrong_input inputs", "Too many values for input signal b"],
   ["{ a, b: 1, c: 1 }", "wrong_input inputs", "Too many values for input signal c"],
   ["{ a, b: 1.5 }", "wrong_input inputs"],
+  ["{ a, b: Promise.resolve(1) }", "wrong_input inputs", "the input 'b' has a value that is not an integer"],
 ];
 
 const PROVING = [
@@ -81,6 +82,9 @@ const PROVING = [
   ['wtns.calculate(xy, "absent.wasm", out)', "missing_file wasm"],
   ['wtns.calculate(xy, "product.r1cs", out)', "wrong_file wasm"],
   ['wtns.calculate(xy, "product.wasm", "absent/product.wtns")', "io_error undefined"],
+  ['groth16.verify("verification_key.json", [], {})', "wrong_file verification_key"],
+  ['wtns.explain({ inputs: xy, wasm: "product.wasm" })', "undefined undefined", "got no input and no sym"],
+  ['wtns.explain({ input: { a, b: 256 }, wasm: "weigh.wasm", sym: "product.sym" })', "mismatch undefined"],
   ['wtns.exportJson("page")', "wrong_file wtns"],
   ['r1cs.info("absent.r1cs")', "missing_file r1cs"],
   ['zKey.exportVerificationKey("short.zkey")', "damaged_file zkey"],
@@ -147,4 +151,26 @@ test("a program without --json still proves, and the other commands run in WebAs
     })([])`, true],
   ];
   assertOutcomes(calls, folderNamed("old"), { ZKP_PROGRAM: old });
+});
+
+test("the names of the inputs are read once for all refusals", withAddon.skip ? withAddon : withProgram, () => {
+  const folder = folderNamed("once");
+  writeFileSync(join(folder, "zkp"), `#!/bin/sh\necho >>calls\nexec "${program}" "$@"\n`, { mode: 0o755 });
+  const calls = [
+    ['wtns.calculate({ a }, "weigh.wasm", out)', "wrong_input inputs", /Missing: b$/],
+    ['wtns.calculate({ b: 1 }, "weigh.wasm", out)', "wrong_input inputs", /Missing: a$/],
+  ];
+  assertOutcomes(calls, folder, { ZKP_PROGRAM: join(folder, "zkp") });
+  assert.equal(readFileSync(join(folder, "calls"), "utf8"), "\n");
+});
+
+test("an ffjavascript that cannot be read does not fail a proof", inProcess, () => {
+  const folder = folderNamed("unreadable");
+  mkdirSync(join(folder, "node_modules/ffjavascript"), { recursive: true });
+  writeFileSync(join(folder, "node_modules/ffjavascript/package.json"), "");
+  const calls = [
+    ['(process.argv[1] = require("node:path").resolve("page")) !== ""', true], // The search begins at the script.
+    ['groth16.fullProve(xy, "product.wasm", "product.zkey").then(() => true)', true],
+  ];
+  assertOutcomes(calls, folder);
 });

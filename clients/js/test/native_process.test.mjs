@@ -218,5 +218,7 @@ test("a program that is killed or missing is reported", async () => {
   const killed = await outcomeOf(write("killed", "#!/bin/sh\necho secret >&2; kill -9 $$"), "{}", product.wasm);
   assert.match(killed.error.message, /killed ended with signal SIGKILL$/);
   assert.deepEqual(killed.lines, ["secret"]);
+  const wrapped = await outcomeOf(write("wrapped", "#!/bin/sh\necho secret >&2; exit 137"), "{}", product.wasm);
+  assert.match(wrapped.error.message, /^\S+ ended with status 137$/);
   assert.equal((await outcomeOf(join(folder, "missing"), "{}", product.wasm)).error.code, "ENOENT");
 });

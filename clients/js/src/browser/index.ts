@@ -59,6 +59,6 @@ useLenders({
     // @ts-expect-error build.mjs writes this file
     return lenderOf(() => import("./ffjavascript.cjs"), startWorker && cores);
   },
-  loadsAhead: false, // a page that does not use ffjavascript must not download it
+  loadsAhead: false, // A page that does not use ffjavascript must not download it.
 });
 export * from "../api.js";

@@ -114,7 +114,9 @@ async function run(program: string, args: string[], files: FileHandle[], command
   const isReported = status === 0 || report?.error;
   // By text: release 3 begins its error with its name. The lines before it are from circom's log(), and may be secret.
   const begin = foreign.map((line) => line.startsWith("zkp: ")).lastIndexOf(true);
-  const error = isReported || typeof status === "string" ? "" : foreign.splice(Math.max(0, begin)).join("\n").trim();
+  // A wrapper's own error has no such beginning. A shell gives a status above 128 for a program that was killed.
+  const wasKilled = typeof status === "string" || status > 128;
+  const error = isReported || wasKilled ? "" : foreign.splice(Math.max(0, begin)).join("\n").trim();
 
   for (const line of foreign) onOther?.(line);
   if (isReported) return report ?? { messages: [], warnings: [] };

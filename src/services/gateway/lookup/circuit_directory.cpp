@@ -126,8 +126,9 @@ base::Status CircuitDirectory::check_new_name(std::string_view name) const {
 
 base::Status check_takes_tasks(const Circuit& circuit) {
   if (circuit.proven || circuit.failure.empty()) return {};
-  return Error{ErrorCode::conflict, fmt::format("circuit {} does not work: {}",
-                                                circuit.id.id_in_project(), circuit.failure)};
+  return Error{ErrorCode::conflict,
+               fmt::format("circuit {} does not work: {}. Register its right files, or delete it",
+                           circuit.id.id_in_project(), circuit.failure)};
 }
 
 const char* status_of(const Circuit& circuit) {

@@ -36,7 +36,7 @@ const char* advice_after(FailureCode code) {
              "and submit a new task.";
     case FailureCode::witness_error:
       return "Run the circuit's witness program with the same inputs on your machine "
-             "(`zkp wtns calculate`) to find its error, and register the corrected circuit.";
+             "(`zkp wtns debug`) to find its error, and correct the inputs or the circuit.";
     case FailureCode::deadline_exceeded:
       return "Submit the task again with a longer deadline_s, or without one.";
     case FailureCode::attempts_exhausted:
