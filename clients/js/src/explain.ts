@@ -60,7 +60,7 @@ export interface Explanation {
   input_names: string[];
   /** Inputs that circom has removed from the witness. The failure may depend on them too. */
   removed_inputs: string[];
-  /** If the calculation is too large to follow, `signals` or `inputs` may be incomplete. */
+  /** These lists may be incomplete if the calculation is very long, or if `<--` has assigned a signal of a finished witness. */
   may_lack_signals: boolean;
   may_lack_inputs: boolean;
   /** A list has at most 1,000 items. This has the number of the others. */
