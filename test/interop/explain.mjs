@@ -4,7 +4,7 @@
 //   ZKP=build/release/bin/zkp node test/interop/explain.mjs [--all]      --all adds the circuits that take long to compile
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
@@ -23,7 +23,8 @@ const filesOf = (name, level) => {
 };
 
 function compile(name, level, source = circuitPath(name)) {
-  copyFileSync(circuitPath(name), file(`circuits/${name}.circom`));
+  const copy = file(`circuits/${name}.circom`);
+  if (!existsSync(copy)) copyFileSync(circuitPath(name), copy); // A later copy would be newer than the other levels.
   mkdirSync(file(`build/${level}`), { recursive: true });
   compileInto(file(`build/${level}`), source, level === "unchecked" ? "--O0" : `--${level}`);
   return filesOf(name, level);
@@ -241,6 +242,132 @@ async function checkFeatures() {
   });
 }
 
+// Compiles a circuit whose main template is called Main.
+function compileText(name, level, text) {
+  const source = file(`circuits/${name}.circom`);
+  writeFileSync(source, `pragma circom 2.1.0;\n${text}\ncomponent main = Main();\n`);
+  mkdirSync(file(`build/${level}`), { recursive: true });
+  compileInto(file(`build/${level}`), source, `--${level}`);
+  return { ...filesOf(name, level), source };
+}
+
+const explainInputs = (files, inputs) => reportOf(debug(files, inputs, "--r1cs", files.r1cs, "--json")).explanation;
+
+// Explains the witness of right inputs after one signal has got another value.
+async function explainChanged({ wasm, sym, r1cs }, inputs, signal, value) {
+  const wires = await snarkjs.wtns.exportJson(await witnessOf(wasm, inputs));
+  wires[symbolsOf(sym).find(({ name }) => name === signal).wire] = value;
+  return reportOf(zkp("wtns", "check", r1cs, writeWitness(wires), "--sym", sym, "--json")).explanation;
+}
+
+async function checkSkippedWrites() {
+  const arrays = Array.from({ length: 200 }, (_, i) => `t${i}`);
+  const files = compileText("skips", "O1", `template Main() {
+    signal input n, c;
+    signal copy <== n;
+    var u[60], ${arrays.map((name) => `${name}[60]`)};
+    assert(n < 100000);
+    var i = 0;
+    while (i < n) {
+      if (c == i + 7777777777777) { ${arrays.map((name) => `${name} = u;`).join(" ")} }
+      i++;
+    }
+    assert(t7[3] == 1);
+    signal output square <== copy * copy;
+  }`);
+  await check("skipped writes do not fill the graph", () => {
+    const found = explainInputs(files, { n: 20_000, c: 1 });
+    assertInputs(found, "n c");
+    assert.deepEqual([found.may_lack_signals, found.may_lack_inputs], [false, false]);
+  });
+  await check("the trace ends in a loop that the failed assertion has guarded", () => {
+    assertInputs(explainInputs(files, { n: 1e15, c: 1 }), "n");
+  });
+}
+
+async function checkSmallCircuits() {
+  const bits = `template Bit() { signal input b; b * (b - 1) === 0; }
+    template Main() {
+      signal input x, y, z, index;
+      component bit = Bit();
+      bit.b <== x;
+      x * (x - 3) === 0;
+      y * (y - 1)
+        === // It is a bit.
+        0;
+      Small()(z);
+      var table[3] = [5, 6, 7];
+      signal hint <-- table[index];
+      (hint - 5) * (hint - 6) === 0;
+    }
+    template Small() { signal input in; in * (in - 2) === 0; }`;
+  const [files, right] = [compileText("bits", "O1", bits), { x: 0, y: 1, z: 0, index: 0 }];
+  await check("a statement is shown only if it can have made the constraint", async () => {
+    for (const signal of ["main.x", "main.z"]) {
+      const { stack, text } = await explainChanged(files, right, signal, 3n);
+      assert.equal(stack[0].source, null, text);
+    }
+    const copied = compileText("copied", "O1", `template Product() { signal input a, b; signal output out <== a * b; }
+      template Square() { signal input in; signal output out <== in * in; }
+      template Main() {
+        signal input x, y;
+        component square = Square();
+        component product = Product();
+        product.a <== x;
+        product.b <== y;
+        square.in <== product.out;
+        signal output out <== square.out;
+      }`);
+    const wired = symbolsOf(copied.sym).find(({ name, wire }) => wire > 0 && /square\.in|product\.out/.test(name));
+    const { stack: shown, text } = await explainChanged(copied, { x: 2, y: 3 }, wired.name, 7n);
+    assert.ok(shown.every(({ source }) => !source?.toLowerCase().includes("square")), text);
+    const { stack } = await explainChanged(files, right, "main.y", 2n);
+    assert.equal(stack[0].source, "y * (y - 1) === 0;");
+  });
+  await check("a statement of several lines is shown whole", () => {
+    assert.equal(explainInputs(files, { ...right, y: 2 }).stack[0].source, "y * (y - 1) === 0;");
+  });
+  await check("without the program, the inputs of a hint are unknown", async () => {
+    const { text, may_lack_inputs } = await explainChanged(files, right, "main.hint", 7n);
+    assert.match(text, /unknown on which inputs it depends: .*<--/);
+    assert.doesNotMatch(text, /no input/);
+    assert.ok(may_lack_inputs);
+  });
+  await check("a missing folder of -l gets a warning", () => {
+    assert.match(debug(files, right, "-l", file("absent")).stderr, /absent.*no such folder/);
+  });
+  await check("a source that is newer than circom's files is pointed out", () => {
+    const wrong = { ...right, y: 2 };
+    assert.doesNotMatch(explainInputs(files, wrong).text, /newer/);
+    const later = new Date(Date.now() + 60_000);
+    utimesSync(files.source, later, later);
+    assert.match(explainInputs(files, wrong).text, /bits\.circom is newer than circom's files/);
+  });
+  await check("a .r1cs of another version of the circuit is named as a cause", () => {
+    const { r1cs } = compileText("stale", "O1", bits.replace("(y - 1)", "(y - 2)"));
+    const { explanation, error } = reportOf(debug(files, right, "--r1cs", r1cs, "--json"));
+    for (const text of [explanation.text, error.message]) assert.match(text, /may be of different circuits/);
+    assert.match(explainInputs({ ...files, r1cs }, { ...right, y: 2 }).text, /may be of another circuit/);
+  });
+  await check("a condition around a check or a call adds nothing to later lines", () => {
+    const guarded = compileText("guarded", "O1", `function twice(x) { return 2 * x; }
+      template Main() {
+        signal input flag, x, y, z;
+        if (flag == 1) { assert(x < 10); }
+        var doubled = 0;
+        if (flag == 1) { doubled = twice(x); }
+        if (flag == 1) { assert(x < 10); } else { assert(x < 20); }
+        assert(y < 10);
+        z * z === 4;
+      }`);
+    for (const flag of [0, 1]) {
+      assertInputs(explainInputs(guarded, { flag, x: 1, y: 10, z: 2 }), "y");
+      assertInputs(explainInputs(guarded, { flag, x: 1, y: 1, z: 3 }), "z");
+      assertInputs(explainInputs(guarded, { flag, x: 30, y: 1, z: 2 }), "flag x");
+    }
+  });
+}
+
 async function checkFiles(right) {
   const [files, other] = [filesOf("membership", "O1"), filesOf("payment", "O1")];
   const wrong = { ...right, path: [0, 1, 2, 0] };
@@ -390,6 +517,8 @@ await runChecks("explain", async () => {
     if (!circuit.isLarge || process.argv.includes("--all")) right[name] = await checkCircuit(name, circuit);
   }
   await checkFeatures();
+  await checkSkippedWrites();
+  await checkSmallCircuits();
   await checkFiles(right.membership);
   await checkSecrets(right.membership);
 });

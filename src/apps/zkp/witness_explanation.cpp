@@ -29,6 +29,14 @@ void declare_sources(CLI::App& command, SourceArguments& arguments) {
 
 base::Status check_sources(const SourceArguments& arguments) {
   if (!arguments.main_file.empty()) ZKP_CHECK(base::File::open(arguments.main_file));
+#if !defined(__wasm__)
+  for (const std::string& library : arguments.libraries) {
+    std::error_code error;
+    if (!std::filesystem::is_directory(library, error)) {
+      warn({library, "there is no such folder, so -l has no effect"});
+    }
+  }
+#endif
   return {};
 }
 

@@ -15,7 +15,7 @@ namespace zkp::apps {
 std::string sym_beside(const std::string& wasm);
 
 void declare_sources(CLI::App& command, SourceArguments& arguments);
-// Fails if the user has named a file that cannot be read.
+// Fails if the user has named a file that cannot be read, and warns of a missing folder.
 base::Status check_sources(const SourceArguments& arguments);
 
 // Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes to

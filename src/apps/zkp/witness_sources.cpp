@@ -35,9 +35,25 @@ SourcePaths folders_around(const std::vector<std::string>& files) {
   return folders;
 }
 
+// The program for WebAssembly does not look at the times of files.
+bool is_newer_than_any([[maybe_unused]] const std::filesystem::path& source,
+                       [[maybe_unused]] const std::vector<std::string>& outputs) {
+#if defined(__wasm__)
+  return false;
+#else
+  std::error_code error;
+  const auto written = std::filesystem::last_write_time(source, error);
+  return !error && std::ranges::any_of(outputs, [&](const std::string& output) {
+    const auto compiled = std::filesystem::last_write_time(output, error);
+    return !error && written > compiled;
+  });
+#endif
+}
+
 class SourceFinder {
  public:
-  SourceFinder(const SourceArguments& arguments, const std::vector<std::string>& outputs) {
+  SourceFinder(const SourceArguments& arguments, const std::vector<std::string>& outputs)
+      : outputs_(outputs) {
     for (const std::string& library : arguments.libraries) add_once(libraries_, library);
     std::vector<std::string> known = outputs;
     if (!arguments.main_file.empty()) known.insert(known.begin(), arguments.main_file);
@@ -61,7 +77,7 @@ class SourceFinder {
     if (!text.ok()) return false;
     // A file can be reached by several paths, and a project can have copies of a library.
     if (hashes_.insert(std::hash<std::string>()(*text)).second) {
-      files_.emplace_back(normal.string(), *std::move(text));
+      files_.emplace_back(normal.string(), *std::move(text), is_newer_than_any(normal, outputs_));
     }
     return true;
   }
@@ -106,6 +122,7 @@ class SourceFinder {
   }
 
  private:
+  std::vector<std::string> outputs_;
   SourcePaths own_, libraries_, folders_;
   std::vector<SourceFile> files_;
   std::set<std::size_t> hashes_;

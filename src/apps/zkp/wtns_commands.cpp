@@ -70,7 +70,12 @@ class Debugger {
                  prover::engine::calculate_witness(read_.program, read_.inputs,
                                                    engine_options(environment)));
     if (system_) {
-      ZKP_CHECK(about_path(arguments_.r1cs, prover::circuit::check_satisfied(*system_, witness)));
+      if (base::Status status = prover::circuit::check_satisfied(*system_, witness); !status.ok()) {
+        base::Error error = std::move(status).error();
+        error.message +=
+            ". The program has accepted the inputs, so the files may be of different circuits";
+        return about_file(arguments_.r1cs, std::move(error));
+      }
     } else {
       const auto names = formats::read_wire_names(sym_, static_cast<std::uint32_t>(witness.size()));
       // Symbols of circom 0.5 can name too many wires, and still be those of the program.

@@ -432,6 +432,7 @@ base::Result<Explanation> explain_inputs(const witness::Program& program,
   }
   set_inputs(explanation, values, inputs_among(std::move(sources.labels), program.image()));
   explanation.may_lack_inputs = !sources.is_complete;
+  explanation.has_program = true;
   return explanation;
 }
 
@@ -454,6 +455,11 @@ Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
   const std::vector<bool> is_source = flow.sources_of(wires_of(system, broken[0]));
   std::erase_if(inputs, [&](Label label) { return !is_source[symbols[label].wire.value_or(0)]; });
   set_inputs(explanation, values, inputs);
+  // `x <-- input; x === 5;` has the constraint of `x <== 5`, so an empty list proves nothing.
+  explanation.may_lack_inputs = inputs.empty();
+  for (std::uint32_t wire = 1; wire < system.wire_count; ++wire) {
+    if (is_source[wire] && !flow.is_reached(wire)) explanation.may_lack_inputs = true;
+  }
   explanation.removed_inputs = as_ranges(values.names_of(removed));
   return explanation;
 }

@@ -7,6 +7,7 @@
 #include "prover/explain/fit.h"
 #include "prover/explain/flow.h"
 #include "prover/explain/source_lines.h"
+#include "prover/explain/statement_match.h"
 #include "prover/explain/test_circuit.h"
 
 namespace zkp::prover::explain {
@@ -184,6 +185,36 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
   wires.reveal_mutable()[1] = {1};  // This is the product.
   EXPECT_THAT(shown(explain_witness(wires, choose.symbols, choose.system).inputs),
               testing::UnorderedElementsAre("main.a[0][0] = 2", "main.a[2][1] = 6", "main.b = 7"));
+}
+
+Fr number(std::uint64_t value) { return Fr::from_standard(field::Limbs{value}); }
+
+TEST(Text, ShowsFractionsAndCountsTerms) {
+  BrokenConstraint constraint;
+  constraint.c.terms = {{{number(128).inverse(), 1, "main.a", {}},
+                         {-number(5) * number(12).inverse(), 2, "main.b", {}},
+                         {-number(3), 3, "main.c", {}}},
+                        1};
+  EXPECT_THAT(to_text({.stack = {{.instance = "main"}}, .constraint = constraint}),
+              HasSubstr("1/128*main.a - 5/12*main.b - 3*main.c + (1 more term) = 0"));
+}
+
+TEST(MatchStatement, ComparesEquations) {
+  BrokenConstraint constraint;  // It is a[1] * (x - 1) = 0, where x is of another instance.
+  constraint.a.terms.items = {{Fr::one(), 1, "main.c.a[1]", {}}};
+  constraint.b.terms.items = {{-Fr::one(), 0, "one", {}}, {Fr::one(), 2, "main.x", {}}};
+  const auto match = [&](const std::string& statement) {
+    const SourceFile file("a.circom", "template T() { " + statement + "; }");
+    const auto tokens = file.constraints(file.definitions()[0]).at(0).tokens;
+    return match_statement(tokens, {"a", "b"}, "main.c", constraint);
+  };
+  EXPECT_EQ(match("a[i + 1] * (b - 1) === 0"), Match::same);
+  EXPECT_EQ(match("a[1] === b * a[1]"), Match::same);
+  EXPECT_EQ(match("a[0] === b * a[0]"), Match::different);
+  EXPECT_EQ(match("a[1] * (b - 2) === 0"), Match::different);
+  EXPECT_EQ(match("d.in <== a[1]"), Match::different);
+  EXPECT_EQ(match("a[1] * (b - n) === 0"), Match::unknown);
+  EXPECT_EQ(match("b <== Inner()(a)"), Match::unknown);
 }
 
 TEST(Fit, RefusesTheFilesOfOtherCompilations) {

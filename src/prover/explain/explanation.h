@@ -59,6 +59,8 @@ struct Location {
   std::uint32_t line = 0;  // It is 0 if the line is unknown.
   std::string file;        // It is empty if the file is unknown.
   std::string source;      // This is the text of the line, or empty if the file was not found.
+  // The file is newer than circom's files, so `source` may be another statement.
+  bool is_file_newer = false;
 };
 
 // The comparison that was false.
@@ -83,10 +85,11 @@ struct Explanation {
   bool is_instance_inferred = false;
   std::optional<Comparison> comparison;
   Listed<SignalValue> signals;  // The failed line or constraint reads these.
-  // The calculation was too long to follow all values, so these lists may lack signals.
+  // These lists may lack signals, because the calculation was too long to follow all values, or
+  // because there is no program to tell where a hint comes from.
   bool may_lack_signals = false, may_lack_inputs = false;
 
-  bool has_r1cs = false;
+  bool has_program = false, has_r1cs = false;
   std::optional<BrokenConstraint> constraint;
   // Only Failure::constraint sets how many constraints fail, and, if there are several, the signals
   // that all of them have.

@@ -171,6 +171,8 @@ std::uint32_t Flow::last_of(std::span<const std::uint32_t> wires) const {
   return std::ranges::max(wires, {}, [&](std::uint32_t wire) { return times_[wire]; });
 }
 
+bool Flow::is_reached(std::uint32_t wire) const { return times_[wire] != kNever; }
+
 // `x === y` looks like `x <== y`, and may have been taken for the assignment of x. So this follows all
 // constraints of that form.
 std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {

@@ -21,6 +21,8 @@ class Flow {
 
   // Returns the one of these wires that is calculated last. REQUIRES: there is a wire.
   [[nodiscard]] std::uint32_t last_of(std::span<const std::uint32_t> wires) const;
+  // Tells whether the wire is an input, or constraints lead to it from the inputs or from constants.
+  [[nodiscard]] bool is_reached(std::uint32_t wire) const;
   // Tells for each wire whether it is one of these or they are calculated from it.
   [[nodiscard]] std::vector<bool> sources_of(std::vector<std::uint32_t> wires) const;
 

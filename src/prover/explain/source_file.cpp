@@ -18,6 +18,15 @@ bool is_constraint_operator(std::string_view text) {
   return text == "===" || text == "<==" || text == "==>";
 }
 
+bool ends_statement(std::string_view token) { return token == ";" || token == "{" || token == "}"; }
+
+std::string printable(std::string_view line) {
+  std::string text(line.substr(0, kMaxLineLength));
+  std::ranges::replace(text, '\t', ' ');
+  std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return line.size() > kMaxLineLength ? text + " ..." : text;
+}
+
 // Returns the size of the comment, string, word or operator with which the text begins.
 std::size_t size_of_first(std::string_view text) {
   const auto through = [&](std::string_view close, std::size_t from) {
@@ -50,8 +59,8 @@ std::optional<SourceFile::Instantiation> anonymous_instantiation(std::string_vie
 
 }  // namespace
 
-SourceFile::SourceFile(std::string path, std::string text)
-    : path_(std::move(path)), text_(std::move(text)) {
+SourceFile::SourceFile(std::string path, std::string text, bool is_newer)
+    : path_(std::move(path)), text_(std::move(text)), is_newer_(is_newer) {
   text_.resize(std::min(text_.size(), kMaxBytes));
   split_into_tokens();
   find_definitions();
@@ -115,7 +124,7 @@ bool SourceFile::has_token(std::uint32_t line, std::string_view wanted) const {
   for (auto i = static_cast<std::size_t>(first);
        i < tokens_.size() && (is_open || tokens_[i].line == line); ++i) {
     if (token(i) == wanted) return true;
-    is_open = token(i) != ";" && token(i) != "{" && token(i) != "}";
+    is_open = !ends_statement(token(i));
   }
   return false;
 }
@@ -141,7 +150,7 @@ std::vector<SourceFile::Constraint> SourceFile::constraints(const Definition& de
   bool is_constraint = false;
   for (std::size_t i = definition.first; i < definition.end; ++i) {
     const std::string_view word = token(i);
-    if (word == ";" || word == "{" || word == "}") {
+    if (ends_statement(word)) {
       if (is_constraint) found.push_back(std::move(statement));
       statement = {};
       is_constraint = false;
@@ -151,6 +160,7 @@ std::vector<SourceFile::Constraint> SourceFile::constraints(const Definition& de
       if (statement.line == 0) statement.line = tokens_[i].line;
       is_constraint |= is_constraint_operator(word);
       statement.words.insert(word);
+      statement.tokens.push_back(word);
     }
   }
   return found;
@@ -163,11 +173,23 @@ std::string SourceFile::text_of_line(std::uint32_t line) const {
   }
   rest = rest.substr(0, rest.find('\n'));
   rest.remove_prefix(std::min(rest.find_first_not_of(kSpaces), rest.size()));
-  rest = rest.substr(0, rest.find_last_not_of(kSpaces) + 1);
-  std::string text(rest.substr(0, kMaxLineLength));
-  std::ranges::replace(text, '\t', ' ');
-  std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
-  return rest.size() > kMaxLineLength ? text + " ..." : text;
+  return printable(rest.substr(0, rest.find_last_not_of(kSpaces) + 1));
+}
+
+// Several lines are joined without their comments.
+std::string SourceFile::text_of_statement(std::uint32_t line) const {
+  const auto first = std::ranges::lower_bound(tokens_, line, {}, &Token::line) - tokens_.begin();
+  std::string text;
+  bool is_open = false, has_more_lines = false;
+  for (auto i = static_cast<std::size_t>(first);
+       i < tokens_.size() && (is_open || tokens_[i].line == line) && text.size() <= kMaxLineLength;
+       ++i) {
+    if (!text.empty() && tokens_[i - 1].start + tokens_[i - 1].size < tokens_[i].start) text += ' ';
+    text += token(i);
+    is_open = !ends_statement(token(i));
+    has_more_lines = tokens_[i].line != line;
+  }
+  return has_more_lines ? printable(text) : text_of_line(line);
 }
 
 }  // namespace zkp::prover::explain

@@ -32,14 +32,17 @@ class SourceFile {
   struct Constraint {
     std::uint32_t line = 0;
     std::set<std::string_view> words;
+    std::vector<std::string_view> tokens;
   };
 
   static constexpr std::size_t kMaxBytes = 64 << 20;
 
-  // Reads no more than kMaxBytes of the text.
-  SourceFile(std::string path, std::string text);
+  // Reads no more than kMaxBytes of the text. `is_newer` tells that the file was written after
+  // circom's files.
+  SourceFile(std::string path, std::string text, bool is_newer = false);
 
   [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] bool is_newer() const { return is_newer_; }
   [[nodiscard]] std::span<const std::string> includes() const { return includes_; }
   [[nodiscard]] std::span<const Definition> definitions() const { return definitions_; }
   // Returns the template of `component main`, or nothing.
@@ -54,6 +57,8 @@ class SourceFile {
   [[nodiscard]] std::vector<Constraint> constraints(const Definition& definition) const;
   // Returns the line in printable ASCII, without the spaces around it. A very long one is shortened.
   [[nodiscard]] std::string text_of_line(std::uint32_t line) const;
+  // The same, but if a statement goes on in the next lines, its rest is added.
+  [[nodiscard]] std::string text_of_statement(std::uint32_t line) const;
 
  private:
   void split_into_tokens();
@@ -64,6 +69,7 @@ class SourceFile {
   [[nodiscard]] std::size_t after_brackets(std::size_t index, std::string_view close) const;
 
   std::string path_, text_;
+  bool is_newer_;
   std::vector<Token> tokens_;
   std::vector<std::string> includes_;
   std::vector<Definition> definitions_;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "prover/explain/statement_match.h"
+
 namespace zkp::prover::explain {
 namespace {
 
@@ -34,7 +36,9 @@ void show_line(Location& location, const Place& place, std::uint32_t line) {
   location.is_function = place.definition->is_function;
   location.file = place.file->path();
   location.line = line;
-  if (line != 0) location.source = place.file->text_of_line(line);
+  if (line == 0) return;
+  location.source = place.file->text_of_statement(line);
+  location.is_file_newer = place.file->is_newer();
 }
 
 std::string_view file_name_of(std::string_view path) {
@@ -69,30 +73,30 @@ void add_words(std::string_view local_name, Words& words) {
 // Returns the line of the only statement that can have made the constraint, or 0.
 std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols,
                                  const Place& place) {
+  if (!explanation.constraint) return 0;
   const std::string& instance = explanation.stack.front().instance;
   Words wanted, own;
-  bool has_foreign = false;
   for (const SignalValue& signal : explanation.signals.items) {
     if (is_below(signal.name, instance)) {
       add_words(std::string_view(signal.name).substr(instance.size() + 1), wanted);
-    } else {
-      has_foreign = true;
     }
   }
   for (const Label label : signals_of_instance(symbols, instance)) {
     add_words(symbols[label].name.substr(instance.size() + 1), own);
   }
-  std::vector<std::uint32_t> exact, wider;
+  std::vector<std::uint32_t> matching, possible;
   for (const SourceFile::Constraint& statement : place.file->constraints(*place.definition)) {
     if (wanted.empty() || !std::ranges::includes(statement.words, wanted)) continue;
     const bool has_others = std::ranges::any_of(statement.words, [&](std::string_view word) {
       return own.contains(word) && !wanted.contains(word);
     });
-    (has_others ? wider : exact).push_back(statement.line);
+    const Match match = match_statement(statement.tokens, own, instance, *explanation.constraint);
+    if (match == Match::same) matching.push_back(statement.line);
+    if (match == Match::unknown && !has_others) possible.push_back(statement.line);
   }
-  // Simplification may have replaced signals of the statement with those of other instances.
-  if (has_foreign) exact.insert(exact.end(), wider.begin(), wider.end());
-  return exact.size() == 1 ? exact[0] : 0;
+  // Names alone prove nothing if the constraint may be of another instance.
+  if (matching.empty() && !explanation.is_instance_inferred) matching = possible;
+  return matching.size() == 1 ? matching[0] : 0;
 }
 
 // Follows the components from `main` down to the failing instance.
@@ -126,13 +130,23 @@ void follow_instantiations(Explanation& explanation, Symbols symbols,
 void add_source_lines(Explanation& explanation, Symbols symbols,
                       std::span<const SourceFile> files) {
   if (explanation.failure == Failure::constraint) {
-    return follow_instantiations(explanation, symbols, files);
+    follow_instantiations(explanation, symbols, files);
+    // If no statement confirms an inferred instance, its callers' lines may have no part in the failure.
+    if (explanation.is_instance_inferred && explanation.stack[0].line == 0) {
+      for (Location& location : explanation.stack) {
+        location.line = 0;
+        location.source.clear();
+        location.is_file_newer = false;
+      }
+    }
+    return;
   }
   bool is_assertion = explanation.failure == Failure::assertion;
   for (Location& location : explanation.stack) {
     const SourceFile* const file = complete_known_line(location, is_assertion, files);
     // A program does not tell `assert(a == b)` from `a === b`, but only the second has a constraint.
-    if (is_assertion && file != nullptr && !file->has_token(location.line, "===")) {
+    if (is_assertion && file != nullptr && !file->is_newer() &&
+        !file->has_token(location.line, "===")) {
       explanation.constraint.reset();
     }
     is_assertion = false;

@@ -14,7 +14,7 @@ namespace zkp::prover::explain {
 //
 // A witness program tells the lines of its assertions and calls. A .r1cs has no lines, so for
 // Failure::constraint they are those that give each component its template, and the only statement
-// that has the constraint's signals.
+// that can have made the constraint.
 void add_source_lines(Explanation& explanation, Symbols symbols, std::span<const SourceFile> files);
 
 }  // namespace zkp::prover::explain

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::size_t kMaxShownSignals = 16, kMaxShownTerms = 8, kMaxShownNames = 40;
 constexpr const char* kTooLong = "the calculation is too long to follow all values";
+constexpr const char* kNoHints = "a .r1cs does not tell where the value of a `<--` comes from";
 
 using Lines = std::vector<std::string>;
 
@@ -25,6 +26,32 @@ std::string value_text(const Fr& value) {
   return is_near_r ? "-" + (-value).to_decimal() : value.to_decimal();
 }
 
+// A coefficient without its sign.
+struct Factor {
+  bool is_negative = false;
+  std::string text;
+};
+
+// --O2 divides constraints by their coefficients, which are mostly small numbers and powers of two.
+// Such quotients are shown as fractions.
+Factor factor_of(const Fr& coefficient) {
+  constexpr int kMaxDoublings = 240, kMaxOdd = 255;
+  const auto magnitude = [](const Fr& value) { return is_negative(value) ? -value : value; };
+  Fr power = Fr::one();
+  for (int doublings = 0; doublings <= kMaxDoublings; ++doublings, power += power) {
+    Fr denominator = power;
+    for (int odd = 1; odd <= kMaxOdd; odd += 2, denominator += power + power) {
+      const Fr numerator = coefficient * denominator;
+      const field::Limbs limbs = magnitude(numerator).to_standard();
+      if (limbs[2] != 0 || limbs[3] != 0) continue;
+      return {is_negative(numerator),
+              magnitude(numerator).to_decimal() +
+                  (denominator.is_one() ? "" : "/" + denominator.to_decimal())};
+    }
+  }
+  return {is_negative(coefficient), magnitude(coefficient).to_decimal()};
+}
+
 std::string sum_text(const LinearCombination& sum) {
   const std::vector<Term>& terms = sum.terms.items;
   std::vector<std::string_view> names;
@@ -32,17 +59,16 @@ std::string sum_text(const LinearCombination& sum) {
   const std::vector<std::size_t> shown = choose_shown(names, kMaxShownTerms);
   std::string text;
   for (const std::size_t i : shown) {
-    const bool subtracts = is_negative(terms[i].coefficient);
-    const Fr factor = subtracts ? -terms[i].coefficient : terms[i].coefficient;
+    const auto [subtracts, factor] = factor_of(terms[i].coefficient);
     text += text.empty() ? (subtracts ? "-" : "") : (subtracts ? " - " : " + ");
     if (terms[i].wire == 0) {
-      text += factor.to_decimal();
+      text += factor;
     } else {
-      text += (factor.is_one() ? "" : factor.to_decimal() + "*") + terms[i].signal;
+      text += (factor == "1" ? "" : factor + "*") + terms[i].signal;
     }
   }
   const std::size_t omitted = terms.size() - shown.size() + sum.terms.omitted;
-  if (omitted > 0) text += fmt::format(" + ({} more terms)", omitted);
+  if (omitted > 0) text += fmt::format(" + ({} more term{})", omitted, omitted == 1 ? "" : "s");
   return text.empty() ? "0" : text;
 }
 
@@ -88,6 +114,13 @@ void add_stack(Lines& lines, const Explanation& explanation) {
     }
     if (line.size() > location.instance.size() + 2) lines.push_back(std::move(line));
     if (!location.source.empty()) lines.push_back("      " + location.source);
+  }
+  std::set<std::string_view> newer_files;
+  for (const Location& location : explanation.stack) {
+    if (!location.is_file_newer || !newer_files.insert(location.file).second) continue;
+    lines.push_back(
+        fmt::format("{} is newer than circom's files, so its lines may be wrong. Compile it again.",
+                    location.file));
   }
 }
 
@@ -145,13 +178,12 @@ void add_inputs(Lines& lines, const Explanation& explanation) {
     lines.push_back("It depends on the inputs " + names_text(explanation.input_names));
     add_signals(lines, explanation.inputs);
   } else if (!explanation.may_lack_inputs) {
-    lines.emplace_back(explanation.removed_inputs.items.empty()
-                           ? "It depends on no input."
-                           : "It depends on no input that is in the witness.");
+    lines.emplace_back("It depends on no input.");
   }
   if (explanation.may_lack_inputs) {
     lines.push_back(fmt::format("It is unknown on which {}inputs it depends: {}.",
-                                explanation.inputs.items.empty() ? "" : "other ", kTooLong));
+                                explanation.inputs.items.empty() ? "" : "other ",
+                                explanation.has_program ? kTooLong : kNoHints));
   }
   if (explanation.removed_inputs.items.empty()) return;
   lines.push_back("It may also depend on inputs that circom has removed from the witness: " +
@@ -170,16 +202,27 @@ std::string to_text(const Explanation& explanation) {
   } else if (explanation.has_r1cs && explanation.failure == Failure::assertion) {
     const bool may_be_constraint = explanation.comparison && explanation.comparison->op == "==" &&
                                    !explanation.stack[0].is_function;
-    lines.emplace_back(may_be_constraint
-                           ? "No constraint belongs to this line: it is an assert(), or circom has "
-                             "simplified the constraint away."
-                           : "It is an assert(), which makes no constraint.");
+    lines.emplace_back(
+        may_be_constraint
+            ? "No constraint fits this line. It may be an assert(), circom may have "
+              "simplified the constraint away, or the .r1cs may be of another circuit."
+            : "It is an assert(), which makes no constraint.");
   }
   if (explanation.broken_count > 1) {
     const bool has_common = !explanation.common_signals.items.empty();
     lines.push_back(fmt::format("{} constraints do not hold{}", explanation.broken_count,
                                 has_common ? ", and all of them have:" : "."));
     add_signals(lines, explanation.common_signals);
+  }
+  if (explanation.has_program && !has_stopped) {
+    lines.emplace_back();
+    lines.emplace_back(
+        "The program has accepted these inputs, so the .wasm and the .r1cs may be of different "
+        "circuits.");
+    lines.emplace_back(
+        "If they are from one run of circom, the program does not check this constraint, and an "
+        "input "
+        "or the value of a `<--` is wrong.");
   }
   if (!explanation.instance_signals.items.empty()) {
     lines.emplace_back();

@@ -17,10 +17,13 @@ using witness::Import;
 using witness::Instruction;
 using witness::Kind;
 
-// A failed assertion may have guarded an endless loop. These steps take about a second.
+// A failed assertion may have guarded an endless loop. A step is an operation or a copied element.
+// This many take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
-// If a skipped branch has more writes, it is taken to change all variables.
+// A skipped branch is taken to change all variables if it has more writes than the first limit, or
+// once all skipped branches together have had more elements than the second.
 constexpr std::size_t kMaxSkippedWrites = 1024;
+constexpr std::uint64_t kMaxSkippedElements = 1 << 24;
 constexpr std::uint32_t kMaxElementsOfWrite = 64;
 constexpr Instruction kEndOfTrace{.kind = Kind::unreachable};
 
@@ -54,6 +57,16 @@ Report report_after(const Instruction* next) {
     return move.to == call->to + 2 && move.registers[0] == 0;
   });
   return {call + 1, line == call ? 0 : static_cast<std::uint32_t>(line->offsets[0])};
+}
+
+// Tells whether the instruction is the jump with which a function returns after a report.
+// REQUIRES: `first` is an earlier instruction of the same function.
+bool returns_after_report(const Instruction* jump, const Instruction* first) {
+  constexpr int kMaxMoves = 4;
+  const Instruction* before = jump - 1;
+  for (int i = 0; i < kMaxMoves && before > first && before->kind == Kind::move; ++i) --before;
+  return is_import(*before, Import::print_error_message) ||
+         is_import(*before, Import::exception_handler);
 }
 
 const char* comparison_sign(FieldOperator op) {
@@ -128,7 +141,7 @@ class Tracer final : public witness::Observer {
     if (frames_.back().call.instance) {
       const Id skipped = scopes_.back().skipped_signals;
       scopes_.pop_back();
-      scopes_.back().skipped_signals = trace_.origins.join(scopes_.back().skipped_signals, skipped);
+      scopes_.back().skipped_signals = join(scopes_.back().skipped_signals, skipped);
     }
     frames_.pop_back();
   }
@@ -219,6 +232,9 @@ class Tracer final : public witness::Observer {
     return image_.code.instructions.data() + static_cast<std::uint32_t>(jump.offsets[2]);
   }
 
+  // After the stop, it matters only whether a value comes from a signal, so the graph gets no unions.
+  Id join(Id a, Id b) { return trace_.stop ? std::max(a, b) : trace_.origins.join(a, b); }
+
   Shadow& shadow_at(std::uint32_t address) {
     const std::size_t slot = address / Element::kBytes;
     if (slot >= shadow_.size()) shadow_.resize(slot + 1);
@@ -237,7 +253,7 @@ class Tracer final : public witness::Observer {
       return shadow_at(address).marked = trace_.signal_origins[*label] | kCalculated;
     }
     if (!is_uncertain) return shadow.marked;
-    return trace_.origins.join(shadow.marked & ~kCalculated, scope.uncertainty) | kCalculated;
+    return join(shadow.marked & ~kCalculated, scope.uncertainty) | kCalculated;
   }
   Id origin_at(std::uint32_t address) { return marked_origin_at(address) & ~kCalculated; }
 
@@ -253,7 +269,7 @@ class Tracer final : public witness::Observer {
 
   // Returns what a value that is written here depends on, apart from its operands.
   Id context_at(const Instruction& at) {
-    return trace_.origins.join(condition_at(&at), std::exchange(index_, Origins::kNone));
+    return join(condition_at(&at), std::exchange(index_, Origins::kNone));
   }
 
   void write(std::uint32_t address, Id marked) {
@@ -286,32 +302,36 @@ class Tracer final : public witness::Observer {
   void make_uncertain(std::uint32_t first_address, Id cause) {
     Scope& scope = scopes_.back();
     scope.first_uncertain = std::min(scope.first_uncertain, first_address);
-    scope.uncertainty = trace_.origins.join(scope.uncertainty, cause);
+    scope.uncertainty = join(scope.uncertainty, cause);
     scope.epoch = ++epoch_;
   }
 
   // Notes that this write could have happened, or could have gone to another element, if `cause` had
   // other values.
   void note_possible_write(const PossibleWrites::Write& possible, Id cause) {
+    ++skipped_elements_;
     Scope& scope = scopes_.back();
     const std::uint32_t base = possible.base < scope.bases.size() ? scope.bases[possible.base] : 0;
     const std::uint32_t address = base + possible.offset;
     if (base == 0 || signals_.label_at(address)) {
-      scope.skipped_signals = trace_.origins.join(scope.skipped_signals, cause);
+      scope.skipped_signals = join(scope.skipped_signals, cause);
     } else if (possible.count == 0 || possible.count > kMaxElementsOfWrite) {
       make_uncertain(address, cause);
     } else if (address / Element::kBytes < shadow_.size()) {
+      skipped_elements_ += possible.count;
       for (std::uint32_t i = 0; i < possible.count; ++i) {
         const std::uint32_t element = address + i * std::uint32_t{Element::kBytes};
-        const Id origin = trace_.origins.join(origin_at(element), cause);
+        const Id origin = join(origin_at(element), cause);
         shadow_at(element) = {origin | kCalculated, epoch_};
       }
     }
   }
 
   void skip(const Instruction* start, const Instruction* end, Id condition) {
+    if (trace_.stop) return;
     const auto writes = writes_of_function().between(start, end);
-    if (writes.size() <= kMaxSkippedWrites) {
+    if (writes.empty()) return;
+    if (writes.size() <= kMaxSkippedWrites && skipped_elements_ <= kMaxSkippedElements) {
       for (const PossibleWrites::Write& skipped : writes) note_possible_write(skipped, condition);
       return;
     }
@@ -322,14 +342,15 @@ class Tracer final : public witness::Observer {
 
   void use_as_index(const Instruction& i, Id index) {
     if (index == Origins::kNone) return;
-    index_ = trace_.origins.join(index_, index);
+    index_ = join(index_, index);
+    if (trace_.stop) return;
     const PossibleWrites::Write* const indexed = writes_of_function().indexed_by(i);
     if (indexed == nullptr) return;
     Frame& frame = frames_.back();
     if (frame.call.instance) {
       note_possible_write(*indexed, index);
     } else {
-      frame.condition = trace_.origins.join(frame.condition, index);
+      frame.condition = join(frame.condition, index);
     }
   }
 
@@ -353,8 +374,7 @@ class Tracer final : public witness::Observer {
     const Id context = context_at(i);
     if ((op == FieldOperator::integer_divide || op == FieldOperator::modulo) &&
         !load_or_zero<Element>(memory, operands[2]).is_true()) {
-      stop({.failure = Failure::division_by_zero, .origin = trace_.origins.join(right, context)}, 0,
-           memory);
+      stop({.failure = Failure::division_by_zero, .origin = join(right, context)}, 0, memory);
       return &kEndOfTrace;
     }
     last_.op = op;
@@ -365,28 +385,28 @@ class Tracer final : public witness::Observer {
       last_.left = load_or_zero<Element>(memory, operands[1]);
       last_.right = load_or_zero<Element>(memory, operands[2]);
     }
-    const Id both = trace_.origins.join(origin_at(operands[1]), right);
-    write(operands[0], trace_.origins.join(both, context) | kCalculated);
+    const Id both = join(origin_at(operands[1]), right);
+    write(operands[0], join(both, context) | kCalculated);
     return nullptr;
   }
 
   void copy(const Instruction& i, std::uint32_t to, std::uint32_t from, std::uint32_t count,
             base::ByteView memory) {
     if (std::max(to, from) + std::uint64_t{count} * Element::kBytes > memory.size()) return;
+    if (trace_.stop && count > 1) steps_after_stop_ += count - 1;
     last_.op = FieldOperator::add;
     if (is_fixed(i, 0)) {
       scopes_.back().bases[i.registers[0]] = to - static_cast<std::uint32_t>(i.offsets[0]);
     }
     const Id context = context_at(i);
     for (; count > 0; --count, to += Element::kBytes, from += Element::kBytes) {
-      write(to, context == Origins::kNone
-                    ? marked_origin_at(from)
-                    : trace_.origins.join(origin_at(from), context) | kCalculated);
+      write(to, context == Origins::kNone ? marked_origin_at(from)
+                                          : join(origin_at(from), context) | kCalculated);
     }
   }
 
   void test(const Instruction& i, std::uint32_t address, base::ByteView memory) {
-    const Id condition = trace_.origins.join(origin_at(address), condition_at(&i));
+    const Id condition = join(origin_at(address), condition_at(&i));
     last_test_ = &i;
     tested_address_ = address;
     tested_origin_ = condition;
@@ -401,7 +421,9 @@ class Tracer final : public witness::Observer {
     if (!is_branch(jump) || target_of(jump) <= &jump) return;
     // The instructions before the target end with a jump if they are a loop, or if `else` follows.
     const Instruction* const target = target_of(jump);
-    const Instruction* const after = target[-1].kind == Kind::jump ? target_of(target[-1]) : target;
+    const bool ends_with_jump =
+        target[-1].kind == Kind::jump && !returns_after_report(target - 1, &i);
+    const Instruction* const after = ends_with_jump ? target_of(target[-1]) : target;
     if (after <= &i) keep_loop_counters(address);
     if (condition == Origins::kNone || report_after(&jump).import != nullptr) return;
     const Instruction* const end = std::max(target, after);
@@ -502,7 +524,7 @@ class Tracer final : public witness::Observer {
   std::uint32_t tested_address_ = 0;
   Id tested_origin_ = Origins::kNone;
   witness::FailedChecks failed_checks_;
-  std::uint64_t steps_after_stop_ = 0;
+  std::uint64_t steps_after_stop_ = 0, skipped_elements_ = 0;
 };
 
 }  // namespace
