@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, cpSync, lstatSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
+import { chmodSync, chownSync, cpSync, lstatSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -257,6 +257,31 @@ test("switch changes no file if it cannot write all, and keeps modes and links",
   assert.match(project.read("shared/package.json"), /overrides/);
   assert.ok(lstatSync(project.path("package.json")).isSymbolicLink());
   assert.equal(statSync(project.path("package.json")).mode & 0o777, 0o660);
+});
+
+test("switch writes in place a file that cannot be replaced", async (t) => {
+  const project = projectWith(t, ["zkp-network"], {
+    "package.json": { dependencies: { "zkp-network": SPEC } },
+    "package-lock.json": { packages: { "node_modules/snarkjs": { resolved: "old" } } },
+    // Linux answers like this for a file that is mounted into a container.
+    "mounted.cjs": 'require("fs").renameSync = () => { throw Object.assign(new Error("busy"), { code: "EBUSY" }); };',
+  });
+  const before = readdirSync(project.folder);
+  await project.run(`NODE_OPTIONS="--require ./mounted.cjs" ${zkpNetwork} switch`);
+  assert.deepEqual(JSON.parse(project.read("package.json")).overrides, { snarkjs: "$snarkjs" });
+  assert.deepEqual(JSON.parse(project.read("package-lock.json")).packages, {});
+  assert.deepEqual(readdirSync(project.folder), before);
+});
+
+const otherGroup = process.getuid() === 0 ? 1 : process.getgroups().find((group) => group !== process.getgid());
+
+test("switch keeps the group of a file", { skip: otherGroup === undefined && "the user has only one group" }, async (t) => {
+  const manifest = { dependencies: { "zkp-network": SPEC } };
+  const project = projectWith(t, ["zkp-network"], { "package.json": manifest, "yarn.lock": "" });
+  chownSync(project.path("package.json"), process.getuid(), otherGroup);
+  await project.run(`${zkpNetwork} switch`);
+  assert.match(project.read("package.json"), /resolutions/);
+  assert.equal(statSync(project.path("package.json")).gid, otherGroup);
 });
 
 test("the templates are where tools look for those of snarkjs", (t) => {

@@ -77,6 +77,50 @@ test("switch goes by the snarkjs that the project's overrides have given a libra
   assert.deepEqual((await switched(fork, { library: "1" })).overrides, { library: { ".": "1", snarkjs: "*" }, ...general });
 });
 
+test("a fork stays with all the packages that an override has given it", async (t) => {
+  const [fork, general] = ["github:someone/snarkjs", { snarkjs: "$snarkjs" }];
+  const project = projectWith(t, ["zkp-network"], {
+    ...snarkjs("0.7.5"),
+    ...library("top", { dependencies: { between: "1" } }),
+    ...library("between", { dependencies: { deep: "1", top: "1" } }),
+    ...library("deep", asksFor("^0.7.0")),
+  });
+  const table = { ".": fork, ffjavascript: "0.3.1" };
+  for (const [lock, before, after] of [
+    ["package-lock.json", { top: { snarkjs: fork } }, { deep: { snarkjs: fork }, ...general }],
+    ["package-lock.json", { snarkjs: "0.7.5", top: { snarkjs: fork } }, { deep: { snarkjs: fork }, ...general }],
+    ["package-lock.json", { top: { snarkjs: fork }, between: { snarkjs: "0.7.5" } }, general],
+    ["package-lock.json", { snarkjs: table }, { deep: { snarkjs: table }, ...general }],
+    ["package-lock.json", { top: { snarkjs: table } }, { deep: { snarkjs: table }, ...general }],
+    ["yarn.lock", { "top/**/snarkjs": fork }, { "**/deep/snarkjs": fork, snarkjs: SPEC }],
+    ["yarn.lock", { "top/snarkjs": fork }, { snarkjs: SPEC }],
+  ]) {
+    const key = lock === "yarn.lock" ? "resolutions" : "overrides";
+    project.write({ "package.json": manifestWith({ top: "1" }, { [key]: before }), [lock]: NPM_LOCK[lock] ?? "" });
+    await change(project);
+    assert.deepEqual(manifestOf(project)[key], after);
+    assert.match((await change(project)).stdout, /Nothing has to change/);
+    rmSync(project.path(lock));
+  }
+});
+
+test("switch reads the scripts that build the project", async (t) => {
+  const project = projectWith(t, ["zkp-network"], { ...NPM_LOCK, ...snarkjs("0.5.0") });
+  project.write({ "package.json": manifestWith({ snarkjs: "^0.5.0" }) });
+  const command = "snarkjs plonk setup a.r1cs a.ptau a.zkey\n";
+  const recipes = ["justfile", "Dockerfile", "docker/Dockerfile.keys", ".github/workflows/keys.yml"];
+  for (const [path, text] of [["scripts/build", `#!/bin/sh\n${command}`], ...recipes.map((path) => [path, command])]) {
+    project.write({ [path]: text });
+    assert.ok((await change(project, "", 2)).stderr.includes(`(see ${path})`), path);
+    rmSync(project.path(path));
+  }
+  project.write({ NOTES: command, "lib.rs": "#![no_std]\nmod plonk;\n", empty: "" });
+  project.write({ "prove.js": 'const { groth16: system } = require("snarkjs"); system.fullProve(input);' });
+  assert.match((await change(project, "", 2)).stderr, /it may choose functions of snarkjs while it runs \(see prove.js\)/);
+  rmSync(project.path("prove.js"));
+  await change(project);
+});
+
 test("a library keeps its old snarkjs unless all of its sources show only Groth16", async (t) => {
   const reexport = 'module.exports = require("snarkjs");';
   const unsafe = [
@@ -145,14 +189,63 @@ test("the rules and the locked snarkjs of a package stay while it is not install
   for (const [lock, text, more] of [
     ["package-lock.json", { packages }, { overrides: npmRules }],
     ["package-lock.json", { packages }, { overrides: npmRules, "zkp-network": { keep: ["a"] } }],
-    ["yarn.lock", "a@1:\n", { resolutions: { "**/a/snarkjs": "^0.5.0", snarkjs: SPEC } }],
-    ["bun.lock", '{ "a": [] }', { overrides: { "a@1.0.0>snarkjs": "^0.5.0", snarkjs: SPEC } }],
+    ["yarn.lock", 'a@1:\n  version "1.0.0"\n', { resolutions: { "**/a/snarkjs": "^0.5.0", snarkjs: SPEC } }],
+    ["bun.lock", '{ "a": ["a@1.0.0"] }', { overrides: { "a@1.0.0>snarkjs": "^0.5.0", snarkjs: SPEC } }],
   ]) {
     const manifest = manifestWith({ snarkjs: SPEC, below: "1" }, { devDependencies: { a: "1" }, ...more });
     project.write({ "package.json": manifest, [lock]: text });
     assert.match((await change(project)).stdout, /not installed.*: a\nNothing has to change/);
     await check(project, 0);
     rmSync(project.path(lock));
+  }
+});
+
+test("a rule goes if the lock file has no package for it", async (t) => {
+  const project = projectWith(t, ["zkp-network"], {
+    ...snarkjs("0.7.5"),
+    ...library("library", { version: "2.0.0", ...asksFor("^0.7.0") }),
+  });
+  // The lock files have library 2, which is installed, and @scope/absent 1, which is not.
+  const [live, dead] = ["@scope/absent@1", ["library@1", "lib", "absent", "@scope/absent@2"]];
+  const rulesFor = (keys, rule) => Object.fromEntries(keys.map(rule));
+  const [nested, flat] = [(key) => [key, { snarkjs: "0.5.0" }], (key) => [`${key}>snarkjs`, "0.5.0"]];
+  const yarn = (key) => [`${key}/snarkjs`, "0.5.0"];
+  const repeated = JSON.stringify(rulesFor(dead, flat));
+  const packages = { "node_modules/library": { version: "2.0.0" }, "node_modules/@scope/absent": { version: "1.0.0" } };
+  const locks = [
+    ["package-lock.json", nested, { packages }],
+    ["pnpm-lock.yaml", flat, `overrides: ${repeated}\npackages:\n  library@2.0.0:\n  '@scope/absent@1.0.0':\n`],
+    ["yarn.lock", yarn, 'library@2:\n  version "2.0.0"\n"@scope/absent@*", "@scope/absent@1":\n  version "1.0.0"\n'],
+    ["yarn.lock", yarn, '\n__metadata:\n"library@npm:2":\n  version: 2.0.0\n"@scope/absent@npm:1":\n  version: 1.0.0\n'],
+    ["bun.lock", flat, `{ "overrides": ${repeated}, "a": ["library@2.0.0"], "b": ["@scope/absent@1.0.0"] }`],
+  ];
+  for (const [lock, rule, text] of locks) {
+    const key = lock === "yarn.lock" ? "resolutions" : "overrides";
+    const rules = { [key]: rulesFor([live, ...dead], rule) };
+    const file = lock === "pnpm-lock.yaml" ? "pnpm-workspace.yaml" : "package.json";
+    project.write({ "package.json": manifestWith({ library: "2" }, rules), "pnpm-workspace.yaml": rules, [lock]: text });
+    const { stdout } = await change(project);
+    const removed = [...stdout.matchAll(RegExp(`^${file}: remove ${key}\\.(\\S+).snarkjs `, "gm"))].map(([, name]) => name);
+    assert.deepEqual(removed, dead, lock);
+    rmSync(project.path(lock));
+  }
+});
+
+test("with npm, a rule for one version of a library leaves no other version its locked snarkjs", async (t) => {
+  const project = projectWith(t, ["zkp-network"], {
+    ...library("library", { version: "2.0.0", ...asksFor("^0.7.0") }),
+    ...snarkjs("0.7.5", "node_modules/library/"),
+  });
+  const old = "node_modules/absent/node_modules/library";
+  const withSnarkjs = (path, version) => ({ [path]: { version }, [`${path}/node_modules/snarkjs`]: { resolved: "real" } });
+  for (const absent of [{}, withSnarkjs(old, "1.0.0")]) {
+    project.write({
+      "package.json": manifestWith({ library: "2" }, { overrides: { "library@1": { snarkjs: "0.5.0" } } }),
+      "package-lock.json": { packages: { ...absent, ...withSnarkjs("node_modules/library", "2.0.0") } },
+    });
+    await change(project);
+    const { packages } = JSON.parse(project.read("package-lock.json"));
+    assert.deepEqual(Object.keys(packages), [...Object.keys(absent), "node_modules/library"]);
   }
 });
 
@@ -224,10 +317,11 @@ test("switch stops at a patch for a snarkjs that nobody keeps", async (t) => {
   assert.match((await change(project, "--replace library", 2)).stderr, /remove the patch/);
 });
 
-test("switch warns a package that is published", async (t) => {
+test("switch warns a package that may be published", async (t) => {
   const project = projectWith(t, ["zkp-network"], NPM_LOCK);
-  for (const [more, warns] of [[{ files: ["dist"] }, true], [{ files: ["dist"], private: true }, false], [{}, false]]) {
+  const libraries = [{ files: ["dist"] }, { main: "index.js" }, { exports: "./index.js" }, { types: "index.d.ts" }];
+  for (const more of [...libraries, { files: ["dist"], private: true }, {}]) {
     project.write({ "package.json": manifestWith({}, more) });
-    assert.equal((await change(project)).stdout.includes("Do not publish package.json"), warns);
+    assert.equal((await change(project)).stdout.includes("If you publish package.json"), libraries.includes(more));
   }
 });

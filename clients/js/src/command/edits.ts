@@ -4,8 +4,8 @@ import { isAbsolute, join, resolve } from "node:path";
 import { DEPENDENCY_KINDS, findPackage, isOurs, type Manifest, type Package } from "../node/packages.js";
 import { dependsOnSnarkjs, pathFrom, type Installed } from "./installed.js";
 import { editNpmLock } from "./npm_lock.js";
-import { locateOverrides, pathOfRule, readOverrides, rulesOfAbsent, setRule, setRules } from "./overrides.js";
-import type { Overrides, Rule } from "./overrides.js";
+import { isRuleFor, locateOverrides, overridesOf, pathOfRule, readOverrides, rulesOfAbsent } from "./overrides.js";
+import { setRule, setRules, type Overrides, type Rule } from "./overrides.js";
 import { lockFileOf, type Project } from "./project.js";
 import { keptBy, needsRule, type Choices, type Facts, type Request } from "./requests.js";
 import { editJson, type Edit } from "./text_file.js";
@@ -64,7 +64,7 @@ function setDependency(manifest: Manifest, spec: string, otherwise?: Source["kin
 /** The rules that leave installed packages their own snarkjs. */
 function narrowRules({ project, requests }: Plan): Rule[] {
   const table = readOverrides(project);
-  const rule = (one: Installed, value: string): Rule => ({ path: pathOfRule(project, one, table), value });
+  const rule = (one: Installed, value: unknown): Rule => ({ path: pathOfRule(project, one, table), value });
   const kept = requests.filter(needsRule);
   if (project.manager !== "npm") return kept.map(({ by, wants }) => rule(by, wants));
   // With "*", npm installs what the package declares, also after an upgrade. The rule also holds for all packages below
@@ -72,8 +72,14 @@ function narrowRules({ project, requests }: Plan): Rule[] {
   const below = new Set(keptBy(requests));
   for (const one of below) for (const dependency of one.dependencies) below.add(dependency);
   const isReplaced = (one: Installed) => dependsOnSnarkjs(one) && !one.isOwn && !kept.some(({ by }) => by.name === one.name);
+  // The rules for the dependencies of snarkjs go with it.
+  const withNested = (one: Installed, spec: string): unknown => {
+    const { narrow, wide } = overridesOf(project, one, table);
+    const value = [...narrow, ...wide][0]?.value;
+    return typeof value === "object" ? { ...value, ".": spec } : spec;
+  };
   return [
-    ...kept.map(({ by, wants }) => rule(by, wants === by.declared.snarkjs ? "*" : wants)),
+    ...kept.map(({ by, wants }) => rule(by, withNested(by, wants === by.declared.snarkjs ? "*" : wants))),
     ...[...below].filter(isReplaced).map((one) => rule(one, "$snarkjs")),
   ];
 }
@@ -82,8 +88,8 @@ function editManifest({ folder }: Package, change: (manifest: RootManifest) => s
   return editJson(join(folder, "package.json"), change);
 }
 
-/** `absent` has the names of the packages that are not installed and keep their snarkjs. */
-function onlyForNpm({ project, source, installed, requests }: Plan, absent: string[]): Edit[] {
+/** `keeping` has the rules that leave packages their own snarkjs. */
+function onlyForNpm({ project, source, installed, requests }: Plan, keeping: Rule[]): Edit[] {
   const { root, workspaces } = project;
   const specIn = ({ folder }: Package): string =>
     source.spec.replace(/^file:(?![/~])(.*)/, (_, path) => `file:${pathFrom(folder, resolve(root.folder, path))}`);
@@ -93,7 +99,7 @@ function onlyForNpm({ project, source, installed, requests }: Plan, absent: stri
     // npm 10 does not override the dependencies of workspaces.
     ...workspaces.map((workspace) => editManifest(workspace, (manifest) => setDependency(manifest, specIn(workspace)))),
     editNpmLock(lockFileOf(project), source.name, {
-      kept: [...kept.map(({ name }) => name), ...absent],
+      isKept: (name, version) => keeping.some((rule) => isRuleFor(rule, name, version)),
       replaced: replaced.map(({ folder }) => pathFrom(root.folder, folder)),
     }),
   ];
@@ -108,7 +114,7 @@ export function missingEdits(plan: Plan): Edit[] {
   const absent = rulesOfAbsent(project, installed, choices.keep);
   const wanted = narrowRules(plan);
   const narrow = [...absent.filter(({ path }) => !wanted.some((rule) => rule.path.join() === path.join())), ...wanted];
-  const keepers = absent.filter(({ value }) => value !== general).map(({ name }) => name);
+  const keeping = narrow.filter(({ value }) => value !== general);
   const override = (table: Overrides): string[] => setRules(table, keys.join("."), narrow, general);
   const tableIn = (manifest: Overrides) => keys.reduce((table, key) => (table[key] ??= {}) as Overrides, manifest);
   const edits = [
@@ -118,7 +124,7 @@ export function missingEdits(plan: Plan): Edit[] {
       ...recordChoices(manifest, plan),
     ]),
     ...(file === "package.json" ? [] : [editYaml(join(project.root.folder, file), keys[0], override)]),
-    ...(project.manager === "npm" ? onlyForNpm(plan, keepers) : []),
+    ...(project.manager === "npm" ? onlyForNpm(plan, keeping) : []),
   ];
   return edits.filter(({ changes }) => changes.length > 0);
 }

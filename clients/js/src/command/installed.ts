@@ -1,5 +1,5 @@
 // The packages that a project has installed.
-import { readdirSync, type Dirent } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 
 import { DEPENDENCY_KINDS, findPackage, isOurs, type Package } from "../node/packages.js";
@@ -17,6 +17,8 @@ export interface Installed extends Package {
   declared: Record<string, string>;
   /** The installed ones, without snarkjs and zkp-network. */
   dependencies: Installed[];
+  /** These packages have it among their `dependencies`. */
+  dependents: Installed[];
   /** What it gets under the name snarkjs, whether it has declared that or not. */
   snarkjs: Package | undefined;
 }
@@ -42,7 +44,8 @@ export function installedIn({ root, workspaces }: Project): Installed[] {
     const kinds = ["peerDependencies" as const, ...DEPENDENCY_KINDS].filter((kind) => isOwn || kind !== "devDependencies");
     const declared = Object.assign({}, ...kinds.map((kind) => one.manifest[kind]));
     const snarkjs = findPackage("snarkjs", join(one.folder, "package.json"));
-    const added = { ...one, isOwn, name, label: isOwn ? name : labelOf(one), declared, dependencies: [], snarkjs };
+    const label = isOwn ? name : labelOf(one);
+    const added = { ...one, isOwn, name, label, declared, dependencies: [], dependents: [], snarkjs };
     packages.set(one.folder, added);
     return added;
   }
@@ -54,6 +57,7 @@ export function installedIn({ root, workspaces }: Project): Installed[] {
       if (found && !isOurs(found)) dependencies.push(packages.get(found.folder) ?? add(found, name, false));
     }
   }
+  for (const one of packages.values()) for (const { dependents } of one.dependencies) dependents.push(one);
   return [...packages.values()];
 }
 
@@ -67,19 +71,19 @@ export function missingIn({ root, workspaces }: Project): string[] {
   return [...new Set(missing)];
 }
 
-/** A folder that the user may not read, such as the data of a database in a container, counts as empty. */
-function entriesOf(folder: string): Dirent[] {
+/** What the user may not read, such as the data of a database in a container, counts as `empty`. */
+export function readIfAllowed<Content>(read: () => Content, empty: Content): Content {
   try {
-    return readdirSync(folder, { withFileTypes: true });
+    return read();
   } catch (error) {
-    if (["EACCES", "EPERM"].includes((error as NodeJS.ErrnoException).code!)) return [];
+    if (["EACCES", "EPERM"].includes((error as NodeJS.ErrnoException).code!)) return empty;
     throw error;
   }
 }
 
 /** The files with such names in a folder and below it, without hidden folders, dependencies and other workspaces. */
 export function* filesIn(project: Project, folder: string, names: RegExp): Generator<string> {
-  for (const entry of entriesOf(folder)) {
+  for (const entry of readIfAllowed(() => readdirSync(folder, { withFileTypes: true }), [])) {
     const path = join(folder, entry.name);
     if (entry.name === "node_modules" || entry.name.startsWith(".")) continue;
     if (entry.isFile() && names.test(entry.name)) yield path;

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 
 import { editJson, type Edit } from "./text_file.js";
 
-type Entries = Record<string, { resolved?: string; integrity?: string; inBundle?: boolean }>;
+type Entries = Record<string, { version?: string; resolved?: string; integrity?: string; inBundle?: boolean }>;
 
 const isIn = (folder: string, path: string): boolean => `${path}/`.startsWith(`${folder}/`);
 
@@ -13,25 +13,35 @@ function snarkjsOf(packages: Entries, folder: string): string | undefined {
   return packages[path] ? path : folder === "." ? undefined : snarkjsOf(packages, posix.dirname(folder));
 }
 
+/** The dependencies in a lock file, with the names under which they are installed. */
+export function npmEntriesOf(packages: Entries): { path: string; name: string; version: string }[] {
+  return Object.entries(packages).flatMap(([path, { version = "*" }]) => {
+    const name = /^(?:.*\/)?node_modules\/(.+)$/.exec(path)?.[1];
+    return name ? [{ path, name, version }] : [];
+  });
+}
+
 /**
- * Takes the real snarkjs out of the lock file, except for the packages with the names in `kept`, whether they are
- * installed or not. If they have shared it with the packages at the paths in `replaced`, it moves into their own folders,
- * so that its version stays. `ourName` is that under which this package is installed.
+ * Takes the real snarkjs out of the lock file, except for the packages that `isKept` selects, whether they are installed
+ * or not. If they have shared it with the packages at the paths in `replaced`, it moves into their own folders, so that
+ * its version stays. `ourName` is that under which this package is installed.
  */
-export function editNpmLock(lock: string, ourName: string, { kept, replaced }: Record<"kept" | "replaced", string[]>): Edit {
+export function editNpmLock(
+  lock: string,
+  ourName: string,
+  { isKept, replaced }: { isKept: (name: string, version: string) => boolean; replaced: string[] },
+): Edit {
   return editJson<{ packages?: Entries }>(lock, ({ packages }) => {
     if (!packages) throw new Error(`${lock} has the format of npm 6: run \`npm install --lockfile-version 3\` first`);
     const ours = packages[`node_modules/${ourName}`];
     const isOurs = (path: string): boolean =>
       packages[path].resolved === ours?.resolved && packages[path].integrity === ours?.integrity;
     const pathsIn = (folder: string): string[] => Object.keys(packages).filter((path) => isIn(folder, path));
-    const pathsOf = (name: string): string[] =>
-      Object.keys(packages).filter((path) => `/${path}`.endsWith(`/node_modules/${name}`));
 
     const shared = [".", ...replaced].map((folder) => snarkjsOf(packages, folder));
     const changes: string[] = [];
     const staying = new Set<string>();
-    for (const folder of kept.flatMap(pathsOf)) {
+    for (const { path: folder } of npmEntriesOf(packages).filter(({ name, version }) => isKept(name, version))) {
       const [from, to] = [snarkjsOf(packages, folder), `${folder}/node_modules/snarkjs`];
       if (!from || isOurs(from)) continue;
       staying.add(shared.includes(from) ? to : from);
@@ -40,7 +50,8 @@ export function editNpmLock(lock: string, ourName: string, { kept, replaced }: R
       changes.push(`copy ${from} to ${to}`);
     }
 
-    const stale = pathsOf("snarkjs").filter((path) => !packages[path].inBundle && !staying.has(path) && !isOurs(path));
+    const copies = npmEntriesOf(packages).flatMap(({ name, path }) => (name === "snarkjs" ? [path] : []));
+    const stale = copies.filter((path) => !packages[path].inBundle && !staying.has(path) && !isOurs(path));
     for (const path of stale.flatMap(pathsIn)) delete packages[path];
     return [...changes, ...stale.map((path) => `remove ${path}`)];
   });

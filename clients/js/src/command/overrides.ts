@@ -1,5 +1,4 @@
 // The rules with which package managers give a package another snarkjs than it has declared.
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import intersects from "semver/ranges/intersects.js";
@@ -7,7 +6,8 @@ import validRange from "semver/ranges/valid.js";
 
 import type { Manifest } from "../node/packages.js";
 import type { Installed } from "./installed.js";
-import { lockFileOf, type Project } from "./project.js";
+import { lockedVersions } from "./locked.js";
+import type { Project } from "./project.js";
 import { textOf } from "./text_file.js";
 import { readYaml } from "./yaml_file.js";
 
@@ -16,7 +16,7 @@ export type Overrides = Record<string, unknown>;
 export interface Rule {
   /** The keys that lead to it. Only npm and Bun nest rules. */
   path: string[];
-  /** A range or an address. */
+  /** It is a range or an address, or a table that has one under a dot beside rules for the dependencies of snarkjs. */
   value: unknown;
 }
 
@@ -74,29 +74,47 @@ function scopeOf({ path }: Rule): { parents: string; range?: string } {
   return { parents, range };
 }
 
-/** The values of the rules that apply to the package's snarkjs: those that name the package, then the general ones. */
-export function overridesOf(one: Installed, table: Overrides): { narrow: string[]; general: string[] } {
-  const result = { narrow: [] as string[], general: [] as string[] };
-  for (const rule of rulesForSnarkjs(table)) {
-    const { parents, range } = scopeOf(rule);
-    if (typeof rule.value !== "string" || !overlap(range, one.declared.snarkjs)) continue;
-    if (parents === "**") result.general.push(rule.value);
-    else if (selects(parents, one)) result.narrow.push(rule.value);
+/** Whether a rule names this version of a package. */
+export function isRuleFor(rule: Rule, name: string, version: string): boolean {
+  const named = packageIn(scopeOf(rule).parents);
+  return named.name === name && overlap(named.range, version);
+}
+
+/** The range or address of a rule. For npm, "*" means what the package has declared. */
+export const specOf = ({ value }: Rule): string =>
+  String((value && typeof value === "object" ? (value as Overrides)["."] : value) || "*");
+
+/** The rules that apply to the package's snarkjs: those that name it, then those of packages above it and those for all. */
+export function overridesOf({ manager }: Project, one: Installed, table: Overrides): { narrow: Rule[]; wide: Rule[] } {
+  const rules = rulesForSnarkjs(table).filter((rule) => overlap(scopeOf(rule).range, one.declared.snarkjs));
+  const rulesOf = (named: Installed): Rule[] => rules.filter((rule) => selects(scopeOf(rule).parents, named));
+  // All rules of npm hold at any depth below their package, and so do those of Yarn such as "library/**/snarkjs".
+  const isDeep = (rule: Rule): boolean => manager === "npm" || scopeOf(rule).parents.endsWith("/**");
+  const narrow = rulesOf(one);
+  const inherited: Rule[] = [];
+  // The nearest rule on each way up wins. The loop also visits what is added while it runs.
+  const above = new Set(narrow.length === 0 && "snarkjs" in one.declared ? one.dependents : []);
+  for (const dependent of above) {
+    const found = rulesOf(dependent).filter(isDeep);
+    inherited.push(...found);
+    if (found.length === 0) for (const next of dependent.dependents) above.add(next);
   }
-  return result;
+  return { narrow, wide: [...inherited, ...rules.filter((rule) => scopeOf(rule).parents === "**")] };
 }
 
 /**
- * The rules for packages that are not installed, although the lock file or `keep` mentions them. Nothing shows what these
+ * The rules for packages that are not installed, although the lock file or `keep` has them. Nothing shows what these
  * packages need, so their rules have to stay.
  */
 export function rulesOfAbsent(project: Project, installed: Installed[], keep: string[]): (Rule & { name: string })[] {
-  const lock = readFileSync(lockFileOf(project));
   const rules = rulesForSnarkjs(readOverrides(project)).map((rule) => ({ ...rule, key: scopeOf(rule).parents }));
   const named = rules.map((rule) => ({ ...rule, name: packageIn(rule.key).name ?? "" }));
-  const absent = named.filter(
-    ({ key, name }) => name && (lock.includes(name) || keep.includes(name)) && !installed.some((one) => selects(key, one)),
-  );
+  const absent = named.filter((rule) => {
+    const { key, name } = rule;
+    if (!name || installed.some((one) => selects(key, one))) return false;
+    if (keep.includes(name) && !installed.some((one) => one.name === name)) return true;
+    return lockedVersions(project, name).some((version) => isRuleFor(rule, name, version));
+  });
   // With npm, the packages below them have rules of their own, and may be installed for another reason.
   return named.filter((rule) => absent.includes(rule) || (absent.length > 0 && rule.name && rule.value === "$snarkjs"));
 }
@@ -132,7 +150,8 @@ export function setRule(table: Overrides, name: string, { path, value }: Rule): 
   const before = table[path.at(-1)!];
   table[path.at(-1)!] = value;
   const was = before ? ` (was ${JSON.stringify(before)})` : "";
-  return before === value ? [] : [`set ${dotted(name, path)} to ${value}${was}`];
+  if (JSON.stringify(before) === JSON.stringify(value)) return [];
+  return [`set ${dotted(name, path)} to ${typeof value === "string" ? value : JSON.stringify(value)}${was}`];
 }
 
 /** Makes `narrow` and `general` the only rules for snarkjs. Returns the changes. */

@@ -7,7 +7,7 @@ import validRange from "semver/ranges/valid.js";
 import { DEPENDENCY_KINDS } from "../node/packages.js";
 import { ORIGINAL } from "../node/snarkjs.js";
 import { bundlesSnarkjs, dependsOnSnarkjs, getsRealSnarkjs, type Installed } from "./installed.js";
-import { isYarn1, overridesOf, readOverrides, rulesOfAbsent, type Overrides } from "./overrides.js";
+import { isYarn1, overridesOf, readOverrides, rulesOfAbsent, specOf, type Overrides, type Rule } from "./overrides.js";
 import type { Patch } from "./patches.js";
 import { commandsOf, type Project } from "./project.js";
 import { importsSnarkjs, risksOf } from "./sources.js";
@@ -53,31 +53,32 @@ const rangeOf = (spec: string): string | null => validRange(spec.replace(/^npm:(
 const allows = (spec: string, versions: string): boolean => rangeOf(spec) !== null && intersects(rangeOf(spec)!, versions);
 
 /** What could break a package that has asked for `wants`, in sentences. */
-function dangersFor(by: Installed, wants: string, { project, installed }: Facts): string[] {
+function dangersFor(by: Installed, wants: string, { project }: Facts): string[] {
   if (rangeOf(wants) === null) return ["What this fork or patched copy adds to snarkjs is missing"];
   if (allows(wants, CURRENT)) return [];
   if (!allows(wants, "<0.7.0")) return ["What later versions add to snarkjs 0.7 is missing"];
   if (!allows(wants, SAME_GROTH16)) return ["The functions and files of snarkjs before 0.4 are missing or different"];
-  return risksOf(project, by, installed);
+  return risksOf(project, by);
 }
 
 /**
  * The snarkjs with which the package works today, as a range or an address, and whether a rule for this package gives it
  * that. `ours` is how the project gets zkp-network.
  */
-function wantedBy(one: Installed, { root }: Project, overrides: Overrides, ours?: string) {
+function wantedBy(one: Installed, project: Project, overrides: Overrides, ours?: string) {
+  const { root } = project;
   const resolve = (spec: string): string =>
     (spec.startsWith("$") && DEPENDENCY_KINDS.map((kind) => root.manifest[kind]?.[spec.slice(1)]).find(Boolean)) || spec;
   const isOurSpec = (spec: string) => spec.includes("zkp-network") || (!!ours && basename(spec) === basename(ours));
-  const others = (specs: string[]): string[] => specs.map(resolve).filter((spec) => !isOurSpec(spec));
+  const others = (rules: Rule[]): string[] => rules.map(specOf).map(resolve).filter((spec) => !isOurSpec(spec));
   const declared = one.declared.snarkjs as string | undefined;
   const isReal = getsRealSnarkjs(one);
   if (declared !== undefined && (isOurSpec(declared) || (one.isOwn && !isReal && /[:/]/.test(declared)))) return {};
 
-  const { narrow, general } = overridesOf(one, overrides);
+  const { narrow, wide } = overridesOf(project, one, overrides);
   const hasRule = others(narrow).length > 0;
   // For npm, "*" means what the package has declared.
-  const [rule = "*"] = others([...narrow, ...(isReal ? general : [])]);
+  const [rule = "*"] = others([...narrow, ...(isReal ? wide : [])]);
   const spec = rule === "*" ? declared : rule;
   // A tag, a catalog or a wide range says less than the version in the lock file.
   const isVague = spec === undefined || /^(?:catalog:.*|[a-z]+)$/.test(spec) || allows(spec, CURRENT);
@@ -144,7 +145,8 @@ function withSameRanges(requests: Request[], { project, installed, choices }: Fa
   const overrides = readOverrides(project);
   for (const { name, value } of rulesOfAbsent(project, installed, choices.keep)) {
     const wants = String(value);
-    keepFor(name, wants, askers.filter((one) => !isReplaced(one) && overridesOf(one, overrides).narrow.includes(wants)));
+    const sharesRule = (one: Installed): boolean => overridesOf(project, one, overrides).narrow.map(specOf).includes(wants);
+    keepFor(name, wants, askers.filter((one) => !isReplaced(one) && sharesRule(one)));
   }
   return [...result.values()];
 }

@@ -1,19 +1,20 @@
 // What the source files of a package show about its use of snarkjs. This is a guess from their text, and it errs on the
 // side of caution.
-import { readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
 
-import { filesIn, pathFrom, type Installed } from "./installed.js";
+import { filesIn, pathFrom, readIfAllowed, type Installed } from "./installed.js";
 import type { Project } from "./project.js";
 import { hasProver } from "./survey.js";
 
 interface Source {
-  /** Relative to the package. */
+  /** The path is relative to the package. */
   path: string;
   text: string;
 }
 
 const SOURCES = /(?<!\.d)\.(?:[cm]?[jt]sx?|vue|svelte|html|sh)$|^Makefile$/;
+const RECIPES = /^(?:just|(?:gnu)?make)file$|\.(?:just|mk)$|(?:^|\.)(?:docker|container)file(?:\.|$)/i;
 const TESTS = /(?:^|\/)(?:tests?|__tests__|examples?)\/|\.(?:test|spec)\./;
 const IMPORTS_SNARKJS = /\b(?:from|import|require)[\s(]*["']snarkjs["'/]/;
 const EXPORTS_SNARKJS = /\bexports?\b[^;]{0,200}\bsnarkjs\b(?!["')]*\s*\??\.)/;
@@ -48,16 +49,38 @@ const RISKS = [
   },
   {
     shows: hasComputedUse,
-    change: "PLONK and contracts are different, and it chooses functions of snarkjs while it runs",
+    change: "PLONK and contracts are different, and it may choose functions of snarkjs while it runs",
   },
 ];
 
+/** Whether a file starts with `#!` and a path. Rust's files often start with `#![`. */
+function hasShebang(path: string): boolean {
+  const start = Buffer.alloc(16);
+  const file = openSync(path, "r");
+  try {
+    readSync(file, start);
+  } finally {
+    closeSync(file);
+  }
+  return /^#!\s*\//.test(start.toString());
+}
+
+/** The files with which one of the project's own packages is built and tested. They may run the command snarkjs. */
+function scriptsIn(project: Project, folder: string): string[] {
+  const github = join(folder, ".github");
+  const isScript = (path: string): boolean => RECIPES.test(basename(path)) || readIfAllowed(() => hasShebang(path), false);
+  const workflows = existsSync(github) ? [...filesIn(project, github, /\.(?:ya?ml|sh)$/)] : [];
+  return [...filesIn(project, folder, /./)].filter(isScript).concat(workflows);
+}
+
 /** The package's source files and scripts. Copies of snarkjs are left out, because they mention everything. */
-function sourcesOf(project: Project, { folder, manifest }: Installed): Source[] {
+function sourcesOf(project: Project, { folder, manifest, isOwn }: Installed): Source[] {
   const { bin = {}, scripts = {} } = manifest as { bin?: string | object; scripts?: object };
   const programs = (typeof bin === "string" ? [bin] : Object.values(bin ?? {})).map((path) => join(folder, String(path)));
   const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile();
-  const files = [...filesIn(project, folder, SOURCES), ...programs.filter(isFile)].flatMap((path) => {
+  const ownScripts = isOwn ? scriptsIn(project, folder) : [];
+  const paths = [...filesIn(project, folder, SOURCES), ...programs.filter(isFile), ...ownScripts];
+  const files = [...new Set(paths)].flatMap((path) => {
     const bytes = readFileSync(path);
     return hasProver(bytes) ? [] : [{ path: pathFrom(folder, path), text: bytes.toString() }];
   });
@@ -71,11 +94,11 @@ export function importsSnarkjs(project: Project, one: Installed): boolean {
 }
 
 /** What could break if the package got 0.7 in place of a snarkjs from 0.4 to 0.6, in sentences that name a file. */
-export function risksOf(project: Project, one: Installed, installed: Installed[]): string[] {
+export function risksOf(project: Project, one: Installed): string[] {
   const own = sourcesOf(project, one);
   // A package that exports snarkjs lets others use it.
   const isExported = own.some(({ text }) => EXPORTS_SNARKJS.test(text));
-  const users = isExported ? installed.filter(({ dependencies }) => dependencies.includes(one)) : [];
+  const users = isExported ? one.dependents : [];
   const sources = own.concat(
     users.flatMap((user) => sourcesOf(project, user).map(({ path, text }) => ({ path: `${path} of ${user.label}`, text }))),
   );

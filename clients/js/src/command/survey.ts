@@ -15,7 +15,7 @@ export interface Importer {
 
 export interface Finding {
   package: string;
-  /** Relative to the package. */
+  /** The paths are relative to the package. */
   files: string[];
 }
 

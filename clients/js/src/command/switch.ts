@@ -46,12 +46,13 @@ function withOptions(project: Project, installed: Installed[], options: Choices)
 
 /** Whoever installs a published package does not have the tarball that its dependencies name. */
 function warningsForLibraries({ installed, source }: Plan): string[] {
-  const isPublished = (manifest: object): boolean =>
-    !("private" in manifest && manifest.private) && ("files" in manifest || "publishConfig" in manifest);
-  const libraries = installed.filter(({ isOwn, manifest }) => isOwn && isPublished(manifest));
+  const signs = ["main", "module", "exports", "types", "typings", "bin", "files", "publishConfig"];
+  const mayBePublished = (manifest: object): boolean =>
+    !("private" in manifest && manifest.private) && signs.some((key) => key in manifest);
+  const libraries = installed.filter(({ isOwn, manifest }) => isOwn && mayBePublished(manifest));
   if (!source.spec.startsWith("file:") || source.kind === "devDependencies") return [];
   return libraries.map(
-    ({ label }) => `Do not publish ${label} with a tarball in its dependencies, because nobody else could install it`,
+    ({ label }) => `If you publish ${label}, first take the tarballs out of its dependencies: others do not have them`,
   );
 }
 

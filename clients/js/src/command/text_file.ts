@@ -41,9 +41,24 @@ function writeLike(original: string, path: string, text: string): void {
   const { mode, uid, gid } = statSync(original);
   writeFileSync(path, text, { mode });
   const written = statSync(path);
-  // Only root may give a file away, and it often runs in containers on the files of a user.
-  if (written.uid === 0 && uid !== 0) chownSync(path, uid, gid);
+  try {
+    // Only root may give a file away, and it often runs in containers on the files of a user.
+    if (written.uid !== uid || written.gid !== gid) chownSync(path, written.uid === 0 ? uid : written.uid, gid);
+  } catch (error) {
+    // The user is not in that group, or the container does not know it.
+    if (!["EPERM", "EINVAL"].includes((error as NodeJS.ErrnoException).code!)) throw error;
+  }
   if (written.mode !== mode) chmodSync(path, mode);
+}
+
+function replace(target: string, temporary: string, text: string): void {
+  try {
+    renameSync(temporary, target);
+  } catch {
+    // A file that is mounted into a container, or that is open on Windows, can only be written in place.
+    rmSync(temporary);
+    writeFileSync(target, text);
+  }
 }
 
 /** Replaces no file before all new ones are written beside them. A file keeps its mode, and a link stays a link. */
@@ -60,7 +75,7 @@ export function writeAll(edits: Edit[]): void {
         throw new Error(`nothing was changed, because ${target} cannot be written: ${(cause as Error).message}`, { cause });
       }
     }
-    for (const { target, temporary } of files) renameSync(temporary, target);
+    for (const { target, temporary, text } of files) replace(target, temporary, text);
   } finally {
     for (const { temporary } of files) rmSync(temporary, { force: true });
   }
