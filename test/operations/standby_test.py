@@ -78,8 +78,8 @@ class Standby(Operated):
         self.assertLess(int(self.sql(f"SELECT count(*) {HANGING}")), 8)
         wait_until("the gateway is not ready", lambda: self.api.send("GET", "/ready")[0] == 503)
         self.assertIn("waits for its standby", self.post()[1]["detail"])
-        for answer in (self.post(), self.api.call("GET", "/ready")):
-            self.assertEqual(answer[1]["reason"], "database_failed")
+        self.assertEqual(self.post()[1]["reason"], "database_failed")
+        self.assertIn('"reason":"database_failed"', self.api.send("GET", "/ready")[1])
         self.completes(self.before)
         self.cluster("start", "postgres-2")
         self.completes(self.accepted())
