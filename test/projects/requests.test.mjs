@@ -190,7 +190,7 @@ test("the rules and the locked snarkjs of a package stay while it is not install
     ["package-lock.json", { packages }, { overrides: npmRules }],
     ["package-lock.json", { packages }, { overrides: npmRules, "zkp-network": { keep: ["a"] } }],
     ["yarn.lock", 'a@1:\n  version "1.0.0"\n', { resolutions: { "**/a/snarkjs": "^0.5.0", snarkjs: SPEC } }],
-    ["bun.lock", '{ "a": ["a@1.0.0"] }', { overrides: { "a@1.0.0>snarkjs": "^0.5.0", snarkjs: SPEC } }],
+    ["bun.lock", '{ "packages": { "a": ["a@1.0.0"] } }', { overrides: { "a@1.0.0>snarkjs": "^0.5.0", snarkjs: SPEC } }],
   ]) {
     const manifest = manifestWith({ snarkjs: SPEC, below: "1" }, { devDependencies: { a: "1" }, ...more });
     project.write({ "package.json": manifest, [lock]: text });
@@ -215,9 +215,10 @@ test("a rule goes if the lock file has no package for it", async (t) => {
   const locks = [
     ["package-lock.json", nested, { packages }],
     ["pnpm-lock.yaml", flat, `overrides: ${repeated}\npackages:\n  library@2.0.0:\n  '@scope/absent@1.0.0':\n`],
+    ["pnpm-lock.yaml", flat, "---\npackages: {pnpm@12.0.0: {}}\n---\npackages: {/@scope/absent@1.0.0(lib@1.0.0): {}}\n"],
     ["yarn.lock", yarn, 'library@2:\n  version "2.0.0"\n"@scope/absent@*", "@scope/absent@1":\n  version "1.0.0"\n'],
     ["yarn.lock", yarn, '\n__metadata:\n"library@npm:2":\n  version: 2.0.0\n"@scope/absent@npm:1":\n  version: 1.0.0\n'],
-    ["bun.lock", flat, `{ "overrides": ${repeated}, "a": ["library@2.0.0"], "b": ["@scope/absent@1.0.0"] }`],
+    ["bun.lock", flat, `{ "overrides": ${repeated}, "packages": { "a": ["library@2.0.0"], "b": ["@scope/absent@1.0.0"], }, }`],
   ];
   for (const [lock, rule, text] of locks) {
     const key = lock === "yarn.lock" ? "resolutions" : "overrides";

@@ -24,6 +24,10 @@ struct SnarkjsCommand {
   std::string_view lists = {};    // options with a value that may be repeated
 };
 
+// snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
+constexpr SnarkjsCommand kVerifyAnyKey{
+    .names = "zkey verify --allow-first-key|zkey verify r1cs|zkv|zkvr"};
+
 constexpr SnarkjsCommand kCommands[] = {
     {.names = "fflonk fullprove|fff", .options = "threads"},
     {.names = "fflonk prove|ffp", .options = "threads"},
@@ -74,8 +78,7 @@ constexpr SnarkjsCommand kCommands[] = {
     {.names = "zkey export verificationkey|zkev"},
     {.names = "zkey import bellman|zkib", .options = "name|n"},
     {.names = "zkey verify"},
-    // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
-    {.names = "zkey verify --allow-first-key|zkey verify r1cs|zkv|zkvr"},
+    kVerifyAnyKey,
     {.names = "zkey verify init|zkvi"},
 };
 
@@ -218,9 +221,8 @@ Translation translate_snarkjs(const Words& words, bool is_named_snarkjs) {
   if (is_own_proof_command(words)) return {words};
   Match match = find_match(words);
   if (match.command == nullptr) return {words};
-  if (is_named_snarkjs && match.command->names == "zkey verify")
-    match.command = find_match({"zkv"}).command;
-  return translate(*match.command, match.rest);
+  const bool is_lenient = is_named_snarkjs && match.command->names == "zkey verify";
+  return translate(is_lenient ? kVerifyAnyKey : *match.command, match.rest);
 }
 
 }  // namespace zkp::apps

@@ -6,7 +6,7 @@ import validRange from "semver/ranges/valid.js";
 
 import type { Manifest } from "../node/packages.js";
 import type { Installed } from "./installed.js";
-import { lockedVersions } from "./locked.js";
+import { isYarn1, lockedVersionsIn } from "./locked.js";
 import type { Project } from "./project.js";
 import { textOf } from "./text_file.js";
 import { readYaml } from "./yaml_file.js";
@@ -109,18 +109,16 @@ export function overridesOf({ manager }: Project, one: Installed, table: Overrid
 export function rulesOfAbsent(project: Project, installed: Installed[], keep: string[]): (Rule & { name: string })[] {
   const rules = rulesForSnarkjs(readOverrides(project)).map((rule) => ({ ...rule, key: scopeOf(rule).parents }));
   const named = rules.map((rule) => ({ ...rule, name: packageIn(rule.key).name ?? "" }));
+  const lockedVersions = lockedVersionsIn(project);
   const absent = named.filter((rule) => {
     const { key, name } = rule;
     if (!name || installed.some((one) => selects(key, one))) return false;
     if (keep.includes(name) && !installed.some((one) => one.name === name)) return true;
-    return lockedVersions(project, name).some((version) => isRuleFor(rule, name, version));
+    return lockedVersions(name).some((version) => isRuleFor(rule, name, version));
   });
   // With npm, the packages below them have rules of their own, and may be installed for another reason.
   return named.filter((rule) => absent.includes(rule) || (absent.length > 0 && rule.name && rule.value === "$snarkjs"));
 }
-
-export const isYarn1 = ({ manager, root }: Project): boolean =>
-  manager === "yarn" && !textOf(join(root.folder, "yarn.lock")).includes("\n__metadata:");
 
 /** The path of a rule for one package. Where it can, it names the version, so that an upgrade ends the rule. */
 export function pathOfRule(project: Project, one: Installed, table: Overrides): string[] {

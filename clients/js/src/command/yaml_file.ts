@@ -2,7 +2,7 @@
 // text that its parser gives. Then the result is parsed again, and must have exactly the wanted data.
 import { isDeepStrictEqual } from "node:util";
 
-import { isMap, isScalar, parse, parseDocument, type Pair, type ParsedNode, type YAMLMap } from "yaml";
+import { isMap, isScalar, parse, parseAllDocuments, parseDocument, type Pair, type ParsedNode, type YAMLMap } from "yaml";
 
 import { textOf, type Edit } from "./text_file.js";
 
@@ -23,6 +23,14 @@ export function readYaml(path: string): Table {
   }
   if (isTable(data)) return data;
   throw new Error(`${path}: want a map at the top, got ${Array.isArray(data) ? "a list" : "a single value"}`);
+}
+
+/** The maps at the top of a file's documents. All their scalars are strings, so the version 1.10 is not taken for 1.1. */
+export function readYamlDocuments(path: string): Table[] {
+  const documents = parseAllDocuments(textOf(path), { schema: "failsafe", uniqueKeys: false });
+  const [error] = documents.flatMap(({ errors }) => errors);
+  if (error) throw new Error(`${path}: ${error.message.trim()}`, { cause: error });
+  return documents.map((document): unknown => document.toJS()).filter(isTable);
 }
 
 const splice = (text: string, start: number, end: number, part: string) => text.slice(0, start) + part + text.slice(end);
