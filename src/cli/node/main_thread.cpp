@@ -1,0 +1,38 @@
+// A thread that starts another waits for the main thread, which alone can create workers. Before
+// emscripten 5.0.5, the main thread then signals a condition variable on a stack that the waiting
+// thread may have left already, and now and then a command hangs (emscripten's pull request 26582).
+// The linker puts this function in the place of emscripten's: see cmake/wasm.cmake.
+#include <cstdint>
+#include <pthread.h>
+
+#include <emscripten/proxying.h>
+
+namespace {
+
+struct Call {
+  void (*function)(void*);
+  void* argument;
+  std::int32_t is_complete = 0;
+};
+
+void carry_out(void* address) {
+  Call& call = *static_cast<Call*>(address);
+  call.function(call.argument);
+  std::int32_t* const is_complete = &call.is_complete;
+  __atomic_store_n(is_complete, 1, __ATOMIC_RELEASE);
+  // The caller may be gone by now. That does no harm, because this neither reads nor writes.
+  __builtin_wasm_memory_atomic_notify(is_complete, 1);
+}
+
+}  // namespace
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the linker prescribes the name.
+extern "C" int __wrap_emscripten_proxy_sync(em_proxying_queue* queue, pthread_t target,
+                                            void (*function)(void*), void* argument) {
+  Call call{.function = function, .argument = argument};
+  if (emscripten_proxy_async(queue, target, carry_out, &call) == 0) return 0;
+  while (__atomic_load_n(&call.is_complete, __ATOMIC_ACQUIRE) == 0) {
+    __builtin_wasm_memory_atomic_wait32(&call.is_complete, 0, -1);
+  }
+  return 1;
+}
