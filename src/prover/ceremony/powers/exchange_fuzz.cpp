@@ -14,7 +14,8 @@ void check_points(zkp::base::ByteView bytes, std::uint32_t power, Form form, con
   const auto check = [&]<class Params>(const ceremony::PowersSection<Params>& section) {
     const auto part = bytes.first(section.count * ceremony::powers::encoded_bytes<Params>(form));
     bytes = bytes.subspan(part.size());
-    if (const auto points = ceremony::powers::decode<Params>(part, form, {section.name}, job)) {
+    const ceremony::powers::Origin origin{zkp::base::Subject::response, section.name};
+    if (const auto points = ceremony::powers::decode<Params>(part, form, origin, job)) {
       ZKP_ASSERT(std::ranges::equal(ceremony::powers::encode<Params>(*points, form), part));
     }
     return zkp::base::Status();
