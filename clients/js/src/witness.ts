@@ -54,10 +54,9 @@ const compile = (bytes: Uint8Array): Promise<WebAssembly.Module> =>
 export function asErrorOfSnarkjs(error: unknown): never {
   if (error instanceof ZkpError && error.reason === "unsatisfied") {
     // By text: this changes only the message.
-    const places = error.message.split("Assert Failed.").at(-1)!.match(/Error in \w+ \S+ line: \d+/g);
-    error.message = places
-      ? `Error: Assert Failed. ${places.join("\n")}\n`
-      : error.message.replace(/(Error: )?(?=Assert Failed\.)/, "Error: ");
+    const where = error.message.split("Assert Failed.").slice(1).at(-1);
+    const places = where?.match(/Error in \w+ \S+ line: \d+/g);
+    if (where !== undefined) error.message = `Error: Assert Failed.${places ? ` ${places.join("\n")}\n` : where}`;
   }
   throw error;
 }

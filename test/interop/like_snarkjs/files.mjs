@@ -64,8 +64,9 @@ async function written(library, wasm) {
 }
 
 export async function checkFiles(places) {
-  await check("like snarkjs: exports the same functions", () => {
-    const names = (library) => Object.keys(snarkjs).map((space) => [space, Object.keys(library[space]).sort()]);
+  await check("like snarkjs: exports the same functions apart from wtns.explain", () => {
+    const namesIn = (space) => Object.keys(space).filter((name) => name !== "explain");
+    const names = (library) => Object.keys(snarkjs).map((space) => [space, namesIn(library[space]).sort()]);
     return places.program.use((zkp) => assert.deepEqual(names(zkp), names(snarkjs)));
   });
   await check("like snarkjs: all functions read all forms of files", async () => {
@@ -98,7 +99,7 @@ export async function checkFiles(places) {
         await assert.rejects(zkp.wtns.calculate(inputs, product.wasm, output), /to write to/);
       }
       await assert.rejects(witnessOf(zkp, inputs, file("missing.wasm")), { code: "ENOENT" });
-      await assert.rejects(zkp.wtns.exportJson(bytes(productData("product.wtns")).subarray(0, -1)), /do not fit/);
+      await assert.rejects(zkp.wtns.exportJson(bytes(productData("product.wtns")).subarray(0, -1)), { reason: "damaged_file" });
     });
   });
   await check("like snarkjs: takes its options, and inputs may change as soon as a call has begun", async () => {
