@@ -64,10 +64,12 @@ export async function checkVerdicts(places, nowhere) {
       [{ a, b: 256 }, witnessData("choose-0.5.46.wasm")],
       [{ x: 1, y: 2 }, product.zkey],
     ];
+    // Only the commands can read the names of missing inputs from a .sym file.
+    const withoutNames = (error) => String(error).replace(/\. Missing: .*/, "");
     const resultsOf = async (zkp) => {
       const results = [];
       const calculate = async () => {
-        for (const call of calls) results.push(await witnessOf(zkp, ...call).catch(String));
+        for (const call of calls) results.push(await witnessOf(zkp, ...call).catch(withoutNames));
       };
       await printed("log", async () => results.push(await printed("warn", calculate)));
       return results;
