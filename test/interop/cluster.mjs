@@ -122,8 +122,9 @@ async function changeVersion() {
     const verify = async (name, task) => (await call("POST", "/api/v1/verify", {
       circuit_type: name, proof: task.result.proof, public_signals: task.result.public_signals,
     })).json;
-    assert.deepEqual(await verify("mimc", before),
-      { verified: true, circuit: first, proof_system: "groth16", reason: "the pairing equation holds" });
+    const { key_warnings: warnings, ...verdict } = await verify("mimc", before);
+    assert.deepEqual(verdict, { verified: true, circuit: first, proof_system: "groth16", reason: "the pairing equation holds" });
+    assert.match(warnings.join(), /development key/);
 
     const changed = zkpJson("circuit", "use", second, "--url", api);
     assert.deepEqual([changed.circuit, changed.previous], [second, first]);
