@@ -75,6 +75,6 @@ target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive
   -pthread -Wno-pthreads-mem-growth -sPROXY_TO_PTHREAD -sENVIRONMENT=node -sMIN_NODE_VERSION=180000 -sMODULARIZE -sFILESYSTEM=0
   -sEXPORTED_RUNTIME_METHODS=wasmMemory)
-# src/cli/node/main_thread.cpp replaces a function that has a race. The second has no replacement, so the link fails if
-# any other code still reaches that race.
+# src/cli/node/main_thread.cpp replaces emscripten_proxy_sync, to avoid a race in emscripten_proxy_finish. That function
+# gets no replacement, so the link fails if any other code still calls it.
 target_link_options(zkp-commands PRIVATE LINKER:--wrap=emscripten_proxy_sync,--wrap=emscripten_proxy_finish)

@@ -36,7 +36,7 @@ Fr sample_of(const LinearCombination& sum) {
   return value;
 }
 
-// A use of a signal in a statement.
+// A statement has one of these for each use of a signal.
 struct Reference {
   std::string pattern;          // It is a name in which each index that is no number is "[]".
   std::vector<Fr> values = {};  // These are the samples of the wires that it may stand for.

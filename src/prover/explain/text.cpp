@@ -26,7 +26,7 @@ std::string value_text(const Fr& value) {
   return is_near_r ? "-" + (-value).to_decimal() : value.to_decimal();
 }
 
-// A coefficient without its sign.
+// This is how a coefficient is printed, apart from its sign.
 struct Factor {
   bool is_negative = false;
   std::string text;

@@ -18,7 +18,7 @@ using witness::Instruction;
 using witness::Kind;
 
 // A failed assertion may have guarded an endless loop. A step is an operation or a copied element.
-// This many take several seconds.
+// So many steps take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
 // A skipped branch is taken to change all variables if it has more writes than the first limit, or
 // once all skipped branches together have had more elements than the second.

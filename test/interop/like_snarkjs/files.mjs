@@ -64,10 +64,10 @@ async function written(library, wasm) {
 }
 
 export async function checkFiles(places) {
-  await check("like snarkjs: exports the same functions apart from wtns.explain", () => {
-    const namesIn = (space) => Object.keys(space).filter((name) => name !== "explain");
-    const names = (library) => Object.keys(snarkjs).map((space) => [space, namesIn(library[space]).sort()]);
-    return places.program.use((zkp) => assert.deepEqual(names(zkp), names(snarkjs)));
+  await check("like snarkjs: exports the same functions, and also wtns.explain", () => {
+    const names = (library) => Object.keys(snarkjs).map((space) => [space, Object.keys(library[space]).sort()]);
+    const wanted = names({ ...snarkjs, wtns: { ...snarkjs.wtns, explain: true } });
+    return places.program.use((zkp) => assert.deepEqual(names(zkp), wanted));
   });
   await check("like snarkjs: all functions read all forms of files", async () => {
     const expected = await resultsWith(snarkjs, formsOfSnarkjs.path);

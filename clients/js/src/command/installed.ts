@@ -17,7 +17,7 @@ export interface Installed extends Package {
   declared: Record<string, string>;
   /** The installed ones, without snarkjs and zkp-network. */
   dependencies: Installed[];
-  /** These packages have it among their `dependencies`. */
+  /** These packages depend on this one. */
   dependents: Installed[];
   /** What it gets under the name snarkjs, whether it has declared that or not. */
   snarkjs: Package | undefined;

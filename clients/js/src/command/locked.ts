@@ -1,4 +1,4 @@
-// Which packages a lock file has, whether they are installed or not.
+// Reads which packages a lock file has, whether they are installed or not.
 import { readFileSync } from "node:fs";
 
 import { npmEntriesOf } from "./npm_lock.js";
