@@ -10,7 +10,7 @@ info:
     Every response has an X-Request-Id. It is the one of the request if that consists of 1 to 64 characters
     [A-Za-z0-9._-], otherwise a new one. Every error is an RFC 9457 problem document. Each GET also supports HEAD.
 
-    Calls need an API key, unless the server runs without them (`zkp dev` on one machine, or --insecure). Tasks,
+    Calls need an API key, unless the server runs without them (`zkp dev` on one machine, or --no-api-keys). Tasks,
     circuits and idempotency keys belong to the project of the key. Those of other projects do not exist for it.
     Errors: 401: the key is missing, unknown or revoked. 403: the key has a lower role than the operation needs. 429
     with Retry-After: the key has reached its limit of requests per second, or its project its quota of waiting tasks.
@@ -33,6 +33,8 @@ info:
     - JSON body, also unpacked: 5 MiB (`ZKP_MOST_BODY_KIB`). Beyond it: 413.
 
     - Levels of JSON: 32. Beyond it: 422.
+
+    - Body of other requests than tasks, uploads, registrations and verifications: 64 KiB. Beyond it: 413.
 
     - Request line and headers: 16 KiB. Beyond it: 431.
 
@@ -63,6 +65,9 @@ info:
     - Witness or share: 513 MiB (`ZKP_MOST_WITNESS_MIB`, up to 4096). Beyond it: 413. They have 32 bytes for each wire,
     so the default is enough for 2^24 wires.
 
+    - Witness or share, beyond 32 bytes for each wire of its circuit: 4 KiB. Beyond it: 422. For a circuit from release
+    3, the limit is the memory of its proof, until its files are registered again.
+
     - Compressed witness, also unpacked: 32 MiB. Beyond it: 413. A larger witness must be plain, and follow the part
     `task` or be an upload.
 
@@ -70,12 +75,17 @@ info:
 
     - Tasks in one request: 1,000. Beyond it: 422.
 
+    - Processor time of a batch: 5 s. Beyond it: 429 for its remaining tasks.
+
     - Priority: 9. Beyond it: 422. The lowest is 0, and the default 5.
 
     - Deadline: 30 days. Beyond it: 422. Without `deadline_s`, a task can wait for ever.
 
     - Failed attempts: 10. Beyond it: 422. The default is 3. After `max_attempts`, the task fails with
-    `attempts_exhausted`. Lost workers do not count.
+    `attempts_exhausted`..
+
+    - Workers that are lost while they run a task: 4. Beyond it: `attempts_exhausted`. After two, the task runs alone on
+    its worker.
 
     - Levels of lists and buses in an input: 30. Beyond it: 422.
 
@@ -93,12 +103,13 @@ info:
 
     - Part of an upload: 4 MiB. Beyond it: 413. Use `part_bytes` of the answer.
 
-    - Open uploads of a project: 1,000. Beyond it: 429. Visitors get it from half of this on.
+    - Open uploads of a project: 1,000. Beyond it: 429. Visitors get it from half of this on. `GET /api/v1/uploads`
+    lists them.
 
     - Open uploads of a visitor: 4. Beyond it: 429.
 
-    - Bytes in a project's uploads, until their tasks end: 256 GiB (`ZKP_MOST_PROJECT_MIB`). Beyond it: 429. Visitors
-    get it from half of this on.
+    - Bytes in a project's uploads and in inputs above 64 KiB, until their tasks end: 256 GiB (`ZKP_MOST_PROJECT_MIB`).
+    Beyond it: 429. Visitors get it from half of this on.
 
     - An upload without a new part lasts: 24 hours. Beyond it: 404: its parts are deleted.
 
@@ -113,9 +124,15 @@ info:
 
     - Files of a project's circuits: 256 GiB (`ZKP_MOST_PROJECT_MIB`). Beyond it: 429 until a circuit is deleted.
 
+    - Versions of all circuits of a project: 20,000 (`ZKP_MAX_PROJECT_VERSIONS`). Beyond it: 429 until a circuit is
+    deleted.
+
+    - Keys of built-in circuits that a project asks for first: 256 GiB (`ZKP_MOST_PROJECT_MIB`). Beyond it: 429 for
+    further sizes, for visitors from half of this on. These keys stay for ever.
+
     - Registrations at a gateway at a time: 8. Beyond it: 429.
 
-    - Registrations of a project at a gateway at a time: 2. Beyond it: 429.
+    - Registrations of a project at a gateway at a time: 2. Beyond it: 429. Their keys are checked one after the other.
 
     - Public signals: 8,192. Beyond it: 422.
 
@@ -178,8 +195,8 @@ info:
 
     - An event stream lasts: 5 minutes. Beyond it: it ends, and browsers connect again.
 
-    - Memory for all requests: 384 MiB (`ZKP_MOST_MEMORY_MIB`). Beyond it: 503. JSON counts 64 times, and a small
-    witness 3 times. The last eighth is for projects that use little.
+    - Memory for all requests: 384 MiB (`ZKP_MOST_MEMORY_MIB`). Beyond it: 503, or 413 if a request can never fit. JSON
+    counts 64 times, and a small witness 3 times. The last eighth is for projects that use little.
 
     - Writes that wait for the database: 4,096. Beyond it: 429.
 
@@ -404,6 +421,31 @@ paths:
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Later"}
   /api/v1/uploads:
+    get:
+      operationId: listUploads
+      security: [{apiKey: [submit]}]
+      summary: List the open uploads of the project, oldest first
+      responses:
+        "200":
+          description: The uploads
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [uploads]
+                properties:
+                  uploads:
+                    type: array
+                    items:
+                      type: object
+                      required: [upload_id, kind, size_bytes, part_bytes, expires_at]
+                      properties:
+                        upload_id: {type: string, format: uuid}
+                        kind: {$ref: "#/components/schemas/UploadKind"}
+                        circuit: {type: string}
+                        size_bytes: {type: integer}
+                        part_bytes: {type: integer}
+                        expires_at: {type: string, format: date-time}
     post:
       operationId: beginUpload
       security: [{apiKey: [submit]}, {browserToken: []}]
@@ -1142,6 +1184,9 @@ paths:
       operationId: getMetrics
       security: [{apiKey: [admin]}]
       summary: Get metrics in the text format of Prometheus
+      description: >-
+        They are the usage of the key's project. A key with all_metrics, of any role, gets those of the network and of
+        all projects.
       responses:
         "200":
           description: The metrics
@@ -1764,6 +1809,7 @@ components:
           type: integer
           description: >-
             The key cannot submit while so many tasks of the project are waiting. Missing if there is no such limit
+        all_metrics: {type: boolean, description: "Present only for a key from `zkp keys create --all-metrics`"}
         created_at: {type: string, format: date-time}
         revoked_at: {type: string, format: date-time}
     Session:
@@ -1848,6 +1894,7 @@ components:
                   - worker_suspect
                   - database_unable
                   - storage_unable
+                  - gateway_open
                   - database_restored
                   - queue_full
                   - task_needs_proof_system

@@ -14,7 +14,8 @@ services:
       network: ${ZKP_BUILD_NETWORK:-default}
     container_name: zkp
     # Others cannot reach it: what is published is on loopback.
-    command: [dev, --data-dir, /var/lib/zkp, --listen, "0.0.0.0:8080", --insecure, --public-url, "http://zkp:8080"]
+    command: [dev, --data-dir, /var/lib/zkp, --listen, "0.0.0.0:8080", --allow-http, --no-api-keys,
+              --public-url, "http://zkp:8080"]
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]

@@ -1,4 +1,4 @@
-# Alerts for Prometheus. docs/guides/operations.md explains each of them.
+# Alerts for Prometheus. docs/guides/troubleshooting.md explains each of them.
 groups:
   - name: zkp
     rules:
@@ -16,7 +16,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No coordinator leads, so no task is proved. Coordinators that answer: {{ $value }}"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpnoleader"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpnoleader"
 
       # Without the database, gateways reject Prometheus' API key. ZkpDatabaseUnreachable fires then.
       - alert: ZkpGatewayDown
@@ -25,7 +25,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No gateway answers, so clients cannot use the network. Gateways: {{ $value }}"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpgatewaydown"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpgatewaydown"
 
       # Only a leader that can use the database knows the workers. Pools have five minutes to start one for a task.
       - alert: ZkpNoWorker
@@ -38,7 +38,7 @@ groups:
           summary: >-
             No worker can take tasks.{{ with query "max(zkp_tasks{status='pending'})" }} Tasks that wait: {{
             . | first | value }}{{ end }}
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpnoworker"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpnoworker"
 
       - alert: ZkpDatabaseUnreachable
         expr: count(zkp_able_to_act == 0) > 0
@@ -46,7 +46,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Coordinators that cannot use the database: {{ $value }}"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpdatabaseunreachable"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpdatabaseunreachable"
+
+      - alert: ZkpGatewayOpen
+        expr: zkp_gateway_open == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The gateway {{ $labels.instance }} needs no API keys
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpgatewayopen"
+
+      # A key without --all-metrics gets only the usage of its project.
+      - alert: ZkpMetricsIncomplete
+        expr: zkp:gateway_up == 1 unless on (instance) zkp_build_info
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The gateway {{ $labels.instance }} shows Prometheus only the metrics of one project
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpmetricsincomplete"
 
       - alert: ZkpTasksWaitTooLong
         expr: max(zkp_scheduler_oldest_pending_seconds) > 5 * 60
@@ -54,7 +71,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A task has waited for {{ $value | humanizeDuration }}
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkptaskswaittoolong"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkptaskswaittoolong"
 
       - alert: ZkpTaskFitsNoPool
         expr: max(zkp_tasks_without_pool) > 0
@@ -65,7 +82,7 @@ groups:
             Tasks that need more memory than any pool has: {{ $value }}.{{
             with query "max(zkp_largest_task_memory_bytes)" }} The largest needs {{
             . | first | value | humanize1024 }}B{{ end }}
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkptaskfitsnopool"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkptaskfitsnopool"
 
       # Not the failures that are due to the client's inputs.
       - alert: ZkpTasksFail
@@ -76,7 +93,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The network failed {{ $value | humanizePercentage }} of the tasks that ended in the last 10 minutes
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkptasksfail"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkptasksfail"
 
       - alert: ZkpWorkerQuarantined
         expr: max(zkp_workers{state="quarantined"}) > 0
@@ -84,7 +101,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Workers that get no tasks, because they sent a wrong proof or key: {{ $value }}"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpworkerquarantined"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerquarantined"
 
       - alert: ZkpGatewayErrors
         expr: >-
@@ -94,7 +111,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the API's responses are errors of the server"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpgatewayerrors"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpgatewayerrors"
 
       - alert: ZkpDatabaseSlow
         expr: histogram_quantile(0.9, sum by (le) (rate(zkp_store_latency_seconds_bucket[5m]))) > 0.1
@@ -102,7 +119,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: One in ten small queries to the database takes longer than {{ $value | humanizeDuration }}
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpdatabaseslow"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpdatabaseslow"
 
       - alert: ZkpCoordinatorDown
         expr: zkp:coordinator_up == 0 and on () (zkp_raft_is_leader == 1)
@@ -112,7 +129,7 @@ groups:
           summary: >-
             The coordinator {{ $labels.instance }} does not answer.{{
             with query "count(zkp:coordinator_up == 1)" }} Others that do: {{ . | first | value }}{{ end }}
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpcoordinatordown"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpcoordinatordown"
 
       - alert: ZkpDiskNearlyFull
         expr: zkp_data_available_bytes / zkp_data_size_bytes < 0.1
@@ -120,7 +137,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is free"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpdisknearlyfull"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpdisknearlyfull"
 
       - alert: ZkpCertificateExpires
         expr: (zkp_certificate_expiry_timestamp_seconds - time()) / 86400 < 14
@@ -128,4 +145,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.file }} of {{ $labels.instance }} expires in {{ $value | printf `%.1f` }} days"
-          runbook_url: "{{ $externalLabels.zkp_url }}/docs/operations.html#zkpcertificateexpires"
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpcertificateexpires"

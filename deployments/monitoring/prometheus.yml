@@ -1,7 +1,7 @@
 # Scrapes a cluster. Replace the addresses. zkp_url is the address of the gateways for people: alerts link to its /docs.
 # Beside this file: alerts.yaml, ca.crt (the CA of the gateways' HTTPS certificate) and api-key, made with
-# `zkp keys create --project monitoring --role admin` and readable only for Prometheus. In a project of its own, the key
-# opens no tasks, and no keys of others.
+# `zkp keys create --project monitoring --role read --all-metrics` and readable only for Prometheus. In a project of its
+# own, the key opens no tasks.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "base/secret.h"
+#include "files/unpack.h"
 
 namespace zkp::files {
 namespace {
@@ -20,6 +21,7 @@ using Room = std::span<std::uint8_t>;
 
 // Twice what `zstd --ultra -22` and `zstd --long` need, and four times `xz -9`.
 constexpr int kMostWindowLog = 28;
+static_assert(std::uint64_t{1} << kMostWindowLog == kMaxWindowBytes);
 
 enum class State : std::uint8_t { unfinished, finished, damaged, out_of_memory };
 

@@ -16,6 +16,9 @@ struct Wanted {
   std::uint64_t most_bytes;  // after unpacking; a file without a wrapping has no limit
 };
 
+// The memory that a decoder of xz or zstd may use. It needs no more than it has unpacked.
+inline constexpr std::uint64_t kMaxWindowBytes = std::uint64_t{1} << 28;
+
 // The limit for content that is unpacked, or comes from a pipe.
 std::uint64_t most_bytes_of(Kind kind);
 

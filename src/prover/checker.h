@@ -41,17 +41,19 @@ struct CircuitFiles {
   std::optional<base::ByteView> example = {};  // inputs of kind `signals`
 };
 
-// What check_key() found out about a registered circuit. Empty for a circuit of a family.
+// What check_key() found out about a registered circuit. A circuit of a family has no key and no inputs.
 struct RegisteredKey {
   std::string_view verification_key_json = {};
   std::span<const statement::InputSignal> inputs = {};
+  // A circuit of a family has this too. If it is 0, witnesses are not compared with it.
+  std::uint64_t wire_count = 0;
 };
 
 // What check_key() found out.
 struct CheckedKey {
   std::string proof_system = statement::kGroth16;
   std::string verification_key_json;
-  std::uint64_t constraint_count = 0;
+  std::uint64_t constraint_count = 0, wire_count = 0;
   std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof
   std::size_t public_signal_count = 0;
   statement::SetupKind setup_kind = statement::SetupKind::insecure;
@@ -83,6 +85,11 @@ struct FamilyFiles {
   std::uint64_t key_bytes = 0;  // the size of each .zkey
 };
 
+struct FamilySize {
+  std::uint64_t wire_count = 0;
+  std::uint64_t file_bytes = 0;  // an estimate of its .r1cs and its .zkey together
+};
+
 // A request for a circuit of a family. `inputs` are of kind `signals`.
 struct FamilyRequest {
   Shape circuit;
@@ -101,6 +108,8 @@ class Checker {
   virtual base::Status check_shape(const Shape& shape) const = 0;
   // Errors: see check_shape().
   virtual base::Result<FamilyFiles> files_of(const Shape& shape) const = 0;
+  // It takes about as long as the calculation of a witness, and far less than files_of().
+  virtual base::Result<FamilySize> size_of(const Shape& shape) const = 0;
 
   // --- inputs ---------------------------------------------------------------------------------
 
@@ -119,7 +128,7 @@ class Checker {
   // Finds out which public signals a proof for these inputs has. For a registered circuit and inputs
   // of kind `signals`, only the inputs among them are known, because its program does not run. Takes
   // as long as the calculation of the witness. REQUIRES: the inputs were checked.
-  // invalid_argument: a witness that cannot be read; data_loss: a damaged verification key.
+  // invalid_argument: a witness that cannot be read or has another number of values; data_loss: a damaged verification key.
   virtual base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& statement, base::ByteView inputs,
       const RegisteredKey& key) const = 0;

@@ -28,6 +28,8 @@ class Clients:
         self.systems = ["groth16", "plonk", "fflonk"] if release >= 3 else ["groth16"]
         for system in self.systems:
             self.old_zkp(f"circuit add {system} --wasm vote.wasm --zkey {system}.zkey --input vote.json")
+        # The release does not record their wires, so this makes them circuits whose witnesses can have several parts.
+        self.cluster.sql("UPDATE circuits SET memory_bytes = 64 << 20 WHERE version IS NOT NULL")
 
     def old_zkp(self, line, *arguments):
         return run(program("zkp", tree_of(self.release)), *line.split(), *arguments, settings=self.settings, cwd=self.files)
@@ -36,9 +38,9 @@ class Clients:
         for task in map(self.api.result_of, tasks):
             assert task.get("result", {}).get("public_signals") == SIGNALS, task
 
-    def upload(self, kind, name):
+    def upload(self, kind, name, **more):
         content = (self.files / name).read_bytes()
-        return uploads.send(self.api, uploads.begin(self.api, content, kind=kind), content)
+        return uploads.send(self.api, uploads.begin(self.api, content, kind=kind, **more), content)
 
     def begin_upload(self, circuit):
         """Sends the first of two parts."""
@@ -57,7 +59,8 @@ class Clients:
         name = f"circuit-{next(self.numbers)}"
         uploads.register(self.api, name, wasm=self.upload("wasm", "vote.wasm"), zkey=self.upload("zkey", "plonk.zkey"))
         results = self.api.call("POST", "/api/v1/proofs", json.dumps({"tasks": tasks}).encode())["results"]
-        self.finish_upload(name, self.begin_upload(name))
+        self.expect_proofs(self.api.submit({"circuit_type": name, "upload_id": self.upload("witness", "vote.wtns", circuit_type=name)}))
+        self.finish_upload("groth16", self.begin_upload("groth16"))
         self.expect_proofs(*(result["task"]["task_id"] for result in results))
         self.api.call("DELETE", f"/api/v1/circuits/{name}")
         self.api.get("/api/v1/usage")

@@ -64,7 +64,8 @@ snarkjs_verifies() {
   get "$(jq -r .verification_key "$work/task")" >"$work/key.json"
   node "$snarkjs" groth16 verify "$work/key.json" "$work/public.json" "$work/proof.json"
 }
-metrics_answer() { get /metrics | grep '^zkp_tasks{status="completed"} [1-9]'; }
+# A key without --all-metrics gets only the usage of its project.
+metrics_answer() { get /metrics | grep -E '^zkp_(usage_tasks_total|tasks)\{.*status="completed"\} [1-9]'; }
 
 check "the gateway is healthy" answers /health '.status == "healthy"'
 check "the database and the leader can be reached" answers /ready '.status == "ready"'

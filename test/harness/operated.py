@@ -44,15 +44,18 @@ def circuit_files(key):
     return ["--wasm", work / "vote_js/vote.wasm", "--zkey", work / f"{key}.zkey"]
 
 
+def padded(witness, size):
+    """Readers ignore the further section. See Operated.allow_padded_witnesses."""
+    return witness[:8] + bytes([witness[8] + 1]) + witness[9:] + struct.pack("<IQ", 3, size) + bytes(size)
+
+
 @functools.cache
 def large_witness():
-    """4.8 MB. Most of it is a third section, which readers ignore."""
+    """4.8 MB, of which most is padding."""
     work = compiled()
     (work / "input.json").write_text(json.dumps(vote()["inputs"]))
     run(ZKP, "wtns", "calculate", "vote_js/vote.wasm", "input.json", "large.wtns", cwd=work)
-    witness = bytearray((work / "large.wtns").read_bytes())
-    witness[8] = 3
-    (work / "large.wtns").write_bytes(witness + struct.pack("<IQ", 3, 4_800_000) + bytes(4_800_000))
+    (work / "large.wtns").write_bytes(padded((work / "large.wtns").read_bytes(), 4_800_000))
     return work / "large.wtns"
 
 
@@ -116,6 +119,11 @@ class Operated(unittest.TestCase):
     def register(self, api, name="vote", key="first"):
         added = self.zkp(api, "circuit", "add", name, *circuit_files(key))
         self.assertEqual(added.returncode, 0, added.stderr)
+
+    def allow_padded_witnesses(self):
+        """The circuits become large ones from release 3, whose number of wires is not known."""
+        wire_count = "wire_count = 0," if TREE == TOP else ""
+        self.sql(f"UPDATE circuits SET {wire_count} memory_bytes = 64 << 20 WHERE version IS NOT NULL")
 
     def post(self, task=TINY, key=""):
         status, text = self.api.send("POST", "/api/v1/proof", json.dumps(task).encode(), {"Idempotency-Key": key} if key else {})

@@ -41,7 +41,7 @@ function defaultsOfPrograms() {
 
 function checkSettings() {
   const defaults = defaultsOfPrograms();
-  const calculated = ["ZKP_SLOTS", "ZKP_MEMORY_MIB", "ZKP_KEY_MEMORY_MIB", "ZKP_MOST_MEMORY_MIB"];
+  const calculated = ["ZKP_SLOTS", "ZKP_MEMORY_MIB", "ZKP_KEY_MEMORY_MIB", "ZKP_MOST_MEMORY_MIB", "ZKP_WITNESS_MEMORY_MIB"];
   for (const { name } of defaults.filter(({ name }) => name.startsWith("ZKP_MOST_"))) {
     assert.ok(page.includes(`| \`${name}\``), `the page lacks ${name}`);
   }
@@ -72,6 +72,7 @@ const task = { circuit_type: "test", inputs: { x: [1] } };
 const withOptions = (options) => post("proof", { ...task, options });
 const token = (more) => post("tokens", { circuits: ["test"], origin, ...more });
 const upload = (more) => post("uploads", { sha256: text(64), ...more });
+const share = (size) => upload({ kind: "share", circuit_type: "test/1", size_bytes: size });
 const packed = (layers) => (layers ? gzipSync(packed(layers - 1)) : JSON.stringify(task));
 
 // For rows of the page, a request with that much of something. The gateway must take the row's value, and answer one more
@@ -83,7 +84,9 @@ const probes = {
   "Wait in one request": (n) => post(`proof?wait=${n}s`, task),
   "Entries of a page": (n) => get(`proof?limit=${n}`),
   "Period of usage": (n) => get(`usage?from=${day(20_000)}&to=${day(20_000 + Math.ceil(n / 86400) - 1)}`),
-  "Witness or share": (n) => upload({ kind: "share", circuit_type: "test/1", size_bytes: n }),
+  "Body of other requests than tasks, uploads, registrations and verifications": (n) =>
+    post("api-keys", JSON.stringify({ role: "read", label: "a" }).padEnd(n)),
+  "Witness or share, beyond 32 bytes for each wire of its circuit": (n) => share(3 * 32 + n),
   "Tasks in one request": (n) => post("proofs", { tasks: list(n, {}) }),
   Priority: (n) => withOptions({ priority: n }),
   Deadline: (n) => withOptions({ deadline_s: n }),
@@ -121,6 +124,9 @@ async function checkAnswers() {
       assert.ok(within.status < 300, `${name}: ${within.body.detail}`);
       assert.ok(row.beyond.split(".")[0].includes(beyond.status), `${name}: one more gets ${beyond.status}`);
     }
+    // No built-in circuit is large enough for such a share, which is checked next.
+    const maxWitness = numberOf(rowOf("Witness or share"));
+    assert.deepEqual([(await send(share(maxWitness))).status, (await send(share(maxWitness + 1))).status], [422, 413]);
     const { body: opened } = await send(upload({ kind: "r1cs", size_bytes: 2 ** 30 }));
     assert.equal(opened.part_bytes, numberOf(rowOf("Part of an upload")));
   } finally {

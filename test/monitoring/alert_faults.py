@@ -197,10 +197,23 @@ def a_certificate_expires(cluster):
         renew(365)
 
 
+@contextlib.contextmanager
+def the_key_of_prometheus_is_of_release_3(cluster):
+    """A gateway reads the rights of a key only once."""
+    cluster.sql("UPDATE api_keys SET sees_all_metrics = false")
+    with with_settings(cluster, "api-gateway"):
+        try:
+            yield
+        finally:
+            cluster.sql("UPDATE api_keys SET sees_all_metrics = true")
+
+
 FAULTS = {
     "ZkpCoordinatorDown": one_coordinator_is_down,
     "ZkpNoLeader": two_coordinators_are_down,
     "ZkpGatewayDown": lambda cluster: stopped(cluster, "api-gateway"),
+    "ZkpGatewayOpen": lambda cluster: with_settings(cluster, "api-gateway", ZKP_NO_API_KEYS="true"),
+    "ZkpMetricsIncomplete": the_key_of_prometheus_is_of_release_3,
     "ZkpNoWorker": no_worker_runs,
     "ZkpDatabaseUnreachable": lambda cluster: stopped(cluster, "postgres"),
     "ZkpDatabaseSlow": the_database_stutters,

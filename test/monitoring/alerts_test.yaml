@@ -13,6 +13,7 @@ tests:
         values: 1+0x11
       - series: zkp_raft_is_leader
         values: 1+0x11
+      - {series: zkp_build_info, values: 1+0x11}
     promql_expr_test:
       - {eval_time: 5m, expr: count(ALERTS), exp_samples: []}
       - eval_time: 10m
@@ -25,6 +26,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'up{job="zkp-gateway"}', values: 1+0x30}
+      - {series: zkp_build_info, values: 1+0x30}
       - {series: zkp_raft_is_leader, values: 1+0x30}
       - {series: zkp_able_to_act, values: 1+0x30}
       - {series: 'zkp_workers{state="active"}', values: 0+0x30}

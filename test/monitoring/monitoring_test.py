@@ -41,10 +41,10 @@ def test_each_alert_has_a_fault():
 
 
 def test_each_alert_links_to_its_instructions():
-    headings = re.findall(r"(?m)^#+ (.*)$", (TOP / "docs/guides/operations.md").read_text())
+    headings = re.findall(r"(?m)^#+ (.*)$", (TOP / "docs/guides/troubleshooting.md").read_text())
     for name, alert in ALERTS.items():
         assert name in headings
-        assert alert["annotations"]["runbook_url"].endswith(f"/docs/operations.html#{name.lower()}")
+        assert alert["annotations"]["runbook_url"].endswith(f"/docs/troubleshooting.html#{name.lower()}")
 
 
 def test_the_configuration_is_valid_with_the_files_of_its_operator(tmp_path):

@@ -54,6 +54,7 @@ class Workers(Operated):
         self.up()
         self.each("stop", "worker-1", "worker-2")
         self.register(self.api)
+        self.allow_padded_witnesses()
         leader = ("127.0.0.1", self.port_of_leader())
         self.worker(port=self.enterContext(relay(lambda _: socket.create_connection(leader), lambda size: time.sleep(size / 500_000))))
         task = self.api.submit({"circuit_type": "vote"}, large_witness().read_bytes().hex())

@@ -45,6 +45,7 @@ class Nginx(Operated):
     def test_the_documented_site_takes_uploads_below_a_path_and_stores_none(self):
         server = self.as_documented()
         self.register(self.api)
+        self.allow_padded_witnesses()
         for url in (f"https://localhost:{self.port}", f"https://localhost:{self.port}/prover/"):
             proved = self.zkp(Api(url, self.api.key), *self.large, "--output", self.folder, **self.trust)
             self.assertEqual(proved.returncode, 0, proved.stderr)
@@ -56,6 +57,7 @@ class Nginx(Operated):
         with open_events(self.port, self.api, self.api.submit(TINY)) as events:
             self.assertEqual(events.readline(), b"event: status\n")
         self.register(self.api)
+        self.allow_padded_witnesses()
         refused = self.zkp(Api(f"http://127.0.0.1:{self.port}", self.api.key), *self.large)
         self.assertIn("client_max_body_size", refused.stderr)
 

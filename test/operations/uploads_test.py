@@ -30,6 +30,7 @@ class Uploads(Operated):
     def test_an_upload_survives_a_cut_a_new_client_and_a_new_gateway(self):
         self.up()
         self.register(self.api, "email")
+        self.allow_padded_witnesses()
         witness = self.witness_of(34)
         passed, connections = [], []
         was_cut, is_held, goes_on = threading.Event(), threading.Event(), threading.Event()

@@ -4,6 +4,7 @@ import contextlib
 import json
 import re
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import surface
@@ -83,6 +84,31 @@ def test_a_cluster_with_a_bucket_opens_whole(cluster, release):
             file.unlink()
     assert json.loads(cluster("zkp", "storage", "check", "--json"))["in_database"] == 0
     expect_whole_cluster(cluster, stored)
+
+
+@pytest.mark.parametrize("release", RELEASES[1:])
+def test_the_migration_gets_its_locks_from_busy_programs_and_fails_none(cluster, release):
+    def use_until_migrated(first, second):
+        cluster.sql(f"""DO $$ BEGIN WHILE to_regclass('project_files') IS NULL LOOP
+            LOCK TABLE {first} IN ACCESS SHARE MODE;
+            PERFORM pg_sleep(0.005 * random());
+            LOCK TABLE {first}, {second} IN ROW EXCLUSIVE MODE;
+            COMMIT;
+            PERFORM pg_sleep(0.005 * random());
+        END LOOP; END $$""")
+
+    restore(cluster, release)
+    with ThreadPoolExecutor() as pool:
+        orders = [("tasks", "circuits"), ("circuits", "tasks"), ("api_keys", "tasks")]
+        programs = [pool.submit(use_until_migrated, *order) for order in orders]
+        wait_until("they run", lambda: cluster.sql("SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'DO %'") == "3")
+        with session(cluster, "LOCK TABLE tasks IN ACCESS SHARE MODE"):  # as pg_dump does
+            migration = Service(cluster.scratch / "keys.log", program("zkp"), "keys", "list", "--database", cluster.database)
+            assert migration.says("55P03")
+        assert migration.process.wait() == 0
+        for each in programs:
+            each.result()
+    assert "deadlock" not in migration.log.read_text()
 
 
 def test_a_cluster_goes_on_with_its_one_key(cluster):

@@ -28,6 +28,7 @@ def add_section(source: Path, target: Path, size: int) -> Path:
 
 class Contents(Stored):
     def witness(self, public: int) -> Path:
+        self.allow_padded_witnesses()
         (self.folder / "input.json").write_text(json.dumps({"a": str(public), "b": SECRET, "rounds": "1"}))
         run(ZKP, "wtns", "calculate", compiled() / "vote_js/vote.wasm", "input.json", "small.wtns", cwd=self.folder)
         return add_section(self.folder / "small.wtns", self.folder / f"{public}.wtns", 9 * MIB)

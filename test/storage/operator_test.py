@@ -63,6 +63,7 @@ class Operator(Stored):
         self.assertIn("release 2 leads", self.cluster.attempt("zkp", "storage", "move").stderr)
 
         self.restart(*SERVICES)
+        self.wait_for_coordinators_to_have_the_bucket()
         # These workers keep no file, so each task reads from where the files are at that moment.
         self.empty_the_workers(ZKP_KEY_DISK_MIB="1")
         with self.load(names):
@@ -113,6 +114,8 @@ class Operator(Stored):
         self.sql(f"""UPDATE artifact_chunks c SET bytes = set_byte(bytes, 0, 0) FROM artifacts a
                      WHERE a.upload_id = c.upload_id AND digest = '{digest_of(key)}'""")
         del self.cluster.settings["ZKP_CLUSTER_S3_URL"]
+        self.restart(*COORDINATORS)
+        self.wait_for_coordinators_to_have_the_bucket()
         moved = self.cluster.attempt("zkp", "storage", "move", "--json")
         self.assertEqual((moved.returncode, [each["name"] for each in json.loads(moved.stdout)["left"]]), (1, [digest_of(key)]))
         self.assertEqual(set(self.objects()), {digest_of(wasm)})
@@ -151,7 +154,7 @@ class Operator(Stored):
         self.add("later")
 
         self.each("stop", "api-gateway", *COORDINATORS)
-        for file in backup.iterdir():
+        for file in backup.glob("zkp-*"):
             self.cluster("rclone", "deletefile", f"s3:zkp/{file.name}")
         self.cluster("admin", "postgres", "DROP DATABASE zkp_network", "CREATE DATABASE zkp_network OWNER zkp_user")
         run("pg_restore", "--exit-on-error", "--no-owner", f"--dbname={self.cluster.database}", self.folder / "zkp.dump")

@@ -36,6 +36,9 @@ class Stored(Operated):
             self.cluster("start", node, programs, **settings)
             wait_until(f"{node} is ready", self.cluster.api(node).is_ready)
 
+    def wait_for_coordinators_to_have_the_bucket(self) -> None:
+        wait_until("all have the bucket", lambda: self.sql("SELECT count(*) FROM coordinator_buckets WHERE place <> ''") == "3")
+
     def files(self, key: str, program_bytes: int = 0) -> list[Any]:
         """The arguments of `zkp circuit add`. A custom section makes the program larger, and unlike all others."""
         arguments = list(circuit_files(key))
@@ -63,7 +66,7 @@ class Stored(Operated):
         """All of the bucket, as rclone reads it, by digest."""
         copy = self.folder / "bucket"
         copy.mkdir(exist_ok=True)
-        self.cluster("rclone", "sync", "--ignore-times", "s3:zkp", copy)
+        self.cluster("rclone", "sync", "--ignore-times", "--exclude=/.zkp/**", "s3:zkp", copy)
         found = {digest_of(file): file for file in copy.iterdir()}
         self.assertEqual(len(found), len(list(copy.iterdir())), "an object is there twice")
         return found
@@ -80,7 +83,9 @@ class Stored(Operated):
         wait_until("objects are deleted", self.has_deleted_all)
         wait_until("uploads are aborted", lambda: not self.unfinished_uploads())
         files = int(self.sql("SELECT count(*) FROM artifacts"))
-        wait_until("the bucket has no further object", lambda: len(self.cluster("rclone", "lsf", "s3:zkp").split()) <= files)
+        wait_until(
+            "the bucket has no further object", lambda: len(self.cluster("rclone", "lsf", "--files-only", "s3:zkp").split()) <= files
+        )
         self.assertEqual(set(self.objects()), set(self.sql("SELECT digest FROM artifacts").split()))
         self.cluster("zkp", "storage", "check")
 

@@ -32,6 +32,7 @@ struct Settings {
   std::string listen = "127.0.0.1:8080";
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string database;
+  bool allows_unverified_database = false, allows_plaintext = false;
   StorageSettings storage;
   KeySetting inputs_public_key{.name = "inputs-public-key", .default_file = kInputsPublicFile};
   KeySetting fingerprint_key{.name = "fingerprint-key", .default_file = kFingerprintFile};
@@ -44,6 +45,7 @@ struct Settings {
   std::uint64_t most_witness_mib = 513;
   std::uint64_t most_circuit_mib = 16 << 10;
   std::uint64_t most_project_mib = 256 << 10;
+  std::uint64_t max_project_versions = 20'000;
   std::uint64_t most_memory_mib = 0;
   std::string upload_dir = "/tmp";
   std::string trusted_powers;
@@ -63,6 +65,7 @@ void declare(CLI::App& app, Settings& settings) {
               "HOST:PORT of each coordinator (--worker-listen), separated by commas")
       ->delimiter(',');
   add_database_setting(app, settings.database);
+  add_unverified_database_switch(app, settings.allows_unverified_database);
   add_bucket_settings(app, settings.storage);
   add_key_setting(app, settings.inputs_public_key,
                   "PEM file with the X25519 public key that encrypts private inputs; the workers "
@@ -91,7 +94,10 @@ void declare(CLI::App& app, Settings& settings) {
       ->check(CLI::Range(1, 1 << 20));
   add_setting(app, "most-project-mib", settings.most_project_mib,
               "Maximum total size of the files of a project's circuits in MiB. Its uploads may "
-              "have as much again")
+              "have as much again, and so may the keys of the built-in circuits that it asks for")
+      ->check(CLI::Range(1, 1 << 30));
+  add_setting(app, "max-project-versions", settings.max_project_versions,
+              "Maximum number of versions of all circuits of a project")
       ->check(CLI::Range(1, 1 << 30));
   add_setting(
       app, "most-memory-mib", settings.most_memory_mib,
@@ -116,6 +122,7 @@ void declare(CLI::App& app, Settings& settings) {
               "that of a load balancer")
       ->check(CLI::Range(1, 86'400));
   add_certificates_setting(app, settings.certificates);
+  add_plaintext_switch(app, settings.allows_plaintext);
   add_setting(
       app, "tls-certificate", settings.tls_certificate,
       "Certificate for HTTPS with its chain, as a PEM file. Changed files are used without a "
@@ -180,10 +187,11 @@ base::Result<Fingerprints> read_fingerprints(const Settings& settings,
 base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto pools, services::gateway::Pools::parse(settings.pools));
   ZKP_TRY(const auto socket, find_socket(settings));
-  ZKP_CHECK(check_database(settings.database, settings.exposure.insecure));
-  ZKP_CHECK(check_coordinators(settings.coordinators,
-                               {settings.certificates, settings.exposure.insecure}));
   ZKP_CHECK(start_logging(settings.log, "zkp-api-gateway"));
+  const bool insecure = settings.exposure.insecure;
+  ZKP_CHECK(check_database(settings.database, settings.allows_unverified_database || insecure));
+  ZKP_CHECK(check_coordinators(settings.coordinators,
+                               {settings.certificates, settings.allows_plaintext, insecure}));
   ZKP_TRY(const auto certificates,
           open_certificates(settings.certificates, network::certificates::Role::gateway));
   ZKP_TRY(const auto https, https_files(settings));
@@ -193,12 +201,13 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(auto shared, read_shared_key(settings.inputs_key));
   ZKP_TRY(const auto seal, read_seal(settings, shared));
   ZKP_TRY(auto fingerprints, read_fingerprints(settings, shared));
-  ZKP_TRY(const auto bucket, open_bucket(settings.storage, settings.exposure.insecure));
+  ZKP_TRY(const auto bucket, open_bucket(settings.storage, insecure));
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
-  ZKP_TRY(const auto artifacts,
-          network::store::open_postgres_artifacts(
-              {.connection = settings.database},
-              {.bucket = bucket, .program = "the gateway on " + host_name()}));
+  ZKP_TRY(const auto artifacts, from_database(signals.token(), [&] {
+            return network::store::open_postgres_artifacts(
+                {.connection = settings.database},
+                {.bucket = bucket, .program = "the gateway on " + host_name()});
+          }));
   std::optional<files::UserFile> powers;
   if (!settings.trusted_powers.empty()) {
     ZKP_TRY(powers, files::UserFile::open(settings.trusted_powers, files::Kind::ptau));
@@ -207,10 +216,13 @@ base::Status run(const Settings& settings, SignalStop& signals) {
       {.kernels = *kernels,
        .random = random,
        .trusted_powers = powers ? powers->bytes() : base::ByteView()});
-  ZKP_TRY(auto unconverted,
-          network::store::open_postgres_unconverted({.connection = settings.database}));
-  ZKP_CHECK(services::format_1::finish_conversion(
-      {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random}, signals.token()));
+  ZKP_CHECK(wait_for_database(signals.token(), [&]() -> base::Status {
+    ZKP_TRY(auto unconverted,
+            network::store::open_postgres_unconverted({.connection = settings.database}));
+    return services::format_1::finish_conversion(
+        {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
+        signals.token());
+  }));
   fingerprints.also_recognise(std::move(shared));
   const services::gateway::RemoteCluster cluster(
       {.coordinators = settings.coordinators,
@@ -220,35 +232,38 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                                     .data_folder = settings.upload_dir,
                                     .certificates = certificate_files(settings.certificates)};
   if (https) process.certificates.push_back(https->certificate);
-  ZKP_TRY(const auto gateway, services::gateway::Gateway::start(
-                                  {.listen = settings.listen,
-                                   .listen_socket = socket,
-                                   .certificate = https,
-                                   .idle_timeout = std::chrono::seconds(settings.idle_timeout_s),
-                                   .idle_grace = std::chrono::milliseconds(settings.idle_grace_ms),
-                                   .public_urls = settings.public_urls,
-                                   .cors_origins = settings.cors_origins,
-                                   .version = version(),
-                                   .compatibility = settings.compatibility,
-                                   .most_pending = settings.most_pending,
-                                   .most_body_bytes = settings.most_body_kib << 10,
-                                   .most_witness_bytes = settings.most_witness_mib << 20,
-                                   .most_memory_bytes = settings.most_memory_mib << 20,
-                                   .most_circuit_bytes = settings.most_circuit_mib << 20,
-                                   .most_project_bytes = settings.most_project_mib << 20,
-                                   .upload_folder = settings.upload_dir,
-                                   .access = {.needs_api_keys = !settings.exposure.insecure,
-                                              .open_metrics = settings.open_metrics},
-                                   .pools = pools,
-                                   .more_metrics = [&] { return process_metrics(process); }},
-                                  {.store = *store,
-                                   .artifacts = *artifacts,
-                                   .seal = seal,
-                                   .fingerprints = fingerprints,
-                                   .cluster = cluster,
-                                   .proofs = proofs,
-                                   .clock = clock,
-                                   .random = random}));
+  ZKP_TRY(const auto gateway,
+          services::gateway::Gateway::start(
+              {.listen = settings.listen,
+               .listen_socket = socket,
+               .certificate = https,
+               .idle_timeout = std::chrono::seconds(settings.idle_timeout_s),
+               .idle_grace = std::chrono::milliseconds(settings.idle_grace_ms),
+               .public_urls = settings.public_urls,
+               .cors_origins = settings.cors_origins,
+               .version = version(),
+               .compatibility = settings.compatibility,
+               .most_pending = settings.most_pending,
+               .most_body_bytes = settings.most_body_kib << 10,
+               .most_witness_bytes = settings.most_witness_mib << 20,
+               .most_memory_bytes = settings.most_memory_mib << 20,
+               .most_circuit_bytes = settings.most_circuit_mib << 20,
+               .most_project_bytes = settings.most_project_mib << 20,
+               .max_project_versions = settings.max_project_versions,
+               .upload_folder = settings.upload_dir,
+               .access = {.needs_api_keys = !settings.exposure.is_without_keys(),
+                          .open_metrics = settings.open_metrics},
+               .is_open = settings.exposure.is_without_keys(),
+               .pools = pools,
+               .more_metrics = [&] { return process_metrics(process); }},
+              {.store = *store,
+               .artifacts = *artifacts,
+               .seal = seal,
+               .fingerprints = fingerprints,
+               .cluster = cluster,
+               .proofs = proofs,
+               .clock = clock,
+               .random = random}));
   base::log_info("API and dashboard: {}://{}/; inputs are encrypted with the key {}",
                  https ? "https" : "http", gateway->address(), seal.key_id());
   serve_until(signals.token());

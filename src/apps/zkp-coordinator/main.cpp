@@ -35,6 +35,7 @@ struct Settings {
   std::string raft_listen, worker_listen, http_listen;
   std::string data_dir = "/var/lib/zkp/coordinator";
   std::string database;
+  bool allows_unverified_database = false;
   StorageSettings storage;
   std::string inputs_key;
   unsigned election_ms = 500, raft_heartbeat_ms = 100, connect_retry_ms = 250;
@@ -66,6 +67,7 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(app, "data-dir", settings.data_dir,
               "Folder of the Raft log; never copy it or restore it from a backup");
   add_database_setting(app, settings.database);
+  add_unverified_database_switch(app, settings.allows_unverified_database);
   add_bucket_settings(app, settings.storage);
   add_shared_key_setting(app, settings.inputs_key, "Not read: coordinators decrypt nothing");
   const CLI::Range any_ms(10, 600'000);
@@ -156,9 +158,10 @@ void hand_over_leadership(network::consensus::Consensus& consensus, milliseconds
 }
 
 base::Status run(const Settings& settings, SignalStop& signals) {
-  ZKP_TRY(const Addresses addresses, read_addresses(settings));
-  ZKP_CHECK(check_database(settings.database, settings.certificates.insecure));
   ZKP_CHECK(start_logging(settings.log, settings.id));
+  ZKP_TRY(const Addresses addresses, read_addresses(settings));
+  ZKP_CHECK(check_database(settings.database,
+                           settings.allows_unverified_database || settings.certificates.insecure));
   if (!settings.inputs_key.empty()) {
     base::log_warning(
         "Coordinators do not need --inputs-key. Workers do, if they have no other key");
@@ -171,10 +174,12 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   const prover::CircomChecker proofs({.kernels = *kernels, .random = random});
   ZKP_TRY(const auto bucket, open_bucket(settings.storage, settings.certificates.insecure));
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
-  ZKP_TRY(const auto artifacts,
-          network::store::open_postgres_artifacts({.connection = settings.database},
-                                                  {.bucket = bucket, .program = settings.id}));
-  ZKP_TRY(const auto last_term, store->last_term());
+  ZKP_TRY(const auto artifacts, from_database(signals.token(), [&] {
+            return network::store::open_postgres_artifacts(
+                {.connection = settings.database},
+                {.bucket = bucket, .program = settings.id, .is_coordinator = true});
+          }));
+  ZKP_TRY(const auto last_term, from_database(signals.token(), [&] { return store->last_term(); }));
   // Those of Raft and of the server, which tells them to gateways.
   const auto rejections = std::make_shared<network::certificates::RejectionLog>();
   network::consensus::Raft raft({.self = addresses.self,

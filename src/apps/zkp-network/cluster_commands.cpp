@@ -27,6 +27,7 @@ struct ClusterOptions {
 };
 
 base::Result<AdministrationClient> connect(const ClusterOptions& options) {
+  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
   ZKP_CHECK(check_coordinators(options.coordinators, options.certificates));
   ZKP_TRY(const auto certificates,
           open_certificates(options.certificates.folder, network::certificates::Role::operator_));

@@ -117,7 +117,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_CHECK(start_logging(options.log, "dev"));
   // Without a public URL, only this machine uses the API.
   const bool is_private = is_loopback(options.listen) && options.public_urls.empty();
-  const bool needs_keys = !is_private && !options.exposure.insecure;
+  const bool needs_keys = !is_private && !options.exposure.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   base::SystemClock clock;
@@ -127,11 +127,14 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
       {.kernels = environment.kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(options.witness.time_s),
-                          .memory_bytes = options.witness.memory_mib << 20},
-       .programs_folder = folder / "programs"});
+                          .memory_bytes =
+                              options.witness.memory_bytes(usable_memory_bytes(), options.slots)},
+       .programs_folder = folder / "programs",
+       .memory_bytes = usable_memory_bytes()});
 
   ZKP_TRY(const auto store, network::store::open_sqlite_store(folder));
-  ZKP_TRY(const auto artifacts, network::store::open_file_artifacts(folder / "artifacts"));
+  ZKP_TRY(const auto artifacts,
+          network::store::open_file_artifacts(folder / network::store::kArtifactsFolder));
   ZKP_TRY(const auto keys, services::InputKeys::from_file(folder / kInputsPrivateFile, random));
   const services::InputSeal seal = keys.seal();
   ZKP_TRY(const auto receipts, open_receipts(folder));
@@ -179,6 +182,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .most_pending = options.most_pending,
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
+                                             .is_open = !is_private && !needs_keys,
                                              .more_metrics = all_metrics},
                                             {.store = *store,
                                              .artifacts = *artifacts,
@@ -204,6 +208,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   serve_until(environment.stop);
 
   gateway->stop();
+  (void)worker->drain(std::chrono::seconds(0));  // so that its tasks do not count it as lost
   worker.reset();
   server->stop();
   coordinator->stop();

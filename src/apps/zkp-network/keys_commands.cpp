@@ -18,8 +18,9 @@ struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t most_requests_per_second = 0;
   std::uint64_t most_pending_tasks = 1'000;  // a tenth of what a gateway accepts by default
-  std::string id;                            // revoke
-  PageOptions page;                          // log
+  bool all_metrics = false;
+  std::string id;    // revoke
+  PageOptions page;  // log
   AnswerFormat format;
 };
 
@@ -39,6 +40,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
                                    network::store::kMostLabelBytes)};
   }
   key.most_requests_per_second = options.most_requests_per_second;
+  key.sees_all_metrics = options.all_metrics;
   key.most_pending_tasks = options.most_pending_tasks;
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(key.created_at, store->now());
@@ -99,13 +101,17 @@ void declare_create(CLI::App& command, KeysOptions& options) {
           "--role", options.role,
           "What the key allows. read: see tasks and circuits. submit: also submit and cancel "
           "tasks. register: also register circuits and change their current versions. admin: "
-          "also manage the keys of the project, and see the cluster and its metrics")
+          "also manage the keys of the project, and see the cluster and the project's metrics")
       ->check(CLI::IsMember({"read", "submit", "register", "admin"}))
       ->capture_default_str();
   command
       .add_option("--project", options.project,
                   "Owner of the tasks and circuits. Keys of other projects cannot see them")
       ->capture_default_str();
+  command.add_flag(
+      "--all-metrics", options.all_metrics,
+      "With any role, the key gets /metrics for the network and for all projects, with "
+      "the names and the usage of their circuits. This is for your Prometheus");
   command.add_option("--label", options.label, "Who or what the key is for");
   command.add_option("--requests-per-second", options.most_requests_per_second,
                      "Limit for this key at each gateway (default: none)");

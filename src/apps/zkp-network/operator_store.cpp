@@ -16,6 +16,7 @@ void declare_store(CLI::App& command, StoreOptions& options) {
       command, "database", options.database,
       "PostgreSQL connection of a cluster. Put a password into PGPASSFILE or this setting's "
       "environment variable, because other users can see command lines");
+  add_unverified_database_switch(command, options.allows_unverified_database);
   add_insecure_switch(command, options.insecure);
   add_setting(command, "data-dir", options.data_dir, "Without --database: the folder of `zkp dev`");
 }
@@ -24,7 +25,8 @@ base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptio
                                                                 const Environment& environment) {
   ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
   if (!options.database.empty()) {
-    ZKP_CHECK(check_database(options.database, options.insecure));
+    ZKP_CHECK(
+        check_database(options.database, options.allows_unverified_database || options.insecure));
     return open_database(options.database, environment.stop);
   }
   auto store = network::store::open_sqlite_store(options.data_dir);

@@ -12,7 +12,7 @@ namespace zkp::apps {
 
 struct StoreOptions {
   std::string database;
-  bool insecure = false;
+  bool allows_unverified_database = false, insecure = false;
   std::string data_dir = default_data_dir();
 };
 void declare_store(CLI::App& command, StoreOptions& options);

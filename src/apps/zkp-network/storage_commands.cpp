@@ -8,6 +8,7 @@
 #include "cli/output/answer.h"
 #include "cli/program/program.h"
 #include "cli/storage/storage_settings.h"
+#include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/storage_work.h"
 
 namespace zkp::apps {
@@ -18,24 +19,27 @@ using network::store::StorageWork;
 struct StorageOptions {
   std::string database;
   StorageSettings storage;
-  bool insecure = false;
+  bool allows_unverified_database = false, insecure = false;
   AnswerFormat format;
   std::string to = "s3";
-  bool quick = false, remove_unknown = false;
+  bool quick = false, remove_unknown = false, force = false;
   std::vector<std::string> files;
 };
 
 base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& options,
-                                                     const Environment& environment) {
+                                                     const Environment& environment,
+                                                     bool adopts = false) {
   ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
-  ZKP_CHECK(check_database(options.database, options.insecure));
+  ZKP_CHECK(
+      check_database(options.database, options.allows_unverified_database || options.insecure));
   ZKP_TRY(const auto bucket, open_bucket(options.storage, options.insecure));
   if (bucket == nullptr) {
     return base::Error{base::ErrorCode::invalid_argument, "want --s3-url or ZKP_S3_URL"};
   }
+  const network::store::PostgresOptions database{.connection = options.database};
+  ZKP_CHECK(network::store::check_is_used(database));  // A mistyped name must not make it wait.
   ZKP_CHECK(open_database(options.database, environment.stop));  // migrates it
-  return std::make_unique<StorageWork>(
-      network::store::PostgresOptions{.connection = options.database}, bucket, environment.stop);
+  return std::make_unique<StorageWork>(database, bucket, environment.stop, adopts);
 }
 
 Json damage_json(const std::vector<StorageWork::Damage>& list) {
@@ -70,6 +74,9 @@ std::string describe_checked(const Json& answer, std::size_t /*width*/) {
       text += fmt::format("{}: {}\n", list, key.dump(-1, ' ', true));
     }
   }
+  for (const Json& key : list_at(answer, "removed_keys")) {
+    text += fmt::format("removed: {}\n", key.dump());
+  }
   const auto count = [&](const char* name) { return count_text(answer.at(name).get<double>()); };
   return text + fmt::format(
                     "Checked {}: {} files in object storage, {} in the database. {} are being "
@@ -98,8 +105,9 @@ base::Status move_files(const StorageOptions& options, const Environment& enviro
 
 base::Status check_files(const StorageOptions& options, const Environment& environment) {
   ZKP_TRY(const auto work, open_work(options, environment));
-  ZKP_TRY(const auto checked,
-          work->check({.reads = !options.quick, .removes = options.remove_unknown}));
+  ZKP_TRY(const auto checked, work->check({.reads = !options.quick,
+                                           .removes = options.remove_unknown,
+                                           .is_forced = options.force}));
   print_answer(options.format,
                {{"in_s3", checked.in_objects},
                 {"in_database", checked.in_database},
@@ -109,12 +117,30 @@ base::Status check_files(const StorageOptions& options, const Environment& envir
                 {"unknown", checked.unknown},
                 {"unfinished", checked.unfinished},
                 {"being_written", checked.being_written},
-                {"removed", checked.removed}},
+                {"removed", checked.removed.size()},
+                {"removed_keys", checked.removed}},
                describe_checked);
+  ZKP_CHECK(checked.relation);
+  if (checked.is_removal_refused) {
+    return base::Error{
+        base::ErrorCode::failed_precondition,
+        fmt::format("nothing was removed, because {}. Is it the right database, with the newest "
+                    "backup? If so, --force deletes the unknown objects named zkp-*",
+                    checked.unknown_bytes > checked.bytes_in_objects
+                        ? "the database knows less than half of the bucket"
+                        : "the bucket lacks files of the database")};
+  }
+  if (checked.in_objects > 0 && checked.missing.size() == checked.in_objects) {
+    return base::Error{base::ErrorCode::data_loss,
+                       "the bucket has none of the database's objects. Check --s3-url and its "
+                       "prefix. If they are right, copy the objects back from a backup, or store "
+                       "them again: `zkp storage repair FILE`"};
+  }
   if (!checked.missing.empty() || !checked.damaged.empty()) {
     return base::Error{base::ErrorCode::data_loss,
                        "files are missing or damaged. Copy their objects back from a backup, or "
-                       "store them again: `zkp storage repair FILE`"};
+                       "store them again: `zkp storage repair FILE`. A part of an upload needs no "
+                       "repair: its task fails, or its client sends it again"};
   }
   if (checked.unknown.empty() && checked.unfinished.empty()) return {};
   return base::Error{
@@ -136,8 +162,16 @@ base::Status repair_files(const StorageOptions& options, const Environment& envi
   return {};
 }
 
+base::Status adopt_bucket(const StorageOptions& options, const Environment& environment) {
+  ZKP_TRY(const auto work, open_work(options, environment, true));
+  ZKP_CHECK(work->take_bucket());
+  fmt::print("The bucket belongs to this database. `zkp storage check` compares them.\n");
+  return {};
+}
+
 void declare_storage(CLI::App& command, StorageOptions& options) {
   add_database_setting(command, options.database);
+  add_unverified_database_switch(command, options.allows_unverified_database);
   add_bucket_settings(command, options.storage);
   add_insecure_switch(command, options.insecure);
 }
@@ -155,7 +189,11 @@ void declare_check(CLI::App& command, StorageOptions& options) {
   command.add_flag(
       "--remove-unknown", options.remove_unknown,
       "Delete the objects and multipart uploads named zkp-* that the database does not "
-      "know, such as those that are newer than a restored backup");
+      "know, such as those that are newer than a restored backup. Without it, they are only "
+      "listed");
+  command.add_flag("--force", options.force,
+                   "With --remove-unknown: also if the unknown objects are most of the bucket, or "
+                   "files are missing");
   add_answer_format(command, options.format);
   declare_storage(command, options);
 }
@@ -178,6 +216,9 @@ void add_storage_commands(CLI::App& app, Chosen& chosen) {
                               declare_check, check_files);
   add_command<StorageOptions>(*group, chosen, "repair", "Store the files of circuits again",
                               declare_repair, repair_files);
+  add_command<StorageOptions>(*group, chosen, "adopt",
+                              "Give the bucket to this database, unless a running network uses it",
+                              declare_storage, adopt_bucket);
 }
 
 }  // namespace zkp::apps

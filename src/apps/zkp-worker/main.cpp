@@ -98,9 +98,9 @@ Needs needs_of(const Settings& settings) {
 using Storage = std::shared_ptr<network::s3::Endpoint>;
 
 base::Status prepare(const Settings& settings, Storage& storage) {
+  ZKP_CHECK(start_logging(settings.log, settings.id));
   ZKP_CHECK(check_exposure("http-listen", settings.http_listen, settings.certificates));
   ZKP_CHECK(check_coordinators(settings.coordinators, settings.certificates));
-  ZKP_CHECK(start_logging(settings.log, settings.id));
   ZKP_TRY(storage, open_endpoint(settings.storage, settings.certificates.insecure));
   if (settings.no_sandbox) return {};
   return enter_sandbox(needs_of(settings));
@@ -158,8 +158,10 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
       {.kernels = *kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(settings.witness.time_s),
-                          .memory_bytes = settings.witness.memory_mib << 20},
-       .programs_folder = std::filesystem::path(settings.data_dir) / "programs"});
+                          .memory_bytes = settings.witness.memory_bytes(settings.memory_mib << 20,
+                                                                        settings.slots)},
+       .programs_folder = std::filesystem::path(settings.data_dir) / "programs",
+       .memory_bytes = settings.memory_mib << 20});
   ZKP_TRY(const auto worker,
           services::worker::Worker::start(
               {.id = {settings.id},
@@ -193,6 +195,13 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
       "Ready: {} slots, {} threads, kernels {}, HTTP {}; decrypts inputs with the keys {}",
       settings.slots, settings.threads, kernels->name, status_server->address(),
       fmt::join(inputs.key_ids(), ", "));
+  const std::jthread resolver = watch_resolver([&](const std::filesystem::path& file) {
+    base::log_warning(
+        "{} was replaced, and the sandbox forbids the new file. This worker cannot look up names "
+        "any more, so it ends. Restart it",
+        file.string());
+    signals.request_stop();
+  });
   serve_until(signals.token(), std::move(ready));
   base::log_info("Draining: accepts no new tasks, current ones have {} s to finish",
                  settings.drain_grace_s);

@@ -1,13 +1,33 @@
 #include "cli/certificates/certificate_settings.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "base/log/log.h"
 #include "cli/program/program.h"
 #include "network/certificates/authority.h"
 
 namespace zkp::apps {
 
 using network::certificates::CredentialsFolder;
+
+namespace {
+
+base::Status check_plaintext(const std::string& risk, const CertificateSettings& settings) {
+  if (!settings.folder.empty()) return {};
+  if (!settings.allows_plaintext && !settings.insecure) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       risk +
+                           ". Set --certificates (see `zkp certs --help`), use 127.0.0.1, or "
+                           "--cluster-allow-plaintext if something else encrypts the "
+                           "connections and keeps others out"};
+  }
+  base::log_warning("{}", risk);
+  return {};
+}
+
+}  // namespace
 
 void add_certificates_setting(CLI::App& app, std::string& folder) {
   add_setting(
@@ -17,8 +37,16 @@ void add_certificates_setting(CLI::App& app, std::string& folder) {
       "a restart");
 }
 
+void add_plaintext_switch(CLI::App& app, bool& allows_plaintext) {
+  add_switch(
+      app, "cluster-allow-plaintext", allows_plaintext,
+      "Allow connections with coordinators on other machines without --certificates. Whoever "
+      "reaches them can then join as a worker, or take over the cluster");
+}
+
 void add_certificate_settings(CLI::App& app, CertificateSettings& settings) {
   add_certificates_setting(app, settings.folder);
+  add_plaintext_switch(app, settings.allows_plaintext);
   add_insecure_switch(app, settings.insecure);
 }
 
@@ -38,28 +66,23 @@ std::vector<std::filesystem::path> certificate_files(const std::string& folder) 
 
 base::Status check_exposure(const std::string& setting, const std::string& address,
                             const CertificateSettings& settings) {
-  if (is_loopback(address) || !settings.folder.empty() || settings.insecure) return {};
-  return base::Error{
-      base::ErrorCode::invalid_argument,
-      fmt::format("--{} {}: other machines could reach this address, and there are no "
-                  "certificates. Set --certificates (see `zkp certs --help`), use 127.0.0.1, or "
-                  "--insecure if nobody else can reach this network",
-                  setting, address)};
+  if (is_loopback(address)) return {};
+  return check_plaintext(
+      fmt::format("--{} {}: other machines could reach this address, and there are no certificates",
+                  setting, address),
+      settings);
 }
 
 base::Status check_coordinators(const std::vector<std::string>& addresses,
                                 const CertificateSettings& settings) {
-  if (!settings.folder.empty() || settings.insecure) return {};
-  for (const std::string& address : addresses) {
-    if (is_loopback(address)) continue;
-    return base::Error{
-        base::ErrorCode::invalid_argument,
-        fmt::format("--coordinators {}: this is another machine, and without certificates others "
-                    "could read and change what is sent. Set --certificates (see `zkp certs "
-                    "--help`), or --insecure if nobody else can reach this network",
-                    address)};
-  }
-  return {};
+  const auto remote = std::ranges::find_if_not(addresses, is_loopback);
+  if (remote == addresses.end()) return {};
+  return check_plaintext(
+      fmt::format(
+          "--coordinators {}: this is another machine, and without certificates others could "
+          "read and change what is sent",
+          *remote),
+      settings);
 }
 
 }  // namespace zkp::apps

@@ -15,10 +15,12 @@ namespace zkp::apps {
 
 struct CertificateSettings {
   std::string folder;  // empty: connections are not encrypted
-  bool insecure = false;
+  bool allows_plaintext = false;
+  bool insecure = false;  // allows that too, and more
 };
 
 void add_certificates_setting(CLI::App& app, std::string& folder);
+void add_plaintext_switch(CLI::App& app, bool& allows_plaintext);
 void add_certificate_settings(CLI::App& app, CertificateSettings& settings);
 
 // Reads the certificate in the folder. Null if `folder` is empty. invalid_argument if it is for
@@ -29,8 +31,8 @@ base::Result<std::shared_ptr<network::certificates::CredentialsFolder>> open_cer
 // The certificates in the folder, of which a node need not have all. Empty without a folder.
 std::vector<std::filesystem::path> certificate_files(const std::string& folder);
 
-// invalid_argument if other machines could reach the service at this address, and there is neither
-// a certificate nor --insecure. `setting` is the name of the address.
+// invalid_argument if other machines could reach the service at this address, and there is no
+// certificate. If the settings allow that, it is only a warning in the log. `setting` is the name of the address.
 base::Status check_exposure(const std::string& setting, const std::string& address,
                             const CertificateSettings& settings);
 

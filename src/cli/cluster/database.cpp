@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
-#include <mutex>
 
 #include <fmt/format.h>
 
 #include "base/log/log.h"
+#include "base/pause.h"
 #include "cli/program/program.h"
 #include "network/store/postgres/postgres_store.h"
 #include "network/store/postgres/servers.h"
@@ -28,40 +27,53 @@ void add_database_setting(CLI::App& app, std::string& connection) {
       ->required();
 }
 
-base::Status check_database(const std::string& connection, bool insecure) {
+void add_unverified_database_switch(CLI::App& app, bool& allows_unverified) {
+  add_switch(app, "database-allow-unverified", allows_unverified,
+             "Connect to PostgreSQL on another machine without sslmode=verify-full. Whoever is on "
+             "the way can then pose as the database, and make API keys");
+}
+
+base::Status check_database(const std::string& connection, bool allows_unverified) {
   ZKP_TRY(const auto servers, network::store::servers_of(connection));
   const auto remote = std::ranges::find_if(servers.hosts, [](const std::string& host) {
     return !is_loopback(host.find(':') == std::string::npos ? host + ":0" : "[" + host + "]:0");
   });
-  if (insecure || remote == servers.hosts.end() || servers.ssl_mode == "verify-full") return {};
+  if (remote == servers.hosts.end() || servers.ssl_mode == "verify-full") return {};
+  if (allows_unverified) {
+    base::log_warning("The name of the database's server {} is not verified: sslmode={}", *remote,
+                      servers.ssl_mode);
+    return {};
+  }
   return base::Error{
       base::ErrorCode::invalid_argument,
       fmt::format(
           "--database: {} is another machine. Want sslmode=verify-full and sslrootcert=FILE "
-          "with the CA of its certificate (or sslrootcert=system), got sslmode={}. Use --insecure "
-          "if nobody else "
-          "can reach this network",
+          "with the CA of its certificate (or sslrootcert=system), got sslmode={}. If the "
+          "certificate has another name, use host=NAME hostaddr=ADDRESS. If something else "
+          "protects this connection, use --database-allow-unverified",
           *remote, servers.ssl_mode)};
 }
 
-base::Result<std::unique_ptr<network::store::Store>> open_database(const std::string& connection,
-                                                                   std::stop_token stop) {
-  std::mutex mutex;
-  std::condition_variable_any changed;
+base::Status wait_for_database(const std::stop_token& stop,
+                               const std::function<base::Status()>& step) {
   std::string last_problem;
   while (true) {
-    auto store = network::store::open_postgres_store({.connection = connection});
-    if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
-    if (std::exchange(last_problem, store.error().message) != store.error().message) {
+    base::Status done = step();
+    if (done.ok() || done.error().code != base::ErrorCode::unavailable) return done;
+    if (std::exchange(last_problem, done.error().message) != done.error().message) {
       base::log_warning("PostgreSQL is unreachable or not ready, retrying every second: {}",
-                        store.error().message);
+                        done.error().message);
     }
-    std::unique_lock lock(mutex);
-    changed.wait_for(lock, stop, kRetryDelay, [] { return false; });
-    if (stop.stop_requested()) {
+    if (!base::pause(kRetryDelay, stop)) {
       return base::Error{base::ErrorCode::cancelled, "stopped while waiting for PostgreSQL"};
     }
   }
+}
+
+base::Result<std::unique_ptr<network::store::Store>> open_database(const std::string& connection,
+                                                                   const std::stop_token& stop) {
+  return from_database(
+      stop, [&] { return network::store::open_postgres_store({.connection = connection}); });
 }
 
 }  // namespace zkp::apps

@@ -27,7 +27,7 @@ class DoctorTest : public testing::Test {
     }
     answer("/health", {{"service", "zkp-api-gateway"}, {"version", version()}});
     answer("/ready", {{"status", "ready"}, {"leader_id", "coordinator-1"}});
-    answer("/api/v1/session", {{"project", "shop"}, {"role", "admin"}});
+    answer("/api/v1/session", {{"project", "shop"}, {"role", "admin"}, {"key_id", "1"}});
     answer("/api/v1/cluster", {{"workers", Json::array({1, 2})}, {"problems", Json::array()}});
     server_ = http::Server::start({.listen = "127.0.0.1:0"}, router_, random_).value();
   }

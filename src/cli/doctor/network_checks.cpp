@@ -57,6 +57,9 @@ Finding check_ready(const ApiClient& api, const std::stop_token& stop) {
 
 Finding check_key(const ApiClient& api, const std::stop_token& stop) {
   const auto session = api.call_once({.target = "/api/v1/session", .stop = stop});
+  if (session.ok() && text_at(*session, "key_id").empty()) {
+    return {"API key", Level::ok, "This gateway asks for none"};
+  }
   if (session.ok()) {
     return {"API key", Level::ok,
             fmt::format("Allows the role {} in the project {}", text_at(*session, "role"),

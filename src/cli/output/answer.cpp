@@ -1,5 +1,6 @@
 #include "cli/output/answer.h"
 
+#include <cmath>
 #include <cstdio>
 
 #include <fmt/format.h>
@@ -91,6 +92,7 @@ std::string count_text(double count) {
 
 std::string bytes_text(double bytes) {
   constexpr double kMiB = 1 << 20, kGiB = 1 << 30;
+  if (bytes > 0 && bytes < kMiB) return fmt::format("{:.0f} KiB", std::ceil(bytes / 1024));
   return bytes < kGiB ? fmt::format("{:.0f} MiB", bytes / kMiB)
                       : fmt::format("{:.1f} GiB", bytes / kGiB);
 }

@@ -91,8 +91,8 @@ base::Status check_api_exposure(const std::string& listen, const ApiExposure& al
   return base::Error{
       base::ErrorCode::invalid_argument,
       fmt::format("--listen {}: other machines could reach this address, and there is no TLS. Use "
-                  "--tls-certificate, or --allow-http if a proxy or the network encrypts the "
-                  "connections. --insecure also turns off API keys",
+                  "--allow-http if a proxy or the network encrypts the connections, or else a "
+                  "gateway with --tls-certificate",
                   listen)};
 }
 
@@ -101,12 +101,18 @@ void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed) {
       app, "allow-http", allowed.http,
       "Serve the API without TLS on addresses that other machines can reach, because a proxy "
       "or the network encrypts the connections. Clients still need API keys");
+  add_switch(
+      app, "no-api-keys", allowed.no_api_keys,
+      "Serve everybody as an admin of the project `default`. Whoever reaches the API can then "
+      "read all its proofs, replace or delete its circuits, and see the usage of all projects");
   add_insecure_switch(app, allowed.insecure);
 }
 
 void add_insecure_switch(CLI::App& app, bool& insecure) {
-  add_switch(app, "insecure", insecure,
-             "Allow addresses that other machines can reach, without authentication and TLS");
+  add_switch(
+      app, "insecure", insecure,
+      "Turn off all protections at once: API keys, and TLS on each connection. Each also has a "
+      "switch of its own");
 }
 
 void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1) {

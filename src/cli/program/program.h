@@ -80,8 +80,11 @@ void add_insecure_switch(CLI::App& app, bool& insecure);
 
 // What the HTTP API may do on addresses other than loopback.
 struct ApiExposure {
-  bool http = false;      // serve without TLS
-  bool insecure = false;  // serve without TLS and without API keys
+  bool http = false;  // serve without TLS
+  bool no_api_keys = false;
+  bool insecure = false;  // both, and more
+
+  [[nodiscard]] bool is_without_keys() const { return no_api_keys || insecure; }
 };
 // invalid_argument if other machines could reach `listen` and neither is allowed.
 base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed);

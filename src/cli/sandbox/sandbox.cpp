@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <fcntl.h>
 #include <iterator>
 #include <unistd.h>
 
@@ -13,6 +14,7 @@
 
 #include "base/log/log.h"
 #include "base/os/folder.h"
+#include "base/pause.h"
 #include "cli/sandbox/landlock.h"
 #include "cli/sandbox/system_calls.h"
 
@@ -59,10 +61,18 @@ constexpr std::array kReadByLibraries{"/sys/devices/system/cpu/online",
                                       "/proc/sys/vm/overcommit_memory"};
 
 // What the resolvers of gRPC and the C library read.
+constexpr std::array kReadByResolvers{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf",
+                                      "/etc/host.conf"};
+
+// Returns 0 or the error's number.
+int try_to_read(const char* file) {
+  const int descriptor = ::open(file, O_RDONLY | O_CLOEXEC);
+  return descriptor < 0 ? errno : ::close(descriptor);
+}
+
 std::vector<path> files_for_names() {
   std::vector<path> files;
-  for (const char* name :
-       {"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/host.conf"}) {
+  for (const char* name : kReadByResolvers) {
     std::error_code missing;
     const path file = std::filesystem::canonical(name, missing);
     if (missing) continue;
@@ -109,6 +119,19 @@ base::Status enter_sandbox(const Needs& needs) {
     base::log_warning("Sandbox: this kernel has no seccomp filters. All system calls are allowed");
   }
   return {};
+}
+
+std::jthread watch_resolver(std::function<void(const path& file)> on_lost) {
+  std::vector<const char*> files;
+  std::ranges::copy_if(kReadByResolvers, std::back_inserter(files),
+                       [](const char* file) { return try_to_read(file) == 0; });
+  return std::jthread([files, on_lost = std::move(on_lost)](const std::stop_token& stop) {
+    while (base::pause(std::chrono::seconds(2), stop)) {
+      const auto lost =
+          std::ranges::find_if(files, [](const char* file) { return try_to_read(file) == EACCES; });
+      if (lost != files.end()) return on_lost(*lost);
+    }
+  });
 }
 
 bool allows(const Needs& needs, const std::string& address) {

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "base/result.h"
@@ -26,6 +28,10 @@ struct Needs {
 // not HOST:PORT. internal if the process has other threads, because they would stay free.
 // In a test, a thread other than the first confines only itself and the threads that it starts.
 base::Status enter_sandbox(const Needs& needs);
+
+// The kernel allows a file, and not its name. So a file such as /etc/resolv.conf is lost when another
+// one takes its place. The thread calls `on_lost` once if that happens.
+std::jthread watch_resolver(std::function<void(const std::filesystem::path& file)> on_lost);
 
 // False if the sandbox forbids connections to HOST:PORT. The kernel knows only ports, so it allows
 // the ports of all peers at any address. Host names need a peer that has one.

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/log/log.h"
 #include "base/os/secret_file.h"
 #include "base/reloaded/reloaded.h"
 #include "cli/program/program.h"
@@ -57,6 +58,10 @@ void add_endpoint_settings(CLI::App& app, StorageSettings& settings) {
   add_setting(app, "s3-timeout-s", settings.timeout_s,
               "Seconds that object storage may take for an answer, and for each MiB")
       ->check(CLI::Range(1, 3600));
+  add_switch(
+      app, "s3-allow-http", settings.allows_http,
+      "Allow http:// in --s3-url for another machine. Whoever is on the way can then read the "
+      "files of circuits. Witnesses stay encrypted, and changed bytes are noticed");
 }
 
 void add_bucket_settings(CLI::App& app, StorageSettings& settings) {
@@ -66,9 +71,10 @@ void add_bucket_settings(CLI::App& app, StorageSettings& settings) {
               "(default: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN)");
   add_setting(app, "s3-region", settings.region,
               "Region of the bucket (default: the one in Amazon's host name, or us-east-1)");
-  add_setting(app, "s3-style", settings.style,
-              "Whether --s3-url has the bucket in its path or in its host. auto: in the host if "
-              "there is no path, or if the host is BUCKET.s3.*")
+  add_setting(
+      app, "s3-style", settings.style,
+      "Whether --s3-url has the bucket in its path or in its host. auto: the way in which the "
+      "server lists objects")
       ->check(CLI::IsMember({"auto", "path", "virtual-host"}));
 }
 
@@ -76,11 +82,14 @@ base::Result<std::shared_ptr<s3::Endpoint>> open_endpoint(const StorageSettings&
                                                           bool insecure) {
   if (settings.url.empty()) return std::shared_ptr<s3::Endpoint>();
   ZKP_TRY(const s3::Address address, of_setting("--s3-url", s3::Address::parse(settings.url)));
-  if (!address.https && !insecure && !is_loopback(address.host_and_port())) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("--s3-url: {} is another machine. Want https://, or --insecure "
-                                   "if nobody else can reach this network",
-                                   address.host)};
+  if (!address.https && !is_loopback(address.host_and_port())) {
+    if (!settings.allows_http && !insecure) {
+      return base::Error{base::ErrorCode::invalid_argument,
+                         fmt::format("--s3-url: {} is another machine. Want https://, or "
+                                     "--s3-allow-http if something else protects this connection",
+                                     address.host)};
+    }
+    base::log_warning("The connection to the object storage {} is not encrypted", address.host);
   }
   return of_setting(address.https ? "--s3-url and --s3-ca" : "--s3-url",
                     s3::Endpoint::open({.address = address,
@@ -97,6 +106,7 @@ base::Result<std::shared_ptr<s3::Bucket>> open_bucket(const StorageSettings& set
       .endpoint = endpoint,
       .is_virtual_host =
           settings.style == "auto" ? address.seems_virtual_host() : settings.style != "path",
+      .is_style_guessed = settings.style == "auto",
       .region = settings.region.empty() ? address.likely_region() : settings.region,
       .credentials = {}};
   if (!options.is_virtual_host && address.path.empty()) {

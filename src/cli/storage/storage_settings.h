@@ -18,6 +18,7 @@ namespace zkp::apps {
 struct StorageSettings {
   std::string url, ca_file;
   unsigned timeout_s = 10;
+  bool allows_http = false;  // to another machine
   std::string region, style = "auto", credentials_file;
 };
 
@@ -26,7 +27,7 @@ void add_endpoint_settings(CLI::App& app, StorageSettings& settings);
 // For all other programs.
 void add_bucket_settings(CLI::App& app, StorageSettings& settings);
 
-// Both return null if there is no URL, and send no request. `insecure` allows HTTP to another machine.
+// Both return null if there is no URL, and send no request. `insecure` counts as `allows_http`.
 base::Result<std::shared_ptr<network::s3::Endpoint>> open_endpoint(const StorageSettings& settings,
                                                                    bool insecure);
 base::Result<std::shared_ptr<network::s3::Bucket>> open_bucket(const StorageSettings& settings,

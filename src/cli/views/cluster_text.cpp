@@ -57,7 +57,8 @@ std::string describe_keys(const Json& list, std::size_t width) {
   Table table({"ID", "PROJECT", "ROLE", "REQUESTS/S", "MOST QUEUED", "CREATED (UTC)",
                "REVOKED (UTC)", "LABEL"});
   for (const Json& key : list_at(list, "keys")) {
-    table.add({text_at(key, "id"), text_at(key, "project"), text_at(key, "role"),
+    const char* const right = key.contains("all_metrics") ? "+metrics" : "";
+    table.add({text_at(key, "id"), text_at(key, "project"), text_at(key, "role") + right,
                whole_number_at(key, "requests_per_second"), whole_number_at(key, "most_pending"),
                time_text(text_at(key, "created_at")), time_text(text_at(key, "revoked_at")),
                text_at(key, "label")});

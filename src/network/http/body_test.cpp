@@ -295,7 +295,7 @@ TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
 
 TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
   options_.most_body_bytes = 2 * kPiece;
-  options_.most_memory_bytes = 3 * kPiece * kMemoryPerJsonByte;
+  options_.most_memory_bytes = 3 * kPiece;
   std::promise<void> is_held;
   std::atomic<bool> is_done = false;
   router_.add("POST", "/hold", [&](const Request&) -> Task<base::Result<Response>> {
@@ -314,7 +314,7 @@ TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
   slow.send("POST /length HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n" +
             sized(body.size()) + "\r\n");
   EXPECT_THAT(slow.read_until("\r\n\r\n"), HasSubstr("100 Continue"));
-  slow.send(std::string_view(body).substr(1));
+  slow.send("x");
   ASSERT_EQ(client().post("/length", body).status, 200U);
 
   auto held = std::async(std::launch::async, [&] { return client().post("/hold", body).body; });
@@ -329,7 +329,7 @@ TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
 
   is_done = true;
   EXPECT_EQ(held.get(), "done");
-  slow.send("x");
+  slow.send(std::string_view(body).substr(1));
   EXPECT_EQ(slow.read().body, std::to_string(body.size()));
 }
 

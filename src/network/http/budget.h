@@ -12,7 +12,7 @@ namespace zkp::network::http {
 // that use less than this, so that no owner can take everything. Thread-safe.
 class Budget {
  public:
-  explicit Budget(std::uint64_t amount) : eighth_(amount / 8), free_(amount) {}
+  explicit Budget(std::uint64_t amount) : amount_(amount), eighth_(amount / 8), free_(amount) {}
 
   // What one request or connection has reserved. The destructor releases it. Not thread-safe.
   // REQUIRES: the budget outlives it.
@@ -30,6 +30,10 @@ class Budget {
       if (!budget_.take(owner_, amount)) return false;
       held_ += amount;
       return true;
+    }
+    // Whether grow() would succeed if nobody else had reserved anything.
+    [[nodiscard]] bool could_grow(std::uint64_t amount) const {
+      return held_ + amount <= budget_.amount_ - budget_.eighth_;
     }
     void release() {
       if (held_ > 0) budget_.give_back(owner_, std::exchange(held_, 0));
@@ -59,7 +63,7 @@ class Budget {
     if (used->second == 0) used_.erase(used);
   }
 
-  const std::uint64_t eighth_;
+  const std::uint64_t amount_, eighth_;
   std::mutex mutex_;
   std::uint64_t free_;
   std::map<std::string, std::uint64_t> used_;  // by owner

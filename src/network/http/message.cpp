@@ -39,8 +39,6 @@ Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t most_byte
     if (auto kept = body.keep(piece->size()); !kept.ok()) co_return kept.error();
     whole.append(base::as_bytes(*piece));
   }
-  auto kept = body.keep(whole.size() * (kMemoryPerJsonByte - 1));
-  if (!kept.ok()) co_return kept.error();
   co_return std::move(whole);
 }
 

@@ -61,17 +61,13 @@ class BodySource {
   //   deadline_exceeded  the client is too slow. The handler's response is not sent
   virtual Task<base::Result<std::string_view>> next() = 0;
   // Reserves memory for what the handler stores of the body, until it returns. `unavailable` if all
-  // requests together would exceed Server::Options::most_memory_bytes.
+  // requests together would exceed Server::Options::most_memory_bytes, and too_large if this one
+  // alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
 };
 
-// The memory that one byte of JSON may need after parsing. A list of short numbers is the worst
-// case.
-inline constexpr std::size_t kMemoryPerJsonByte = 64;
-
 using WholeBody = base::GrowingSecret<std::uint8_t>;
-// Reads a whole JSON body. Reserves memory according to the bytes received and not to the announced
-// length. That for parsing is reserved at the end, so that slow clients do not hold it.
+// Reads a whole body. Reserves memory according to the bytes received and not to the announced length.
 // Returns the errors of next() and keep(), and too_large above `most_bytes`.
 Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t most_bytes);
 

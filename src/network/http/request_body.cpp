@@ -61,6 +61,10 @@ Task<base::Result<std::string_view>> RequestBody::next() {
 
 base::Status RequestBody::keep(std::size_t bytes) {
   if (memory_.grow(bytes)) return {};
+  if (!memory_.could_grow(bytes)) {
+    return base::Error{ErrorCode::too_large,
+                       "the request needs more memory than the server has for requests; split it"};
+  }
   return base::Error{ErrorCode::unavailable,
                      "too much memory is in use by other requests; try again later"};
 }

@@ -68,13 +68,23 @@ std::string Address::host_header() const {
 std::string Address::origin() const { return (https ? "https://" : "http://") + host_header(); }
 
 bool Address::seems_virtual_host() const {
-  return path.empty() || host.find(".s3.") != std::string::npos ||
-         host.find(".s3-") != std::string::npos;
+  if (path.empty()) return true;
+  if (host.starts_with("bucket.vpce-")) return false;  // Amazon's private endpoint for all buckets
+  const auto has_labels_before = [&](std::string_view domain, std::ptrdiff_t labels) {
+    return host.ends_with(domain) &&
+           std::ranges::count(host, '.') - std::ranges::count(domain, '.') + 1 >= labels;
+  };
+  return host.find(".s3.") != std::string::npos || host.find(".s3-") != std::string::npos ||
+         has_labels_before(".storage.googleapis.com", 1) ||
+         has_labels_before(".r2.cloudflarestorage.com", 2) ||
+         has_labels_before(".digitaloceanspaces.com", 2);
 }
 
 // Amazon's hosts end in REGION.amazonaws.com, or in s3.amazonaws.com for its first region.
+// The names of private endpoints end in REGION.vpce.amazonaws.com.
 std::string Address::likely_region() const {
-  const std::vector<std::string> labels = split_at('.', host);
+  std::vector<std::string> labels = split_at('.', host);
+  std::erase(labels, "vpce");
   const auto amazon = std::ranges::find(labels, "amazonaws");
   const bool is_named =
       amazon != labels.end() && amazon != labels.begin() && !(amazon - 1)->starts_with("s3");

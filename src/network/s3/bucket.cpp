@@ -12,6 +12,7 @@
 namespace zkp::network::s3 {
 namespace {
 
+constexpr const char* kMarker = "/.zkp/owner";
 constexpr unsigned kTries = 3;
 constexpr std::chrono::minutes kLinkLifetime{5};
 constexpr unsigned kPatienceForCompletion = 30;  // S3 can take minutes to join the parts
@@ -26,12 +27,20 @@ void add_content_md5(base::ByteView body, Fields& headers) {
 
 }  // namespace
 
-Bucket::Bucket(Options options) : options_(std::move(options)) {
-  const std::string path = endpoint().address().path + '/';
-  const std::size_t end = options_.is_virtual_host ? 0 : path.find('/', 1);
-  ZKP_ASSERT(end != std::string::npos);
-  bucket_path_ = end == 0 ? "/" : path.substr(0, end);
-  prefix_ = path.substr(end + 1);
+Bucket::Bucket(Options options)
+    : options_(std::move(options)),
+      is_virtual_host_(options_.is_virtual_host),
+      is_style_guessed_(options_.is_style_guessed && !endpoint().address().path.empty()) {
+  ZKP_ASSERT(is_virtual_host_ || !endpoint().address().path.empty());
+}
+
+// A host shows only where the bucket's name begins, so there the name counts up to its first dot.
+std::string Bucket::place() const {
+  const Layout names = layout();
+  const std::string& host = endpoint().address().host;
+  const std::string bucket =
+      names.bucket_path == "/" ? host.substr(0, host.find('.')) : names.bucket_path.substr(1);
+  return bucket + '/' + names.prefix;
 }
 
 std::string Bucket::signed_query(const Address& address, const std::string& key) const {
@@ -73,6 +82,20 @@ base::Status Bucket::put(const std::string& key, base::ByteView bytes) {
 
 base::Status Bucket::remove(const std::string& key) {
   ZKP_CHECK(call({.method = "DELETE", .path = path_of(key), .harmless = "NoSuchKey"}));
+  return {};
+}
+
+base::Result<std::string> Bucket::read_marker() {
+  ZKP_TRY(Answer answer, call({.method = "GET",
+                               .path = endpoint().address().path + kMarker,
+                               .harmless = "NoSuchKey"}));
+  return answer.response.status == 404 ? std::string() : std::move(answer.response.body);
+}
+
+base::Status Bucket::write_marker(const std::string& text) {
+  ZKP_CHECK(call({.method = "PUT",
+                  .path = endpoint().address().path + kMarker,
+                  .body = base::as_bytes(text)}));
   return {};
 }
 
@@ -128,18 +151,27 @@ base::Status Bucket::abort(const std::string& key) {
 }
 
 base::Result<std::vector<Bucket::Multipart>> Bucket::unfinished(const std::string& key_start) {
+  const std::string prefix = layout().prefix;
+  ZKP_TRY(std::vector<Multipart> uploads, list_uploads(prefix + key_start));
+  if (!uploads.empty() || !key_start.empty() || prefix.empty()) return uploads;
+  // MinIO takes only a whole key or nothing as a prefix. Others may forbid the list of all.
+  const auto all = list_uploads("");
+  return all.ok() ? *all : uploads;
+}
+
+base::Result<std::vector<Bucket::Multipart>> Bucket::list_uploads(const std::string& key_start) {
+  const std::string prefix = layout().prefix;
   std::vector<Multipart> uploads;
-  Call page =
-      listing({{"uploads", ""}, {"prefix", prefix_ + key_start}}, "ListMultipartUploadsResult");
+  Call page = listing({{"uploads", ""}, {"prefix", key_start}}, "ListMultipartUploadsResult");
   while (true) {
     ZKP_TRY(const Answer answer, call(page));
     for (const Element& upload : answer.xml.children) {
       const std::string key = upload.text_of("Key");
-      if (upload.name != "Upload" || !key.starts_with(prefix_) ||
-          key.find('/', prefix_.size()) != std::string::npos) {
+      if (upload.name != "Upload" || !key.starts_with(prefix) ||
+          key.find('/', prefix.size()) != std::string::npos) {
         continue;
       }
-      uploads.push_back({key.substr(prefix_.size()), upload.text_of("UploadId")});
+      uploads.push_back({key.substr(prefix.size()), upload.text_of("UploadId")});
     }
     if (answer.xml.text_of("IsTruncated") != "true") return uploads;
     const Fields last = page.query;
@@ -150,18 +182,11 @@ base::Result<std::vector<Bucket::Multipart>> Bucket::unfinished(const std::strin
 }
 
 base::Status Bucket::list(const std::function<base::Status(const std::vector<std::string>&)>& use) {
-  Call page =
-      listing({{"list-type", "2"}, {"prefix", prefix_}, {"delimiter", "/"}}, "ListBucketResult");
+  Call page = listing({{"list-type", "2"}, {"prefix", layout().prefix}, {"delimiter", "/"}},
+                      "ListBucketResult");
   while (true) {
     ZKP_TRY(const Answer answer, call(page));
-    std::vector<std::string> keys;
-    for (const Element& object : answer.xml.children) {
-      const std::string key = object.text_of("Key");
-      if (object.name == "Contents" && key.starts_with(prefix_) && key != prefix_) {
-        keys.push_back(key.substr(prefix_.size()));
-      }
-    }
-    ZKP_CHECK(use(keys));
+    ZKP_CHECK(use(keys_in(answer.xml)));
     if (answer.xml.text_of("IsTruncated") != "true") return {};
     const std::string next = answer.xml.text_of("NextContinuationToken");
     if (std::exchange(page.query["continuation-token"], next) == next) {
@@ -170,11 +195,46 @@ base::Status Bucket::list(const std::function<base::Status(const std::vector<std
   }
 }
 
+base::Result<std::vector<std::string>> Bucket::first_keys(const std::string& key_start) {
+  ZKP_TRY(const Answer answer,
+          call(listing(
+              {{"list-type", "2"}, {"prefix", layout().prefix + key_start}, {"delimiter", "/"}},
+              "ListBucketResult")));
+  return keys_in(answer.xml);
+}
+
+std::vector<std::string> Bucket::keys_in(const Element& page) const {
+  const std::string prefix = layout().prefix;
+  std::vector<std::string> keys;
+  for (const Element& object : page.children) {
+    const std::string key = object.text_of("Key");
+    if (object.name == "Contents" && key.starts_with(prefix) && key != prefix) {
+      keys.push_back(key.substr(prefix.size()));
+    }
+  }
+  return keys;
+}
+
+// Only listings differ between the styles.
 base::Status Bucket::probe() {
+  const bool is_virtual_host = is_virtual_host_;
+  base::Status probed = probe_style(is_virtual_host);
+  if (!probed.ok() && is_style_guessed_ && probe_style(!is_virtual_host).ok()) {
+    is_virtual_host_ = !is_virtual_host;
+    probed = {};
+  }
+  if (probed.ok()) is_style_guessed_ = false;
+  return probed;
+}
+
+base::Status Bucket::probe_style(bool is_virtual_host) {
   bool is_transient = false;
-  ZKP_CHECK(call_once(
-      listing({{"list-type", "2"}, {"prefix", prefix_}, {"max-keys", "1"}}, "ListBucketResult"),
-      is_transient));
+  const Layout names = layout_for(is_virtual_host);
+  ZKP_CHECK(call_once({.method = "GET",
+                       .path = names.bucket_path,
+                       .query = {{"list-type", "2"}, {"prefix", names.prefix}, {"max-keys", "1"}},
+                       .answer = "ListBucketResult"},
+                      is_transient));
   return {};
 }
 
@@ -190,6 +250,10 @@ base::Result<Bucket::Answer> Bucket::call(const Call& call) {
 base::Result<Bucket::Answer> Bucket::call_once(const Call& call, bool& is_transient) {
   Fields headers{{"host", endpoint().address().host_header()}};
   if (!call.body.empty()) add_content_md5(call.body, headers);
+  // Without this header, libcurl adds its own, and some servers refuse one that is not signed.
+  if (const std::string_view method = call.method; method == "PUT" || method == "POST") {
+    headers["content-type"] = "application/octet-stream";
+  }
   const auto credentials = options_.credentials();
   const base::SystemClock clock;
   const Signer signer{*credentials, options_.region, clock.now()};
@@ -207,7 +271,10 @@ base::Result<Bucket::Answer> Bucket::call_once(const Call& call, bool& is_transi
   if (const auto refusal = find_refusal(answer.response, clock.now())) {
     if (call.harmless != nullptr && refusal->code == call.harmless) return answer;
     is_transient = refusal->is_transient;
-    return storage_error(refusal->cause);
+    // A server that takes a listing for a request for an object has the bucket in its host.
+    if (refusal->code != "NoSuchKey" || !call.query.contains("prefix")) {
+      return storage_error(refusal->cause);
+    }
   }
   if (call.answer == nullptr) return answer;
   answer.xml = parse_xml(answer.response.body).value_or(Element());
@@ -229,8 +296,15 @@ std::string Bucket::path_of(const std::string& key) const {
   return endpoint().address().path + '/' + key;
 }
 
+Bucket::Layout Bucket::layout_for(bool is_virtual_host) const {
+  const std::string path = endpoint().address().path + '/';
+  const std::size_t end = is_virtual_host ? 0 : path.find('/', 1);
+  return {.bucket_path = end == 0 ? "/" : path.substr(0, end), .prefix = path.substr(end + 1)};
+}
+
 Bucket::Call Bucket::listing(Fields query, const char* answer) const {
-  return {.method = "GET", .path = bucket_path_, .query = std::move(query), .answer = answer};
+  return {
+      .method = "GET", .path = layout().bucket_path, .query = std::move(query), .answer = answer};
 }
 
 }  // namespace zkp::network::s3

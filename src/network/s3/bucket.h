@@ -22,7 +22,8 @@ class Bucket {
  public:
   struct Options {
     std::shared_ptr<Endpoint> endpoint;
-    bool is_virtual_host = false;  // else the address's path begins with the bucket
+    bool is_virtual_host = false;   // else the address's path begins with the bucket
+    bool is_style_guessed = false;  // probe() then also tries the other style
     std::string region;
     std::function<std::shared_ptr<const Credentials>()> credentials;  // called for each request
     std::chrono::milliseconds first_back_off{250};
@@ -36,6 +37,9 @@ class Bucket {
   // Grows whenever a request that writes is repeated. The earlier try can still take effect, also after a remove().
   [[nodiscard]] std::uint64_t repeated_writes() const { return repeated_writes_; }
 
+  // Returns the bucket and the prefix, whatever the server's name and the URL's style are.
+  [[nodiscard]] std::string place() const;
+
   // Lets a reader who reaches the objects at `address` get this one for five minutes.
   [[nodiscard]] std::string signed_query(const Address& address, const std::string& key) const;
   // As download(), but with its own link. It continues after errors.
@@ -46,6 +50,10 @@ class Bucket {
   base::Status put(const std::string& key, base::ByteView bytes);
   // Succeeds if there is no such object.
   base::Status remove(const std::string& key);
+
+  // The marker is a small text that list() does not show. It is empty if there is none.
+  base::Result<std::string> read_marker();
+  base::Status write_marker(const std::string& text);
 
   // Multipart uploads: see object_writer.h.
   struct Multipart {
@@ -63,6 +71,8 @@ class Bucket {
 
   // Calls `use` for each page of keys. Keys with a further '/' belong to other addresses.
   base::Status list(const std::function<base::Status(const std::vector<std::string>&)>& use);
+  // Returns the first thousand keys that begin with this text.
+  base::Result<std::vector<std::string>> first_keys(const std::string& key_start);
   // One small request, which fails if the address, the region, the clock or the credentials are wrong.
   base::Status probe();
 
@@ -80,6 +90,15 @@ class Bucket {
     Response response;
     Element xml;
   };
+  struct Layout {
+    std::string bucket_path;  // "/BUCKET" or "/"
+    std::string prefix;       // of all keys: empty, or with a '/' at its end
+  };
+  [[nodiscard]] Layout layout_for(bool is_virtual_host) const;
+  [[nodiscard]] Layout layout() const { return layout_for(is_virtual_host_); }
+  base::Status probe_style(bool is_virtual_host);
+  base::Result<std::vector<Multipart>> list_uploads(const std::string& key_start);
+  [[nodiscard]] std::vector<std::string> keys_in(const Element& page) const;
   base::Result<Answer> call(const Call& call);
   base::Result<Answer> call_once(const Call& call, bool& is_transient);
   [[nodiscard]] bool pause_after(unsigned failures) const;
@@ -87,8 +106,7 @@ class Bucket {
   [[nodiscard]] Call listing(Fields query, const char* answer) const;
 
   const Options options_;
-  std::string bucket_path_;  // "/BUCKET" or "/"
-  std::string prefix_;       // of all keys: empty, or with a '/' at its end
+  std::atomic<bool> is_virtual_host_, is_style_guessed_;
   std::stop_source stop_;
   std::atomic<std::uint64_t> repeated_writes_ = 0;
 };

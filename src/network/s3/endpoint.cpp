@@ -96,7 +96,6 @@ class Endpoint::Exchange {
       add_header(fmt::format("{}: {}", name, value));
     }
     if (request_.method == "PUT" || request_.method == "POST") {
-      add_header("Content-Type: application/octet-stream");
       add_header("Expect:");
       set(CURLOPT_POSTFIELDSIZE_LARGE, curl_off_t{std::ssize(request_.body)});
       set(CURLOPT_POSTFIELDS, request_.body.empty() ? "" : base::as_text(request_.body).data());

@@ -57,6 +57,7 @@ TEST(CredentialsTest, OnlyTheDefaultProfileIsRead) {
   EXPECT_EQ(read->key_id, "id");
   EXPECT_EQ(base::as_text(read->secret_key.reveal()), "a=b");
   EXPECT_TRUE(read->session_token.empty());
+  EXPECT_TRUE(Credentials::parse("AWS_ACCESS_KEY_ID=id\nAWS_SECRET_ACCESS_KEY=secret").ok());
   EXPECT_FALSE(Credentials::parse("aws_access_key_id = id").ok());
   EXPECT_FALSE(Credentials::make("id", "secret", "token\r\nHost: other").ok());
 }
@@ -76,6 +77,20 @@ TEST(AddressTest, BothStylesAreUnderstood) {
                           "http://h//b", "http://h/a b", "http://::1/b"}) {
     EXPECT_FALSE(Address::parse(url).ok()) << url;
   }
+}
+
+TEST(AddressTest, TheStylesOfKnownProvidersAreGuessed) {
+  for (const std::string host : {"storage.googleapis.com", "account.r2.cloudflarestorage.com",
+                                 "fra1.digitaloceanspaces.com"}) {
+    EXPECT_FALSE(Address::parse("https://" + host + "/zkp/production")->seems_virtual_host())
+        << host;
+    EXPECT_TRUE(Address::parse("https://zkp." + host + "/production")->seems_virtual_host())
+        << host;
+  }
+  const Address endpoint =
+      *Address::parse("https://bucket.vpce-1.s3.eu-west-1.vpce.amazonaws.com/zkp");
+  EXPECT_FALSE(endpoint.seems_virtual_host());
+  EXPECT_EQ(endpoint.likely_region(), "eu-west-1");
 }
 
 TEST(XmlTest, ReadsAnswersAndRefusesTheRest) {
@@ -111,10 +126,11 @@ TEST(RefusalTest, NamesTheCause) {
 
 class BucketTest : public testing::Test {
  protected:
-  Bucket open(const std::string& path, bool is_virtual_host = false) {
+  Bucket open(const std::string& path, bool is_virtual_host = false, bool is_guess = false) {
     return Bucket(
         {.endpoint = *Endpoint::open({*Address::parse(server_.url() + path)}),
          .is_virtual_host = is_virtual_host,
+         .is_style_guessed = is_guess,
          .region = "us-east-1",
          .credentials = [] { return std::make_shared<Credentials>(example_credentials()); },
          .first_back_off = 0ms});
@@ -130,6 +146,20 @@ TEST_F(BucketTest, OnlyWhatMaySucceedIsRepeated) {
   EXPECT_THAT(bucket.put("a", {}).error().message, HasSubstr("denied"));
   EXPECT_TRUE(is_storage_error(bucket.put("a", {}).error()));
   EXPECT_EQ(server_.requests().size(), 7U);
+}
+
+TEST_F(BucketTest, AProbeCorrectsAGuessedStyle) {
+  const std::string no_such_key = "<Error><Code>NoSuchKey</Code></Error>";
+  server_.answer(404, no_such_key);
+  EXPECT_THAT(open("/production").probe().error().message, HasSubstr("--s3-style"));
+
+  Bucket bucket = open("/production", false, true);
+  server_.answer(404, no_such_key);
+  for (int i = 0; i < 2; ++i) server_.answer(200, "<ListBucketResult/>");
+  EXPECT_TRUE(bucket.probe().ok());
+  EXPECT_TRUE(bucket.first_keys("a").ok());
+  EXPECT_THAT(server_.requests().back(),
+              StartsWith("GET /?delimiter=%2F&list-type=2&prefix=production%2Fa "));
 }
 
 TEST_F(BucketTest, ListsFollowTheirPages) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <fmt/format.h>
 #include <openssl/hmac.h>
 
@@ -95,7 +96,7 @@ base::Result<Credentials> Credentials::make(std::string_view key_id, std::string
 }
 
 base::Result<Credentials> Credentials::parse(std::string_view file) {
-  std::map<std::string_view, std::string_view> values;
+  std::map<std::string, std::string_view> values;
   bool is_default = true;
   while (!file.empty()) {
     const std::size_t end = std::min(file.find('\n'), file.size());
@@ -104,7 +105,8 @@ base::Result<Credentials> Credentials::parse(std::string_view file) {
     if (line.starts_with('[')) is_default = line == "[default]";
     const std::size_t equals = line.find('=');
     if (!is_default || equals == std::string_view::npos) continue;
-    values[trimmed(line.substr(0, equals))] = trimmed(line.substr(equals + 1));
+    const std::string name(trimmed(line.substr(0, equals)));
+    values[boost::algorithm::to_lower_copy(name)] = trimmed(line.substr(equals + 1));
   }
   return make(values["aws_access_key_id"], values["aws_secret_access_key"],
               values["aws_session_token"]);

@@ -34,7 +34,9 @@ struct Describe {
   std::string operator()(const Release& e) const {
     return fmt::format("release {} not-before {} floor {} {}", text(e.ref),
                        base::to_unix_ms(e.not_before), e.memory_floor_bytes,
-                       e.failure ? text(*e.failure) : "free");
+                       e.failure   ? text(*e.failure)
+                       : e.is_loss ? "loss"
+                                   : "free");
   }
   std::string operator()(const Fail& e) const {
     return fmt::format("fail {} {}", text(e.ref), text(e.failure));

@@ -15,6 +15,7 @@ namespace zkp::network::scheduler {
 
 struct ReadQueues {  // -> QueuesRead; never two at a time
   std::size_t limit = 0;
+  task::Abilities abilities = {};
 };
 struct ListInFlight {};  // -> InFlightListed or ListFailed; never two at a time
 struct Claim {           // -> Claimed. Begins the attempt
@@ -41,6 +42,7 @@ struct Release {  // -> AttemptEnded
   base::Time not_before{};
   std::optional<task::Failure> failure;  // see task::Release
   std::uint64_t memory_floor_bytes = 0;
+  bool is_loss = false;
 };
 struct Fail {  // -> AttemptEnded
   AttemptRef ref;

@@ -24,11 +24,17 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   flight.project = task.project;
   flight.memory_floor_bytes = task.memory_floor_bytes;
   flight.failures = task.failures;
+  flight.losses = task.losses;
+  flight.extra_memory_bytes = extra_memory_bytes_of(task);
   flight.max_attempts = task.max_attempts;
   flight.key_digest = entry.key_digest;
   flight.proof_system = entry.proof_system;
   flight.key_memory_bytes = entry.key_memory_bytes;
   return flight;
+}
+
+std::uint64_t Scheduler::extra_memory_bytes_of(const task::Task& task) {
+  return task.losses >= task::kLossesBeforeIsolation ? kAllMemory : task::memory_for_inputs(task);
 }
 
 bool Scheduler::occupies_slot(Phase phase) {
@@ -47,7 +53,7 @@ void Scheduler::enter(Flight& flight, Phase phase) {
     flight.slot_since = lease_now_;
   } else if (occupies_slot(flight.phase) && !occupies_slot(phase)) {
     shares_.free_slot(flight.project, lease_now_ - flight.slot_since);
-    workers_.free_slot(flight.worker, flight.key_memory_bytes);
+    workers_.free_slot(flight.worker, flight.memory_bytes());
   }
   flight.phase = phase;
 }
@@ -142,16 +148,25 @@ void Scheduler::end_declined(Flight& flight, task::Failure failure) {
   release(flight, now_ + pause, std::move(failure));
 }
 
-// The worker is gone. That does not count as a failure of the task. But the task may be what
-// crashed the worker, so it waits longer after each loss and does not crash all workers at once.
-void Scheduler::lose(Flight& flight) {
-  const auto losses = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
-  release(flight, now_ + task::back_off(losses, random_.next_u64()));
+// The attempt is gone. That does not count as a failure of the task. But if its worker is gone too, the task
+// may have crashed it. So the task waits longer each time, and ends after a few workers.
+void Scheduler::lose(Flight& flight, bool has_lost_worker) {
+  const auto earlier = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
+  const base::Time not_before = now_ + task::back_off(earlier, random_.next_u64());
+  if (!has_lost_worker || flight.phase != Phase::running) return release(flight, not_before);
+  if (flight.losses + 1 >= task::kMaxLosses) {
+    return fail(flight, {task::FailureCode::attempts_exhausted,
+                         fmt::format("{} workers were lost while they ran this task, the last one "
+                                     "was {}. It may need more memory than they have",
+                                     flight.losses + 1, flight.worker.value)});
+  }
+  end(flight);
+  emit(Release{flight.ref, not_before, std::nullopt, flight.memory_floor_bytes, true});
 }
 
 void Scheduler::lose_worker(const WorkerId& worker) {
-  for (const AttemptRef& ref : attempts_at(worker)) lose(*find(ref));
-  setups_.on_lost(worker);
+  for (const AttemptRef& ref : attempts_at(worker)) lose(*find(ref), true);
+  setups_.on_lost(worker, effects_);
   if (connected(worker)) emit(Disconnect{worker, "it sent nothing for a whole lease"});
   workers_.lose(worker);
 }
@@ -169,7 +184,7 @@ void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
     found->suspended_until = lease_now_ + suspension;
     emit(Quarantined{worker, reason, suspension});
   }
-  setups_.on_lost(worker);  // its next heartbeat is answered with a CancelSetup
+  setups_.take_from(worker);  // its next heartbeat is answered with a CancelSetup
   for (const AttemptRef& ref : attempts_at(worker)) {
     Flight& flight = *find(ref);
     if (flight.phase != Phase::claiming) tell(worker, SendCancel{worker, ref});

@@ -23,7 +23,7 @@ void Scheduler::check_invariants() const {
     if (!occupies_slot(flight.phase)) continue;
     Use& use = used[flight.worker.value];
     use.attempts += 1;
-    use.bytes += flight.key_memory_bytes;
+    use.bytes += flight.memory_bytes();
   }
   for (const auto& [id, worker] : workers_.all()) {
     const auto found = used.find(id.value);

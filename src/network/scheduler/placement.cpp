@@ -43,7 +43,7 @@ void Scheduler::read_queues() {
   reading_ = true;
   read_at_ = now_;
   queues_outdated_ = false;
-  emit(ReadQueues{read_limit_});
+  emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});
 }
 
 // Uses the answer even if it is outdated again. Under load, it always is.
@@ -63,6 +63,7 @@ void Scheduler::handle(QueuesRead& event) {
 
 void Scheduler::fill_slots() {
   while (const Queues::Queue* queue = fill_one_slot()) {
+    if (queue->is_partial) queues_outdated_ = true;  // what was read suffices for the free slots
     if (!queue->head.empty() || !queue->has_more) continue;
     queues_outdated_ = true;  // the next slot may belong to a task that was not read
     return;
@@ -83,18 +84,33 @@ const Queues::Queue* Scheduler::fill_one_slot() {
                       .memory_bytes = first.memory_bytes,
                       .memory_floor_bytes = first.task.memory_floor_bytes,
                       .key_digest = first.key_digest,
-                      .not_again = first.task.worker};
-      if (const WorkerId* worker = workers_.choose(need, reserved, lease_now_)) {
+                      .not_again = first.task.worker,
+                      .extra_memory_bytes = extra_memory_bytes_of(first.task)};
+      if (const WorkerId* worker = choose_or_reserve(need, reserved)) {
         shares_.serve(order, place);
         claim(first, *worker);
         queue->head.pop_front();
         return queue;
       }
-      workers_.reserve(need, reserved, lease_now_);
     }
   }
   shares_.serve_nobody(order);
   return nullptr;
+}
+
+// If no worker has room now, later tasks must leave one to this task. A task that must run alone neither
+// joins a setup nor waits for one.
+const WorkerId* Scheduler::choose_or_reserve(const Need& need, Workers::Reserved& reserved) {
+  Workers::Reserved with_setup;
+  if (need.extra_memory_bytes >= kAllMemory) {
+    for (const WorkerId& busy : setups_.busy_workers()) with_setup.insert(workers_.find(busy));
+  }
+  Workers::Reserved avoided = with_setup;
+  if (!with_setup.empty()) avoided.insert(reserved.begin(), reserved.end());
+  const WorkerId* const worker =
+      workers_.choose(need, with_setup.empty() ? reserved : avoided, lease_now_);
+  if (worker == nullptr) workers_.reserve(need, reserved, lease_now_, with_setup);
+  return worker;
 }
 
 // Small inputs never wait for large ones, which can take minutes on a slow link.
@@ -112,7 +128,7 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   flight.ref.attempt = flight.ref.attempt.next();
   flight.worker = worker;
   enter(flight, Phase::claiming);
-  workers_.take_slot(worker, flight.key_memory_bytes);
+  workers_.take_slot(worker, flight.memory_bytes());
   emit(Claim{flight.ref, worker, flight.project, queued.task.statement, queued.task.not_before,
              flight.input_bytes});
 }

@@ -12,6 +12,7 @@ void Queues::replace(std::vector<task::QueuedTask> heads, std::size_t limit,
     if (!queued.has_key) continue;
     Queue& queue = queues_[queued.task.project][queue_of(queued.task)];
     queue.has_more = ++listed[&queue] >= limit;
+    queue.is_partial = queued.is_partial;
     if (!is_taken(queued.task.id)) queue.head.push_back(std::move(queued));
   }
   count_ = listed.size();

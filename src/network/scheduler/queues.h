@@ -14,7 +14,8 @@ class Queues {
  public:
   struct Queue {
     std::deque<task::QueuedTask> head;
-    bool has_more = false;  // perhaps, in the store
+    bool has_more = false;    // perhaps, in the store
+    bool is_partial = false;  // see task::QueuedTask
   };
 
   // `heads`: see Store::queue_heads(). Leaves out the tasks for which `is_taken` is true, and those that

@@ -123,7 +123,7 @@ void Scheduler::expire_leases() {
   for (const AttemptRef& ref : expired) {
     Flight& flight = *find(ref);
     tell(flight.worker, SendCancel{flight.worker, ref});
-    lose(flight);
+    lose(flight, !hears(flight.worker));
   }
   setups_.expire(lease_now_, effects_);
 }

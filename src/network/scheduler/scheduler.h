@@ -71,7 +71,7 @@ struct WorkerView {
 // Invariants, after each event. They are asserted in every build:
 //  1. A task has at most one attempt in flight.
 //  2. An attempt has a worker, or is ending. It stays until its claim is answered.
-//  3. A connected worker uses a slot, and the memory of a proof, for each attempt that is being
+//  3. A connected worker uses a slot, and the memory of a proof and its inputs, for each attempt that is being
 //     claimed, assigned or running.
 //  4. A worker whose lease has ended has no attempt.
 //  5. No attempt outlives its lease by more than half a heartbeat.
@@ -113,11 +113,17 @@ class Scheduler {
     statement::ProjectId project;
     std::string key_digest, proof_system;
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
-    int failures = 0, max_attempts = 0;
+    std::uint64_t extra_memory_bytes = 0;  // see Need
+    int failures = 0, max_attempts = 0, losses = 0;
     WorkerId worker;
     LeaseTime slot_since{}, lease_until{};
     double fraction = 0;
+
+    [[nodiscard]] std::uint64_t memory_bytes() const {
+      return key_memory_bytes + extra_memory_bytes;
+    }
   };
+  static std::uint64_t extra_memory_bytes_of(const task::Task& task);
   static Flight flight_of(const TaskInFlight& entry);
   static bool occupies_slot(Phase phase);
   static bool is_being_claimed(Phase phase) {
@@ -176,6 +182,7 @@ class Scheduler {
   void read_queues();
   void fill_slots();
   const Queues::Queue* fill_one_slot();
+  const WorkerId* choose_or_reserve(const Need& need, Workers::Reserved& reserved);
   [[nodiscard]] bool has_room_for_inputs(const task::Task& task) const;
   void claim(const task::QueuedTask& queued, const WorkerId& worker);
   void survey();
@@ -192,7 +199,7 @@ class Scheduler {
   void fail(Flight& flight, task::Failure failure);
   void end_with_failure(Flight& flight, task::Failure failure);
   void end_declined(Flight& flight, task::Failure failure);
-  void lose(Flight& flight);
+  void lose(Flight& flight, bool has_lost_worker);
   void lose_worker(const WorkerId& worker);
   void quarantine(const WorkerId& worker, const std::string& reason);
 

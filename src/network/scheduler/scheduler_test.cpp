@@ -322,6 +322,43 @@ TEST_F(SchedulerTest, ALostWorkersTaskGoesElsewhereAndCostsNothing) {
   EXPECT_EQ(task(1).failures, 0);
 }
 
+TEST_F(SchedulerTest, ATaskThatHasLostTwoWorkersRunsAlone) {
+  start({hello("w1", 2)});
+  TestWorld::Row suspected;
+  suspected.task.losses = task::kLossesBeforeIsolation;
+  world.submit();
+  world.submit(suspected);
+  EXPECT_EQ(world.sent(), "assign t1#1 w1");
+  world.submit();
+  EXPECT_EQ(world.sent(), "") << "a later task does not overtake it";
+  succeeds(1, 1, "w1");
+  EXPECT_THAT(world.sent(), testing::AllOf(testing::HasSubstr("assign t2#1 w1"),
+                                           testing::Not(testing::HasSubstr("t3"))));
+}
+
+TEST_F(SchedulerTest, ATaskEndsWithItsFourthLostWorker) {
+  start({hello("w1")});
+  TestWorld::Row suspected;
+  suspected.task.losses = task::kMaxLosses - 1;
+  world.submit(suspected);
+  starts(1, 1, "w1");
+  falls_silent("w1");
+  world.pass(7s);
+  EXPECT_EQ(task(1).status, task::Status::failed);
+}
+
+TEST_F(SchedulerTest, LargeInputsCountAsMemoryBesideOtherTasks) {
+  start({hello("w1", 2, 8'000)});
+  TestWorld::Row large;
+  large.task.input_bytes = 8'000;
+  world.submit(large);
+  starts(1, 1, "w1");
+  world.submit(large);
+  EXPECT_EQ(world.sent(), "assign t1#1 w1");
+  succeeds(1, 1, "w1");
+  EXPECT_THAT(world.sent(), testing::HasSubstr("assign t2#1 w1"));
+}
+
 TEST_F(SchedulerTest, AWorkerThatReconnectsKeepsItsAttempts) {
   start({hello("w1", 2)});
   world.submit();
@@ -659,6 +696,19 @@ TEST_F(SetupTest, OneWorkerMakesTheKeyAndTheTaskFollowsAtOnce) {
   EXPECT_EQ(world.sent(), "assign t1#1 w1");
 }
 
+TEST_F(SetupTest, ATaskThatMustRunAloneLeavesTheWorkerOfASetupToOthers) {
+  start({hello("w1", 3)});
+  want();
+  EXPECT_EQ(world.sent(), "setup test/1 w1");
+  TestWorld::Row suspected;
+  suspected.task.losses = task::kLossesBeforeIsolation;
+  world.submit(suspected);
+  TestWorld::Row other;
+  other.task.statement.circuit = "test/2";
+  world.submit(other);
+  EXPECT_EQ(world.sent(), "assign t2#1 w1");
+}
+
 TEST_F(SetupTest, AFailedSetupIsTriedElsewhereAndGivenUpAfterThree) {
   start({hello("w1"), hello("w2")});
   want();
@@ -673,6 +723,18 @@ TEST_F(SetupTest, AFailedSetupIsTriedElsewhereAndGivenUpAfterThree) {
   world.tell(SetupFailed{{"w1"}, {"test/1"}, "disk full"});
   EXPECT_EQ(world.sent(), "");
   EXPECT_TRUE(world.wanted.empty()) << "the circuit has failed";
+}
+
+TEST_F(SetupTest, AFailedSetupWaitsForAWorkerThatHasNotTriedIt) {
+  start({hello("w1"), hello("w2")});
+  world.wanted[{"test/2"}] = "";
+  want();
+  EXPECT_EQ(world.sent(), "setup test/1 w1; setup test/2 w2");
+  world.tell(SetupFailed{{"w2"}, {"test/2"}, "too little memory"});
+  EXPECT_EQ(world.sent(), "");
+  world.tell(SetupSucceeded{{"w1"}, {"test/1"}, "r1cs", "zkey"});
+  pass(7s);
+  EXPECT_EQ(world.sent(), "setup test/2 w1");
 }
 
 TEST_F(SetupTest, ALostWorkersSetupIsLeasedToAnother) {

@@ -52,11 +52,16 @@ std::map<CircuitId, Setups::Job>::iterator Setups::take_turn(LeaseTime lease_now
   return next;
 }
 
-void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects) {
+std::vector<WorkerId> Setups::busy_workers() const {
   std::vector<WorkerId> busy;
   for (const auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running) busy.push_back(job.worker);
   }
+  return busy;
+}
+
+void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects) {
+  std::vector<WorkerId> busy = busy_workers();
   while (busy.size() < std::min(jobs_.size(), options_.most_at_a_time)) {
     const WorkerId* any = workers.choose_for_setup(busy, lease_now);
     const auto next = any == nullptr ? jobs_.end() : take_turn(lease_now);
@@ -65,6 +70,11 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
     std::vector<WorkerId> avoided = busy;
     avoided.insert(avoided.end(), job.failed_on.begin(), job.failed_on.end());
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
+    const std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
+    if (worker == nullptr && workers.choose_for_setup(tried, lease_now) != nullptr) {
+      job.not_before = lease_now + options_.lease;  // the busy worker may have more memory
+      continue;
+    }
     if (worker == nullptr) worker = any;
     job.state = Job::State::running;
     job.worker = *worker;
@@ -100,7 +110,7 @@ void Setups::on_joined(const WorkerJoined& event, LeaseTime lease_now, Effects& 
   for (auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running && job.worker == event.worker &&
         !contains(event.setups_running, circuit)) {
-      job.state = Job::State::waiting;
+      lose_once(circuit, job, effects);
     }
   }
 }
@@ -117,7 +127,24 @@ void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& 
   }
 }
 
-void Setups::on_lost(const WorkerId& worker) {
+void Setups::on_lost(const WorkerId& worker, Effects& effects) {
+  for (auto& [circuit, job] : jobs_) {
+    if (job.state == Job::State::running && job.worker == worker) lose_once(circuit, job, effects);
+  }
+}
+
+void Setups::lose_once(const CircuitId& circuit, Job& job, Effects& effects) {
+  job.state = Job::State::waiting;
+  if (++job.losses < task::kMaxLosses) return;
+  job.state = Job::State::failing;
+  effects.push_back(FailCircuit{
+      circuit,
+      task::Failure{task::FailureCode::internal,
+                    fmt::format("no key for {} could be made: {} workers were lost meanwhile",
+                                circuit.to_string(), job.losses)}});
+}
+
+void Setups::take_from(const WorkerId& worker) {
   for (auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running && job.worker == worker) job.state = Job::State::waiting;
   }

@@ -27,7 +27,7 @@ void Scheduler::handle(WorkerJoined& event) {
   emit(Welcome{id});
   if (workers_.find(id)->record.draining && !event.draining) emit(SendDrain{id});
   const std::vector<AttemptRef> attempts = attempts_at(id);
-  for (const AttemptRef& ref : attempts) workers_.take_slot(id, find(ref)->key_memory_bytes);
+  for (const AttemptRef& ref : attempts) workers_.take_slot(id, find(ref)->memory_bytes());
   for (const AttemptRef& ref : attempts) {
     Flight& flight = *find(ref);
     if (flight.phase == Phase::claiming) continue;
@@ -37,6 +37,8 @@ void Scheduler::handle(WorkerJoined& event) {
       enter(flight, Phase::running);
     } else if (contains(event.finished, ref)) {
       flight.lease_until = lease_now_ + options_.lease();
+    } else if (flight.phase == Phase::running) {
+      lose(flight, true);  // the worker has started anew
     } else {
       release(flight, now_);
     }
@@ -63,6 +65,7 @@ void Scheduler::handle(WorkerLeft& event) {
   if (!worker->draining) return;
   worker->record.draining = false;
   for (const AttemptRef& ref : attempts_at(event.worker)) release(*find(ref), now_);
+  setups_.take_from(event.worker);
   lose_worker(event.worker);
 }
 

@@ -95,6 +95,7 @@ WorkerRecords Workers::records() const {
 
 bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time now) {
   if (!workers_.contains(event.worker) && !make_room()) return false;
+  abilities_.reset();
   workers_.try_emplace(event.worker);
   change(event.worker, [&](Worker& worker) {
     WorkerRecord record = std::move(worker.record);
@@ -153,6 +154,7 @@ void Workers::free_slot(const WorkerId& id, std::uint64_t memory_bytes) {
 }
 
 void Workers::lose(const WorkerId& id) {
+  abilities_.reset();
   change(id, [](Worker& worker) { worker.alive = worker.connected = false; });
 }
 
@@ -210,7 +212,9 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
   std::pair<bool, bool> best_rank;
   for (const Entry* entry : with_free_slot_) {
     const auto& [id, worker] = *entry;
-    if (free_bytes_of(worker) < need.memory_bytes) continue;
+    const std::uint64_t extra_bytes = worker.used > 0 ? need.extra_memory_bytes : 0;
+    if (worker.used_bytes >= kAllMemory) continue;
+    if (free_bytes_of(worker) < need.memory_bytes + extra_bytes) continue;
     const std::pair rank(id != need.not_again, has_key(worker, need.key_digest));
     if (best != nullptr && rank <= best_rank) continue;
     if (reserved.contains(&worker) || !suits(worker, need, lease_now)) continue;
@@ -222,10 +226,11 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
 }
 
 // Among equals, always the same one, however many of its slots are free.
-void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now) const {
+void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
+                      const Reserved& spared) const {
   const Entry* best = nullptr;
   for (const Entry* entry : with_free_slot_) {
-    if (!suits(entry->second, need, lease_now)) continue;
+    if (spared.contains(&entry->second) || !suits(entry->second, need, lease_now)) continue;
     if (best == nullptr || std::forward_as_tuple(free_bytes_of(entry->second), best->first) >
                                std::forward_as_tuple(free_bytes_of(best->second), entry->first)) {
       best = entry;
@@ -251,13 +256,27 @@ const WorkerId* Workers::choose_for_setup(const std::vector<WorkerId>& busy,
   std::tuple<std::uint64_t, std::size_t> best_rank;
   for (const auto& [id, worker] : workers_) {
     if (health(worker, lease_now) != Health::active) continue;
-    if (std::ranges::find(busy, id) != busy.end()) continue;
+    if (std::ranges::find(busy, id) != busy.end() || worker.used_bytes >= kAllMemory) continue;
     const std::tuple rank(free_bytes_of(worker), free_slots_of(worker));
     if (best != nullptr && rank <= best_rank) continue;
     best = &id;
     best_rank = rank;
   }
   return best;
+}
+
+task::Abilities Workers::abilities(LeaseTime lease_now) const {
+  if (abilities_ && lease_now < abilities_until_) return *abilities_;
+  abilities_until_ = lease_now + options_.heartbeat;
+  task::Abilities& all = abilities_.emplace();
+  for (const auto& [id, worker] : workers_) {
+    const Health now = health(worker, lease_now);
+    if (now != Health::active && now != Health::suspect) continue;
+    for (const std::string& system : worker.proof_systems) {
+      all[system] = std::max(all[system], worker.memory_bytes);
+    }
+  }
+  return all;
 }
 
 std::size_t Workers::free_slots(std::size_t most, LeaseTime lease_now) const {

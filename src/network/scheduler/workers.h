@@ -48,7 +48,11 @@ struct Need {
   std::uint64_t memory_floor_bytes = 0;  // more than this, unless 0
   std::string_view key_digest;           // preferably with this key in memory
   WorkerId not_again;                    // preferably another worker than this one
+  // It must be free too, unless the worker has no other task. So it never keeps a task from running.
+  std::uint64_t extra_memory_bytes = 0;
 };
+// The extra memory of a task that must have a worker for itself.
+inline constexpr std::uint64_t kAllMemory = std::uint64_t{1} << 50;
 
 // The workers that this leader knows, and the choice of a worker for a task. Single-threaded.
 class Workers {
@@ -90,13 +94,17 @@ class Workers {
                                        LeaseTime lease_now) const;
   // For a task that waits for memory: the worker with the most free memory that could hold it gets
   // no other tasks. Otherwise smaller tasks would take all memory that becomes free.
-  void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now) const;
+  // It chooses none of `spared`.
+  void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
+               const Reserved& spared = {}) const;
   // The worker `not_again` has declined a task. If another one can take such tasks, they wait for that one
   // for a while. A worker that declines is always free, so it would get them all.
   void avoid(const Need& need, LeaseTime lease_now);
   // The best worker for a key setup that is not in `busy`; null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,
                                                  LeaseTime lease_now) const;
+  // Returns what the active workers can run. It notices a quarantine or a drain within a heartbeat.
+  [[nodiscard]] task::Abilities abilities(LeaseTime lease_now) const;
   // Stops counting at `most`.
   [[nodiscard]] std::size_t free_slots(std::size_t most, LeaseTime lease_now) const;
 
@@ -124,6 +132,9 @@ class Workers {
   std::map<WorkerId, Worker> workers_;
   // Those that are alive and have a free slot. So busy workers cost a choice no time.
   std::set<const Entry*, MostFreeFirst> with_free_slot_;
+  // This cache lasts for a heartbeat, or until a worker joins or is lost.
+  mutable std::optional<task::Abilities> abilities_;
+  mutable LeaseTime abilities_until_{};
 };
 
 }  // namespace zkp::network::scheduler

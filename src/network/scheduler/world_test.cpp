@@ -83,7 +83,7 @@ struct CarryOut {
   }
   Answer operator()(const Release& e) const {
     task::release(world.rows.at(e.ref.task), e.ref.attempt,
-                  {e.not_before, e.failure, e.memory_floor_bytes}, kTerm, world.now);
+                  {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss}, kTerm, world.now);
     return AttemptEnded{e.ref};
   }
   Answer operator()(const Fail& e) const {

@@ -18,8 +18,7 @@ enum class Role : std::uint8_t {
   read,               // see tasks and circuits, verify proofs
   submit,             // submit and cancel tasks
   register_circuits,  // register circuits, and change their current versions
-  // Manage the project's keys, and see the cluster and the metrics, which cover all projects.
-  admin,
+  admin,              // manage the project's keys, and see the cluster and the project's metrics
 };
 // The names in the API and in the databases: "read", "submit", "register", "admin".
 const char* name_of(Role role);
@@ -43,6 +42,8 @@ struct ApiKey {
   std::string label;  // is_label()
   base::Time created_at{};
   std::optional<base::Time> revoked_at;
+  // The key reads the metrics of the network and of all projects. Only an operator can give this right.
+  bool sees_all_metrics = false;
 
   friend bool operator==(const ApiKey&, const ApiKey&) = default;
 };

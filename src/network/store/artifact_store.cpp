@@ -6,6 +6,16 @@
 
 namespace zkp::network::store {
 
+base::Result<std::unique_ptr<ArtifactStore::Upload>> ArtifactStore::begin_if_lost(
+    const std::string& /*digest*/) {
+  return std::unique_ptr<Upload>();
+}
+
+base::Result<std::size_t> ArtifactStore::forget_lost_parts(
+    const task::TaskId& /*upload*/, std::optional<std::size_t> /*unreadable*/) {
+  return std::size_t{0};
+}
+
 base::Result<std::optional<ArtifactStore::Link>> ArtifactStore::link(const std::string& /*name*/,
                                                                      const std::string& /*url*/) {
   return std::optional<Link>();

@@ -70,6 +70,14 @@ class ArtifactStore {
   // Whether new bytes go there.
   [[nodiscard]] virtual bool is_object_storage() const { return false; }
 
+  // Begins an upload that replaces the lost bytes of this file. Returns null if the storage has them, or
+  // cannot tell.
+  virtual base::Result<std::unique_ptr<Upload>> begin_if_lost(const std::string& digest);
+  // Removes the parts whose bytes the storage has lost, and returns their number. The part that a
+  // caller has found unreadable counts as lost too, if the storage answers otherwise.
+  virtual base::Result<std::size_t> forget_lost_parts(const task::TaskId& upload,
+                                                      std::optional<std::size_t> unreadable);
+
   // What a program without credentials needs to read an object, for a few minutes.
   struct Link {
     std::string key;

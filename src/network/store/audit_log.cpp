@@ -16,8 +16,8 @@ base::Result<std::int64_t> parse_audit_cursor(std::string_view text) {
 }
 
 std::string text_of_creation(const ApiKey& key) {
-  return fmt::format("created API key {} with role {}, labelled '{}'", key.id, name_of(key.role),
-                     key.label);
+  return fmt::format("created API key {} with role {}{}, labelled '{}'", key.id, name_of(key.role),
+                     key.sees_all_metrics ? " and all metrics" : "", key.label);
 }
 
 std::string text_of_revocation(const std::string& key_id) {

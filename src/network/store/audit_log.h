@@ -21,6 +21,9 @@ struct Author {
   friend bool operator==(const Author&, const Author&) = default;
 };
 
+// The author of a change that nobody has asked for.
+inline constexpr const char* kNetworkAsAuthor = "the network";
+
 struct AuditEntry {
   base::Time at{};
   Author author;

@@ -10,6 +10,8 @@ task::Task accepted_task(const Submission& submission) {
   task.project = submission.project;
   task.statement = submission.statement;
   task.trace = submission.trace;
+  task.is_of_visitor = submission.is_of_visitor;
+  task.has_upload = submission.has_upload;
   task.priority = submission.options.priority;
   task.max_attempts = submission.options.max_attempts;
   task.input_bytes = submission.sealed_inputs.size();
@@ -18,13 +20,32 @@ task::Task accepted_task(const Submission& submission) {
   return task;
 }
 
-base::Status check_room(const Submission& submission, const Pending& pending,
-                        std::size_t most_pending) {
-  if (pending.of_all >= most_pending && 10 * pending.of_project >= most_pending) {
+base::Status check_room(const Pending& pending, const PendingLimits& limits) {
+  if (pending.of_all >= limits.max_of_all && 10 * pending.of_project >= limits.max_of_all) {
     return queue_is_full(pending.of_all);
   }
-  const std::uint64_t quota = submission.most_pending_of_project;
+  const std::uint64_t quota = limits.max_of_project;
   return quota > 0 && pending.of_project >= quota ? quota_is_used_up() : base::Status();
+}
+
+std::uint64_t Batch::large_input_bytes() const {
+  std::uint64_t sum = 0;
+  for (const Submission& submission : submissions) {
+    const std::size_t size_bytes = submission.sealed_inputs.size();
+    if (size_bytes > kMaxSmallInputBytes) sum += size_bytes;
+  }
+  return sum;
+}
+
+bool blames_circuit(const task::Task& task) {
+  return task.failure && task.failure->code == task::FailureCode::attempts_exhausted &&
+         task.max_attempts >= kAttemptsThatJudge &&
+         task.statement.inputs == statement::InputKind::signals && !task.is_of_visitor &&
+         task.losses == 0;
+}
+
+base::Error key_was_used() {
+  return {base::ErrorCode::conflict, "the idempotency key was used for another request"};
 }
 
 base::Error queue_is_full(std::uint64_t pending) {
@@ -39,11 +60,6 @@ base::Error quota_is_used_up() {
 
 base::Error circuit_was_deleted(const CircuitId& id) {
   return {base::ErrorCode::conflict, fmt::format("circuit {} was deleted", id.id_in_project())};
-}
-
-base::Error too_many_new_tasks() {
-  return {base::ErrorCode::resource_exhausted,
-          "the rate limit allows no more tasks now: each new task counts as one request"};
 }
 
 Deletion::Facts Deletion::facts_of(const std::vector<Version>& all_of_name) const {
@@ -85,6 +101,16 @@ AuditEntry Deletion::audit_entry() const {
     list += fmt::format("{}{}@{}", list.empty() ? "" : ", ", name.name, version);
   }
   return {at, author, name.project, "deleted " + list};
+}
+
+std::set<std::string> files_of(const Circuit& circuit) {
+  std::set<std::string> digests{circuit.circuit_digest, circuit.key_digest, circuit.program_digest};
+  digests.erase("");
+  return digests;
+}
+
+base::Error no_deleted_circuit(const std::string& id_or_digest) {
+  return {base::ErrorCode::not_found, fmt::format("no deleted circuit is {}", id_or_digest)};
 }
 
 bool may_replace(const Circuit& current, const Circuit& next) {

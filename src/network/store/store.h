@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "network/store/activity.h"
 #include "network/store/audit_log.h"
+#include "network/store/inventory.h"
 #include "network/store/page.h"
 #include "network/store/usage.h"
 #include "network/task/queue.h"
@@ -63,6 +64,8 @@ struct Submission {
   // Processes that submit at the same time can exceed it by a few tasks.
   std::uint64_t most_pending_of_project = 0;
   base::Time now;
+  bool is_of_visitor = false;
+  bool has_upload = false;  // see task::Task; then it is not in a Batch
 };
 // Returns the task in its first state.
 task::Task accepted_task(const Submission& submission);
@@ -70,23 +73,43 @@ task::Task accepted_task(const Submission& submission);
 struct Pending {
   std::uint64_t of_all = 0, of_project = 0;
 };
-// Whether there is room for the task. If `most_pending` tasks are pending, each project may still have a
-// tenth of that. So one project cannot keep the others out.
-base::Status check_room(const Submission& submission, const Pending& pending,
-                        std::size_t most_pending);
+// How many tasks may be pending. Each project may have a tenth of `max_of_all`, however many the others
+// have. So one project cannot keep the others out.
+struct PendingLimits {
+  std::uint64_t max_of_all = 0;
+  std::uint64_t max_of_project = 0;  // 0: no quota
+};
+// Returns an error if there is no room for another task.
+base::Status check_room(const Pending& pending, const PendingLimits& limits);
 // The errors of check_room(), both resource_exhausted.
 base::Error queue_is_full(std::uint64_t pending);
 base::Error quota_is_used_up();
 // Other errors of submissions.
 base::Error circuit_was_deleted(const CircuitId& id);  // conflict
-base::Error too_many_new_tasks();                      // resource_exhausted: see Batch::most_new
+base::Error key_was_used();                            // conflict: see Submission::idempotency_key
 
-// REQUIRES: at least one submission. All have the same project and quota, and no two have the same id
+// REQUIRES: at least one submission. All have the same sender and quota, and no two have the same id
 // or idempotency key.
 struct Batch {
   std::vector<Submission> submissions;
-  // What the caller's rate limit allows. Tasks that were submitted before do not count.
-  std::size_t most_new = std::numeric_limits<std::size_t>::max();
+  // No task is new if the large inputs of the batch do not fit: see check_input_bytes().
+  std::uint64_t max_input_bytes = kNoLimit;
+
+  // Returns the size of the inputs that are above kMaxSmallInputBytes.
+  [[nodiscard]] std::uint64_t large_input_bytes() const;
+};
+// Inputs up to this size are limited only by the number of tasks.
+inline constexpr std::size_t kMaxSmallInputBytes = 64 << 10;
+
+// A task that was submitted with an idempotency key, and the digest of its request.
+struct Earlier {
+  task::Task task;
+  std::string request_digest;
+};
+// What a gateway must know before it spends time on a submission.
+struct Standing {
+  Pending pending;
+  std::map<std::string, Earlier> earlier;  // by idempotency key
 };
 
 struct Submitted {
@@ -108,6 +131,9 @@ struct Counts {
 
 // If a task fails after at least this many attempts, the cause is its circuit and not the workers.
 inline constexpr int kAttemptsThatJudge = 3;
+// Whether the end of this task shows that its circuit does not work. A witness from a client can be lost
+// or wrong, a worker can be lost for many reasons, and a visitor must not be able to change a circuit.
+bool blames_circuit(const task::Task& task);
 
 // A circuit and its keys. A registered circuit is always ready. A built-in circuit is ready when a
 // worker has made its key; until then it is `wanted`.
@@ -127,15 +153,23 @@ struct Circuit {
   std::uint64_t constraint_count = 0;
   std::uint64_t memory_bytes = 0;  // predicted peak memory of a worker that makes a proof
   // Built-in: why the last set-up failed. Registered and not proven yet: why the last task failed
-  // after kAttemptsThatJudge or more attempts. Otherwise empty.
+  // that blames_circuit(). Otherwise empty.
   std::string failure;
   base::Time created_at{};
+  // Only a registered circuit has this, and not if release 3 or earlier has registered it.
+  std::uint64_t wire_count = 0;
 };
+
+// Returns the digests of the circuit's files.
+std::set<std::string> files_of(const Circuit& circuit);
 
 // Whether `next` can become the current version in place of `current` without an explicit request.
 // A development key does not replace a better one, because its maker can forge proofs. An insecure
 // key never becomes current, because anybody can forge proofs with it.
 bool may_replace(const Circuit& current, const Circuit& next);
+
+// The error of Store::deleted_circuit().
+base::Error no_deleted_circuit(const std::string& id_or_digest);
 
 // The deletion of versions of a registered circuit.
 struct Deletion {
@@ -180,12 +214,15 @@ class Store {
 
   // Adds a task. In the same commit, marks its circuit as wanted if it has no key.
   // Fails if check_room() does. conflict if the id exists, if the circuit was deleted, or because of
-  // the idempotency key (see Submission).
+  // the idempotency key (see Submission). not_found if its upload does not exist.
   virtual base::Result<Submitted> submit(const Submission& submission,
                                          std::size_t most_pending) = 0;
   // The same for each submission in turn, with one commit. Returns their results, in the same order.
+  // It delays no other project. So it and other calls can exceed the limits by what they add meanwhile.
   virtual base::Result<std::vector<base::Result<Submitted>>> submit_all(
       const Batch& batch, std::size_t most_pending) = 0;
+  virtual base::Result<Standing> standing(const ProjectId& project,
+                                          const std::vector<std::string>& idempotency_keys) = 0;
   virtual base::Result<task::Task> find(const TaskId& id) = 0;  // not_found
   // A filter with both a status and a circuit reads the tasks that match one of them, until the page is full.
   virtual base::Result<std::vector<task::Task>> list(const TaskFilter& filter) = 0;
@@ -199,11 +236,15 @@ class Store {
   virtual base::Result<std::vector<Backlog>> backlog() = 0;
   // Rows exist where a task has ended.
   virtual base::Result<UsagePage> usage(const UsageFilter& filter) = 0;
-  // By the last day of use, latest first, and then by project and name.
-  virtual base::Result<std::vector<UsageTotal>> usage_totals(std::size_t limit) = 0;
+  // Of the project or, without one, of all. By the last day of use, latest first, and then by project
+  // and name.
+  virtual base::Result<std::vector<UsageTotal>> usage_totals(
+      std::size_t limit, const std::optional<ProjectId>& project = {}) = 0;
   // The first `limit` tasks of each queue that is_claimable(), all in the order of place_of().
-  virtual base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
-                                                                  base::Time now) = 0;
+  // With `abilities`, a driver saves time: it may leave out the queues that no worker can run, and of a
+  // project with very many queues, all but the first tasks that one can (QueuedTask::is_partial).
+  virtual base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {}) = 0;
   // Cancels a task and deletes its inputs. conflict if the task has already ended, not_found if it
   // does not exist.
   virtual base::Result<task::Task> cancel(const TaskId& id, base::Time now) = 0;
@@ -220,7 +261,8 @@ class Store {
   //
   // The first version without an insecure key becomes current. If it fails (see Circuit::failure),
   // the first version that has not failed and that may_replace() it becomes current, possibly
-  // later, when such a version is registered. Apart from that, only set_current() changes it.
+  // later, when such a version is registered. The audit log records that. Apart from that, only
+  // set_current() changes it.
   virtual base::Result<Circuit> current_circuit(const CircuitName& name) = 0;
   struct VersionChange {
     std::uint64_t from = 0, to = 0;
@@ -237,28 +279,40 @@ class Store {
   // `after`. See circuits_of() for what the circuits lack.
   virtual base::Result<std::vector<Circuit>> registered_circuits(const CircuitName& after,
                                                                  std::size_t limit) = 0;
+  // Returns those of the names of which the project has a version.
+  virtual base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) = 0;
   // Adds the circuit as the next version of this name, and returns it with its id. If a version
-  // with the same three files exists, returns that one and clears its failure.
+  // with the same three files exists, returns that one, clears its failure and sets its wire count.
+  // Otherwise it fails if VersionTerms::check() does. A driver that several processes share returns
+  // not_found if a file of `terms` is not in the ArtifactStore, which keeps the files from then on.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                                 const Author& author) = 0;
+                                                 const Author& author,
+                                                 const VersionTerms& terms = {}) = 0;
+  virtual base::Result<Inventory> inventory(const ProjectId& project,
+                                            const std::set<std::string>& digests) = 0;
+  // Counts the future key of a built-in circuit for the project, unless the circuit exists or was
+  // counted before. Fails if BuiltInCharge::check() does.
+  virtual base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                                       const BuiltInCharge& charge) = 0;
 
   // Deletes all of the versions or none. Their numbers are never used again, and only
-  // verification_key() and holdings() still find them. Their files and finished tasks remain.
+  // deleted_circuit() and holdings() still find them. Their files and finished tasks remain, and
+  // their open uploads end.
   // not_found if one does not exist. conflict if unfinished tasks need one, or if one is current and
   // the name has versions that would remain.
   virtual base::Status delete_circuits(const Deletion& deletion) = 0;
-  // Of a built-in circuit, or of a circuit of the project, also a deleted one. not_found.
-  virtual base::Result<std::string> verification_key(const ProjectId& project,
-                                                     const std::string& key_digest) = 0;
+  // A deleted version of the project, by CircuitId::to_string() or by the digest of its key. It has only
+  // its id, that digest, the verification key and the kind of setup. not_found.
+  virtual base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                                const std::string& id_or_digest) = 0;
   // The registered circuits of the project or, without one, of all projects, except those that were
   // deleted before `since`. In the order of their ids.
   virtual base::Result<std::vector<Holding>> holdings(const std::optional<ProjectId>& project,
                                                       base::Time since) = 0;
 
-  // The files in the ArtifactStore that the project's circuits refer to, or, without a project, that
-  // any circuit refers to.
-  virtual base::Result<std::set<std::string>> files_of_circuits(
-      const std::optional<ProjectId>& project) = 0;
+  // The files in the ArtifactStore that any circuit refers to.
+  virtual base::Result<std::set<std::string>> files_of_circuits() = 0;
 
   // Replaces what is known about the inputs of a registered circuit, unless has_final_names().
   // not_found if the circuit does not exist.

@@ -7,15 +7,15 @@
 
 #include "base/result.h"
 #include "base/time.h"
+#include "network/store/inventory.h"
 #include "network/task/ids.h"
 #include "network/task/parts.h"
 #include "statement/expected_signals.h"
 
 // The records of files that clients send in parts. The parts themselves are in the ArtifactStore.
 //
-// An upload has the id of the task that will use it. So it has at most one task, and a submission needs
-// no second write. It is open until that task exists, and ends with it. An open upload ends when it
-// expires.
+// An upload has the id of the task that will use it, so it has at most one task. It is open until that
+// task exists, and ends with it. An open upload ends when it expires or is removed, and then gets no task.
 namespace zkp::network::store {
 
 struct Upload {
@@ -31,36 +31,55 @@ struct Upload {
   friend bool operator==(const Upload&, const Upload&) = default;
 };
 
+// The kind of the record that remains of a file after its registration, so that the request can be
+// repeated. It has the registered circuit, no parts and no fingerprint, and is not open.
+inline constexpr const char* kUsedUpload = "used";
+
+struct UploadCounts {
+  std::uint64_t open = 0, of_visitor = 0;  // open uploads
+  // A project holds its open uploads, and the uploads and large inputs of its unfinished tasks.
+  std::uint64_t held_bytes = 0;
+};
+struct UploadLimits {
+  std::uint64_t max_open = kNoLimit, max_of_visitor = kNoLimit, max_bytes = kNoLimit;
+
+  // resource_exhausted if the project has no room for this further upload.
+  [[nodiscard]] base::Status check(const Upload& upload, const UploadCounts& counts) const;
+};
+// resource_exhausted if a project that holds `held_bytes` has no room for `more_bytes`.
+base::Status check_input_bytes(std::uint64_t held_bytes, std::uint64_t more_bytes,
+                               std::uint64_t max_bytes);
+
 // Thread-safe. Calls block, and can be repeated. Store::uploads() has one.
 class UploadStore {
  public:
   virtual ~UploadStore() = default;
 
-  // Does nothing if the id exists.
-  virtual base::Status add(const Upload& upload) = 0;
+  // Returns the upload's id. If the project has one with the same id, or an open one with the same
+  // fingerprint, returns that one's id and prolongs it. Otherwise it fails if UploadLimits::check() does.
+  // conflict if the circuit was deleted.
+  virtual base::Result<task::TaskId> add(const Upload& upload, const UploadLimits& limits = {}) = 0;
   virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // not_found
-  // The project's uploads without a task, oldest first, and without `expected`.
+  // Returns the project's open uploads, oldest first, and without `expected`.
   virtual base::Result<std::vector<Upload>> open_of(const statement::ProjectId& project) = 0;
-  // The size of all its uploads.
-  virtual base::Result<std::uint64_t> bytes_of(const statement::ProjectId& project) = 0;
+  // Returns the uploads that may have parts.
   virtual base::Result<std::set<task::TaskId>> ids() = 0;
 
-  // Raises the size and the time of expiry to those of `upload`. not_found if it has ended.
-  virtual base::Status extend(const Upload& upload) = 0;
+  // Raises the size and the time of expiry to those of `upload`. not_found if it has ended. If the
+  // size grows, it fails if check_input_bytes() does.
+  virtual base::Status extend(const Upload& upload, std::uint64_t max_bytes = kNoLimit) = 0;
   // The first call counts. Returns whether the upload exists and has these signals.
   virtual base::Result<bool> set_expected(const task::TaskId& id,
                                           const statement::ExpectedSignals& expected) = 0;
 
+  // Turns the record into one of the kind kUsedUpload, if it still exists.
+  virtual base::Status mark_used(const task::TaskId& id, const statement::CircuitId& circuit) = 0;
   // Ends an open upload. Returns whether there was one.
   virtual base::Result<bool> remove_open(const task::TaskId& id) = 0;
   // Removes the uploads whose task has ended, and the open ones that expired before `now`.
   virtual base::Result<std::vector<task::TaskId>> remove_ended(base::Time now) = 0;
 };
 
-inline base::Error no_upload(const task::TaskId& id) {
-  return {.code = base::ErrorCode::not_found,
-          .message = "there is no upload " + id.to_string() + "; it may have expired or been used",
-          .reason = base::Reason::upload_lost};
-}
+base::Error no_upload(const task::TaskId& id);
 
 }  // namespace zkp::network::store

@@ -35,6 +35,7 @@ base::Duration worker_time(const std::vector<task::AttemptRecord>& attempts) {
   for (const task::AttemptRecord& attempt : attempts) {
     const bool made_proof = attempt.outcome == name_of(task::Status::completed);
     if (!attempt.ended_at || (!attempt.started_at && !made_proof)) continue;
+    if (attempt.outcome == name_of(task::FailureCode::declined)) continue;
     const base::Time start = attempt.started_at.value_or(attempt.assigned_at);
     sum += std::max(base::Duration(0), *attempt.ended_at - start);  // leaders' clocks can differ
   }

@@ -28,7 +28,7 @@ struct Usage {
   friend bool operator==(const Usage&, const Usage&) = default;
 };
 // From the start of each attempt to its end. An attempt without a recorded start counts only if it
-// made the proof, and then from its assignment.
+// made the proof, and then from its assignment. An attempt that its worker has declined does not count.
 base::Duration worker_time(const std::vector<task::AttemptRecord>& attempts);
 // REQUIRES: the task has ended.
 Usage usage_of(const task::TaskRecord& record);

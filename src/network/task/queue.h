@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <tuple>
 
@@ -28,6 +29,23 @@ inline std::uint64_t least_memory_bytes(std::uint64_t predicted_bytes, std::uint
   return std::max(predicted_bytes, floor_bytes == 0 ? 0 : floor_bytes + 1);
 }
 
+// The memory that a worker needs for a task's inputs, beside that of the proof. It holds them encrypted,
+// decrypted and parsed. The size of an upload is not in the task, but it is limited by its circuit.
+inline std::uint64_t memory_for_inputs(const Task& task) {
+  constexpr std::uint64_t kPerJsonByte = 32, kPerWitnessByte = 3;
+  const bool is_json = task.statement.inputs == statement::InputKind::signals;
+  return task.input_bytes * (is_json ? kPerJsonByte : kPerWitnessByte);
+}
+
+// For each proof system that a worker knows, the memory of the largest such worker.
+using Abilities = std::map<std::string, std::uint64_t, std::less<>>;
+
+inline bool can_run(const Abilities& abilities, std::string_view proof_system,
+                    std::uint64_t memory_bytes) {
+  const auto largest = abilities.find(proof_system);
+  return largest != abilities.end() && largest->second >= memory_bytes;
+}
+
 // How much of the workers a project gets.
 struct Allowance {
   std::uint64_t weight = 1;      // busy projects get slot time in proportion to it
@@ -43,6 +61,8 @@ struct QueuedTask {
   std::uint64_t memory_bytes = 0;  // predicted peak of a proof
   Allowance allowance;
   std::string proof_system = statement::kGroth16;
+  // The project has very many queues, so only its first tasks were read, whatever their queues are.
+  bool is_partial = false;
 };
 
 }  // namespace zkp::network::task

@@ -61,6 +61,10 @@ struct Options {
   std::optional<base::Duration> deadline;  // from submission to a terminal state
 };
 
+// A task may be what kills its workers. After kLossesBeforeIsolation lost workers, it gets a worker
+// for itself, so that no other task shares the blame. It fails when it has lost kMaxLosses.
+inline constexpr int kLossesBeforeIsolation = 2, kMaxLosses = 4;
+
 using statement::CircuitId;
 using statement::ProjectId;
 using statement::Proof;
@@ -71,11 +75,14 @@ struct Task {
   ProjectId project;
   statement::Statement statement;
   base::Trace trace;  // of the request that submitted it; none if an old gateway accepted it
+  bool is_of_visitor = false;  // a website's visitor has submitted it with a token
+  bool has_upload = false;     // its inputs are the upload with the same id
   Status status = Status::pending;
   int priority = 5;
   int max_attempts = 3;
   Attempt attempt;      // the latest one
   int failures = 0;     // reported by workers; the task fails when it reaches max_attempts
+  int losses = 0;       // attempts whose worker was lost; the task fails at kMaxLosses
   WorkerId worker;      // of the latest attempt; empty until a worker gets it
   double progress = 0;  // 0 to 1
   base::Time created_at{};

@@ -95,6 +95,7 @@ Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Ter
   end_attempt(record, release.failure ? name_of(release.failure->code) : "released", now);
   task.status = Status::pending;
   task.failures += release.counts() ? 1 : 0;
+  task.losses += release.is_loss ? 1 : 0;
   task.not_before = release.not_before;
   task.memory_floor_bytes = std::max(task.memory_floor_bytes, release.memory_floor_bytes);
   task.assigned_at = task.started_at = std::nullopt;

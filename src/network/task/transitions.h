@@ -36,6 +36,7 @@ struct Release {
   base::Time not_before;
   std::optional<Failure> failure;        // that the worker has reported
   std::uint64_t memory_floor_bytes = 0;  // see Task; never lowers the task's value
+  bool is_loss = false;                  // the worker was lost while it had the attempt
 
   // Towards max_attempts.
   [[nodiscard]] bool counts() const { return failure && failure->code != FailureCode::declined; }

@@ -1,5 +1,6 @@
 #include "prover/checking/circom_checker.h"
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "prover/circuit/catalogue/catalogue.h"
@@ -48,6 +49,14 @@ Result<std::size_t> public_count_of(const CircuitId& id, const RegisteredKey& ke
   return circuit::public_signal_count(*id.shape());
 }
 
+base::Status check_value_count(std::uint64_t count, const RegisteredKey& key) {
+  if (key.wire_count == 0 || count == key.wire_count) return {};
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("the witness has {} values, the circuit {} wires", count, key.wire_count)}
+      .with(base::Reason::mismatch, base::Subject::wtns);
+}
+
 ExpectedSignals signals_in(const circuit::Witness& witness, std::size_t count) {
   if (witness.size() <= count) return ExpectedSignals{kNoProof};
   KnownSignals signals;
@@ -80,6 +89,19 @@ Result<FamilyFiles> CircomChecker::files_of(const Shape& shape) const {
   ZKP_TRY(const auto sizes, groth16::key_sizes_of(system));
   return FamilyFiles{.constraints = formats::write_r1cs(system),
                      .key_bytes = groth16::zkey_bytes(sizes)};
+}
+
+Result<FamilySize> CircomChecker::size_of(const Shape& shape) const {
+  // The circuits with Poseidon have about this much, and the others less.
+  constexpr std::uint64_t kFileBytesPerWire = 1000;
+  constexpr std::size_t kMaxKnownSizes = 4096;
+  std::unique_lock lock(mutex_);
+  if (const auto known = sizes_.find(shape); known != sizes_.end()) return known->second;
+  lock.unlock();
+  ZKP_TRY(const std::size_t wires, circuit::wire_count(shape));
+  lock.lock();
+  if (sizes_.size() >= kMaxKnownSizes) sizes_.clear();
+  return sizes_[shape] = {.wire_count = wires, .file_bytes = kFileBytesPerWire * wires};
 }
 
 Result<FamilyRequest> CircomChecker::read_request(std::string_view family,
@@ -115,6 +137,7 @@ Result<ExpectedSignals> CircomChecker::expected_signals(const statement::Stateme
     return write_expected(witness::known_public_signals(read, key.inputs, count));
   }
   ZKP_TRY(const auto witness, formats::read_wtns(inputs));
+  ZKP_CHECK(check_value_count(witness.size(), key));
   return signals_in(witness, count);
 }
 
@@ -125,7 +148,8 @@ Result<ExpectedSignals> CircomChecker::expected_of_beginning(const statement::St
   if (statement.inputs == InputKind::share) return ExpectedSignals{"[]"};
   ZKP_TRY(const std::size_t count, public_count_of(statement.circuit, key));
   ZKP_TRY(const auto first, formats::read_first_values(beginning, file_bytes, 1 + count));
-  return signals_in(first, count);
+  ZKP_CHECK(check_value_count(first.value_count, key));
+  return signals_in(first.values, count);
 }
 
 Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <map>
+#include <mutex>
+
 #include "base/random.h"
 #include "prover/backend/kernels.h"
 #include "prover/checker.h"
@@ -23,6 +26,7 @@ class CircomChecker final : public Checker {
   [[nodiscard]] std::span<const Family> families() const override;
   base::Status check_shape(const Shape& shape) const override;
   base::Result<FamilyFiles> files_of(const Shape& shape) const override;
+  base::Result<FamilySize> size_of(const Shape& shape) const override;
 
   base::Result<FamilyRequest> read_request(std::string_view family,
                                            const nlohmann::json& body) const override;
@@ -60,6 +64,8 @@ class CircomChecker final : public Checker {
 
   const Options options_;
   mutable BatchCounters counters_;
+  mutable std::mutex mutex_;  // guards sizes_
+  mutable std::map<Shape, FamilySize> sizes_;
 };
 
 }  // namespace zkp::prover

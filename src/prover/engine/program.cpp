@@ -9,6 +9,13 @@
 namespace zkp::prover::engine {
 namespace {
 
+witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
+  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
+  witness::UnrollLimits limits{.stop = stop};
+  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
+  return limits;
+}
+
 base::Error with_blame(const base::Error& error) {
   switch (error.code) {
     case base::ErrorCode::invalid_argument:
@@ -56,7 +63,6 @@ base::Result<circuit::Witness> Program::calculate(const witness::Inputs& inputs,
 
 std::shared_ptr<const witness::Steps> Program::unroll(std::uint64_t memory_bytes,
                                                       const std::stop_token& stop) const {
-  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
   const auto [steps, trust] = code().unrolled();
   if (steps || trust == witness::Program::Trust::refuted) return steps;
   std::vector<witness::Signal> signals;
@@ -64,9 +70,8 @@ std::shared_ptr<const witness::Steps> Program::unroll(std::uint64_t memory_bytes
     signals.push_back({signal.name_hash, signal.value_count});
   }
   if (signals.empty() && code().input_count() != 0) return nullptr;
-  witness::UnrollLimits limits{.stop = stop};
-  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
-  return code().unroll(signals, limits).ok() ? code().unrolled().steps : nullptr;
+  const base::Status unrolled = code().unroll(signals, limits_for(memory_bytes, stop));
+  return unrolled.ok() ? code().unrolled().steps : nullptr;
 }
 
 void Program::unroll_later(const witness::Inputs& inputs) const {
@@ -81,7 +86,8 @@ void Program::unroll_later(const witness::Inputs& inputs) const {
        signals = witness::signals_of(inputs)](const std::stop_token& stop) {
         const auto state = waiting.lock();
         if (!state) return;  // nobody needs the program any more
-        const base::Status unrolled = state->code.unroll(signals, {.stop = stop});
+        const base::Status unrolled =
+            state->code.unroll(signals, limits_for(state->options.max_unrolling_bytes, stop));
         if (!unrolled.ok() && state->options.on_not_unrolled) {
           state->options.on_not_unrolled(unrolled.error());
         }

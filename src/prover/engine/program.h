@@ -20,6 +20,7 @@ class Program {
     unsigned unroll_after = 1;  // witnesses
     // Called in the background if the program remains interpreted. May be empty.
     std::function<void(const base::Error& reason)> on_not_unrolled = {};
+    std::uint64_t max_unrolling_bytes = UINT64_MAX;  // for the graph, in the background
   };
   // Errors: see witness::Program::read().
   static base::Result<Program> read(base::ByteView wasm, const Options& options);

@@ -60,8 +60,8 @@ base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView b
 }  // namespace
 
 // Cuts a shorter file out of the beginning, and leaves the rest to read_wtns().
-base::Result<circuit::Witness> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
-                                                 std::size_t count) {
+base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
+                                            std::size_t count) {
   ZKP_TRY(auto sections, sections_in(beginning, file_bytes));
   const BegunSection header = sections[1], values = sections[2];
   const std::size_t kept_bytes =
@@ -85,7 +85,8 @@ base::Result<circuit::Witness> read_first_values(base::ByteView beginning, std::
   const std::uint64_t all_bytes =
       std::uint64_t{base::load_le<std::uint32_t>(&header.known[kPrimeBytes])} *
       sizeof(field::Limbs);
-  if (values.size_bytes == all_bytes) return first;
+  if (values.size_bytes == all_bytes)
+    return FirstValues{std::move(first), all_bytes / sizeof(field::Limbs)};
   return wtns_error(fmt::format("section 2 has {} bytes, want {}", values.size_bytes, all_bytes));
 }
 

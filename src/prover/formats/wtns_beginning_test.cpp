@@ -22,9 +22,9 @@ TEST(WtnsBeginning, NeedsNoMoreThanTheValuesThatItReturns) {
   for (std::size_t known = 0; known <= file.size(); ++known) {
     const auto first = read_first_values(base::ByteView(file).first(known), file.size(), 2);
     ASSERT_EQ(first.ok(), known >= 76 + 2 * 32) << known;
-    if (first.ok()) EXPECT_EQ(first->reveal().back()[0], 2U);
+    if (first.ok()) EXPECT_EQ(first->values.reveal().back()[0], 2U);
   }
-  EXPECT_EQ(read_first_values(file, file.size(), 9).value().size(), 5U);
+  EXPECT_EQ(read_first_values(file, file.size(), 9).value().values.size(), 5U);
   EXPECT_FALSE(read_first_values(base::ByteView(file).first(200), file.size() - 1, 2).ok());
 }
 
@@ -33,10 +33,12 @@ TEST(WtnsBeginning, AgreesWithTheWholeFileAfterAnyChange) {
   for (int round = 0; round < 5000; ++round) {
     base::Bytes file = counting_wtns(3);
     file[random.next_u64() % file.size()] ^= static_cast<std::uint8_t>(1 << random.next_u64() % 8);
-    const auto whole = read_wtns(file), first = read_first_values(file, file.size(), 3);
+    const auto whole = read_wtns(file);
+    const auto first = read_first_values(file, file.size(), 3);
     if (!whole.ok()) continue;
     ASSERT_TRUE(first.ok()) << first.error().message;
-    EXPECT_TRUE(std::ranges::equal(first->reveal(), whole->reveal()));
+    EXPECT_TRUE(std::ranges::equal(first->values.reveal(), whole->reveal()));
+    EXPECT_EQ(first->value_count, whole->size());
   }
 }
 

@@ -12,8 +12,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto again = formats::read_wtns(formats::write_wtns(*witness).reveal());
     ZKP_ASSERT(again.ok());
     ZKP_ASSERT(std::ranges::equal(again->reveal(), witness->reveal()));
-    ZKP_ASSERT(!first.ok() ||
-               std::ranges::equal(first->reveal(), witness->reveal().first(first->size())));
+    ZKP_ASSERT(!first.ok() || std::ranges::equal(first->values.reveal(),
+                                                 witness->reveal().first(first->values.size())));
   }
   return 0;
 }

@@ -31,6 +31,8 @@ using statement::Statement;
 
 // Disk space for unrolled programs: about 100 bytes for each wire of a circuit.
 constexpr std::uint64_t kMostProgramBytes = std::uint64_t{2} << 30;
+// With Poseidon, the constraint system, the key and the files of both take about this much.
+constexpr std::uint64_t kSetupBytesPerWire = 2000;
 
 // A file that load() made of the kind that T stands for.
 template <class T>
@@ -123,9 +125,11 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
   const auto explain = [](const Error& reason) {
     base::log_info("A witness program remains interpreted: {}", reason.message);
   };
-  auto program = engine::Program::read(
-      file.bytes(),
-      {.limits = options_.witness_limits, .background = &background_, .on_not_unrolled = explain});
+  auto program =
+      engine::Program::read(file.bytes(), {.limits = options_.witness_limits,
+                                           .background = &background_,
+                                           .on_not_unrolled = explain,
+                                           .max_unrolling_bytes = options_.memory_bytes / 2});
   if (program.ok()) {
     const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
     if (options_.programs_folder.empty()) return LoadedFileRef(loaded);
@@ -224,6 +228,12 @@ Result<base::SecretBytes> CircomProver::prove_share(
 }
 
 Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& options) const {
+  ZKP_TRY(const std::size_t wires, circuit::wire_count(shape));
+  if (wires * kSetupBytesPerWire > options_.memory_bytes) {
+    return Error{ErrorCode::resource_exhausted,
+                 fmt::format("making the key needs about {} MiB of memory, and the worker has {}",
+                             wires * kSetupBytesPerWire >> 20, options_.memory_bytes >> 20)};
+  }
   return parallel::run_on(options.threads, [&]() -> Result<NewKey> {
     ZKP_TRY(const auto system, circuit::build(shape));
     ZKP_TRY(auto key, groth16::setup(system, {.kernels = options_.kernels,

@@ -21,6 +21,8 @@ class CircomProver final : public Prover {
     // Where unrolled programs are kept for the next start. The folder belongs to this process: whoever
     // can write to it decides about witnesses. Empty: they are not kept.
     std::filesystem::path programs_folder = {};
+    // The worker's memory. No setup begins that would need more, and unrolling takes half at most.
+    std::uint64_t memory_bytes = UINT64_MAX;
   };
   // REQUIRES: what the options refer to outlives the prover.
   explicit CircomProver(const Options& options);

@@ -187,7 +187,7 @@ Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedPr
 }
 
 void LeaderWork::remove_unused_files() {
-  const auto used = store_.files_of_circuits(std::nullopt);
+  const auto used = store_.files_of_circuits();
   const Result<std::size_t> removed =
       used.ok() ? artifacts_.remove_unused(*used, clock_.now() - kUnusedFilesStay) : used.error();
   if (!removed.ok()) {
@@ -205,7 +205,7 @@ struct LeaderWork::Act {
   base::Time now() const { return work.clock_.now(); }
 
   Result<Answers> operator()(const scheduler::ReadQueues& e) const {
-    auto heads = store().queue_heads(e.limit, now());
+    auto heads = store().queue_heads(e.limit, now(), e.abilities);
     if (heads.ok()) return answer(scheduler::QueuesRead{*std::move(heads)});
     base::log_warning("The queues cannot be read: {}", heads.error().message);
     return answer(scheduler::QueuesRead{});
@@ -219,7 +219,7 @@ struct LeaderWork::Act {
 
   Result<Answers> operator()(const scheduler::Release& e) const {
     ZKP_CHECK(store().release(term, e.ref.task, e.ref.attempt,
-                              {e.not_before, e.failure, e.memory_floor_bytes}, now()));
+                              {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss}, now()));
     base::log_info(log_fields(e.ref), "The attempt ended without a result; the task waits again{}",
                    e.failure ? ": " + e.failure->message : "");
     return answer(scheduler::AttemptEnded{e.ref});

@@ -148,15 +148,15 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   start_with([&](std::string_view call) {
     const std::lock_guard lock(mutex);
     calls.emplace_back(call);
-    return calls.size() == 2 ? FaultyStore::Fault::answer_lost : FaultyStore::Fault::none;
+    return call == "submit_all" ? FaultyStore::Fault::answer_lost : FaultyStore::Fault::none;
   });
   calls.clear();
   const std::vector<json> tasks(20, json::parse(kVote));
   EXPECT_EQ(send_all(tasks, "k").status, 503U);
   EXPECT_EQ(send_all(tasks, "k").json()["accepted"], 20);
   gateway_.reset();
-  EXPECT_THAT(calls, ElementsAre("current_circuit", "submit_all", "current_circuit", "submit_all",
-                                 "set_inputs"));
+  EXPECT_THAT(calls, ElementsAre("standing", "current_circuit", "submit_all", "standing",
+                                 "current_circuit"));
   EXPECT_EQ(real_->counts()->pending, 20U);
 }
 
@@ -165,7 +165,7 @@ TEST_F(AccountsTest, ABatchReservesMemoryForItsTasks) {
   options_.most_memory_bytes = 1 << 20;
   start();
   EXPECT_EQ(send_all(std::vector<json>(10, 0)).status, 200U);
-  EXPECT_EQ(send_all(std::vector<json>(1000, 0)).status, 503U);
+  EXPECT_EQ(send_all(std::vector<json>(1000, 0)).status, 413U);
 }
 
 TEST_F(AccountsTest, ADeletionRemovesTheFilesThatNobodyElseHas) {
@@ -204,8 +204,6 @@ TEST_F(AccountsTest, TheTasksOfADeletedCircuitKeepTheirProofsAndKeys) {
     before[path] = reply.body;
   }
   ASSERT_EQ(remove("vote").status, 200U);
-  std::string& contract = before[key + "/verifier.sol"];
-  contract.erase(0, contract.find("// SPDX"));  // the warning of the circuit's label goes with it
   for (const auto& [path, body] : before) EXPECT_EQ(client().get(path).body, body);
   for (const std::string& name : {std::string("vote"), std::string("vote@1"), circuit.key_digest}) {
     const json request{{"circuit_type", name}, {"inputs", {{"x", 1}}}};

@@ -19,6 +19,7 @@
 #include "services/gateway/cluster/cluster_handler.h"
 #include "services/gateway/cluster/statistics.h"
 #include "services/gateway/embedded_files.h"
+#include "services/gateway/requests/lanes.h"
 #include "services/gateway/requests/operations.h"
 #include "services/gateway/requests/plain_content.h"
 #include "services/gateway/requests/replies.h"
@@ -40,6 +41,13 @@ using base::ErrorCode;
 using http::Request;
 using Reply = base::Result<http::Response>;
 
+// The limit for the bodies of requests that have neither inputs nor proofs.
+constexpr std::uint64_t kMaxSettingsBytes = 64 << 10;
+
+http::Response metrics_reply(const status::Metrics& metrics) {
+  return {.content_type = "text/plain; version=0.0.4; charset=utf-8", .body = metrics.text()};
+}
+
 void add_counts(const network::store::Counts& counts, status::Metrics& metrics) {
   metrics.add("zkp_tasks", "Tasks in the store, by state", status::Metrics::Type::Gauge);
   metrics.value(counts.pending, {{"status", "pending"}});
@@ -53,7 +61,7 @@ void add_counts(const network::store::Counts& counts, status::Metrics& metrics) 
 base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options) {
   constexpr std::uint64_t kUsualMib = 384;
   const std::uint64_t largest =
-      std::max(options.most_body_bytes * http::kMemoryPerJsonByte,
+      std::max(options.most_body_bytes * kMemoryPerJsonByte,
                std::min<std::uint64_t>(options.most_witness_bytes, kMostHeldWitnessBytes) *
                    kMemoryPerWitnessByte);
   const std::uint64_t least_mib = (largest / 7 * 8 >> 20) + 1;  // see http::Budget
@@ -75,47 +83,46 @@ class HttpGateway final : public Gateway {
   HttpGateway(const Options& options, const Ports& ports)
       : options_(options),
         ports_(ports),
-        pool_(options.store_threads),
+        lanes_({options.store_threads, RegistrationHandler::kMostUploads,
+                ports.artifacts.is_object_storage()}),
         probe_pool_(2),
-        cluster_pool_(1),
-        statistics_pool_(1),
-        upload_pool_(RegistrationHandler::kMostUploads),
-        part_pool_(8),
         access_(options.access, {ports.store, ports.fingerprints, ports.clock}),
         tokens_(access_.tokens(), ports.clock, ports.random, options.cors_origins),
         keys_(ports.store, ports.random),
         watch_(ports.store),
         wait_reasons_(ports.store, ports.cluster, ports.clock),
-        submissions_({ports.store, ports.seal, ports.clock, ports.random}, options.most_pending),
+        submissions_({options.most_pending, options.most_project_bytes},
+                     {ports.store, ports.proofs, ports.seal, ports.clock, ports.random}),
         directory_(ports.store, ports.proofs),
         uploads_({options.upload_part_bytes, options.most_witness_bytes, options.most_circuit_bytes,
                   options.most_project_bytes},
                  {ports.store, ports.artifacts, ports.proofs, ports.seal, ports.fingerprints,
                   ports.random}),
         upload_requests_(
-            {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), pool_, part_pool_}),
+            {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), lanes_}),
         witnesses_({options.most_witness_bytes, most_small_witness_bytes(options, ports)},
                    {ports.store, ports.proofs, directory_, ports.fingerprints, submissions_,
-                    uploads_, pool_, part_pool_}),
-        registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_},
-                  options.most_project_bytes),
+                    uploads_, lanes_}),
+        registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_, pins_},
+                  {options.max_project_versions, options.most_project_bytes}),
         proofs_(
             {options.most_body_bytes, options.reread, options.heartbeat, options.longest_stream},
             {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock, submissions_,
-             witnesses_, pool_, watch_, access_, wait_reasons_}),
-        batches_({ports.proofs, directory_, ports.fingerprints, submissions_}),
+             witnesses_, lanes_, watch_, access_, wait_reasons_}),
+        batches_({ports.store, ports.proofs, directory_, ports.fingerprints, submissions_},
+                 options.max_batch_time),
         circuits_(directory_, ports.store, ports.proofs, options.compatibility),
         file_sizes_(ports.artifacts),
-        deletions_({ports.store, ports.artifacts, directory_, file_sizes_}),
+        deletions_({ports.store, ports.artifacts, directory_, file_sizes_, pins_}),
         usage_({ports.store, file_sizes_, ports.clock}, options.most_project_bytes),
-        cluster_(
-            {options.most_pending, options.version,
-             options.certificate ? options.certificate->certificate : "", !options.pools.empty()},
-            {ports.store, ports.cluster, submissions_, ports.clock}),
+        cluster_({options.most_pending, options.version,
+                  options.certificate ? options.certificate->certificate : "",
+                  !options.pools.empty(), options.is_open},
+                 {ports.store, ports.cluster, submissions_, ports.clock}),
         statistics_(options.reuse_statistics, ports.store, ports.clock),
         registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes,
                         options.compatibility},
-                       {access_, directory_, registry_, uploads_, upload_pool_}) {}
+                       {access_, directory_, registry_, uploads_, lanes_}) {}
 
   ~HttpGateway() override { stop(); }
 
@@ -129,14 +136,15 @@ class HttpGateway final : public Gateway {
     ZKP_TRY(const std::uint64_t memory_bytes, memory_for_requests(options_));
     ZKP_TRY(auto sites, http::Sites::of_urls(options_.public_urls, options_.cors_origins,
                                              options_.certificate.has_value()));
-    http::Server::Options options{.listen = options_.listen,
-                                  .listen_socket = options_.listen_socket,
-                                  .certificate = options_.certificate,
-                                  .sites = std::move(sites),
-                                  .most_body_bytes = options_.most_body_bytes,
-                                  .most_memory_bytes = memory_bytes,
-                                  .idle_timeout = options_.idle_timeout,
-                                  .idle_grace = options_.idle_grace};
+    http::Server::Options options{
+        .listen = options_.listen,
+        .listen_socket = options_.listen_socket,
+        .certificate = options_.certificate,
+        .sites = std::move(sites),
+        .most_body_bytes = std::min(options_.most_body_bytes, kMaxSettingsBytes),
+        .most_memory_bytes = memory_bytes,
+        .idle_timeout = options_.idle_timeout,
+        .idle_grace = options_.idle_grace};
     options.admit = [this](http::Request& request, const http::Router::Route& route) {
       return access_.admit(request, operation_of(route.method, route.pattern));
     };
@@ -157,12 +165,8 @@ class HttpGateway final : public Gateway {
     registrations_.stop();
     if (server_) server_->stop();
     access_.stop();
-    pool_.join();
+    lanes_.join();
     probe_pool_.join();
-    cluster_pool_.join();
-    statistics_pool_.join();
-    upload_pool_.join();
-    part_pool_.join();
     sweeper_.reset();
     server_.reset();
   }
@@ -170,16 +174,17 @@ class HttpGateway final : public Gateway {
  private:
   using Call = std::function<Reply(const Request&)>;
 
-  void add_blocking(http::Router& router, const char* method, const char* pattern, Call call) {
-    router.add(method, pattern, [this, call = std::move(call)](const Request& request) {
-      return on_pool(call, request);
+  void add_blocking(http::Router& router, Lane lane, const char* method, const char* pattern,
+                    Call call) {
+    router.add(method, pattern, [this, lane, call = std::move(call)](const Request& request) {
+      return in_lane(lane, call, request);
     });
   }
-  http::Task<Reply> on_pool(const Call& call, const Request& request) {
-    co_return co_await pool_.run([&] { return call(request); });
+  http::Task<Reply> in_lane(Lane lane, const Call& call, const Request& request) {
+    co_return co_await lanes_.run(lane, request.owner, [&] { return call(request); });
   }
 
-  // A POST with JSON, which can be compressed. The call blocks.
+  // A POST with JSON, which can be compressed. The call blocks, and is heavy.
   using JsonCall = std::function<Reply(const Request&, std::string_view, http::BodySource&)>;
   void add_json(http::Router& router, const char* pattern, JsonCall call) {
     router.add_streamed(
@@ -194,7 +199,7 @@ class HttpGateway final : public Gateway {
     const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_body_bytes);
     auto whole = co_await http::read_whole(body, most_bytes);
     if (!whole.ok()) co_return whole.error();
-    co_return co_await pool_.run([&]() -> Reply {
+    co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> Reply {
       ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
       return call(request, base::as_text(whole->reveal()), body);
     });
@@ -216,10 +221,12 @@ class HttpGateway final : public Gateway {
                         [this](const Request& request, http::BodySource& body) {
                           return registrations_.put(request, body);
                         });
-    add_blocking(router, "GET", "/api/v1/proof", proofs(&ProofHandler::list));
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/proof", proofs(&ProofHandler::list));
     router.add("GET", "/api/v1/proof/{id}", proofs(&ProofHandler::get));
-    add_blocking(router, "DELETE", "/api/v1/proof/{id}", proofs(&ProofHandler::cancel));
-    add_blocking(router, "GET", "/api/v1/proof/{id}/calldata", proofs(&ProofHandler::calldata));
+    add_blocking(router, Lane::quick, "DELETE", "/api/v1/proof/{id}",
+                 proofs(&ProofHandler::cancel));
+    add_blocking(router, Lane::quick, "GET", "/api/v1/proof/{id}/calldata",
+                 proofs(&ProofHandler::calldata));
     router.add("GET", "/api/v1/proof/{id}/events", proofs(&ProofHandler::events));
     add_json(router, "/api/v1/proofs", std::bind_front(&BatchHandler::accept, &batches_));
     add_json(router, "/api/v1/verify",
@@ -227,42 +234,43 @@ class HttpGateway final : public Gateway {
                return verify_proof(request, json, directory_, ports_.proofs);
              });
 
-    add_blocking(router, "PUT", "/api/v1/circuits/{type}/current", [this](const Request& request) {
-      return change_current_version(request, directory_, ports_.store, options_.compatibility);
-    });
-    add_blocking(router, "DELETE", "/api/v1/circuits/{type}",
+    add_blocking(router, Lane::quick, "PUT", "/api/v1/circuits/{type}/current",
+                 [this](const Request& request) {
+                   return change_current_version(request, directory_, ports_.store,
+                                                 options_.compatibility);
+                 });
+    add_blocking(router, Lane::heavy, "DELETE", "/api/v1/circuits/{type}",
                  [this](const Request& request) { return deletions_.remove(request); });
-    add_blocking(router, "GET", "/api/v1/usage",
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/usage",
                  [this](const Request& request) { return usage_.get(request); });
-    add_blocking(router, "GET", "/api/v1/circuits", circuits(&CircuitHandler::list));
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/circuits", circuits(&CircuitHandler::list));
     for (const std::string name : {"/api/v1/circuits/{type}", "/api/v1/circuits/{type}/{sizes}"}) {
-      add_blocking(router, "GET", name.c_str(), circuits(&CircuitHandler::get));
-      add_blocking(router, "GET", (name + "/verification_key.json").c_str(),
+      add_blocking(router, Lane::heavy, "GET", name.c_str(), circuits(&CircuitHandler::get));
+      add_blocking(router, Lane::quick, "GET", (name + "/verification_key.json").c_str(),
                    circuits(&CircuitHandler::verification_key));
-      add_blocking(router, "GET", (name + "/verifier.sol").c_str(),
+      add_blocking(router, Lane::heavy, "GET", (name + "/verifier.sol").c_str(),
                    circuits(&CircuitHandler::solidity_verifier));
     }
-    add_blocking(router, "GET", "/api/v1/keys/{digest}/verification_key.json",
+    add_blocking(router, Lane::quick, "GET", "/api/v1/keys/{digest}/verification_key.json",
                  circuits(&CircuitHandler::verification_key_of_digest));
-    add_blocking(router, "GET", "/api/v1/keys/{digest}/verifier.sol",
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/keys/{digest}/verifier.sol",
                  circuits(&CircuitHandler::solidity_verifier_of_digest));
-    add_blocking(router, "GET", "/api/v1/api-keys",
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/api-keys",
                  [this](const Request& request) { return keys_.list(request); });
-    add_blocking(router, "POST", "/api/v1/api-keys",
+    add_blocking(router, Lane::heavy, "POST", "/api/v1/api-keys",
                  [this](const Request& request) { return keys_.create(request); });
-    add_blocking(router, "DELETE", "/api/v1/api-keys/{key_id}",
+    add_blocking(router, Lane::quick, "DELETE", "/api/v1/api-keys/{key_id}",
                  [this](const Request& request) { return keys_.revoke(request); });
-    add_blocking(router, "GET", "/api/v1/audit-log",
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/audit-log",
                  [this](const Request& request) { return show_audit_log(request, ports_.store); });
-    // Each on a thread of its own, because they can take long.
     router.add("GET", "/api/v1/cluster", [this](const Request& request) -> http::Task<Reply> {
       const auto arrived = std::chrono::steady_clock::now();
-      co_return co_await cluster_pool_.run([&] { return cluster_.get(request, arrived); });
+      co_return co_await lanes_.run(Lane::cluster, request.owner,
+                                    [&] { return cluster_.get(request, arrived); });
     });
-    router.add("GET", "/api/v1/statistics", [this](const Request& request) -> http::Task<Reply> {
-      co_return co_await statistics_pool_.run([&] { return statistics_.get(request); });
-    });
-    add_blocking(router, "POST", "/api/v1/tokens",
+    add_blocking(router, Lane::statistics, "GET", "/api/v1/statistics",
+                 [this](const Request& request) { return statistics_.get(request); });
+    add_blocking(router, Lane::quick, "POST", "/api/v1/tokens",
                  [this](const Request& request) { return tokens_.issue(request); });
     router.add("GET", "/api/v1/session", [](const Request& request) -> http::Task<Reply> {
       co_return TokenHandler::show_session(request);
@@ -277,19 +285,19 @@ class HttpGateway final : public Gateway {
 
   void add_uploads(http::Router& router) {
     const auto call = [this](auto member) { return std::bind_front(member, &upload_requests_); };
-    add_blocking(router, "POST", "/api/v1/uploads", call(&UploadHandler::begin));
-    add_blocking(router, "GET", "/api/v1/uploads/{id}", call(&UploadHandler::get));
-    add_blocking(router, "DELETE", "/api/v1/uploads/{id}", call(&UploadHandler::remove));
+    add_blocking(router, Lane::transfer, "POST", "/api/v1/uploads", call(&UploadHandler::begin));
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/uploads", call(&UploadHandler::list));
+    add_blocking(router, Lane::quick, "GET", "/api/v1/uploads/{id}", call(&UploadHandler::get));
+    add_blocking(router, Lane::transfer, "DELETE", "/api/v1/uploads/{id}",
+                 call(&UploadHandler::remove));
     router.add_streamed("PUT", "/api/v1/uploads/{id}/parts/{number}", options_.upload_part_bytes,
                         call(&UploadHandler::put_part));
   }
-  base::Result<statement::CircuitId> circuit_of_upload(const Request& request,
-                                                       const std::string& name,
-                                                       statement::InputKind kind) const {
-    ZKP_TRY(auto circuit,
-            find_for_witness(name, kind,
-                             known_circuits(ports_.proofs, directory_, caller_of(request))));
-    return std::move(circuit.id);
+  base::Result<network::store::Circuit> circuit_of_upload(const Request& request,
+                                                          const std::string& name,
+                                                          statement::InputKind kind) const {
+    return find_for_witness(name, kind,
+                            known_circuits(ports_.proofs, directory_, caller_of(request)));
   }
 
   void add_service(http::Router& router) {
@@ -304,13 +312,15 @@ class HttpGateway final : public Gateway {
     router.add("GET", "/docs/", &HttpGateway::page);
     router.add("GET", "/docs/{page}", &HttpGateway::page);
     router.add_probe("/health", [this](const Request&) { return health(); });
-    add_blocking_probe(router, "/ready", &HttpGateway::ready);
-    add_blocking_probe(router, "/metrics", &HttpGateway::metrics);
-  }
-  // Probes have their own threads, so that they do not wait for the calls of clients.
-  void add_blocking_probe(http::Router& router, const char* pattern, Reply (HttpGateway::*page)()) {
-    router.add_probe(pattern, [this, page](const Request&) -> http::Task<Reply> {
-      co_return co_await probe_pool_.run([&] { return (this->*page)(); });
+    // Probes have their own threads, so that they do not wait for the calls of clients.
+    router.add_probe("/ready", [this](const Request&) -> http::Task<Reply> {
+      co_return co_await probe_pool_.run([&] { return ready(); });
+    });
+    router.add_probe("/metrics", [this](const Request& request) -> http::Task<Reply> {
+      if (sees_all_metrics(request))
+        co_return co_await probe_pool_.run([&] { return all_metrics(); });
+      co_return co_await lanes_.run(Lane::heavy, request.owner,
+                                    [&] { return metrics_of(project_of(request)); });
     });
   }
 
@@ -367,17 +377,25 @@ class HttpGateway final : public Gateway {
     if (backlog.ok()) options_.pools.add_metrics(*backlog, metrics);
   }
 
-  Reply metrics() {
+  Reply all_metrics() {
     status::Metrics metrics = request_metrics_.metrics();
+    metrics.add("zkp_gateway_open", "1 if other machines can use this gateway without an API key",
+                status::Metrics::Type::Gauge);
+    metrics.value(options_.is_open ? 1 : 0);
     // Without the store, the other metrics are needed all the more.
     if (const auto counts = ports_.store.counts(); counts.ok()) {
       add_counts(*counts, metrics);
-      (void)usage_.add_metrics(metrics);
+      (void)usage_.add_metrics(std::nullopt, metrics);
       add_pools(metrics);
     }
     if (options_.more_metrics) metrics.add(options_.more_metrics().families());
-    return http::Response{.content_type = "text/plain; version=0.0.4; charset=utf-8",
-                          .body = metrics.text()};
+    return metrics_reply(metrics);
+  }
+
+  Reply metrics_of(const statement::ProjectId& project) {
+    status::Metrics metrics;
+    ZKP_CHECK(usage_.add_metrics(project, metrics));
+    return metrics_reply(metrics);
   }
 
   http::Task<Reply> root(const Request& request) {
@@ -406,7 +424,8 @@ class HttpGateway final : public Gateway {
   const Options options_;
   const Ports ports_;
   RequestMetrics request_metrics_;
-  http::BlockingPool pool_, probe_pool_, cluster_pool_, statistics_pool_, upload_pool_, part_pool_;
+  Lanes lanes_;
+  http::BlockingPool probe_pool_;
   std::mutex ready_mutex_;
   std::optional<Reply> ready_;
   std::chrono::steady_clock::time_point ready_until_;
@@ -421,6 +440,7 @@ class HttpGateway final : public Gateway {
   UploadHandler upload_requests_;
   WitnessSubmissions witnesses_;
   std::optional<Sweeper> sweeper_;
+  FilePins pins_;
   Registry registry_;
   ProofHandler proofs_;
   BatchHandler batches_;
@@ -443,6 +463,7 @@ base::Result<std::unique_ptr<Gateway>> Gateway::start(const Options& options, co
           find_restore(restored_at.ok() ? *restored_at : std::nullopt, ports.clock.now())) {
     base::log_warning("{} {}", problem->message, problem->advice);
   }
+  if (options.is_open) base::log_warning("{} {}", open_gateway().message, open_gateway().advice);
   ZKP_CHECK(gateway->listen());
   return std::unique_ptr<Gateway>(std::move(gateway));
 }

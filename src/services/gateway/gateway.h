@@ -56,8 +56,11 @@ class Gateway {
     std::uint64_t most_memory_bytes = 0;
     std::uint64_t most_circuit_bytes = std::uint64_t{16} << 30;   // of all files of a registration
     std::uint64_t most_project_bytes = std::uint64_t{256} << 30;  // of all files of a project
-    std::filesystem::path upload_folder = "/tmp";                 // for the files of a registration
-    std::size_t store_threads = 16;                               // for blocking calls
+    std::uint64_t max_project_versions = 20'000;                  // of all circuits of a project
+    // After so much processor time, the remaining tasks of a batch get status 429.
+    std::chrono::milliseconds max_batch_time{5'000};
+    std::filesystem::path upload_folder = "/tmp";  // for the files of a registration
+    std::size_t store_threads = 16;                // for a project's quick calls
     // Requests that wait for a task read it at least this often, because notifications can be lost.
     std::chrono::milliseconds reread{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // the interval of comments in idle event streams
@@ -66,6 +69,8 @@ class Gateway {
     std::chrono::milliseconds reuse_ready{1'000};  // how long a response to /ready is used again
     std::chrono::milliseconds reuse_statistics{2'000};  // the same for /api/v1/statistics
     Access::Options access;
+    // Other machines can reach the gateway although it needs no API keys. It then warns about that.
+    bool is_open = false;
     Pools pools;
     // What else /metrics returns: metrics of this process and of other services in it. May be empty.
     std::function<status::Metrics()> more_metrics;

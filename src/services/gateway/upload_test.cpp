@@ -238,7 +238,7 @@ TEST_F(PartsTest, HasLimitsAndAQuota) {
 }
 
 TEST_F(PartsTest, ALargeWitnessInOneRequestBecomesAnUpload) {
-  for (const std::size_t size : {301U, 399U, 400U, 401U, 200001U}) {
+  for (const std::size_t size : {301U, 399U, 400U, 401U, 4001U}) {
     const std::string witness = witness_of(size);
     idempotency_key_ = std::to_string(size);
     const TestReply reply = post_parts({task_, {"witness", witness}});
@@ -262,7 +262,8 @@ TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   std::string cut = witness_;
   cut[61] = 1;  // 256 more values
   cut[69] = 32;
-  EXPECT_THAT(post_parts({task_, {"witness", cut}}).body, HasSubstr("incomplete"));
+  EXPECT_THAT(post_parts({task_, {"witness", cut}}).body,
+              HasSubstr("has 261 values, the circuit 5 wires"));
   EXPECT_EQ(post_parts({task_, {"witness", witness_}, {"more", "x"}}).status, 422U);
   options_.most_pending = 0;
   start();

@@ -31,7 +31,15 @@ using network::rpc::CoordinatorLink;
 using statement::CircuitId;
 namespace machine = network::worker;
 
+// A gateway of release 3 accepts a witness of any size. Up to this size, it does no harm.
+constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishAgain{200}, kPublishToStorageAgain{3000};
+
+base::Error wrong_upload(std::string message) {
+  return {.code = base::ErrorCode::invalid_argument,
+          .message = std::move(message),
+          .subject = base::Subject::wtns};
+}
 
 // An attempt, from its assignment until it has ended.
 struct Job {
@@ -244,6 +252,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Constraints constraints{.r1cs_digest = assign.r1cs_digest()};
     std::atomic<bool> declines = false;  // the error is due to this worker
+    bool is_upload_wrong = false;        // so no other worker would do better
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
       auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
@@ -274,6 +283,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
           ZKP_CHECK(first_keys_.check(*shape, assign.zkey_digest()));
         }
         auto inputs = decrypt_inputs(job, statement.circuit);
+        is_upload_wrong = !inputs.ok() && inputs.error().subject == base::Subject::wtns;
         declines = !inputs.ok() && (inputs.error().code != base::ErrorCode::data_loss ||
                                     worker::declines(inputs.error()));
         return inputs;
@@ -287,6 +297,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       made.receipt = sign(std::move(receipt));
       return made;
     });
+    if (!proof.ok() && is_upload_wrong) {
+      return network::task::Failure{network::task::FailureCode::invalid_input,
+                                    proof.error().message};
+    }
     if (!proof.ok() && declines) {
       return network::task::Failure{network::task::FailureCode::declined, proof.error().message};
     }
@@ -296,6 +310,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     return *proof;
   }
 
+  // An error with the subject `wtns` means that the task's upload is of no use.
   base::Result<base::SecretBytes> decrypt_inputs(const Job& job, const CircuitId& circuit) {
     const v1::Assign& assign = job.assignment.assign();
     const InputOwner owner{
@@ -303,13 +318,17 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const base::ByteView sealed = base::as_bytes(assign.inputs());
     const auto parts = read_parts_reference(sealed);
     if (!parts) return inputs_.open(owner, sealed);
+    if (parts->size_bytes > std::max(assign.memory_bytes(), kHarmlessWitnessBytes)) {
+      return wrong_upload(fmt::format("the upload has {} bytes, far more than a witness of {}",
+                                      parts->size_bytes, circuit.id_in_project()));
+    }
     return open_parts(inputs_, owner, *parts, [&](std::size_t number) -> base::Result<base::Bytes> {
       auto part = fetch_whole(*link_, network::store::part_name(job.ref.task, number),
                               job.stop.get_token());
       if (part.ok() || part.error().code != base::ErrorCode::not_found || declines(part.error()))
         return part;
-      return base::Error{base::ErrorCode::data_loss,
-                         fmt::format("part {} of the task's upload no longer exists", number)};
+      return wrong_upload(
+          fmt::format("part {} of the task's upload no longer exists; submit it again", number));
     });
   }
 

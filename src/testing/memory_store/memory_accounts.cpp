@@ -21,10 +21,12 @@ UsagePage MemoryAccounts::usage(const UsageFilter& filter) const {
   return page;
 }
 
-std::vector<UsageTotal> MemoryAccounts::totals(std::size_t limit) const {
+std::vector<UsageTotal> MemoryAccounts::totals(std::size_t limit,
+                                               const std::optional<ProjectId>& project) const {
   std::map<CircuitName, Usage> sums;
   std::map<CircuitName, Day> last_days;
   for (const auto& [key, used] : days_) {
+    if (project && key.project != *project) continue;
     const CircuitName name{key.project, key.circuit.name().name};
     sums[name].add(used);
     last_days[name] = key.day;
@@ -56,13 +58,46 @@ std::uint64_t MemoryAccounts::last_deleted_version(const CircuitName& name) cons
   return last;
 }
 
-std::optional<std::string> MemoryAccounts::deleted_key(const ProjectId& project,
-                                                       const std::string& key_digest) const {
+base::Result<Circuit> MemoryAccounts::deleted_circuit(const ProjectId& project,
+                                                      const std::string& id_or_digest) const {
   for (const auto& [id, deleted] : deleted_) {
-    if (id.name().project != project || deleted.circuit.key_digest != key_digest) continue;
-    return deleted.circuit.verification_key_json;
+    const Circuit& circuit = deleted.circuit;
+    if (id.name().project != project) continue;
+    if (id.to_string() != id_or_digest && circuit.key_digest != id_or_digest) continue;
+    return Circuit{.id = id,
+                   .key_digest = circuit.key_digest,
+                   .verification_key_json = circuit.verification_key_json,
+                   .setup_kind = circuit.setup_kind};
   }
-  return std::nullopt;
+  return no_deleted_circuit(id_or_digest);
+}
+
+Inventory MemoryAccounts::inventory(const std::map<CircuitId, Circuit>& circuits,
+                                    const ProjectId& project,
+                                    const std::set<std::string>& digests) const {
+  Inventory inventory;
+  std::map<std::string, Inventory::File> all;
+  for (const auto& [id, circuit] : circuits) {
+    const bool is_own = id.name().project == project;
+    inventory.versions += is_own ? 1 : 0;
+    for (const std::string& digest : files_of(circuit)) {
+      all[digest].is_used = true;
+      if (is_own && all[digest].uses++ == 0 && file_bytes_.contains(digest)) {
+        inventory.file_bytes += file_bytes_.at(digest);
+      }
+    }
+  }
+  for (const std::string& digest : digests) inventory.files[digest] = all[digest];
+  return inventory;
+}
+
+base::Status MemoryAccounts::charge(const ProjectId& project, const CircuitId& built_in,
+                                    const BuiltInCharge& charge) {
+  if (charged_.contains(built_in)) return {};
+  ZKP_CHECK(charge.check(charged_bytes_[project]));
+  charged_.insert(built_in);
+  charged_bytes_[project] += charge.size_bytes;
+  return {};
 }
 
 std::vector<Holding> MemoryAccounts::holdings(const std::map<CircuitId, Circuit>& circuits,
@@ -70,9 +105,7 @@ std::vector<Holding> MemoryAccounts::holdings(const std::map<CircuitId, Circuit>
   std::vector<Holding> all;
   for (const auto& [id, c] : circuits) {
     if (id.registered() == nullptr) continue;
-    all.push_back(
-        {*id.registered(), {c.circuit_digest, c.key_digest, c.program_digest}, c.created_at, {}});
-    all.back().files.erase("");
+    all.push_back({*id.registered(), files_of(c), c.created_at, {}});
   }
   for (const auto& [id, deleted] : deleted_) {
     if (deleted.at < since) continue;

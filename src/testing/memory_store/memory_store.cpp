@@ -33,19 +33,34 @@ class MemoryStore final : public Store {
 
   base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
     const Write write(*this);
-    return submit_locked(submission, most_pending, true);
+    return submit_locked(submission, most_pending, {});
   }
 
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
                                                                 std::size_t most_pending) override {
     const Write write(*this);
     std::vector<base::Result<Submitted>> results;
-    std::size_t created = 0;
+    base::Status allowed;
+    if (const std::uint64_t more_bytes = batch.large_input_bytes(); more_bytes > 0) {
+      allowed = check_input_bytes(uploads_.held_bytes(batch.submissions.front().project),
+                                  more_bytes, batch.max_input_bytes);
+    }
     for (const Submission& submission : batch.submissions) {
-      results.push_back(submit_locked(submission, most_pending, created < batch.most_new));
-      created += results.back().ok() && results.back()->created ? 1 : 0;
+      results.push_back(submit_locked(submission, most_pending, allowed));
     }
     return results;
+  }
+
+  base::Result<Standing> standing(const ProjectId& project,
+                                  const std::vector<std::string>& keys) override {
+    const std::lock_guard lock(mutex_);
+    Standing standing{.pending = {counts_locked().pending, pending_of(project)}, .earlier = {}};
+    for (const std::string& key : keys) {
+      const auto id = keys_.find({project, key});
+      if (id == keys_.end()) continue;
+      standing.earlier[key] = {rows_.at(id->second).task, rows_.at(id->second).request_digest};
+    }
+    return standing;
   }
 
   base::Result<Task> find(const TaskId& id) override {
@@ -121,13 +136,14 @@ class MemoryStore final : public Store {
     return accounts_.usage(filter);
   }
 
-  base::Result<std::vector<UsageTotal>> usage_totals(std::size_t limit) override {
+  base::Result<std::vector<UsageTotal>> usage_totals(
+      std::size_t limit, const std::optional<ProjectId>& project) override {
     const std::lock_guard lock(mutex_);
-    return accounts_.totals(limit);
+    return accounts_.totals(limit, project);
   }
 
-  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
-                                                          base::Time now) override {
+  base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities) override {
     const std::lock_guard lock(mutex_);
     std::vector<const Task*> due;
     for (const auto& [id, row] : rows_) {
@@ -139,6 +155,8 @@ class MemoryStore final : public Store {
     for (const Task* task : due) {
       if (++taken[queue_of(*task)] > limit) continue;
       const Circuit& circuit = circuits_.at(task->statement.circuit);
+      const auto needed = task::least_memory_bytes(circuit.memory_bytes, task->memory_floor_bytes);
+      if (abilities && !task::can_run(*abilities, circuit.proof_system, needed)) continue;
       const auto set = allowances_.find(task->project);
       heads.push_back({*task, circuit.ready, circuit.key_digest, circuit.memory_bytes,
                        set == allowances_.end() ? Allowance() : set->second, circuit.proof_system});
@@ -233,8 +251,33 @@ class MemoryStore final : public Store {
     return circuits;
   }
 
+  base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) override {
+    const std::lock_guard lock(mutex_);
+    std::set<std::string> existing;
+    for (const auto& [id, circuit] : circuits_) {
+      const CircuitName name = id.name();
+      if (name.project == project && std::ranges::count(names, name.name) > 0) {
+        existing.insert(name.name);
+      }
+    }
+    return existing;
+  }
+
+  base::Result<Inventory> inventory(const ProjectId& project,
+                                    const std::set<std::string>& digests) override {
+    const std::lock_guard lock(mutex_);
+    return accounts_.inventory(circuits_, project, digests);
+  }
+
+  base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                               const BuiltInCharge& charge) override {
+    const Write write(*this);
+    return circuits_.contains(shape) ? base::Status() : accounts_.charge(project, shape, charge);
+  }
+
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author) override {
+                                         const Author& author, const VersionTerms& terms) override {
     const Write write(*this);
     std::uint64_t last = accounts_.last_deleted_version(name);
     for (auto& [id, standing] : circuits_) {
@@ -244,9 +287,13 @@ class MemoryStore final : public Store {
           standing.key_digest == circuit.key_digest &&
           standing.program_digest == circuit.program_digest) {
         standing.failure.clear();
+        standing.wire_count = std::max(standing.wire_count, circuit.wire_count);
         return standing;
       }
     }
+    const Inventory before = accounts_.inventory(circuits_, name.project, files_of(circuit));
+    ZKP_CHECK(terms.check(before, terms.more_bytes(before)));
+    accounts_.note_sizes(terms.file_bytes);
     const CircuitId id = statement::RegisteredCircuit{name, last + 1};
     Circuit& made = circuits_[id];
     made = circuit;
@@ -254,8 +301,8 @@ class MemoryStore final : public Store {
     made.ready = true;
     made.proven = made.current = false;
     made.failure.clear();
-    replace_failed_current(name);
     audit_log_.push_back({circuit.created_at, author, name.project, text_of_registration(id)});
+    replace_failed_current(name, circuit.created_at);
     return made;
   }
 
@@ -269,19 +316,17 @@ class MemoryStore final : public Store {
     ZKP_CHECK(deletion.check(deletion.facts_of(versions)));
     for (const auto& [version, file_bytes] : deletion.versions) {
       const auto node = circuits_.extract(statement::RegisteredCircuit{deletion.name, version});
+      uploads_.remove_open_of(node.key());
       accounts_.note_deleted({node.mapped(), deletion.at, file_bytes});
     }
     audit_log_.push_back(deletion.audit_entry());
     return {};
   }
 
-  base::Result<std::string> verification_key(const ProjectId& project,
-                                             const std::string& key_digest) override {
-    const auto circuit = find_circuit_by_key(project, key_digest);
-    if (circuit.ok()) return circuit->verification_key_json;
+  base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                        const std::string& id_or_digest) override {
     const std::lock_guard lock(mutex_);
-    if (auto key = accounts_.deleted_key(project, key_digest)) return *std::move(key);
-    return circuit.error();
+    return accounts_.deleted_circuit(project, id_or_digest);
   }
 
   base::Result<std::vector<Holding>> holdings(const std::optional<ProjectId>& project,
@@ -293,16 +338,10 @@ class MemoryStore final : public Store {
     return all;
   }
 
-  base::Result<std::set<std::string>> files_of_circuits(
-      const std::optional<ProjectId>& project) override {
+  base::Result<std::set<std::string>> files_of_circuits() override {
+    const std::lock_guard lock(mutex_);
     std::set<std::string> digests;
-    const auto is_wanted = [&](const Circuit& c) {
-      return !project || c.id.name().project == *project;
-    };
-    for (const Circuit& c : circuits_where(is_wanted)) {
-      digests.insert({c.circuit_digest, c.key_digest, c.program_digest});
-    }
-    digests.erase("");
+    for (const auto& [id, circuit] : circuits_) digests.merge(files_of(circuit));
     return digests;
   }
 
@@ -371,7 +410,7 @@ class MemoryStore final : public Store {
     return entries;
   }
 
-  UploadStore& uploads() override { return *uploads_; }
+  UploadStore& uploads() override { return uploads_; }
 
   base::Status check() override { return {}; }
   base::Result<Time> now() override {
@@ -575,7 +614,7 @@ class MemoryStore final : public Store {
 
    private:
     MemoryStore& store_;
-    std::lock_guard<std::mutex> lock_;
+    std::lock_guard<std::recursive_mutex> lock_;
   };
 
   static constexpr const char* kDeadlineMessage = "the deadline passed before the proof was ready";
@@ -601,11 +640,12 @@ class MemoryStore final : public Store {
   }
   static base::Result<Submitted> resubmit(const Row& row, const Submission& submission) {
     if (row.request_digest == submission.request_digest) return Submitted{row.task, false};
-    return Error{ErrorCode::conflict, "the idempotency key was used for another request"};
+    return key_was_used();
   }
 
+  // `allowed` says whether the inputs of the batch fit.
   base::Result<Submitted> submit_locked(const Submission& submission, std::size_t most_pending,
-                                        bool may_be_new) {
+                                        const base::Status& allowed) {
     if (!submission.idempotency_key.empty()) {
       const auto earlier = keys_.find({submission.project, submission.idempotency_key});
       if (earlier != keys_.end()) return resubmit(rows_.at(earlier->second), submission);
@@ -615,9 +655,10 @@ class MemoryStore final : public Store {
     if (rows_.contains(submission.id)) {
       return Error{ErrorCode::conflict, "another task has this id"};
     }
-    ZKP_CHECK(check_room(submission, {counts_locked().pending, pending_of(submission.project)},
-                         most_pending));
-    if (!may_be_new) return too_many_new_tasks();
+    if (submission.has_upload) ZKP_CHECK(uploads_.find(submission.id));
+    ZKP_CHECK(check_room({counts_locked().pending, pending_of(submission.project)},
+                         {most_pending, submission.most_pending_of_project}));
+    ZKP_CHECK(allowed);
     want_circuit(submission);
 
     Row& row = rows_[submission.id];
@@ -713,7 +754,7 @@ class MemoryStore final : public Store {
     return nullptr;
   }
   // Chooses the current version: see Store::current_circuit.
-  void replace_failed_current(const CircuitName& name) {
+  void replace_failed_current(const CircuitName& name, Time now) {
     Circuit* const current = current_of(name);
     if (current != nullptr && current->failure.empty()) return;
     const auto next = std::ranges::find_if(circuits_, [&](const auto& entry) {
@@ -722,8 +763,14 @@ class MemoryStore final : public Store {
              may_replace(current == nullptr ? circuit : *current, circuit);
     });
     if (next == circuits_.end()) return;
-    if (current != nullptr) current->current = false;
     next->second.current = true;
+    if (current == nullptr) return;
+    current->current = false;
+    audit_log_.push_back({now,
+                          {kNetworkAsAuthor},
+                          name.project,
+                          text_of_version_change(name.name, current->id.registered()->version,
+                                                 next->first.registered()->version)});
   }
 
   void want_circuit(const Submission& submission) {
@@ -745,23 +792,29 @@ class MemoryStore final : public Store {
   }
   Outcome fail_row(Row& row, Attempt attempt, const task::Failure& failure, Time now) {
     const Outcome outcome = task::fail(row, attempt, failure, now);
-    if (outcome == Outcome::superseded || is_share(row)) return outcome;
-    // Other failures can be due to the task's inputs, its deadline or a single worker.
+    if (outcome == Outcome::superseded || !blames_circuit(row.task)) return outcome;
     Circuit& circuit = circuits_.at(row.task.statement.circuit);
-    if (circuit.id.registered() != nullptr && !circuit.proven &&
-        row.task.max_attempts >= kAttemptsThatJudge &&
-        failure.code == task::FailureCode::attempts_exhausted) {
+    if (circuit.id.registered() != nullptr && !circuit.proven) {
       circuit.failure = failure.message.empty() ? name_of(failure.code) : failure.message;
-      replace_failed_current(circuit.id.name());
+      replace_failed_current(circuit.id.name(), now);
     }
     return outcome;
   }
 
-  std::mutex mutex_;
+  [[nodiscard]] std::uint64_t large_input_bytes(const ProjectId& project) const {
+    std::uint64_t sum = 0;
+    for (const auto& [id, row] : rows_) {
+      const bool is_large = row.sealed_inputs.size() > kMaxSmallInputBytes;
+      if (is_large && row.task.project == project) sum += row.sealed_inputs.size();
+    }
+    return sum;
+  }
+
+  std::recursive_mutex mutex_;  // the uploads share it
   std::map<TaskId, Row> rows_;
   std::map<std::pair<ProjectId, std::string>, TaskId> keys_;  // by idempotency key
   std::map<CircuitId, Circuit> circuits_;
-  const std::unique_ptr<UploadStore> uploads_ = make_memory_uploads(*this);
+  MemoryUploads uploads_{*this, mutex_, std::bind_front(&MemoryStore::large_input_bytes, this)};
   std::map<std::string, ApiKey> api_keys_;  // by id
   std::vector<AuditEntry> audit_log_;       // oldest first
   std::map<ProjectId, Allowance> allowances_;

@@ -99,8 +99,10 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   for (const task::Task& task : in_flight) {
     slots_of[task.project] += 1;
     if (task.worker.value != worker.name()) continue;
+    if (task.losses >= task::kLossesBeforeIsolation) return false;
     slots += 1;
-    bytes += store_->find_circuit(task.statement.circuit)->memory_bytes;
+    bytes +=
+        store_->find_circuit(task.statement.circuit)->memory_bytes + task::memory_for_inputs(task);
   }
   if (slots >= SimulatedWorker::kSlots) return false;
   bool could = false;
@@ -110,7 +112,10 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
     if (!head.has_key || head.memory_bytes > most) continue;
     if (!worker.traits().proof_systems.contains(head.proof_system)) continue;
     if (limit != 0 && slots_of[head.task.project] >= limit) continue;
-    if (bytes + head.memory_bytes > most) return false;  // it may keep its memory for this one
+    if (slots > 0 && head.task.losses >= task::kLossesBeforeIsolation) return false;
+    const std::uint64_t for_inputs = slots > 0 ? task::memory_for_inputs(head.task) : 0;
+    if (bytes + head.memory_bytes + for_inputs > most)
+      return false;  // it may keep its memory for this one
     could = true;
   }
   return could;

@@ -251,7 +251,7 @@ void Simulation::disturb_store() {
   } else {
     schedule_.note("the store goes back to the backup");
     store::copy_memory_store({.from = *backup_, .to = *store_});
-    (void)artifacts_->remove_unused(store_->files_of_circuits({}).value(), base::Time::max());
+    (void)artifacts_->remove_unused(store_->files_of_circuits().value(), base::Time::max());
     promises_ = promises_at_backup_;
     was_restored_ = true;
   }

@@ -53,6 +53,9 @@ class SquareChecker final : public prover::Checker {
   [[nodiscard]] Counts counts() const override { return {}; }
 
   // Only gateways call these.
+  base::Result<prover::FamilySize> size_of(const prover::Shape&) const override {
+    ZKP_ASSERT(false);
+  }
   base::Result<std::vector<std::string>> key_warnings(base::ByteView) const override {
     ZKP_ASSERT(false);
   }

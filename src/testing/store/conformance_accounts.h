@@ -64,8 +64,8 @@ TEST_P(StoreConformance, ABatchStoresWhatSingleSubmissionsStore) {
 }
 
 TEST_P(StoreConformance, ARepeatedBatchAddsOnlyTheTasksThatWereRefused) {
-  const auto send = [&](std::size_t most_pending, std::uint64_t quota, std::size_t most_new) {
-    Batch batch{.submissions = {}, .most_new = most_new};
+  const auto send = [&](std::size_t most_pending, std::uint64_t quota) {
+    Batch batch;
     for (const char* key : {"a", "b", "c", "d"}) {
       Submission& next = batch.submissions.emplace_back(submission());
       next.idempotency_key = next.request_digest = key;
@@ -75,13 +75,12 @@ TEST_P(StoreConformance, ARepeatedBatchAddsOnlyTheTasksThatWereRefused) {
   };
   const char* const full = "the queue is full";
   const char* const quota = "the project's quota is used up";
-  const auto first = send(1, 0, 9);
+  const auto first = send(1, 0);
   EXPECT_THAT(words_of(first), ElementsAre("new", full, full, full));
-  EXPECT_THAT(words_of(send(kNoLimit, 2, 9)), ElementsAre("earlier", "new", quota, quota));
-  EXPECT_THAT(words_of(send(kNoLimit, 0, 1)),
-              ElementsAre("earlier", "earlier", "new", "the rate limit allows no more tasks now"));
+  EXPECT_THAT(words_of(send(kNoLimit, 2)), ElementsAre("earlier", "new", quota, quota));
+  EXPECT_THAT(words_of(send(kNoLimit, 3)), ElementsAre("earlier", "earlier", "new", quota));
   cancel(first[0]->task.id);
-  const auto last = send(kNoLimit, 0, 1);
+  const auto last = send(kNoLimit, 0);
   EXPECT_THAT(words_of(last), ElementsAre("earlier", "earlier", "earlier", "new"));
   EXPECT_EQ(last[0]->task, find(first[0]->task.id));
   EXPECT_EQ(ok(store_->counts()).pending, 3U);
@@ -110,18 +109,15 @@ TEST_P(StoreConformance, ABatchGetsTheRoomThatSingleSubmissionsWouldGet) {
     const std::string project = "p" + std::to_string(below(4));
     const std::size_t most_pending = 1 + below(60);
     const std::uint64_t quota = below(2) * below(20);
-    Batch batch{.submissions = {}, .most_new = below(8)};
+    Batch batch;
     std::vector<std::string> wanted;
-    std::size_t created = 0;
     for (std::uint64_t left = 1 + below(8); left > 0; --left) {
       Submission& next = batch.submissions.emplace_back(submission());
       next.project = {project};
       next.most_pending_of_project = quota;
-      base::Status room = check_room(next, {of_all, pending[project]}, most_pending);
-      if (room.ok() && created == batch.most_new) room = too_many_new_tasks();
+      const base::Status room = check_room({of_all, pending[project]}, {most_pending, quota});
       wanted.push_back(room.ok() ? "new" : words_of({room.error()}).front());
       if (!room.ok()) continue;
-      ++created;
       ++of_all;
       ++pending[project];
     }
@@ -145,16 +141,20 @@ TEST_P(StoreConformance, ADeletedVersionIsGoneExceptForItsKeyAndItsTasks) {
   EXPECT_EQ(code_of(store_->find_circuit_by_key(project, "sha256:2")), ErrorCode::not_found);
   EXPECT_EQ(code_of(store_->set_inputs("default:vote@2", {})), ErrorCode::not_found);
   EXPECT_EQ(ok(store_->circuits_of(kVote, 10)).size(), 1U);
-  EXPECT_THAT(ok(store_->files_of_circuits(project)), ElementsAre("sha256:1", "sha256:wasm"));
+  EXPECT_THAT(ok(store_->files_of_circuits()), ElementsAre("sha256:1", "sha256:wasm"));
   EXPECT_EQ(ok(store_->set_current(kVote, {.from = 1, .to = 2})), Outcome::superseded);
   EXPECT_EQ(current(), "vote@1");
   EXPECT_EQ(code_of(store_->delete_circuits({kVote, {{2, 0}}})), ErrorCode::not_found);
 
   EXPECT_EQ(find(id), before);
   EXPECT_EQ(complete(id, 1), Outcome::superseded);
-  EXPECT_EQ(ok(store_->verification_key(project, "sha256:1")), "\"sha256:1\"");
-  EXPECT_EQ(ok(store_->verification_key(project, "sha256:2")), "\"sha256:2\"");
-  EXPECT_EQ(code_of(store_->verification_key({"other"}, "sha256:2")), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->deleted_circuit(project, "sha256:1")), ErrorCode::not_found);
+  for (const char* name : {"sha256:2", "default:vote@2"}) {
+    const Circuit deleted = ok(store_->deleted_circuit(project, name));
+    EXPECT_EQ(deleted.verification_key_json, "\"sha256:2\"");
+    EXPECT_EQ(deleted.setup_kind, SetupKind::contributed);
+    EXPECT_EQ(code_of(store_->deleted_circuit({"other"}, name)), ErrorCode::not_found);
+  }
   const Holding kept{{kVote, 1}, {"sha256:1", "sha256:wasm"}, created_at, {}};
   EXPECT_THAT(ok(store_->holdings(project, now_)),
               ElementsAre(kept, Holding{{kVote, 2}, {}, created_at, now_, 77}));
@@ -163,6 +163,48 @@ TEST_P(StoreConformance, ADeletedVersionIsGoneExceptForItsKeyAndItsTasks) {
   const auto log = ok(store_->audit_log({}));
   ASSERT_EQ(log.size(), 3U);
   EXPECT_EQ(log[0], (AuditEntry{now_, kAnn, project, "deleted vote@2", log[0].id}));
+}
+
+TEST_P(StoreConformance, AProjectHasALimitedNumberOfVersions) {
+  const auto add = [&](const char* key) {
+    return store_->register_circuit(kVote, version_with(key), kAnn,
+                                    {.file_bytes = {}, .max_versions = 2});
+  };
+  ok(add("sha256:1"));
+  ok(add("sha256:2"));
+  EXPECT_EQ(code_of(add("sha256:3")), ErrorCode::resource_exhausted);
+  EXPECT_EQ(ok(add("sha256:2")).id, "default:vote@2");
+  ok(store_->delete_circuits({kVote, {{2, 0}}}));
+  EXPECT_EQ(ok(add("sha256:3")).id, "default:vote@3");
+  EXPECT_THAT(ok(store_->existing_names(kVote.project, {"vote", "veto"})), ElementsAre("vote"));
+}
+
+TEST_P(StoreConformance, TheKeyOfABuiltInCircuitCountsOnce) {
+  const auto charge = [&](const char* project, const char* id) {
+    return store_->charge_built_in({project}, *CircuitId::parse(id)->shape(),
+                                   {.size_bytes = 6, .max_bytes = 10});
+  };
+  ok(charge("first", "test/1"));
+  ok(charge("first", "test/1"));
+  EXPECT_EQ(code_of(charge("first", "test/2")), ErrorCode::resource_exhausted);
+  ok(charge("second", "test/1"));
+  ok(charge("second", "test/2"));
+  ok(charge("first", "test/2"));
+}
+
+TEST_P(StoreConformance, StandingHasTheWaitingTasksAndTheEarlierRequests) {
+  Submission own = submission(), foreign = submission();
+  own.idempotency_key = foreign.idempotency_key = "key";
+  own.request_digest = "own";
+  foreign.project = {"other"};
+  submit(own);
+  submit(foreign);
+  const Standing standing = ok(store_->standing(own.project, {"unused", "key"}));
+  EXPECT_EQ(standing.pending.of_all, 2U);
+  EXPECT_EQ(standing.pending.of_project, 1U);
+  ASSERT_EQ(standing.earlier.size(), 1U);
+  EXPECT_EQ(standing.earlier.at("key").task, find(own.id));
+  EXPECT_EQ(standing.earlier.at("key").request_digest, "own");
 }
 
 TEST_P(StoreConformance, TheCurrentVersionGoesLastAndNumbersAreNotUsedAgain) {
@@ -174,8 +216,8 @@ TEST_P(StoreConformance, TheCurrentVersionGoesLastAndNumbersAreNotUsedAgain) {
   ok(store_->delete_circuits({kVote, {{1, 0}, {2, 0}}}));
   EXPECT_EQ(code_of(store_->current_circuit(kVote)), ErrorCode::not_found);
   EXPECT_THAT(ok(store_->registered_circuits({kVote.project, ""}, 10)), IsEmpty());
-  EXPECT_THAT(ok(store_->files_of_circuits(kVote.project)), IsEmpty());
-  EXPECT_THAT(ok(store_->files_of_circuits({})), ElementsAre("sha256:1", "sha256:wasm"));
+  EXPECT_EQ(ok(store_->inventory(kVote.project, {})), Inventory());
+  EXPECT_THAT(ok(store_->files_of_circuits()), ElementsAre("sha256:1", "sha256:wasm"));
 
   EXPECT_EQ(ok(add_version(kVote, version_with("sha256:1"))).id, "default:vote@3");
   EXPECT_EQ(current(), "vote@3");

@@ -402,7 +402,7 @@ TEST_P(StoreConformance, ListsHaveNeitherKeysNorInputs) {
 
 TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
   using testing::UnorderedElementsAre;
-  EXPECT_THAT(ok(store_->files_of_circuits(std::nullopt)), IsEmpty());
+  EXPECT_THAT(ok(store_->files_of_circuits()), IsEmpty());
   submit(submission("test/1"));  // a circuit without files
   publish("test/2");
   const Circuit built_in = ok(store_->find_circuit({"test/2"}));
@@ -413,12 +413,14 @@ TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
   ok(add_version(kVote, first));
   ok(add_version(kVote, second));
   ok(add_version({{"other"}, "vote"}, second));
-  EXPECT_THAT(ok(store_->files_of_circuits(kVote.project)),
-              UnorderedElementsAre("sha256:a", "sha256:b", "sha256:c", "sha256:p"));
-  EXPECT_THAT(ok(store_->files_of_circuits(ProjectId{"other"})),
-              UnorderedElementsAre("sha256:b", "sha256:c", "sha256:p"));
-  EXPECT_THAT(ok(store_->files_of_circuits(ProjectId{"nobody"})), IsEmpty());
-  EXPECT_THAT(ok(store_->files_of_circuits(std::nullopt)),
+  const Inventory own = ok(store_->inventory(kVote.project, {"sha256:a", "sha256:p"}));
+  EXPECT_EQ(own.versions, 2U);
+  EXPECT_EQ(own.files.at("sha256:a"), (Inventory::File{1, true}));
+  EXPECT_EQ(own.files.at("sha256:p"), (Inventory::File{2, true}));
+  const Inventory foreign = ok(store_->inventory({"other"}, {"sha256:a", "sha256:z"}));
+  EXPECT_EQ(foreign.files.at("sha256:a"), (Inventory::File{0, true}));
+  EXPECT_EQ(foreign.files.at("sha256:z"), (Inventory::File{0, false}));
+  EXPECT_THAT(ok(store_->files_of_circuits()),
               UnorderedElementsAre("sha256:a", "sha256:b", "sha256:c", "sha256:p",
                                    built_in.circuit_digest, built_in.key_digest));
 }

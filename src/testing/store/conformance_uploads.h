@@ -12,7 +12,7 @@ inline Upload upload_for(const Submission& task, std::uint64_t size_bytes = 10) 
           .kind = "witness",
           .circuit = task.statement.circuit,
           .parts = {size_bytes, 4},
-          .fingerprint = "f",
+          .fingerprint = task.id.to_string(),
           .expires_at = task.now + std::chrono::hours(1)};
 }
 
@@ -23,7 +23,7 @@ TEST_P(StoreConformance, AnUploadKeepsItsFirstSignalsAndOnlyGrows) {
   EXPECT_EQ(code_of(uploads.extend(upload)), base::ErrorCode::not_found);
   EXPECT_FALSE(ok(uploads.set_expected(upload.id, {"[1]"})));
   ok(uploads.add(upload));
-  ok(uploads.add({.id = upload.id}));
+  ok(uploads.add({.id = upload.id, .project = upload.project}));
   EXPECT_EQ(ok(uploads.find(upload.id)), upload);
 
   EXPECT_TRUE(ok(uploads.set_expected(upload.id, {"[1]"})));
@@ -46,8 +46,8 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   for (const Upload& upload : {upload_for(used), open, foreign}) ok(uploads.add(upload));
   submit(used);
   EXPECT_EQ(ok(uploads.open_of(used.project)), std::vector{open});
-  EXPECT_EQ(ok(uploads.bytes_of(used.project)), 30U);
-  EXPECT_EQ(ok(uploads.bytes_of({"third"})), 0U);
+  EXPECT_EQ(code_of(uploads.add(upload_for(submission(), 1), {.max_bytes = 30})),
+            base::ErrorCode::resource_exhausted);
   EXPECT_EQ(ok(uploads.ids()), (std::set{used.id, open.id, foreign.id}));
 
   EXPECT_FALSE(ok(uploads.remove_open(used.id)));
@@ -57,6 +57,33 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   ok(store_->cancel(used.id, now_));
   EXPECT_EQ(ok(uploads.remove_ended(now_)), std::vector{used.id});
   EXPECT_THAT(ok(uploads.ids()), testing::IsEmpty());
+}
+
+TEST_P(StoreConformance, AnUploadGetsATaskOrARemoval) {
+  UploadStore& uploads = store_->uploads();
+  Submission task = submission();
+  task.has_upload = true;
+  ok(uploads.add(upload_for(task)));
+  EXPECT_TRUE(ok(uploads.remove_open(task.id)));
+  EXPECT_EQ(code_of(store_->submit(task, kNoLimit)), base::ErrorCode::not_found);
+  ok(uploads.add(upload_for(task)));
+  submit(task);
+  EXPECT_FALSE(ok(uploads.remove_open(task.id)));
+}
+
+TEST_P(StoreConformance, UploadsStayWithinTheirLimits) {
+  UploadStore& uploads = store_->uploads();
+  Upload first = upload_for(submission()), second = upload_for(submission());
+  EXPECT_EQ(ok(uploads.add(first, {.max_bytes = 10})), first.id);
+  for (const UploadLimits& limits :
+       {UploadLimits{.max_open = 1}, {.max_of_visitor = 1}, {.max_bytes = 19}}) {
+    EXPECT_EQ(code_of(uploads.add(second, limits)), base::ErrorCode::resource_exhausted);
+  }
+  second.fingerprint = first.fingerprint;
+  EXPECT_EQ(ok(uploads.add(second, {.max_open = 1})), first.id);
+  first.parts.size_bytes = 11;
+  EXPECT_EQ(code_of(uploads.extend(first, 10)), base::ErrorCode::resource_exhausted);
+  ok(uploads.extend(first, 11));
 }
 
 }  // namespace zkp::network::store

@@ -45,6 +45,10 @@ class FaultyStore : public Store {
                                                                 std::size_t most_pending) override {
     return call("submit_all", [&] { return store_.submit_all(batch, most_pending); });
   }
+  base::Result<Standing> standing(const ProjectId& project,
+                                  const std::vector<std::string>& keys) override {
+    return call("standing", [&] { return store_.standing(project, keys); });
+  }
   base::Result<task::Task> find(const TaskId& id) override {
     return call("find", [&] { return store_.find(id); });
   }
@@ -66,12 +70,13 @@ class FaultyStore : public Store {
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     return call("usage", [&] { return store_.usage(filter); });
   }
-  base::Result<std::vector<UsageTotal>> usage_totals(std::size_t limit) override {
-    return call("usage_totals", [&] { return store_.usage_totals(limit); });
+  base::Result<std::vector<UsageTotal>> usage_totals(
+      std::size_t limit, const std::optional<ProjectId>& project) override {
+    return call("usage_totals", [&] { return store_.usage_totals(limit, project); });
   }
-  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
-                                                          base::Time now) override {
-    return call("queue_heads", [&] { return store_.queue_heads(limit, now); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities) override {
+    return call("queue_heads", [&] { return store_.queue_heads(limit, now, abilities); });
   }
   base::Result<task::Task> cancel(const TaskId& id, base::Time now) override {
     return call("cancel", [&] { return store_.cancel(id, now); });
@@ -99,23 +104,35 @@ class FaultyStore : public Store {
     return call("registered_circuits", [&] { return store_.registered_circuits(after, limit); });
   }
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author) override {
-    return call("register_circuit", [&] { return store_.register_circuit(name, circuit, author); });
+                                         const Author& author, const VersionTerms& terms) override {
+    return call("register_circuit",
+                [&] { return store_.register_circuit(name, circuit, author, terms); });
+  }
+  base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) override {
+    return call("existing_names", [&] { return store_.existing_names(project, names); });
+  }
+  base::Result<Inventory> inventory(const ProjectId& project,
+                                    const std::set<std::string>& digests) override {
+    return call("inventory", [&] { return store_.inventory(project, digests); });
+  }
+  base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                               const BuiltInCharge& charge) override {
+    return call("charge_built_in", [&] { return store_.charge_built_in(project, shape, charge); });
   }
   base::Status delete_circuits(const Deletion& deletion) override {
     return call("delete_circuits", [&] { return store_.delete_circuits(deletion); });
   }
-  base::Result<std::string> verification_key(const ProjectId& project,
-                                             const std::string& key_digest) override {
-    return call("verification_key", [&] { return store_.verification_key(project, key_digest); });
+  base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                        const std::string& id_or_digest) override {
+    return call("deleted_circuit", [&] { return store_.deleted_circuit(project, id_or_digest); });
   }
   base::Result<std::vector<Holding>> holdings(const std::optional<ProjectId>& project,
                                               base::Time since) override {
     return call("holdings", [&] { return store_.holdings(project, since); });
   }
-  base::Result<std::set<std::string>> files_of_circuits(
-      const std::optional<ProjectId>& project) override {
-    return call("files_of_circuits", [&] { return store_.files_of_circuits(project); });
+  base::Result<std::set<std::string>> files_of_circuits() override {
+    return call("files_of_circuits", [&] { return store_.files_of_circuits(); });
   }
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
     return call("set_inputs", [&] { return store_.set_inputs(id, inputs); });

@@ -57,7 +57,7 @@ def status_pages(cluster):
         node = cluster.api(name)
         for path in ("/health", "/ready"):
             yield from places(node.get(path), f"status {role} {path}")
-        metrics = node.send("GET", "/metrics")[1]
+        metrics = cluster("curl", name, "/metrics")
         yield from (f"status {role} metric {metric}" for metric in re.findall(r"# TYPE (.*)", metrics))
         for metric, labels in re.findall(r"(?m)^(\w+)\{(.*)\}", metrics):
             yield from (f"status {role} label {metric} {label}" for label in re.findall(r'(\w+)="', labels))

@@ -10,6 +10,9 @@ spec:
   policyTypes: [Egress]
   egress:
     - to:
+        # With Cilium, ipBlock matches no pod. For a storage in this cluster, name it like this:
+        # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: minio}}
+        #   podSelector: {matchLabels: {app: minio}}
         - ipBlock: {cidr: 192.0.2.0/24}
       ports:
         - {protocol: TCP, port: 443}

@@ -7,12 +7,12 @@ namespace {
 
 #define API_KEY_COLUMNS                                                            \
   "id, project, role, secret_hash, most_requests_per_second, most_pending_tasks, " \
-  "label, created_at, revoked_at"
+  "label, created_at, revoked_at, sees_all_metrics"
 
 // All parts of a statement see the tables as they were before it.
 constexpr Statement kAddApiKey{
     "add_api_key", "WITH added AS (INSERT INTO api_keys (" API_KEY_COLUMNS
-                   ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (id) DO NOTHING "
+                   ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $12) ON CONFLICT (id) DO NOTHING "
                    "RETURNING id, created_at, project), "
                    "logged AS (INSERT INTO audit_log (at, author, project, change) "
                    "SELECT created_at, $10::text, project, $11::text FROM added) "
@@ -62,6 +62,7 @@ base::Result<ApiKey> read_api_key(const Rows& rows, int row) {
   key.label = rows.text(row, 6);
   key.created_at = rows.time(row, 7);
   key.revoked_at = rows.optional_time(row, 8);
+  key.sees_all_metrics = rows.flag(row, 9);
   return key;
 }
 
@@ -79,7 +80,8 @@ Call add_api_key(const ApiKey& key, const Author& author) {
       .time(key.created_at)
       .time(key.revoked_at)
       .text(author.name)
-      .text(text_of_creation(key));
+      .text(text_of_creation(key))
+      .flag(key.sees_all_metrics);
   return call;
 }
 

@@ -17,11 +17,11 @@ constexpr Statement kDeleteCircuits{
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $5, $6::text, $1, $7::text FROM deletion WHERE outcome = 'deleted') "
     "SELECT outcome, unfinished FROM deletion"};
-constexpr Statement kVerificationKey{
-    "verification_key",
-    "SELECT verification_key_json FROM circuits WHERE key_digest = $1 AND ready "
-    "AND project IN ('', $2) UNION ALL SELECT verification_key_json FROM deleted_circuits "
-    "WHERE key_digest = $1 AND project = $2 LIMIT 1"};
+constexpr Statement kDeletedCircuit{
+    "deleted_circuit",
+    "SELECT id, key_digest, verification_key_json, setup_kind FROM deleted_circuits "
+    "WHERE (id = $1 OR key_digest = $1) AND (project = $2) IS TRUE "
+    "ORDER BY circuit_type COLLATE \"C\", version LIMIT 1"};
 constexpr Statement kHoldings{
     "holdings",
     "SELECT * FROM (SELECT project, circuit_type, version, created_at, NULL AS deleted_at, "
@@ -50,7 +50,8 @@ constexpr Statement kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
 constexpr Statement kUsageTotals{
     "usage_totals",
     "SELECT project COLLATE \"C\", substring(circuit_id FROM '^(?:.*:)?([^@/]+)'), " USAGE_SUMS
-    " FROM usage_totals GROUP BY 1, 2 ORDER BY max(day) DESC, 1, 2 LIMIT $1"};
+    " FROM usage_totals WHERE $2::text IS NULL OR project = $2 "
+    "GROUP BY 1, 2 ORDER BY max(day) DESC, 1, 2 LIMIT $1"};
 #undef USAGE_BY
 #undef DAY
 #undef USAGE_SUMS
@@ -97,12 +98,16 @@ base::Status read_deleted(const Rows& rows, const Deletion& deletion) {
                          .unfinished_tasks = rows.unsigned_number(0, 1)});
 }
 
-base::Result<std::string> verification_key(Connection& connection, const ProjectId& project,
-                                           const std::string& key_digest) {
+base::Result<Circuit> deleted_circuit(Connection& connection, const ProjectId& project,
+                                      const std::string& id_or_digest) {
   ZKP_TRY(const Rows rows,
-          connection.query(kVerificationKey, Params().text(key_digest).text(project.value)));
-  if (!rows.empty()) return rows.text(0, 0);
-  return base::Error{base::ErrorCode::not_found, fmt::format("there is no key {}", key_digest)};
+          connection.query(kDeletedCircuit, Params().text(id_or_digest).text(project.value)));
+  if (rows.empty()) return no_deleted_circuit(id_or_digest);
+  Circuit circuit{
+      .id = {}, .key_digest = rows.text(0, 1), .verification_key_json = rows.text(0, 2)};
+  ZKP_TRY(circuit.id, CircuitId::parse(rows.text(0, 0)));
+  ZKP_TRY(circuit.setup_kind, statement::parse_setup_kind(rows.text(0, 3)));
+  return circuit;
 }
 
 base::Result<std::vector<Holding>> holdings(Connection& connection,
@@ -142,10 +147,12 @@ base::Result<UsagePage> UsageBook::usage(const UsageFilter& filter) {
   return page;
 }
 
-base::Result<std::vector<UsageTotal>> UsageBook::totals(std::size_t limit) {
+base::Result<std::vector<UsageTotal>> UsageBook::totals(std::size_t limit,
+                                                        const std::optional<ProjectId>& project) {
   catch_up();
   ZKP_TRY(const Rows rows, pool_.use([&](Connection& connection) {
-    return connection.query(kUsageTotals, Params().count(limit));
+    return connection.query(kUsageTotals,
+                            Params().count(limit).text_or_null(project ? project->value : ""));
   }));
   std::vector<UsageTotal> all;
   all.reserve(static_cast<std::size_t>(rows.count()));

@@ -15,8 +15,8 @@ namespace zkp::network::store::postgres {
 
 Call delete_circuits(const Deletion& deletion);
 base::Status read_deleted(const Rows& rows, const Deletion& deletion);
-base::Result<std::string> verification_key(Connection& connection, const ProjectId& project,
-                                           const std::string& key_digest);
+base::Result<Circuit> deleted_circuit(Connection& connection, const ProjectId& project,
+                                      const std::string& id_or_digest);
 base::Result<std::vector<Holding>> holdings(Connection& connection,
                                             const std::optional<ProjectId>& project,
                                             base::Time since);
@@ -29,7 +29,8 @@ class UsageBook {
   explicit UsageBook(Pool& pool) : pool_(pool) {}
 
   base::Result<UsagePage> usage(const UsageFilter& filter);
-  base::Result<std::vector<UsageTotal>> totals(std::size_t limit);
+  base::Result<std::vector<UsageTotal>> totals(std::size_t limit,
+                                               const std::optional<ProjectId>& project);
   base::Result<std::vector<Backlog>> backlog();
 
   // From now on, a thread counts every few seconds, so that readers find little to do.

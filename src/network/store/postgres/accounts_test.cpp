@@ -91,7 +91,9 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
       }
     }
     // All begin when this lock ends.
-    run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(7201, 3)");
+    run(*outsider_,
+        fmt::format("BEGIN; SELECT pg_advisory_xact_lock(7205, hashtext('{}'))", c.project)
+            .c_str());
     std::atomic<std::uint64_t> created = 0;
     std::vector<std::jthread> threads;
     threads.reserve(batches.size());

@@ -1,6 +1,7 @@
 #include "network/store/postgres/batches.h"
 
 #include "network/store/postgres/rows.h"
+#include "network/store/upload_store.h"
 
 namespace zkp::network::store::postgres {
 namespace {
@@ -9,11 +10,11 @@ namespace {
 constexpr Statement kSubmitAll{
     "submit_all",
     "SELECT " ZKP_TASK_COLUMNS
-    ", s.outcome, s.pending, s.newly_wanted FROM submit_tasks($15, ARRAY(SELECT ROW(b.*)::new_task "
-    "FROM "
+    ", s.outcome, s.pending, s.newly_wanted, s.held_bytes FROM submit_batch($15, "
+    "ARRAY(SELECT ROW(b.*)::new_task FROM "
     "unnest($1::text[]::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], "
     "$7::bigint[], $8::bigint[], $9::bigint[], $10::timestamptz[], $11::timestamptz[], "
-    "$12::text[], $13::text[], $14::text[]) b), $16, $17, $18) WITH ORDINALITY s "
+    "$12::text[], $13::text[], $14::text[]) b), $16, $17, NULL, $18, $19) WITH ORDINALITY s "
     "CROSS JOIN LATERAL (SELECT (s.earlier).*) t ORDER BY s.ordinality"};
 
 Params fields_of(const Submission& submission) {
@@ -38,7 +39,8 @@ Params fields_of(const Submission& submission) {
   return fields;
 }
 
-base::Result<Submitted> result_of(const Rows& rows, int row, const Submission& submission) {
+base::Result<Submitted> result_of(const Rows& rows, int row, const Submission& submission,
+                                  const Batch& batch) {
   const std::string outcome = rows.text(row, kTaskColumns);
   if (outcome == "created") return Submitted{accepted_task(submission), true};
   if (outcome == "earlier") {
@@ -46,12 +48,14 @@ base::Result<Submitted> result_of(const Rows& rows, int row, const Submission& s
     return Submitted{std::move(task), false};
   }
   if (outcome == "full") return queue_is_full(rows.unsigned_number(row, kTaskColumns + 1));
-  if (outcome == "project_full") return quota_is_used_up();
-  if (outcome == "too_many") return too_many_new_tasks();
+  if (outcome == "project_full" || outcome == "too_many") return quota_is_used_up();
   if (outcome == "deleted") return circuit_was_deleted(submission.statement.circuit);
-  return base::Error{base::ErrorCode::conflict,
-                     outcome == "key_taken" ? "the idempotency key was used for another request"
-                                            : "another task has this id"};
+  if (outcome == "key_taken") return key_was_used();
+  if (outcome == "no_bytes") {
+    ZKP_CHECK(check_input_bytes(rows.unsigned_number(row, kTaskColumns + 3),
+                                batch.large_input_bytes(), batch.max_input_bytes));
+  }
+  return base::Error{base::ErrorCode::conflict, "another task has this id"};
 }
 
 }  // namespace
@@ -69,7 +73,8 @@ Call submit_all(const Batch& batch, std::size_t most_pending) {
       .text(first.project.value)
       .count(most_pending)
       .count(first.most_pending_of_project)
-      .count(batch.most_new);
+      .flag(first.is_of_visitor)
+      .count(batch.max_input_bytes);
   return call;
 }
 
@@ -83,7 +88,7 @@ base::Result<BatchAnswer> read_batch(const Rows& rows, const Batch& batch) {
   }
   int row = 0;
   for (const Submission& submission : batch.submissions) {
-    const auto& result = answer.results.emplace_back(result_of(rows, row++, submission));
+    const auto& result = answer.results.emplace_back(result_of(rows, row++, submission, batch));
     if (!result.ok() || !result->created) continue;
     answer.notifications.push_back(
         {Notification::Kind::submitted, submission.id, task::Status::pending});

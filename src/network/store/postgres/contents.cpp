@@ -1,6 +1,7 @@
 #include "network/store/postgres/contents.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -9,8 +10,6 @@
 
 namespace zkp::network::store::postgres {
 namespace {
-
-constexpr std::string_view kKeyStart = "zkp-";
 
 constexpr Statement kFindFile{
     "find_file",
@@ -54,6 +53,17 @@ constexpr Statement kDropContent{
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
     "AND NOT EXISTS (SELECT FROM artifact_parts p WHERE p.upload_id = u.id)"};
 
+// Gives the file or part of the content $1 the content $2, and retires $1.
+constexpr Statement kReplaceContent{
+    "replace_content",
+    "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
+    "WHERE upload_id = $1 RETURNING 1), "
+    "part AS (UPDATE artifact_parts SET upload_id = $2, chunk_bytes = $3 "
+    "WHERE upload_id = $1 RETURNING 1) "
+    "UPDATE artifact_uploads "
+    "SET copy_of = NULL, begun_at = CASE WHEN id = $1 THEN '-infinity' ELSE begun_at END "
+    "WHERE id IN ($1, $2) AND EXISTS (SELECT FROM file UNION ALL SELECT FROM part)"};
+
 constexpr Statement kListRetired{"retired_contents",
                                  "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
 constexpr Statement kDropSomeChunks{"drop_some_chunks",
@@ -62,22 +72,24 @@ constexpr Statement kDropSomeChunks{"drop_some_chunks",
                                     "artifact_chunks c ON c.upload_id = u.id "
                                     "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
-// A request that timed out can still arrive. So the row of an object with such a request, or of an
-// unfinished one, stays for a while, and the object is deleted again: each time during two minutes, and once more at the end.
+// A request that timed out can still arrive. So the row of an object with such a request stays for a
+// while, and the object is deleted again: after growing pauses, and once more at the end.
 constexpr Statement kListDeleted{"deleted_objects",
                                  "SELECT key, block_digests IS NOT NULL, "
-                                 "coalesce(unsettled_at < now() - interval '15 minutes', true), "
-                                 "coalesce(unsettled_at > now() - interval '2 minutes', false) "
+                                 "coalesce(unsettled_at < now() - interval '15 minutes', true) "
                                  "FROM artifact_objects WHERE upload_id IS NULL"};
+constexpr Statement kSettleObject{"settle_object",
+                                  "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
 constexpr Statement kUnfinishObject{
     "unfinish_object", "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
 constexpr Statement kForgetObject{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
 
 }  // namespace
 
-bool is_our_key(std::string_view key) {
-  return key.starts_with(kKeyStart) && key.size() == kKeyStart.size() + 32 &&
-         base::from_hex(key.substr(kKeyStart.size())).ok();
+Contents::Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
+                   Ownership::Role role)
+    : pool_(options), bucket_(std::move(bucket)) {
+  if (has_bucket()) ownership_.emplace(pool_, *bucket_, role, options.claim_time);
 }
 
 base::Result<Rows> Contents::query(const Statement& statement, const Params& params) {
@@ -91,6 +103,16 @@ base::Result<Rows> Contents::write(const Statement& statement, const Params& par
 base::Result<s3::Bucket*> Contents::bucket() const {
   if (has_bucket()) return bucket_.get();
   return s3::storage_error("a file is stored there, but the setting --s3-url is missing");
+}
+
+base::Result<s3::Bucket*> Contents::own_bucket() {
+  if (ownership_) ZKP_CHECK(ownership_->check());
+  return bucket();
+}
+
+std::chrono::milliseconds Contents::upkeep_interval() const {
+  constexpr std::chrono::milliseconds kLongest{10'000};
+  return has_bucket() ? std::min(bucket_->endpoint().options().timeout, kLongest) : kLongest;
 }
 
 base::Result<Stored> Contents::find(const std::string& name) {
@@ -163,6 +185,19 @@ base::Result<base::Bytes> Contents::block_digests(const Stored& stored, std::uin
   return base::Error{base::ErrorCode::unavailable, stored.name + " has just been moved or deleted"};
 }
 
+base::Result<bool> Contents::is_lost(const Stored& stored) {
+  if (stored.key.empty()) return false;
+  ZKP_TRY(s3::Bucket* const objects, own_bucket());
+  ZKP_TRY(const auto size_bytes, objects->size_bytes(stored.key));
+  return size_bytes != stored.size_bytes;
+}
+
+base::Status Contents::replace(const Stored& old, const Stored& copy) {
+  ZKP_CHECK(write(kReplaceContent,
+                  Params().number(old.content).number(copy.content).count(copy.chunk_bytes)));
+  return drop_retired();
+}
+
 base::Status Contents::drop_retired() {
   ZKP_TRY(const Rows retired, query(kListRetired));
   for (int row = 0; row < retired.count(); ++row) {
@@ -176,26 +211,31 @@ base::Status Contents::drop_retired() {
   return {};
 }
 
-base::Status Contents::delete_objects() {
-  ZKP_TRY(s3::Bucket* const objects, bucket());
+base::Status Contents::delete_objects(std::chrono::steady_clock::time_point deadline) {
+  ZKP_TRY(s3::Bucket* const objects, own_bucket());
   const std::lock_guard lock(deleting_);
   ZKP_TRY(const Rows rows, query(kListDeleted));
-  std::set<std::string> aborted;
+  std::set<std::string> unsettled;
   for (int row = 0; row < rows.count(); ++row) {
     const std::string key = rows.text(row, 0);
     const bool is_whole = rows.flag(row, 1), is_last_time = rows.flag(row, 2);
-    if (is_last_time || rows.flag(row, 3) || !aborted_.contains(key)) {
-      if (!is_whole) ZKP_CHECK(objects->abort(key));
-      ZKP_CHECK(objects->remove(key));
-    }
+    const auto now = std::chrono::steady_clock::now();
+    if (row > 0 && now > deadline) return {};
+    if (!is_last_time) unsettled.insert(key);
+    const auto earlier = repetitions_.find(key);
+    const bool is_first_time = earlier == repetitions_.end();
+    if (!is_last_time && !is_first_time && now < earlier->second.at) continue;
+    if (!is_whole) ZKP_CHECK(objects->abort(key));
+    ZKP_CHECK(objects->remove(key));
     if (is_last_time) {
       ZKP_CHECK(write(kForgetObject, Params().text(key)));
-    } else {
-      if (is_whole) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
-      aborted.insert(key);
+      continue;
     }
+    if (is_whole) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
+    const auto pause = is_first_time ? upkeep_interval() : 2 * earlier->second.pause;
+    repetitions_[key] = {.at = now + pause, .pause = pause};
   }
-  aborted_ = std::move(aborted);
+  std::erase_if(repetitions_, [&](const auto& entry) { return !unsettled.contains(entry.first); });
   return {};
 }
 
@@ -204,7 +244,7 @@ base::Result<std::unique_ptr<NewContent>> NewContent::begin(std::shared_ptr<Cont
   Stored stored{.name = {}, .chunk_bytes = kChunkBytes, .key = {}};
   s3::Bucket* bucket = nullptr;
   if (options.as_object) {
-    ZKP_TRY(bucket, contents->bucket());
+    ZKP_TRY(bucket, contents->own_bucket());
     base::SystemRandom random;
     stored.key = std::string(kKeyStart) + base::random_id(random);
   }
@@ -221,12 +261,16 @@ base::Result<std::unique_ptr<NewContent>> NewContent::begin(std::shared_ptr<Cont
 }
 
 NewContent::~NewContent() {
+  if (is_refused_) (void)contents_->write(kSettleObject, Params().text(stored_.key));
   (void)contents_->write(kDropContent, Params().number(stored_.content).number(is_copy_ ? 1 : 0));
 }
 
 base::Status NewContent::append(base::ByteView piece) {
   stored_.size_bytes += piece.size();
-  if (object_) return object_->append(piece);
+  if (object_) {
+    const base::Status appended = object_->append(piece);
+    return appended.ok() ? appended : failed(appended.error());
+  }
   while (!piece.empty()) {
     const base::ByteView taken = piece.first(std::min(piece.size(), kChunkBytes - chunk_.size()));
     chunk_.insert(chunk_.end(), taken.begin(), taken.end());
@@ -243,15 +287,23 @@ base::Result<Stored> NewContent::finish(base::ByteView last) {
     return stored_;
   }
   stored_.size_bytes += last.size();
-  ZKP_TRY(const base::Bytes digests, object_->finish(last));
+  const auto digests = object_->finish(last);
+  if (!digests.ok()) return failed(digests.error());
   s3::Bucket* const bucket = contents_->bucket().value();
   const std::uint64_t repeated = bucket->repeated_writes() - repeated_writes_;
   ZKP_TRY(
       const Rows rows,
-      contents_->write(kFinishObject, Params().text(stored_.key).bytes(digests).count(repeated)));
+      contents_->write(kFinishObject, Params().text(stored_.key).bytes(*digests).count(repeated)));
   if (!rows.empty()) return stored_;
   ZKP_CHECK(bucket->remove(stored_.key));
   return base::Error{base::ErrorCode::unavailable, "the file was deleted while it was written"};
+}
+
+// A request without an answer is always repeated.
+base::Error NewContent::failed(base::Error error) {
+  is_refused_ = s3::is_storage_error(error) &&
+                contents_->bucket().value()->repeated_writes() == repeated_writes_;
+  return error;
 }
 
 base::Status NewContent::write_chunk() {

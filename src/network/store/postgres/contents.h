@@ -1,14 +1,16 @@
 #pragma once
 
+#include <chrono>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "network/s3/bucket.h"
 #include "network/s3/object_writer.h"
 #include "network/store/artifact_store.h"
+#include "network/store/postgres/ownership.h"
 #include "network/store/postgres/pool.h"
 
 // The bytes of files and parts, wherever they are. A content is a row of `artifact_uploads`, with its
@@ -29,13 +31,19 @@ struct Stored {
 class Contents {
  public:
   // `bucket` is null in a program without object storage.
-  Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket)
-      : pool_(options), bucket_(std::move(bucket)) {}
+  Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
+           Ownership::Role role);
 
   base::Result<Rows> query(const Statement& statement, const Params& params = {});
   base::Result<Rows> write(const Statement& statement, const Params& params = {});
   [[nodiscard]] bool has_bucket() const { return bucket_ != nullptr; }
   [[nodiscard]] base::Result<s3::Bucket*> bucket() const;
+  // Whoever writes or deletes objects calls this. It fails unless the bucket is this database's.
+  [[nodiscard]] base::Result<s3::Bucket*> own_bucket();
+  // REQUIRES: has_bucket().
+  [[nodiscard]] Ownership& ownership() { return *ownership_; }
+  // How often a program with a bucket looks after it.
+  [[nodiscard]] std::chrono::milliseconds upkeep_interval() const;
 
   base::Result<Stored> find(const std::string& name);  // not_found
   // As ArtifactStore::read(). It fails if the content is replaced meanwhile.
@@ -44,10 +52,16 @@ class Contents {
   base::Result<base::Bytes> block_digests(const Stored& stored, std::uint64_t begin,
                                           std::uint64_t end);
 
+  // Whether the storage says that the object is missing, or has another size.
+  base::Result<bool> is_lost(const Stored& stored);
+  // Gives a file or a part the copy as its content, unless it has changed.
+  base::Status replace(const Stored& old, const Stored& copy);
+
   // Deletes the contents that files and parts have given up, in steps that hold no lock for long.
   base::Status drop_retired();
-  // Deletes the objects whose content was deleted.
-  base::Status delete_objects();
+  // Deletes the objects whose content was deleted. It begins no further one after the deadline.
+  base::Status delete_objects(std::chrono::steady_clock::time_point deadline =
+                                  std::chrono::steady_clock::time_point::max());
 
  private:
   base::Result<base::Bytes> read_chunks(const Stored& stored, std::uint64_t begin,
@@ -57,8 +71,15 @@ class Contents {
 
   Pool pool_;
   const std::shared_ptr<s3::Bucket> bucket_;
-  std::mutex deleting_;            // guards aborted_
-  std::set<std::string> aborted_;  // keys of unfinished objects, whose rows stay for a while
+  std::optional<Ownership> ownership_;
+
+  // When to delete an object again, for which a request may still arrive.
+  struct Repetition {
+    std::chrono::steady_clock::time_point at;
+    std::chrono::milliseconds pause;
+  };
+  std::mutex deleting_;  // guards repetitions_
+  std::map<std::string, Repetition> repetitions_;
 };
 
 // A content that is being written. The destructor deletes it, unless a file or a part refers to it.
@@ -85,17 +106,17 @@ class NewContent {
       : contents_(std::move(contents)), stored_(std::move(stored)), is_copy_(is_copy) {}
 
   base::Status write_chunk();
+  // Returns the error of a request for the object, and notes whether the storage has refused that.
+  base::Error failed(base::Error error);
 
   const std::shared_ptr<Contents> contents_;
   Stored stored_;
   const bool is_copy_;
   std::optional<s3::ObjectWriter> object_;
   std::uint64_t repeated_writes_ = 0;  // of the bucket, at the beginning
+  bool is_refused_ = false;
   base::Bytes chunk_;
   std::uint64_t chunks_ = 0;
 };
-
-// Whether a network has made this key.
-bool is_our_key(std::string_view key);
 
 }  // namespace zkp::network::store::postgres

@@ -24,6 +24,34 @@ constexpr const char* kBeginMigration =
     "BEGIN ISOLATION LEVEL READ COMMITTED; "
     "SET LOCAL statement_timeout = '55s'; SET LOCAL lock_timeout = '55s'; "
     "SELECT pg_advisory_xact_lock(7201, 0)";
+// Takes all tables that migrations change, while older programs use them in any order. The first lock
+// only ends an autovacuum. Each try then gives up long before PostgreSQL would look for a deadlock, and
+// the next one begins with the table that was in use. If that one stays in use, as by pg_dump, the
+// migration fails with `unavailable`, so that those who wait behind it can go on.
+constexpr const char* kLockTables = R"(DO $$
+DECLARE
+  names text[] := ARRAY(SELECT t FROM unnest('{tasks, queued_tasks, circuits, deleted_circuits, api_keys,
+    uploads, artifacts, artifact_uploads, artifact_objects}'::text[]) t WHERE to_regclass(t) IS NOT NULL);
+  name text;
+BEGIN
+  EXECUTE format('LOCK TABLE %s IN SHARE UPDATE EXCLUSIVE MODE', array_to_string(names, ', '));
+  FOR try IN 1..100 LOOP
+    BEGIN
+      FOREACH name IN ARRAY names LOOP
+        PERFORM set_config('lock_timeout', CASE name WHEN names[1] THEN '200ms' ELSE '20ms' END, true);
+        EXECUTE format('LOCK TABLE %I', name);
+      END LOOP;
+      EXIT;
+    EXCEPTION WHEN lock_not_available OR deadlock_detected THEN
+      IF name = names[1] OR try = 100 THEN
+        RAISE;
+      END IF;
+      names := name || array_remove(names, name);
+    END;
+    PERFORM pg_sleep(0.02);
+  END LOOP;
+  SET LOCAL lock_timeout = '55s';
+END $$)";
 constexpr const char* kCreateVersion =
     "CREATE TABLE IF NOT EXISTS schema_version (only_row boolean PRIMARY KEY DEFAULT true CHECK "
     "(only_row), version bigint NOT NULL, digest text NOT NULL DEFAULT ''); "
@@ -60,7 +88,11 @@ base::Result<Schema> schema_of(Connection& connection) {
   ZKP_TRY(const Rows has_version, connection.query(kHasVersion));
   if (!has_version.flag(0, 0)) return Schema{};
   ZKP_TRY(const Rows rows, connection.query(kVersion));
-  if (rows.empty()) return Error{ErrorCode::data_loss, "database: schema_version has no row"};
+  if (rows.empty()) {
+    return Error{
+        ErrorCode::data_loss,
+        "database: schema_version has no row. Has a restore failed, or left out the data?"};
+  }
   return Schema{static_cast<std::size_t>(rows.unsigned_number(0, 0)),
                 static_cast<std::size_t>(rows.unsigned_number(0, 1)), rows.text(0, 2)};
 }
@@ -105,6 +137,10 @@ base::Status run_missing(Connection& connection, bool is_new) {
   if (schema.version >= migrations().size()) return {};
   if (schema.is_format_1()) ZKP_CHECK(convert_format_1(connection));
   const std::size_t applied = schema.is_format_1() ? kFormat2Version : schema.version;
+  if (applied > 0) {
+    ZKP_CHECK(connection.script(kLockTables, kTimeout));
+    base::log_info("Migrating the database from version {} to {}", applied, migrations().size());
+  }
   for (const char* migration : migrations().subspan(applied)) {
     ZKP_CHECK(connection.script(migration, kTimeout));
   }
@@ -115,6 +151,11 @@ base::Status run_missing(Connection& connection, bool is_new) {
 }
 
 }  // namespace
+
+base::Result<bool> is_empty(Connection& connection) {
+  ZKP_TRY(const Schema schema, schema_of(connection));
+  return schema.version == 0;
+}
 
 base::Status migrate(Connection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));

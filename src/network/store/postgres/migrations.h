@@ -16,6 +16,8 @@
 // that accepts the old calls. A later migration can remove what programs no longer use. It sets
 // schema_version.least_known to the number of migrations that these programs know. Programs that
 // know fewer migrations then reject the database. So far, only converted databases have that column.
+//
+// A migration may alter only the tables that kLockTables in migrations.cpp names.
 namespace zkp::network::store::postgres {
 
 // The SQL texts of the migrations, in order.
@@ -28,6 +30,9 @@ std::span<const char* const> format_1_conversion();
 // this program is too old for the schema, or if the schema was made with other texts. unavailable
 // while programs of release 1 use the database.
 base::Status migrate(Connection& connection);
+
+// Whether no network has ever used the database.
+base::Result<bool> is_empty(Connection& connection);
 
 // failed_precondition if the schema is older than this program, and in the cases of migrate().
 base::Status check_version(Connection& connection);

@@ -5,7 +5,8 @@ namespace zkp::network::store::postgres {
 base::Result<Pool::Lease> Pool::take() {
   {
     std::unique_lock lock(mutex_);
-    if (!changed_.wait_for(lock, options_.call_timeout, [this] { return leased_ < kMost; })) {
+    if (!changed_.wait_for(lock, options_.call_timeout,
+                           [this] { return leased_ < max_connections_; })) {
       return base::Error{base::ErrorCode::unavailable, "database: all connections are busy"};
     }
     ++leased_;

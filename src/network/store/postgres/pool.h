@@ -10,11 +10,12 @@
 
 namespace zkp::network::store::postgres {
 
-// Up to 8 connections for idempotent statements, mainly queries. Callers wait for a free
+// Some connections for queries, and for writes that take long. Callers wait for a free
 // connection. Broken connections are replaced. Thread-safe.
 class Pool {
  public:
-  explicit Pool(PostgresOptions options) : options_(std::move(options)) {}
+  explicit Pool(PostgresOptions options, std::size_t max_connections = 8)
+      : options_(std::move(options)), max_connections_(max_connections) {}
   Pool(const Pool&) = delete;
   Pool& operator=(const Pool&) = delete;
 
@@ -42,10 +43,20 @@ class Pool {
     ZKP_CHECK(primary_->check_commits());
     return use(std::move(change));
   }
+  // The same for one that is not idempotent. It is never called again.
+  template <class Use>
+  auto write_once(Use change) -> std::invoke_result_t<Use, Connection&> {
+    ZKP_CHECK(primary_->check_commits());
+    ZKP_TRY(Lease lease, take());
+    auto result = change(*lease.connection);
+    if (!result.ok() && !lease.connection->alive()) forget_idle();
+    give_back(std::move(lease));
+    return result;
+  }
+
+  [[nodiscard]] std::chrono::milliseconds call_timeout() const { return options_.call_timeout; }
 
  private:
-  static constexpr std::size_t kMost = 8;
-
   struct Lease {
     std::unique_ptr<Connection> connection;
     bool was_kept;
@@ -55,6 +66,7 @@ class Pool {
   void forget_idle();
 
   PostgresOptions options_;
+  const std::size_t max_connections_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   std::mutex mutex_;
   std::condition_variable changed_;

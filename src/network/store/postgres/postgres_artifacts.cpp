@@ -55,8 +55,11 @@ constexpr Statement kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHE
 class PostgresUpload final : public ArtifactStore::Upload {
  public:
   PostgresUpload(std::shared_ptr<Contents> contents, std::shared_ptr<StorageWatch> watch,
-                 std::unique_ptr<NewContent> content)
-      : contents_(std::move(contents)), watch_(std::move(watch)), content_(std::move(content)) {}
+                 std::unique_ptr<NewContent> content, std::optional<Stored> lost = {})
+      : contents_(std::move(contents)),
+        watch_(std::move(watch)),
+        content_(std::move(content)),
+        lost_(std::move(lost)) {}
 
   base::Status append(base::ByteView piece) override {
     digest_.update(piece);
@@ -67,6 +70,14 @@ class PostgresUpload final : public ArtifactStore::Upload {
   base::Result<std::string> finish() override {
     ZKP_TRY(const Stored stored, watch_->note(kWriting, content_->finish()));
     std::string digest = base::digest_name(digest_.finish());
+    if (lost_) {
+      if (digest != lost_->name) {
+        return base::Error{base::ErrorCode::data_loss, "the file's bytes have another digest"};
+      }
+      ZKP_CHECK(contents_->replace(*lost_, stored));
+      watch_->wake();
+      return digest;
+    }
     Params params;
     params.text(digest).number(stored.content).count(stored.size_bytes).count(stored.chunk_bytes);
     ZKP_CHECK(contents_->write(kFinish, params));
@@ -77,14 +88,19 @@ class PostgresUpload final : public ArtifactStore::Upload {
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   const std::unique_ptr<NewContent> content_;
+  const std::optional<Stored> lost_;  // the file whose bytes this replaces
   base::Sha256Stream digest_;
 };
 
 class PostgresArtifacts final : public ArtifactStore {
  public:
   PostgresArtifacts(const PostgresOptions& options, const ObjectStorage& objects)
-      : contents_(std::make_shared<Contents>(options, objects.bucket)),
-        watch_(std::make_shared<StorageWatch>(contents_, objects.program)) {}
+      : contents_(std::make_shared<Contents>(options, objects.bucket,
+                                             objects.is_coordinator
+                                                 ? postgres::Ownership::Role::coordinator
+                                                 : postgres::Ownership::Role::gateway)),
+        watch_(std::make_shared<StorageWatch>(contents_, objects.program, objects.is_coordinator)) {
+  }
 
   base::Result<std::unique_ptr<Upload>> begin() override {
     ZKP_TRY(auto content, NewContent::begin(contents_, {.as_object = is_object_storage()}));
@@ -181,6 +197,31 @@ class PostgresArtifacts final : public ArtifactStore {
   }
 
   [[nodiscard]] bool is_object_storage() const override { return contents_->has_bucket(); }
+
+  base::Result<std::unique_ptr<Upload>> begin_if_lost(const std::string& digest) override {
+    ZKP_TRY(const Stored stored, contents_->find(digest));
+    const auto is_lost = contents_->is_lost(stored);
+    if (!is_lost.ok() || !*is_lost) return std::unique_ptr<Upload>();
+    ZKP_TRY(auto content,
+            NewContent::begin(contents_, {.as_object = true, .copy_of = stored.content}));
+    return std::unique_ptr<Upload>(
+        std::make_unique<PostgresUpload>(contents_, watch_, std::move(content), stored));
+  }
+
+  base::Result<std::size_t> forget_lost_parts(const task::TaskId& upload,
+                                              std::optional<std::size_t> unreadable) override {
+    ZKP_TRY(const std::set<std::size_t> numbers, parts_of(upload));
+    std::size_t count = 0;
+    for (const std::size_t number : numbers) {
+      ZKP_TRY(const Stored stored, contents_->find(part_name(upload, number)));
+      ZKP_TRY(const bool is_lost, contents_->is_lost(stored));
+      if (!is_lost && number != unreadable) continue;
+      ZKP_CHECK(contents_->write(kRemovePart, Params().number(stored.content)));
+      ++count;
+    }
+    if (count > 0) watch_->wake();
+    return count;
+  }
 
   base::Result<std::optional<Link>> link(const std::string& name, const std::string& url) override {
     ZKP_TRY(const Stored stored, contents_->find(name));

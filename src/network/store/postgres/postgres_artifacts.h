@@ -15,6 +15,7 @@ namespace zkp::network::store {
 struct ObjectStorage {
   std::shared_ptr<s3::Bucket> bucket;  // null: new bytes go into the database
   std::string program;                 // this one's name, for ArtifactStore::problems()
+  bool is_coordinator = false;
 };
 
 // Keeps the list of artifacts in the database of open_postgres_store(), and their bytes there or in

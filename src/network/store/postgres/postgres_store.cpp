@@ -5,6 +5,7 @@
 #include "network/store/postgres/accounts.h"
 #include "network/store/postgres/activity.h"
 #include "network/store/postgres/batches.h"
+#include "network/store/postgres/inventory.h"
 #include "network/store/postgres/migrations.h"
 #include "network/store/postgres/notification_channel.h"
 #include "network/store/postgres/pool.h"
@@ -12,6 +13,7 @@
 #include "network/store/postgres/rows.h"
 #include "network/store/postgres/steps.h"
 #include "network/store/postgres/transitions.h"
+#include "network/store/postgres/turns.h"
 #include "network/store/postgres/writer.h"
 
 namespace zkp::network::store {
@@ -31,11 +33,11 @@ constexpr int kTakeovers = 3;
 class PostgresStore final : public Store {
  public:
   explicit PostgresStore(const PostgresOptions& options)
-      : channel_(options, notifier_), readers_(options), writer_(options) {}
+      : channel_(options, notifier_), readers_(options), lockers_(options, 4), writer_(options) {}
 
   base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
     ZKP_TRY(const Rows rows, writer_.run(postgres::submit(submission, most_pending)));
-    ZKP_TRY(const postgres::SubmitAnswer answer, postgres::read_submitted(rows));
+    ZKP_TRY(const postgres::SubmitAnswer answer, postgres::read_submitted(rows, submission));
     if (answer.earlier) {
       ZKP_TRY(Task task, find(*answer.earlier));
       return Submitted{std::move(task), false};
@@ -49,10 +51,15 @@ class PostgresStore final : public Store {
   }
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
                                                                 std::size_t most_pending) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::submit_all(batch, most_pending)));
+    const postgres::Turns::Turn turn(turns_, batch.submissions.front().project.value);
+    ZKP_TRY(const Rows rows, run_apart(lockers_, postgres::submit_all(batch, most_pending)));
     ZKP_TRY(postgres::BatchAnswer answer, postgres::read_batch(rows, batch));
     announce(answer.notifications);
     return std::move(answer.results);
+  }
+  base::Result<Standing> standing(const ProjectId& project,
+                                  const std::vector<std::string>& keys) override {
+    return readers_.use([&](Connection& c) { return postgres::standing(c, project, keys); });
   }
   base::Result<Task> find(const TaskId& id) override {
     return readers_.use([&](Connection& c) { return postgres::find_task(c, id); });
@@ -71,12 +78,14 @@ class PostgresStore final : public Store {
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     return usage_book_.usage(filter);
   }
-  base::Result<std::vector<UsageTotal>> usage_totals(std::size_t limit) override {
-    return usage_book_.totals(limit);
+  base::Result<std::vector<UsageTotal>> usage_totals(
+      std::size_t limit, const std::optional<ProjectId>& project) override {
+    return usage_book_.totals(limit, project);
   }
-  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
-                                                          base::Time now) override {
-    return readers_.use([&](Connection& c) { return postgres::queue_heads(c, limit, now); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities) override {
+    return readers_.use(
+        [&](Connection& c) { return postgres::queue_heads(c, limit, now, abilities); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     ZKP_TRY(const Rows rows, writer_.run(postgres::cancel(id, now)));
@@ -109,33 +118,52 @@ class PostgresStore final : public Store {
     return readers_.use(
         [&](Connection& c) { return postgres::registered_circuits(c, after, limit); });
   }
+  base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) override {
+    return readers_.use([&](Connection& c) { return postgres::existing_names(c, project, names); });
+  }
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::register_circuit(name, circuit, author)));
-    ZKP_TRY(const CircuitId id, CircuitId::parse(rows.text(0, 0)));
-    return find_circuit(id);
+                                         const Author& author, const VersionTerms& terms) override {
+    ZKP_TRY(const Rows rows,
+            run_apart(lockers_, postgres::register_circuit(name, circuit, author, terms)));
+    ZKP_TRY(const CircuitId id, postgres::read_registered(rows, terms));
+    auto registered = find_circuit(id);
+    if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
+    Circuit deleted = circuit;  // by another request, just now
+    deleted.id = id;
+    deleted.ready = true;
+    return deleted;
+  }
+  base::Result<Inventory> inventory(const ProjectId& project,
+                                    const std::set<std::string>& digests) override {
+    return readers_.use([&](Connection& c) { return postgres::inventory(c, project, digests); });
+  }
+  base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                               const BuiltInCharge& charge) override {
+    return readers_.write(
+        [&](Connection& c) { return postgres::charge_built_in(c, project, shape, charge); });
   }
 
   base::Status delete_circuits(const Deletion& deletion) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::delete_circuits(deletion)));
+    const postgres::Turns::Turn turn(turns_, deletion.name.project.value);
+    ZKP_TRY(const Rows rows, run_apart(lockers_, postgres::delete_circuits(deletion)));
     return postgres::read_deleted(rows, deletion);
   }
-  base::Result<std::string> verification_key(const ProjectId& project,
-                                             const std::string& key_digest) override {
+  base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                        const std::string& id_or_digest) override {
     return readers_.use(
-        [&](Connection& c) { return postgres::verification_key(c, project, key_digest); });
+        [&](Connection& c) { return postgres::deleted_circuit(c, project, id_or_digest); });
   }
   base::Result<std::vector<Holding>> holdings(const std::optional<ProjectId>& project,
                                               base::Time since) override {
     return readers_.use([&](Connection& c) { return postgres::holdings(c, project, since); });
   }
-  base::Result<std::set<std::string>> files_of_circuits(
-      const std::optional<ProjectId>& project) override {
-    return readers_.use([&](Connection& c) { return postgres::files_of_circuits(c, project); });
+  base::Result<std::set<std::string>> files_of_circuits() override {
+    return readers_.use(postgres::files_of_circuits);
   }
 
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::set_inputs(id, inputs)));
+    ZKP_TRY(const Rows rows, run_apart(lockers_, postgres::set_inputs(id, inputs)));
     if (rows.count() > 0) return {};
     return base::Error{ErrorCode::not_found, fmt::format("there is no circuit {}", id.to_string())};
   }
@@ -323,12 +351,24 @@ class PostgresStore final : public Store {
   Notifier notifier_;
   postgres::NotificationChannel channel_;
   postgres::Pool readers_;
-  const std::unique_ptr<UploadStore> uploads_ = postgres::make_uploads(readers_);
+  // Calls that can wait for a project's locks have their own connections, so that reads do not wait too.
+  postgres::Pool lockers_;
+  postgres::Turns turns_;
+  const std::unique_ptr<UploadStore> uploads_ = postgres::make_uploads(readers_, lockers_);
   postgres::Writer writer_;
   postgres::UsageBook usage_book_{readers_};
 };
 
 }  // namespace
+
+base::Status check_is_used(const PostgresOptions& options) {
+  ZKP_TRY(const std::unique_ptr<Connection> connection, postgres::Primary::of(options)->connect());
+  ZKP_TRY(const bool is_empty, postgres::is_empty(*connection));
+  if (!is_empty) return {};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "the database is empty, so it is not that of a network. Check --database, and "
+                     "whether a restore has succeeded"};
+}
 
 base::Result<std::unique_ptr<Store>> open_postgres_store(const PostgresOptions& options) {
   const auto primary = postgres::Primary::of(options);

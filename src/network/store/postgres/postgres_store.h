@@ -18,4 +18,7 @@ namespace zkp::network::store {
 [[nodiscard]] base::Result<std::unique_ptr<Store>> open_postgres_store(
     const PostgresOptions& options);
 
+// failed_precondition if no network has ever used the database. It creates nothing.
+base::Status check_is_used(const PostgresOptions& options);
+
 }  // namespace zkp::network::store

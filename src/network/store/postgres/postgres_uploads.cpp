@@ -2,6 +2,7 @@
 
 #include "network/store/postgres/rows.h"
 #include "network/store/postgres/transitions.h"
+#include "network/store/postgres/turns.h"
 
 namespace zkp::network::store::postgres {
 namespace {
@@ -11,29 +12,30 @@ namespace {
 // A subquery for each upload, so that no plan reads all tasks.
 #define STATUS_OF_TASK "(SELECT t.status FROM tasks t WHERE t.id = u.id)"
 
-constexpr Statement kAddUpload{"add_upload", "INSERT INTO uploads (id, " UPLOAD_COLUMNS
-                                             ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) "
-                                             "ON CONFLICT DO NOTHING"};
+constexpr Statement kBeginUpload{
+    "begin_upload",
+    "SELECT outcome, upload_id::text, open, of_visitor, bytes FROM begin_upload(ROW ($1::uuid, "
+    "$2::text, $3::text, $4::text, $5::text, $6::bigint, $7::bigint, $8::text, $9::timestamptz"
+    ")::new_upload, $10, $11, $12)"};
 constexpr Statement kFindUpload{"find_upload", "SELECT id::text, " UPLOAD_COLUMNS
                                                ", expected_signals FROM uploads WHERE id = $1"};
-constexpr Statement kOpenUploads{"open_uploads",
-                                 "SELECT id::text, " UPLOAD_COLUMNS
-                                 ", '' FROM uploads u WHERE project = $1 AND " STATUS_OF_TASK
-                                 " IS NULL ORDER BY u.id"};
-constexpr Statement kUploadedBytes{
-    "uploaded_bytes",
-    "SELECT coalesce(sum(size_bytes), 0)::bigint FROM uploads WHERE project = $1"};
-constexpr Statement kUploadIds{"upload_ids", "SELECT id::text FROM uploads"};
-constexpr Statement kExtendUpload{
-    "extend_upload",
-    "UPDATE uploads SET size_bytes = greatest(size_bytes, $2), "
-    "expires_at = greatest(expires_at, $3) WHERE id = $1 RETURNING 1"};
+constexpr Statement kOpenUploads{
+    "open_uploads", "SELECT id::text, " UPLOAD_COLUMNS
+                    ", '' FROM uploads u WHERE project = $1 AND kind <> 'used' AND " STATUS_OF_TASK
+                    " IS NULL ORDER BY u.id"};
+constexpr Statement kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
+constexpr Statement kExtendUpload{"extend_upload",
+                                  "SELECT outcome, bytes FROM extend_upload($1, $2, $3, $4, $5)"};
+constexpr Statement kMarkUsed{"mark_upload_used",
+                              "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
+                              "fingerprint = '' WHERE id = $1"};
 constexpr Statement kExpectOfUpload{"expect_of_upload",
                                     "UPDATE uploads SET expected_signals = $2 "
                                     "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
-constexpr Statement kRemoveOpenUpload{"remove_open_upload",
-                                      "DELETE FROM uploads u WHERE id = $1 AND " STATUS_OF_TASK
-                                      " IS NULL RETURNING 1"};
+constexpr Statement kRemoveOpenUpload{
+    "remove_open_upload",
+    "DELETE FROM uploads u WHERE id = $1 AND kind <> 'used' AND " STATUS_OF_TASK
+    " IS NULL RETURNING 1"};
 // See input_bytes_of() in 0011_uploads.sql.
 constexpr Statement kRemoveEndedUploads{
     "remove_ended_uploads",
@@ -62,15 +64,22 @@ base::Result<Upload> read_upload(const Rows& rows, int row) {
 
 class PostgresUploads final : public UploadStore {
  public:
-  explicit PostgresUploads(Pool& pool) : pool_(pool) {}
+  PostgresUploads(Pool& pool, Pool& lockers) : pool_(pool), lockers_(lockers) {}
 
-  base::Status add(const Upload& upload) override {
+  base::Result<TaskId> add(const Upload& upload, const UploadLimits& limits) override {
     Params params;
     params.id(upload.id).text(upload.project.value).text(upload.visitor).text(upload.kind);
     params.text(upload.circuit ? upload.circuit->to_string() : "");
     params.count(upload.parts.size_bytes).count(upload.parts.part_bytes);
-    ZKP_CHECK(write(kAddUpload, params.text(upload.fingerprint).time(upload.expires_at)));
-    return {};
+    params.text(upload.fingerprint).time(upload.expires_at);
+    params.count(limits.max_open).count(limits.max_of_visitor).count(limits.max_bytes);
+    ZKP_TRY(const Rows rows, write_in_turn(upload.project, kBeginUpload, params));
+    if (rows.text(0, 0) == "deleted") return circuit_was_deleted(*upload.circuit);
+    if (rows.text(0, 0) == "no_room") {
+      const auto count = [&](int column) { return rows.unsigned_number(0, column); };
+      ZKP_CHECK(limits.check(upload, {count(2), count(3), count(4)}));
+    }
+    return read_id(rows, 0, 1);
   }
   base::Result<Upload> find(const TaskId& id) override {
     ZKP_TRY(const Rows rows, read(kFindUpload, Params().id(id)));
@@ -86,21 +95,20 @@ class PostgresUploads final : public UploadStore {
     }
     return uploads;
   }
-  base::Result<std::uint64_t> bytes_of(const ProjectId& project) override {
-    ZKP_TRY(const Rows rows, read(kUploadedBytes, Params().text(project.value)));
-    return rows.unsigned_number(0, 0);
-  }
   base::Result<std::set<TaskId>> ids() override {
     ZKP_TRY(const Rows rows, read(kUploadIds, {}));
     ZKP_TRY(const std::vector<TaskId> all, read_ids(rows));
     return std::set<TaskId>(all.begin(), all.end());
   }
 
-  base::Status extend(const Upload& upload) override {
+  base::Status extend(const Upload& upload, std::uint64_t max_bytes) override {
     Params params;
-    params.id(upload.id).count(upload.parts.size_bytes).time(upload.expires_at);
-    ZKP_TRY(const Rows rows, write(kExtendUpload, params));
-    return rows.empty() ? no_upload(upload.id) : base::Status();
+    params.id(upload.id).text(upload.project.value).count(upload.parts.size_bytes);
+    params.time(upload.expires_at).count(max_bytes);
+    ZKP_TRY(const Rows rows, write_in_turn(upload.project, kExtendUpload, params));
+    if (rows.text(0, 0) == "missing") return no_upload(upload.id);
+    if (rows.text(0, 0) == "extended") return {};
+    return check_input_bytes(rows.unsigned_number(0, 1), upload.parts.size_bytes, max_bytes);
   }
   base::Result<bool> set_expected(const TaskId& id,
                                   const statement::ExpectedSignals& expected) override {
@@ -108,6 +116,10 @@ class PostgresUploads final : public UploadStore {
     return !rows.empty();
   }
 
+  base::Status mark_used(const TaskId& id, const CircuitId& circuit) override {
+    ZKP_CHECK(write(kMarkUsed, Params().id(id).text(circuit.to_string())));
+    return {};
+  }
   base::Result<bool> remove_open(const TaskId& id) override {
     ZKP_TRY(const Rows rows, write(kRemoveOpenUpload, Params().id(id)));
     return !rows.empty();
@@ -124,14 +136,21 @@ class PostgresUploads final : public UploadStore {
   base::Result<Rows> write(const Statement& statement, const Params& params) {
     return pool_.write([&](Connection& c) { return c.query(statement, params); });
   }
+  base::Result<Rows> write_in_turn(const ProjectId& project, const Statement& statement,
+                                   const Params& params) {
+    const Turns::Turn turn(turns_, project.value);
+    return lockers_.write([&](Connection& c) { return c.query(statement, params); });
+  }
 
   Pool& pool_;
+  Pool& lockers_;
+  Turns turns_;
 };
 
 }  // namespace
 
-std::unique_ptr<UploadStore> make_uploads(Pool& pool) {
-  return std::make_unique<PostgresUploads>(pool);
+std::unique_ptr<UploadStore> make_uploads(Pool& pool, Pool& lockers) {
+  return std::make_unique<PostgresUploads>(pool, lockers);
 }
 
 }  // namespace zkp::network::store::postgres

@@ -7,7 +7,7 @@
 
 namespace zkp::network::store::postgres {
 
-// REQUIRES: the pool outlives the result.
-std::unique_ptr<UploadStore> make_uploads(Pool& pool);
+// `lockers` serves the calls that can wait for a project's lock. REQUIRES: the pools outlive the result.
+std::unique_ptr<UploadStore> make_uploads(Pool& pool, Pool& lockers);
 
 }  // namespace zkp::network::store::postgres

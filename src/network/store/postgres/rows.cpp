@@ -17,13 +17,20 @@ using task::Task;
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
-  ", c.proof_system"
+  ", c.proof_system, c.wire_count"
 #define CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 // Lists leave out the columns that can be large: see Store::circuits_of().
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
 
 constexpr Statement kFindTask{"find_task",
                               "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
+// It returns one row with the counts if no task has one of the keys.
+constexpr Statement kStanding{
+    "standing",
+    "SELECT " ZKP_TASK_COLUMNS
+    ", t.idempotency_key, t.request_digest, p.of_all, p.of_project "
+    "FROM (SELECT total_count('pending') AS of_all, pending_of($1) AS of_project OFFSET 0) p "
+    "LEFT JOIN tasks_with_keys($1, $2) t ON true"};
 
 // Each combination of filters has its own statement. With `column = value`, the planner could read all tasks
 // in the order of their ids, and hope to find enough. This form has the order of only one index.
@@ -56,10 +63,10 @@ constexpr Statement kOldestPending{
     "oldest_pending",
     "SELECT created_at FROM tasks WHERE id = (SELECT id FROM queued_tasks ORDER BY id LIMIT 1)"};
 constexpr Statement kQueueHeads{
-    "queue_heads",
+    "runnable_heads",
     "SELECT " ZKP_TASK_COLUMNS
-    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, "
-    "(SELECT c.proof_system FROM circuits c WHERE c.id = t.circuit_id) FROM queue_heads($1, $2) h, "
+    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, "
+    "h.is_partial FROM runnable_heads($1, $2, $3, $4) h, "
     "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
 constexpr Statement kFindInputs{"find_inputs", "SELECT sealed FROM task_inputs WHERE task_id = $1"};
 constexpr Statement kFindExpected{"find_expected",
@@ -107,7 +114,11 @@ constexpr Statement kFilesOfCircuits{
     "files_of_circuits",
     "SELECT DISTINCT digest FROM circuits "
     "CROSS JOIN LATERAL (VALUES (circuit_digest), (key_digest), (program_digest)) f (digest) "
-    "WHERE digest <> '' AND ($1::text IS NULL OR project = $1)"};
+    "WHERE digest <> ''"};
+constexpr Statement kExistingNames{
+    "existing_names",
+    "SELECT name FROM unnest($2::text[]) name WHERE (SELECT max(c.version) FROM circuits c "
+    "WHERE c.project = $1 AND c.circuit_type = name) IS NOT NULL"};
 constexpr Statement kLastTerm{"last_term", "SELECT term FROM leadership"};
 constexpr Statement kNoteRestore{"note_restore", "SELECT note_restore()"};
 constexpr Statement kServerTime{"server_time", "SELECT clock_timestamp()"};
@@ -143,6 +154,9 @@ base::Result<Task> task_of(const Rows& rows, int row) {
   task.input_bytes = rows.unsigned_number(row, 23);
   ZKP_TRY(task.statement.inputs, statement::parse_input_kind(rows.text(row, 24)));
   task.trace = base::Trace::parse(rows.text(row, 26)).value_or(base::Trace());
+  task.losses = static_cast<int>(rows.number(row, 27));
+  task.is_of_visitor = rows.flag(row, 28);
+  task.has_upload = rows.flag(row, 29);
   return task;
 }
 
@@ -172,6 +186,7 @@ base::Result<Circuit> circuit_of(const Rows& rows, int row) {
   circuit.created_at = rows.time(row, 12);
   ZKP_TRY(circuit.inputs, statement::parse_input_signals(rows.text(row, 13)));
   circuit.proof_system = rows.text(row, 14);
+  circuit.wire_count = rows.unsigned_number(row, 15);
   return circuit;
 }
 
@@ -193,6 +208,12 @@ base::Result<std::vector<Circuit>> read_circuits(const Rows& rows) {
 base::Result<Circuit> read_only_circuit(const Rows& rows, const std::string& name) {
   if (!rows.empty()) return read_circuit(rows, 0);
   return Error{ErrorCode::not_found, fmt::format("there is no {}", name)};
+}
+
+std::set<std::string> texts_in(const Rows& rows) {
+  std::set<std::string> texts;
+  for (int row = 0; row < rows.count(); ++row) texts.insert(rows.text(row, 0));
+  return texts;
 }
 
 std::size_t* count_of(Counts& counts, Status status) {
@@ -229,6 +250,20 @@ base::Result<Task> find_task(Connection& connection, const TaskId& id) {
   ZKP_TRY(const Rows rows, connection.query(kFindTask, Params().id(id)));
   if (!rows.empty()) return read_task(rows, 0);
   return Error{ErrorCode::not_found, fmt::format("there is no task {}", id.to_string())};
+}
+
+base::Result<Standing> standing(Connection& connection, const ProjectId& project,
+                                const std::vector<std::string>& idempotency_keys) {
+  constexpr int kAt = kTaskColumns;
+  ZKP_TRY(const Rows rows,
+          connection.query(kStanding, Params().text(project.value).texts(idempotency_keys)));
+  Standing found{.pending = {rows.unsigned_number(0, kAt + 2), rows.unsigned_number(0, kAt + 3)},
+                 .earlier = {}};
+  for (int row = 0; row < rows.count() && !rows.is_null(row, 0); ++row) {
+    ZKP_TRY(Task task, read_task(rows, row));
+    found.earlier[rows.text(row, kAt)] = {std::move(task), rows.text(row, kAt + 1)};
+  }
+  return found;
 }
 
 base::Result<std::vector<Task>> list_tasks(Connection& connection, const TaskFilter& filter) {
@@ -276,10 +311,20 @@ base::Result<std::optional<Time>> oldest_pending(Connection& connection) {
   return rows.optional_time(0, 0);
 }
 
-base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
-                                                        base::Time now) {
+base::Result<std::vector<task::QueuedTask>> queue_heads(
+    Connection& connection, std::size_t limit, base::Time now,
+    const std::optional<task::Abilities>& abilities) {
   constexpr int kAt = kTaskColumns;
-  ZKP_TRY(const Rows rows, connection.query(kQueueHeads, Params().count(limit).time(now)));
+  Params params;
+  params.count(limit).time(now);
+  if (abilities) {
+    std::vector<Params> largest;
+    for (const auto& [system, bytes] : *abilities) largest.emplace_back().text(system).count(bytes);
+    params.columns(largest, {Params::Type::text, Params::Type::bigint});
+  } else {
+    params.null().null();
+  }
+  ZKP_TRY(const Rows rows, connection.query(kQueueHeads, params));
   std::vector<task::QueuedTask> heads;
   for (int row = 0; row < rows.count(); ++row) {
     ZKP_TRY(Task task, read_task(rows, row));
@@ -288,7 +333,8 @@ base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, 
                      rows.text(row, kAt + 1),
                      rows.unsigned_number(row, kAt + 2),
                      {rows.unsigned_number(row, kAt + 3), rows.unsigned_number(row, kAt + 4)},
-                     rows.text(row, kAt + 5)});
+                     rows.text(row, kAt + 5),
+                     rows.flag(row, kAt + 6)});
   }
   return heads;
 }
@@ -363,13 +409,16 @@ base::Result<std::vector<Circuit>> wanted_circuits(Connection& connection) {
   return read_circuits(rows);
 }
 
-base::Result<std::set<std::string>> files_of_circuits(Connection& connection,
-                                                      const std::optional<ProjectId>& project) {
-  const Params params = project ? Params().text(project->value) : Params().null();
-  ZKP_TRY(const Rows rows, connection.query(kFilesOfCircuits, params));
-  std::set<std::string> digests;
-  for (int row = 0; row < rows.count(); ++row) digests.insert(rows.text(row, 0));
-  return digests;
+base::Result<std::set<std::string>> files_of_circuits(Connection& connection) {
+  ZKP_TRY(const Rows rows, connection.query(kFilesOfCircuits));
+  return texts_in(rows);
+}
+
+base::Result<std::set<std::string>> existing_names(Connection& connection, const ProjectId& project,
+                                                   const std::vector<std::string>& names) {
+  ZKP_TRY(const Rows rows,
+          connection.query(kExistingNames, Params().text(project.value).texts(names)));
+  return texts_in(rows);
 }
 
 base::Result<Term> last_term(Connection& connection) {

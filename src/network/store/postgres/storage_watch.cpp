@@ -17,6 +17,10 @@ constexpr Statement kListProblems{
     "storage_problems",
     "SELECT program, name, message FROM storage_problems "
     "WHERE reported_at > now() - interval '1 minute' ORDER BY reported_at DESC LIMIT 1000"};
+constexpr Statement kReportBucket{
+    "report_bucket",
+    "INSERT INTO coordinator_buckets (coordinator, place) VALUES ($1, $2) "
+    "ON CONFLICT (coordinator) DO UPDATE SET place = $2, seen_at = now()"};
 constexpr Statement kOldLeader{
     "release_2_leads",
     "SELECT EXISTS (SELECT FROM artifact_objects WHERE upload_id IS NOT NULL) "
@@ -24,10 +28,13 @@ constexpr Statement kOldLeader{
 
 }  // namespace
 
-StorageWatch::StorageWatch(std::shared_ptr<Contents> contents, std::string program)
-    : contents_(std::move(contents)), program_(std::move(program)) {
-  if (!contents_->has_bucket()) return;
-  thread_ = std::jthread([this](const std::stop_token& stop) { run(**contents_->bucket(), stop); });
+StorageWatch::StorageWatch(std::shared_ptr<Contents> contents, std::string program,
+                           bool is_coordinator)
+    : contents_(std::move(contents)),
+      program_(std::move(program)),
+      is_coordinator_(is_coordinator) {
+  if (!contents_->has_bucket() && !is_coordinator_) return;
+  thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
 }
 
 StorageWatch::~StorageWatch() {
@@ -40,22 +47,27 @@ void StorageWatch::wake() {
   woken_.notify_one();
 }
 
-void StorageWatch::run(s3::Bucket& bucket, const std::stop_token& stop) {
+void StorageWatch::run(const std::stop_token& stop) {
   using Clock = std::chrono::steady_clock;
-  const auto interval = std::min<std::chrono::milliseconds>(bucket.endpoint().options().timeout,
-                                                            std::chrono::seconds(10));
   Clock::time_point next_probe;
   bool works = false;
   while (!stop.stop_requested()) {
     if (Clock::now() >= next_probe) {
-      works = note("", bucket.probe()).ok();
-      next_probe = Clock::now() + interval;
+      works = contents_->has_bucket() && note("", contents_->ownership().look()).ok();
+      if (is_coordinator_) report_bucket();
+      next_probe = Clock::now() + contents_->upkeep_interval();
     }
-    if (works) (void)note("deleting", contents_->delete_objects());
+    if (works) (void)note("deleting", contents_->delete_objects(next_probe));
     std::unique_lock lock(mutex_);
     woken_.wait_until(lock, stop, next_probe, [&] { return is_woken_; });
     is_woken_ = false;
   }
+}
+
+void StorageWatch::report_bucket() {
+  const bool has_bucket = contents_->has_bucket() && contents_->ownership().is_owner();
+  const std::string place = has_bucket ? contents_->bucket().value()->place() : "";
+  (void)contents_->write(kReportBucket, Params().text(program_).text(place));
 }
 
 void StorageWatch::note_error(const std::string& subject, const base::Error* error) {

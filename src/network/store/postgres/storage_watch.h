@@ -14,10 +14,11 @@
 namespace zkp::network::store::postgres {
 
 // Keeps the table of problems with object storage. In a program that has a bucket, its thread probes
-// that and deletes objects, so that no caller waits for either. Thread-safe.
+// that and deletes objects, so that no caller waits for either. A coordinator's thread also tells the
+// database which bucket it has. Thread-safe.
 class StorageWatch {
  public:
-  StorageWatch(std::shared_ptr<Contents> contents, std::string program);
+  StorageWatch(std::shared_ptr<Contents> contents, std::string program, bool is_coordinator);
   StorageWatch(const StorageWatch&) = delete;
   StorageWatch& operator=(const StorageWatch&) = delete;
   ~StorageWatch();  // stops the bucket
@@ -39,10 +40,12 @@ class StorageWatch {
 
  private:
   void note_error(const std::string& subject, const base::Error* error);
-  void run(s3::Bucket& bucket, const std::stop_token& stop);
+  void run(const std::stop_token& stop);
+  void report_bucket();
 
   const std::shared_ptr<Contents> contents_;
   const std::string program_;
+  const bool is_coordinator_;
   std::mutex mutex_;
   std::condition_variable_any woken_;
   bool is_woken_ = false;

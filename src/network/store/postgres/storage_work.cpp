@@ -1,8 +1,12 @@
 #include "network/store/postgres/storage_work.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "base/crypto/sha256.h"
+#include "base/log/log.h"
+#include "base/pause.h"
 #include "network/store/postgres/contents.h"
 #include "network/store/postgres/storage_watch.h"
 
@@ -16,16 +20,11 @@ constexpr postgres::Statement kNextNames{
     "SELECT name FROM (SELECT digest AS name FROM artifacts UNION ALL "
     "SELECT format('part:%s:%s', part_of, number) FROM artifact_parts) AS names "
     "WHERE name > $1 ORDER BY name LIMIT 1000"};
-// Gives the file or part of the content $1 the content $2, and retires $1.
-constexpr postgres::Statement kReplaceContent{
-    "replace_content",
-    "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
-    "WHERE upload_id = $1 RETURNING 1), "
-    "part AS (UPDATE artifact_parts SET upload_id = $2, chunk_bytes = $3 "
-    "WHERE upload_id = $1 RETURNING 1) "
-    "UPDATE artifact_uploads "
-    "SET copy_of = NULL, begun_at = CASE WHEN id = $1 THEN '-infinity' ELSE begun_at END "
-    "WHERE id IN ($1, $2) AND EXISTS (SELECT FROM file UNION ALL SELECT FROM part)"};
+// These are the coordinators that run, or that ran last.
+constexpr postgres::Statement kCoordinators{
+    "coordinator_buckets",
+    "SELECT coordinator, place FROM coordinator_buckets WHERE seen_at > "
+    "(SELECT max(seen_at) FROM coordinator_buckets) - interval '30 seconds' ORDER BY coordinator"};
 constexpr postgres::Statement kIsBeingWritten{
     "is_being_written",
     "SELECT upload_id IS NOT NULL AND block_digests IS NULL FROM artifact_objects WHERE key = $1"};
@@ -33,11 +32,45 @@ constexpr postgres::Statement kIsBeingWritten{
 }  // namespace
 
 StorageWork::StorageWork(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
-                         std::stop_token stop)
+                         std::stop_token stop, bool adopts)
     : bucket_(std::move(bucket)),
-      contents_(std::make_shared<postgres::Contents>(options, bucket_)),
+      contents_(std::make_shared<postgres::Contents>(
+          options, bucket_,
+          adopts ? postgres::Ownership::Role::adoption : postgres::Ownership::Role::command)),
       stop_(std::move(stop)),
       stops_bucket_(stop_, [this] { bucket_->stop(); }) {}
+
+base::Status StorageWork::take_bucket() {
+  postgres::Ownership& ownership = contents_->ownership();
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  base::Status owned = ownership.look();
+  if (ownership.is_claiming()) base::log_info("{}", owned.error().message);
+  while (!owned.ok() && ownership.is_claiming()) {
+    if (!base::pause(std::chrono::milliseconds(500), stop_)) {
+      return base::Error{base::ErrorCode::cancelled, "interrupted"};
+    }
+    owned = ownership.look();
+    if (std::chrono::steady_clock::now() > deadline) break;  // the storage or the database fails
+  }
+  return owned;
+}
+
+// Coordinators hand out the files, so they must find them.
+base::Status StorageWork::check_coordinators() {
+  ZKP_TRY(const postgres::Rows rows, contents_->query(kCoordinators));
+  std::string problem = rows.empty() ? "no coordinator has said which bucket it uses" : "";
+  for (int row = 0; row < rows.count() && problem.empty(); ++row) {
+    const std::string place = rows.text(row, 1);
+    if (place == bucket_->place()) continue;
+    problem = fmt::format("{} uses {}", rows.text(row, 0), place.empty() ? "no bucket" : place);
+  }
+  if (problem.empty()) return {};
+  return base::Error{
+      base::ErrorCode::failed_precondition,
+      fmt::format("{}, so it could not read files in {}. Check this command's --s3-url. If it "
+                  "is right, start all coordinators in this version with it. Nothing was moved",
+                  problem, bucket_->place())};
+}
 
 base::Result<StorageWork::Moved> StorageWork::move(Place to, const OnMoved& on_moved) {
   ZKP_CHECK(bucket_->probe());
@@ -47,6 +80,8 @@ base::Result<StorageWork::Moved> StorageWork::move(Place to, const OnMoved& on_m
                        "a coordinator of release 2 leads, and it cannot read object storage. "
                        "Upgrade all coordinators first, and give them the setting --s3-url"};
   }
+  if (to == Place::objects) ZKP_CHECK(check_coordinators());
+  ZKP_CHECK(take_bucket());
   Moved moved;
   ZKP_CHECK(for_each_file([&](const Stored& stored) -> base::Status {
     if (stored.key.empty() == (to == Place::database)) return {};
@@ -77,16 +112,22 @@ base::Result<StorageWork::Moved> StorageWork::move(Place to, const OnMoved& on_m
 
 base::Result<StorageWork::Checked> StorageWork::check(const CheckOptions& options) {
   ZKP_CHECK(bucket_->probe());
+  if (options.removes) ZKP_CHECK(contents_->ownership().check_relation());
   Checked checked;
   ZKP_CHECK(for_each_file(
       [&](const Stored& stored) { return check_file(stored, options.reads, checked); }));
-  if (options.removes) ZKP_CHECK(contents_->delete_objects());
-  ZKP_CHECK(find_unknown(options.removes, checked));
+  ZKP_CHECK(find_unknown(checked));
+  if (options.removes) {
+    ZKP_CHECK(remove_unknown(options.is_forced, checked));
+  } else if (std::ranges::any_of(checked.unknown, postgres::is_our_key)) {
+    checked.relation = contents_->ownership().check_relation();
+  }
   return checked;
 }
 
 base::Result<std::string> StorageWork::repair(base::ByteView file) {
   ZKP_TRY(const Stored old, contents_->find(base::digest_name(base::sha256(file))));
+  ZKP_CHECK(take_bucket());
   ZKP_CHECK(replace(
       old, [&](const s3::Sink& sink) { return sink(file); },
       old.key.empty() ? Place::database : Place::objects));
@@ -130,10 +171,7 @@ base::Status StorageWork::replace(const Stored& old, const Source& source, Place
   ZKP_TRY(Stored copy, content->finish());
   copy.name = old.name;
   ZKP_CHECK(read_all(copy, [](base::ByteView) { return base::Status(); }));
-  postgres::Params params;
-  params.number(old.content).number(copy.content).count(copy.chunk_bytes);
-  ZKP_CHECK(contents_->write(kReplaceContent, params));
-  return contents_->drop_retired();
+  return contents_->replace(old, copy);
 }
 
 // Whether somebody else has moved or deleted it.
@@ -152,6 +190,7 @@ base::Status StorageWork::check_file(const Stored& stored, bool reads, Checked& 
   if (!stored.key.empty()) {
     ZKP_TRY(const auto size_bytes, bucket_->size_bytes(stored.key));
     if (!size_bytes) return note(checked.missing, "the object is missing");
+    checked.bytes_in_objects += *size_bytes;
     if (*size_bytes != stored.size_bytes) {
       return note(checked.damaged,
                   fmt::format("the object has {} bytes, want {}", *size_bytes, stored.size_bytes));
@@ -169,7 +208,7 @@ base::Status StorageWork::check_file(const Stored& stored, bool reads, Checked& 
 }
 
 // An object is deleted before its row. So one that exists after its row was not found is unknown.
-base::Status StorageWork::find_unknown(bool removes, Checked& checked) {
+base::Status StorageWork::find_unknown(Checked& checked) {
   const auto row_of = [&](const std::string& key) {
     return contents_->query(kIsBeingWritten, postgres::Params().text(key));
   };
@@ -179,10 +218,7 @@ base::Status StorageWork::find_unknown(bool removes, Checked& checked) {
       if (!row.empty()) return {};
       ZKP_TRY(const auto size_bytes, bucket_->size_bytes(key));
       if (!size_bytes) return {};
-      if (removes) {
-        checked.removed += 1;
-        return bucket_->remove(key);
-      }
+      checked.unknown_bytes += *size_bytes;
     }
     checked.unknown.push_back(key);
     return {};
@@ -196,12 +232,30 @@ base::Status StorageWork::find_unknown(bool removes, Checked& checked) {
     ZKP_TRY(const postgres::Rows row, row_of(upload.key));
     if (!row.empty() && row.flag(0, 0)) {
       checked.being_written += 1;
-    } else if (removes && postgres::is_our_key(upload.key)) {
-      checked.removed += 1;
-      ZKP_CHECK(bucket_->abort(upload.key));
     } else {
       checked.unfinished.push_back(upload.key);
     }
+  }
+  return {};
+}
+
+base::Status StorageWork::remove_unknown(bool is_forced, Checked& checked) {
+  // Even a good backup can lack the part of an upload.
+  const auto is_file = [](const Damage& damage) { return !parse_part_name(damage.name); };
+  const bool looks_wrong = checked.unknown_bytes > checked.bytes_in_objects ||
+                           std::ranges::any_of(checked.missing, is_file);
+  checked.is_removal_refused =
+      !is_forced && looks_wrong && std::ranges::any_of(checked.unknown, postgres::is_our_key);
+  if (checked.is_removal_refused) return {};
+  ZKP_CHECK(take_bucket());
+  ZKP_CHECK(contents_->delete_objects());
+  for (auto* const keys : {&checked.unknown, &checked.unfinished}) {
+    for (const std::string& key : *keys) {
+      if (!postgres::is_our_key(key)) continue;
+      ZKP_CHECK(keys == &checked.unknown ? bucket_->remove(key) : bucket_->abort(key));
+      checked.removed.push_back(key);
+    }
+    std::erase_if(*keys, postgres::is_our_key);
   }
   return {};
 }

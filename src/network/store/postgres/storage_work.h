@@ -18,12 +18,17 @@ struct Stored;
 }  // namespace postgres
 
 // What operators do with the files and parts of a cluster, while it serves. Each call can be killed
-// at any moment and repeated, and several can run at the same time.
+// at any moment and repeated, and several can run at the same time. None writes or deletes an object
+// unless the bucket belongs to the database (ownership.h).
 class StorageWork {
  public:
-  // REQUIRES: the database has the current schema.
+  // REQUIRES: the database has the current schema. With `adopts`, it may take any bucket that no
+  // running network uses.
   StorageWork(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
-              std::stop_token stop);
+              std::stop_token stop, bool adopts = false);
+
+  // Returns when the bucket belongs to the database. If it belonged to another, that takes a while.
+  base::Status take_bucket();
 
   enum class Place { database, objects };
   struct Damage {
@@ -36,20 +41,27 @@ class StorageWork {
     std::vector<Damage> left;  // files that could not be read
   };
   // Each file is copied, read back and compared before its original is deleted.
-  // failed_precondition if the leader could not read it afterwards.
+  // failed_precondition if a coordinator could not read it afterwards.
   using OnMoved = std::function<void(const std::string& name, std::uint64_t size_bytes)>;
   base::Result<Moved> move(Place to, const OnMoved& on_moved);
 
   struct CheckOptions {
-    bool reads = true;     // else only the sizes of objects are compared
-    bool removes = false;  // those unknown objects and uploads whose keys a network has made
+    bool reads = true;       // else only the sizes of objects are compared
+    bool removes = false;    // those unknown objects and uploads whose keys a network has made
+    bool is_forced = false;  // also if they are most of the bucket, or files are missing
   };
   struct Checked {
     std::uint64_t in_database = 0, in_objects = 0, bytes = 0;
     std::vector<Damage> missing, damaged;
     // Keys that the database does not know: of objects, and of multipart uploads.
     std::vector<std::string> unknown, unfinished;
-    std::uint64_t being_written = 0, removed = 0;
+    std::uint64_t being_written = 0;
+    // These count only the objects that a network has made.
+    std::uint64_t bytes_in_objects = 0, unknown_bytes = 0;
+    std::vector<std::string> removed;
+    bool is_removal_refused = false;
+    base::Status
+        relation;  // An error says that the unknown objects are not for this database to delete.
   };
   base::Result<Checked> check(const CheckOptions& options);
 
@@ -66,7 +78,9 @@ class StorageWork {
   base::Status replace(const Stored& old, const Source& source, Place place);
   bool has_changed(const Stored& stored);
   base::Status check_file(const Stored& stored, bool reads, Checked& checked);
-  base::Status find_unknown(bool removes, Checked& checked);
+  base::Status find_unknown(Checked& checked);
+  base::Status remove_unknown(bool is_forced, Checked& checked);
+  base::Status check_coordinators();
 
   const std::shared_ptr<s3::Bucket> bucket_;
   const std::shared_ptr<postgres::Contents> contents_;

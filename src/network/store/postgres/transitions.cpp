@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "network/store/postgres/rows.h"
+#include "network/store/upload_store.h"
 
 namespace zkp::network::store::postgres {
 namespace {
@@ -18,13 +19,14 @@ using task::Task;
 
 constexpr Statement kSubmit{
     "submit",
-    "SELECT outcome, earlier_id::text, pending, newly_wanted FROM submit_task($1, $2, $3, $4, $5, "
-    "$6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
+    "SELECT outcome, earlier_id::text, pending, newly_wanted FROM submit_one($1, $2, $3, $4, $5, "
+    "$6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)"};
 constexpr Statement kCancel{
     "cancel", "SELECT " ZKP_TASK_COLUMNS
               ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
 constexpr Statement kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
 constexpr Statement kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr Statement kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr Statement kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
 constexpr Statement kProgress{
     "progress", "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
@@ -32,21 +34,13 @@ constexpr Statement kFailOverdue{"fail_overdue",
                                  "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
 constexpr Statement kPublishCircuit{
     "publish_circuit", "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
-// These log only changes: all parts of a statement see the tables as they were before it.
-constexpr Statement kRegisterCircuit{
-    "register_circuit",
-    "WITH registered AS MATERIALIZED ("
-    "SELECT register_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $13) AS id), "
-    "logged AS (INSERT INTO audit_log (at, author, project, change) "
-    "SELECT $10, $12::text, $1, 'registered ' || split_part(id, ':', 2) FROM registered r "
-    "WHERE NOT EXISTS (SELECT FROM circuits c WHERE c.id = r.id)) "
-    "SELECT id FROM registered"};
 // The condition is that of statement::has_final_names().
 constexpr Statement kSetInputs{
     "set_inputs",
     "UPDATE circuits SET inputs_json = "
     "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE $2 END "
     "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
+// It logs only a change: all parts of a statement see the tables as they were before it.
 constexpr Statement kSetCurrent{
     "set_current",
     "WITH change AS MATERIALIZED (SELECT set_current_version($1, $2, $3, $4) AS applied), "
@@ -90,11 +84,13 @@ Call submit(const Submission& submission, std::size_t most_pending) {
       .text(submission.request_digest)
       .count(most_pending)
       .count(submission.most_pending_of_project)
-      .text(submission.trace.to_string());
+      .text(submission.trace.to_string())
+      .flag(submission.is_of_visitor)
+      .flag(submission.has_upload);
   return call;
 }
 
-base::Result<SubmitAnswer> read_submitted(const Rows& rows) {
+base::Result<SubmitAnswer> read_submitted(const Rows& rows, const Submission& submission) {
   const std::string outcome = rows.text(0, 0);
   if (outcome == "created") return SubmitAnswer{std::nullopt, rows.flag(0, 3)};
   if (outcome == "earlier") {
@@ -103,9 +99,10 @@ base::Result<SubmitAnswer> read_submitted(const Rows& rows) {
   }
   if (outcome == "full") return queue_is_full(rows.unsigned_number(0, 2));
   if (outcome == "project_full") return quota_is_used_up();
-  return Error{ErrorCode::conflict, outcome == "key_taken"
-                                        ? "the idempotency key was used for another request"
-                                        : "another task has this id"};
+  if (outcome == "deleted") return circuit_was_deleted(submission.statement.circuit);
+  if (outcome == "upload_lost") return no_upload(submission.id);
+  if (outcome == "key_taken") return key_was_used();
+  return Error{ErrorCode::conflict, "another task has this id"};
 }
 
 Call cancel(const TaskId& id, Time now) {
@@ -131,7 +128,7 @@ Call take_leadership(Term term) {
 }
 
 Call release(const Step& step, const Store::Release& release) {
-  Call call = one_task(kRelease, step);
+  Call call = one_task(release.is_loss ? kLose : kRelease, step);
   call.params.time(release.not_before)
       .number(release.counts() ? 1 : 0)
       .count(release.memory_floor_bytes)
@@ -201,24 +198,6 @@ Call publish_circuit(Term term, const Circuit& circuit) {
       .count(circuit.constraint_count)
       .count(circuit.memory_bytes)
       .time(circuit.created_at);
-  return call;
-}
-
-Call register_circuit(const CircuitName& name, const Circuit& circuit, const Author& author) {
-  Call call{&kRegisterCircuit, {}, Call::Turn::alone, {}};
-  call.params.text(name.project.value)
-      .text(name.name)
-      .text(circuit.circuit_digest)
-      .text(circuit.key_digest)
-      .text(circuit.program_digest)
-      .text(circuit.verification_key_json)
-      .text(name_of(circuit.setup_kind))
-      .count(circuit.constraint_count)
-      .count(circuit.memory_bytes)
-      .time(circuit.created_at)
-      .text(statement::write_input_signals(circuit.inputs))
-      .text(author.name)
-      .text(circuit.proof_system);
   return call;
 }
 

@@ -19,7 +19,7 @@ struct SubmitAnswer {
   std::optional<TaskId> earlier;
   bool circuit_is_new = false;
 };
-base::Result<SubmitAnswer> read_submitted(const Rows& rows);
+base::Result<SubmitAnswer> read_submitted(const Rows& rows, const Submission& submission);
 
 Call cancel(const TaskId& id, base::Time now);
 base::Result<task::Task> read_cancelled(const Rows& rows, const TaskId& id);
@@ -45,8 +45,6 @@ base::Result<std::vector<TaskId>> read_ids(const Rows& rows);
 
 Call publish_circuit(Term term, const Circuit& circuit);
 Call set_inputs(const CircuitId& id, const statement::InputSignals& inputs);  // a row if it exists
-// Returns the circuit's id.
-Call register_circuit(const CircuitName& name, const Circuit& circuit, const Author& author);
 // Returns whether `from` or `to` was the current version.
 Call set_current(const CircuitName& name, const Store::VersionChange& change);
 Call fail_circuit(Term term, const CircuitId& id, const task::Failure& failure, base::Time now);

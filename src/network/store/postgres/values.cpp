@@ -77,6 +77,15 @@ Params& Params::time(base::Time time) {
   return number((unix_ms - kEpochMs) * kMicroseconds);
 }
 
+Params& Params::flag(bool flag) { return add(flag ? "t" : "f", false); }
+
+Params& Params::texts(const std::vector<std::string>& texts) {
+  std::vector<Params> rows;
+  rows.reserve(texts.size());
+  for (const std::string& one : texts) rows.emplace_back().text(one);
+  return columns(rows, {Type::text});
+}
+
 Params& Params::null() {
   values_.push_back({.bytes = {}, .is_null = true, .binary = true});
   return *this;

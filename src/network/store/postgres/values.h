@@ -26,8 +26,10 @@ class Params {
   Params& count(std::uint64_t number);  // numbers above 2^63 - 1 become 2^63 - 1
   Params& time(base::Time time);
   Params& time(std::optional<base::Time> time) { return time ? this->time(*time) : null(); }
+  Params& flag(bool flag);
   Params& null();
   // Arrays.
+  Params& texts(const std::vector<std::string>& texts);
   Params& ids(const std::vector<task::TaskId>& ids);
   Params& counts(const std::vector<std::uint64_t>& numbers);
   Params& reals(const std::vector<double>& numbers);

@@ -1,6 +1,7 @@
 #include "network/store/postgres/writer.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <tuple>
 
@@ -27,6 +28,20 @@ constexpr Statement kAwaitStandby{
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
 }  // namespace
+
+base::Result<Rows> run_apart(Pool& pool, const Call& call) {
+  const Params none;
+  const std::array<Connection::Step, 3> steps = {
+      {{call.statement, &call.params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
+  return pool.write_once([&](Connection& connection) -> base::Result<Rows> {
+    const auto deadline = std::chrono::steady_clock::now() + pool.call_timeout();
+    for (int tries = 1;; ++tries) {
+      Connection::Outcome outcome = connection.transact(steps, deadline);
+      if (!outcome.error) return std::move(outcome.rows.front());
+      if (!outcome.may_retry || tries == kMostTries) return *std::move(outcome.error);
+    }
+  });
+}
 
 Writer::Writer(PostgresOptions options)
     : options_(std::move(options)), thread_([this](const std::stop_token& stop) { serve(stop); }) {}

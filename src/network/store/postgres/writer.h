@@ -11,6 +11,7 @@
 #include <thread>
 #include <vector>
 
+#include "network/store/postgres/pool.h"
 #include "network/store/postgres/primary.h"
 
 namespace zkp::network::store::postgres {
@@ -31,7 +32,11 @@ struct Call {
   std::string lock_order;  // the order of calls with the same turn
 };
 
-// Runs all writes, on its own thread and connection. It combines the waiting calls into one
+// Runs a call that can take long in a transaction of its own, on a connection of the pool, so that the calls
+// of a Writer do not wait for it. It has the errors of Writer::run().
+base::Result<Rows> run_apart(Pool& pool, const Call& call);
+
+// Runs short writes, on its own thread and connection. It combines the waiting calls into one
 // transaction, which takes one round trip and one write to the server's disk. If the server rejects
 // a call, that call fails and the others are sent again. Reconnects automatically.
 class Writer {

@@ -10,7 +10,7 @@ using base::ErrorCode;
 
 #define API_KEY_COLUMNS                                                            \
   "id, project, role, secret_hash, most_requests_per_second, most_pending_tasks, " \
-  "label, created_at, revoked_at"
+  "label, created_at, revoked_at, sees_all_metrics"
 
 base::Result<ApiKey> read_api_key(const Query& row) {
   ApiKey key;
@@ -28,6 +28,7 @@ base::Result<ApiKey> read_api_key(const Query& row) {
   key.label = row.text(6);
   key.created_at = row.time(7);
   key.revoked_at = row.optional_time(8);
+  key.sees_all_metrics = row.number(9) != 0;
   return key;
 }
 
@@ -35,7 +36,7 @@ base::Result<ApiKey> read_api_key(const Query& row) {
 
 base::Status add_api_key(Connection& connection, const ApiKey& key, const Author& author) {
   ZKP_CHECK(Query(connection, "INSERT INTO api_keys (" API_KEY_COLUMNS
-                              ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING")
+                              ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING")
                 .bind(key.id)
                 .bind(key.project.value)
                 .bind(name_of(key.role))
@@ -45,6 +46,7 @@ base::Status add_api_key(Connection& connection, const ApiKey& key, const Author
                 .bind(key.label)
                 .bind(key.created_at)
                 .bind(key.revoked_at)
+                .bind(key.sees_all_metrics ? 1 : 0)
                 .run());
   if (connection.changed()) {
     return log_change(connection, {key.created_at, author, key.project, text_of_creation(key)});

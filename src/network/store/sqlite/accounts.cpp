@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "network/store/sqlite/access.h"
+#include "network/store/sqlite/inventory.h"
+#include "network/store/sqlite/rows.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -49,6 +51,14 @@ base::Status delete_circuits(Connection& connection, const Deletion& deletion) {
 #define OF_VERSION " WHERE project = ? AND circuit_type = ? AND version = ?"
   const auto& [project, name] = deletion.name;
   for (const auto& [version, file_bytes] : deletion.versions) {
+    ZKP_TRY(const Circuit circuit,
+            find_circuit(connection, statement::RegisteredCircuit{deletion.name, version}));
+    ZKP_CHECK(remove_files(connection, circuit));
+    const std::string id = circuit.id.to_string();
+    Query end_uploads(connection,
+                      "DELETE FROM uploads WHERE project = ? AND circuit_id = ? "
+                      "AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = uploads.id)");
+    ZKP_CHECK(end_uploads.bind(project.value).bind(id).run());
     Query update(
         connection,
         "UPDATE circuits SET inputs_json = '[]', deleted_at = ?, file_bytes = ?" OF_VERSION);
@@ -68,14 +78,18 @@ base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
   return is_deleted ? circuit_was_deleted(id) : base::Status();
 }
 
-base::Result<std::string> verification_key(Connection& connection, const ProjectId& project,
-                                           const std::string& key_digest) {
+base::Result<Circuit> deleted_circuit(Connection& connection, const ProjectId& project,
+                                      const std::string& id_or_digest) {
   Query query(connection,
-              "SELECT verification_key_json FROM circuits WHERE key_digest = ? AND ready = 1 "
-              "AND project IN ('', ?) LIMIT 1");
-  ZKP_TRY(const bool there, query.bind(key_digest).bind(project.value).next());
-  if (there) return query.text(0);
-  return base::Error{base::ErrorCode::not_found, fmt::format("there is no key {}", key_digest)};
+              "SELECT id, key_digest, verification_key_json, setup_kind FROM circuits "
+              "WHERE (id = ?1 OR key_digest = ?1 AND ready = 1) AND +project = ?2 "
+              "AND deleted_at IS NOT NULL ORDER BY circuit_type, version LIMIT 1");
+  ZKP_TRY(const bool there, query.bind(id_or_digest).bind(project.value).next());
+  if (!there) return no_deleted_circuit(id_or_digest);
+  Circuit circuit{.id = {}, .key_digest = query.text(1), .verification_key_json = query.text(2)};
+  ZKP_TRY(circuit.id, CircuitId::parse(query.text(0)));
+  ZKP_TRY(circuit.setup_kind, statement::parse_setup_kind(query.text(3)));
+  return circuit;
 }
 
 base::Result<std::vector<Holding>> holdings(Connection& connection,
@@ -129,10 +143,13 @@ base::Result<UsagePage> usage(Connection& connection, const UsageFilter& filter)
   return UsagePage{std::move(rows)};
 }
 
-base::Result<std::vector<UsageTotal>> usage_totals(Connection& connection, std::size_t limit) {
+base::Result<std::vector<UsageTotal>> usage_totals(Connection& connection, std::size_t limit,
+                                                   const std::optional<ProjectId>& project) {
   Query query(connection, "SELECT u.project, c.circuit_type, " USAGE_SUMS
                           " FROM usage_days u JOIN circuits c ON c.id = u.circuit_id "
+                          "WHERE u.project = coalesce(?, u.project) "
                           "GROUP BY 1, 2 ORDER BY max(day) DESC, 1, 2 LIMIT ?");
+  project ? query.bind(project->value) : query.bind_null();
   query.bind(std::uint64_t{limit});
   return read_each(query,
                    [&] { return UsageTotal{{query.text(0)}, query.text(1), read_usage(query)}; });

@@ -20,8 +20,9 @@ using task::Task;
   "t.failures, t.worker_id, t.progress, t.created_at, t.not_before, t.deadline_at, "           \
   "t.assigned_at, t.started_at, t.finished_at, t.memory_floor_bytes, t.proof_json, "           \
   "t.public_signals_json, t.circuit_digest, t.key_digest, t.failure_code, t.failure_message, " \
-  "t.input_bytes, t.input_kind, t.receipt, t.traceparent"
-constexpr int kTaskColumns = 27;  // their number, which is the index of the next column
+  "t.input_bytes, t.input_kind, t.receipt, t.traceparent, t.losses, t.is_of_visitor, "         \
+  "ifnull(t.has_upload, t.input_kind <> 'signals')"
+constexpr int kTaskColumns = 30;  // their number, which is the index of the next column
 
 #define CIRCUIT_COLUMNS_WITH(verification_key, inputs)                                   \
   "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "                      \
@@ -29,7 +30,7 @@ constexpr int kTaskColumns = 27;  // their number, which is the index of the nex
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
-  ", c.proof_system"
+  ", c.proof_system, c.wire_count"
 #define CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 // Lists leave out the columns that can be large: see Store::circuits_of().
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
@@ -68,6 +69,9 @@ base::Result<Task> task_of(const Query& row) {
   task.input_bytes = row.count(23);
   ZKP_TRY(task.statement.inputs, statement::parse_input_kind(row.text(24)));
   task.trace = base::Trace::parse(row.text(26)).value_or(base::Trace());
+  task.losses = static_cast<int>(row.number(27));
+  task.is_of_visitor = row.number(28) != 0;
+  task.has_upload = row.number(29) != 0;
   return task;
 }
 
@@ -95,6 +99,7 @@ base::Result<Circuit> circuit_of(const Query& row) {
   circuit.created_at = row.time(12);
   ZKP_TRY(circuit.inputs, statement::parse_input_signals(row.text(13)));
   circuit.proof_system = row.text(14);
+  circuit.wire_count = row.count(15);
   return circuit;
 }
 
@@ -184,6 +189,19 @@ base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const 
   return std::optional<Earlier>({std::move(task), query.text(kTaskColumns)});
 }
 
+base::Result<Standing> standing(Connection& connection, const ProjectId& project,
+                                const std::vector<std::string>& idempotency_keys) {
+  Standing found;
+  ZKP_TRY(const Counts counts, count_tasks(connection));
+  found.pending.of_all = counts.pending;
+  ZKP_TRY(found.pending.of_project, pending_of(connection, project));
+  for (const std::string& key : idempotency_keys) {
+    ZKP_TRY(auto earlier, find_earlier(connection, project, key));
+    if (earlier) found.earlier[key] = *std::move(earlier);
+  }
+  return found;
+}
+
 base::Result<std::vector<Task>> list_tasks(Connection& connection, const TaskFilter& filter) {
   // Each combination of filters has its own statement, so that SQLite can use the best index.
 #define LIST(conditions)                                                             \
@@ -209,8 +227,9 @@ base::Result<std::vector<Task>> tasks_in_flight(Connection& connection) {
   return read_tasks(query);
 }
 
-base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
-                                                        base::Time now) {
+base::Result<std::vector<task::QueuedTask>> queue_heads(
+    Connection& connection, std::size_t limit, base::Time now,
+    const std::optional<task::Abilities>& abilities) {
 #define QUEUED "FROM tasks t INDEXED BY queued_in_order WHERE t.status = 'pending' AND "
 #define QUEUE "t.project, t.circuit_id, t.memory_floor_bytes"
   std::vector<task::QueuedTask> heads;
@@ -218,11 +237,14 @@ base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, 
   std::int64_t floor = 0;
   while (true) {
     {  // Jumps to the next queue in the index.
-      Query next(connection, "SELECT " QUEUE " " QUEUED "(" QUEUE
-                             ") >= (?, ?, ? + 1) ORDER BY " QUEUE " LIMIT 1");
+      Query next(connection, "SELECT t.*, c.proof_system, c.memory_bytes FROM (SELECT " QUEUE
+                             " " QUEUED "(" QUEUE ") >= (?, ?, ? + 1) ORDER BY " QUEUE
+                             " LIMIT 1) t JOIN circuits c ON c.id = t.circuit_id");
       ZKP_TRY(const bool there, next.bind(project).bind(circuit).bind(floor).next());
       if (!there) break;
       std::tie(project, circuit, floor) = std::tuple(next.text(0), next.text(1), next.number(2));
+      const std::uint64_t needed = task::least_memory_bytes(next.count(4), next.count(2));
+      if (abilities && !task::can_run(*abilities, next.text(3), needed)) continue;
     }
     Query first(connection, "SELECT " TASK_COLUMNS
                 ", c.ready, c.key_digest, c.memory_bytes, ifnull(a.weight, 1), ifnull(a.most_slots, 0), "
@@ -389,12 +411,19 @@ base::Result<std::uint64_t> last_version(Connection& connection, const CircuitNa
   return query.count(0);
 }
 
-base::Result<std::set<std::string>> files_of_circuits(Connection& connection,
-                                                      const std::optional<ProjectId>& project) {
-  Query query(connection,
-              "SELECT circuit_digest, key_digest, program_digest FROM live_circuits "
-              "WHERE project = coalesce(?, project)");
-  project ? query.bind(project->value) : query.bind_null();
+base::Result<std::set<std::string>> existing_names(Connection& connection, const ProjectId& project,
+                                                   const std::vector<std::string>& names) {
+  std::set<std::string> existing;
+  for (const std::string& name : names) {
+    Query query(connection, "SELECT 1 FROM live_circuits WHERE project = ? AND circuit_type = ?");
+    ZKP_TRY(const bool there, query.bind(project.value).bind(name).next());
+    if (there) existing.insert(name);
+  }
+  return existing;
+}
+
+base::Result<std::set<std::string>> files_of_circuits(Connection& connection) {
+  Query query(connection, "SELECT circuit_digest, key_digest, program_digest FROM live_circuits");
   std::set<std::string> digests;
   while (true) {
     ZKP_TRY(const bool there, query.next());

@@ -15,17 +15,15 @@ namespace zkp::network::store::sqlite {
   " OR t.not_before = t.created_at) AND (t.deadline_at IS NULL OR t.deadline_at > " now ")"
 
 base::Result<task::Task> find_task(Connection& connection, const TaskId& id);
-// A task that was submitted with an idempotency key, and the digest of its request.
-struct Earlier {
-  task::Task task;
-  std::string request_digest;
-};
 base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const ProjectId& project,
                                                   const std::string& idempotency_key);
+base::Result<Standing> standing(Connection& connection, const ProjectId& project,
+                                const std::vector<std::string>& idempotency_keys);
 base::Result<std::vector<task::Task>> list_tasks(Connection& connection, const TaskFilter& filter);
 base::Result<std::vector<task::Task>> tasks_in_flight(Connection& connection);
-base::Result<std::vector<task::QueuedTask>> queue_heads(Connection& connection, std::size_t limit,
-                                                        base::Time now);
+base::Result<std::vector<task::QueuedTask>> queue_heads(
+    Connection& connection, std::size_t limit, base::Time now,
+    const std::optional<task::Abilities>& abilities);
 base::Result<std::optional<base::Time>> next_due(Connection& connection, base::Time now);
 base::Result<Counts> count_tasks(Connection& connection);
 base::Result<std::optional<base::Time>> oldest_pending(Connection& connection);
@@ -49,8 +47,9 @@ base::Result<std::optional<Circuit>> find_files(Connection& connection, const Ci
 // Also if it was deleted.
 base::Result<std::uint64_t> last_version(Connection& connection, const CircuitName& name);
 base::Result<std::vector<Circuit>> wanted_circuits(Connection& connection);
-base::Result<std::set<std::string>> files_of_circuits(Connection& connection,
-                                                      const std::optional<ProjectId>& project);
+base::Result<std::set<std::string>> files_of_circuits(Connection& connection);
+base::Result<std::set<std::string>> existing_names(Connection& connection, const ProjectId& project,
+                                                   const std::vector<std::string>& names);
 
 base::Result<Term> last_term(Connection& connection);
 

@@ -8,6 +8,7 @@
 #include "network/store/sqlite/accounts.h"
 #include "network/store/sqlite/activity.h"
 #include "network/store/sqlite/connection.h"
+#include "network/store/sqlite/inventory.h"
 #include "network/store/sqlite/migrations.h"
 #include "network/store/sqlite/rows.h"
 #include "network/store/sqlite/sqlite_uploads.h"
@@ -82,6 +83,10 @@ class SqliteStore final : public Store {
       return sqlite::submit_all(connection, notifications, batch, most_pending);
     });
   }
+  base::Result<Standing> standing(const ProjectId& project,
+                                  const std::vector<std::string>& keys) override {
+    return readers_.use([&](Connection& c) { return sqlite::standing(c, project, keys); });
+  }
   base::Result<Task> find(const TaskId& id) override {
     return readers_.use([&](Connection& c) { return sqlite::find_task(c, id); });
   }
@@ -99,12 +104,14 @@ class SqliteStore final : public Store {
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     return readers_.use([&](Connection& c) { return sqlite::usage(c, filter); });
   }
-  base::Result<std::vector<UsageTotal>> usage_totals(std::size_t limit) override {
-    return readers_.use([&](Connection& c) { return sqlite::usage_totals(c, limit); });
+  base::Result<std::vector<UsageTotal>> usage_totals(
+      std::size_t limit, const std::optional<ProjectId>& project) override {
+    return readers_.use([&](Connection& c) { return sqlite::usage_totals(c, limit, project); });
   }
-  base::Result<std::vector<task::QueuedTask>> queue_heads(std::size_t limit,
-                                                          base::Time now) override {
-    return readers_.use([&](Connection& c) { return sqlite::queue_heads(c, limit, now); });
+  base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities) override {
+    return readers_.use(
+        [&](Connection& c) { return sqlite::queue_heads(c, limit, now, abilities); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     return writer_.write([&](Connection& connection, Notifications& notifications) {
@@ -137,10 +144,24 @@ class SqliteStore final : public Store {
     return readers_.use(
         [&](Connection& c) { return sqlite::registered_circuits(c, after, limit); });
   }
+  base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) override {
+    return readers_.use([&](Connection& c) { return sqlite::existing_names(c, project, names); });
+  }
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author) override {
+                                         const Author& author, const VersionTerms& terms) override {
     return writer_.write([&](Connection& connection, Notifications&) {
-      return sqlite::register_circuit(connection, name, circuit, author);
+      return sqlite::register_circuit(connection, name, circuit, author, terms);
+    });
+  }
+  base::Result<Inventory> inventory(const ProjectId& project,
+                                    const std::set<std::string>& digests) override {
+    return readers_.use([&](Connection& c) { return sqlite::inventory(c, project, digests); });
+  }
+  base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                               const BuiltInCharge& charge) override {
+    return writer_.write([&](Connection& c, Notifications&) {
+      return sqlite::charge_built_in(c, project, shape, charge);
     });
   }
 
@@ -149,18 +170,17 @@ class SqliteStore final : public Store {
       return sqlite::delete_circuits(connection, deletion);
     });
   }
-  base::Result<std::string> verification_key(const ProjectId& project,
-                                             const std::string& key_digest) override {
+  base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                        const std::string& id_or_digest) override {
     return readers_.use(
-        [&](Connection& c) { return sqlite::verification_key(c, project, key_digest); });
+        [&](Connection& c) { return sqlite::deleted_circuit(c, project, id_or_digest); });
   }
   base::Result<std::vector<Holding>> holdings(const std::optional<ProjectId>& project,
                                               base::Time since) override {
     return readers_.use([&](Connection& c) { return sqlite::holdings(c, project, since); });
   }
-  base::Result<std::set<std::string>> files_of_circuits(
-      const std::optional<ProjectId>& project) override {
-    return readers_.use([&](Connection& c) { return sqlite::files_of_circuits(c, project); });
+  base::Result<std::set<std::string>> files_of_circuits() override {
+    return readers_.use(sqlite::files_of_circuits);
   }
 
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
@@ -320,6 +340,7 @@ base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::pa
   const std::filesystem::path file = folder / kSqliteFile;
   ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
   ZKP_CHECK(sqlite::migrate(*connection));
+  ZKP_CHECK(sqlite::fill_in_file_sizes(*connection, folder / kArtifactsFolder));
   return std::unique_ptr<Store>(
       std::make_unique<SqliteStore>(std::move(lock), file, std::move(connection)));
 }

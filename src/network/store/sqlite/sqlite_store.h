@@ -8,6 +8,8 @@
 namespace zkp::network::store {
 
 inline constexpr const char* kSqliteFile = "zkp.db";
+// The folder for open_file_artifacts(), beside that file.
+inline constexpr const char* kArtifactsFolder = "artifacts";
 
 // Opens the store in the SQLite file of a folder. Creates them if they are missing, and
 // locks the folder. unavailable if another process uses the folder, failed_precondition if the

@@ -7,7 +7,9 @@
 
 #include "network/store/sqlite/access.h"
 #include "network/store/sqlite/accounts.h"
+#include "network/store/sqlite/inventory.h"
 #include "network/store/sqlite/rows.h"
+#include "network/store/sqlite/sqlite_uploads.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -54,8 +56,8 @@ base::Status insert_task(Connection& connection, const Submission& submission) {
       connection,
       "INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, "
       "max_attempts, queue_rank, created_at, not_before, deadline_at, input_bytes, "
-      "request_digest, traceparent, idempotency_key) "
-      "VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+      "request_digest, traceparent, is_of_visitor, has_upload, idempotency_key) "
+      "VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
   insert.bind(id)
       .bind(submission.project.value)
       .bind(name.name)
@@ -69,7 +71,9 @@ base::Status insert_task(Connection& connection, const Submission& submission) {
       .bind(deadline_at)
       .bind(std::uint64_t{submission.sealed_inputs.size()})
       .bind(submission.request_digest)
-      .bind(traceparent);
+      .bind(traceparent)
+      .bind(submission.is_of_visitor ? 1 : 0)
+      .bind(submission.has_upload ? 1 : 0);
   if (submission.idempotency_key.empty()) {
     insert.bind_null();
   } else {
@@ -102,6 +106,41 @@ base::Status finish(Connection& connection, const std::string& id, const char* o
   return count_usage(connection, id);
 }
 
+// Chooses the current version: see Store::current_circuit().
+base::Status replace_failed_version(Connection& connection, const CircuitName& name, Time now) {
+  std::uint64_t from = 0, to = 0;
+  {
+    Query query(connection,
+                "SELECT n.version, v.version FROM next_versions v "
+                "LEFT JOIN circuit_names n USING (project, circuit_type) "
+                "WHERE v.project = ? AND v.circuit_type = ?");
+    ZKP_TRY(const bool there, query.bind(name.project.value).bind(name.name).next());
+    if (!there) return {};
+    std::tie(from, to) = std::pair(query.count(0), query.count(1));
+  }
+  Query replace(connection, "INSERT OR REPLACE INTO circuit_names VALUES (?, ?, ?)");
+  ZKP_CHECK(replace.bind(name.project.value).bind(name.name).bind(to).run());
+  if (from == 0) return {};
+  return log_change(
+      connection,
+      {now, {kNetworkAsAuthor}, name.project, text_of_version_change(name.name, from, to)});
+}
+
+// Rejects the circuit of a task that has just failed, if it is to blame.
+base::Status rate_circuit(Connection& connection, const TaskId& id, Time now) {
+  ZKP_TRY(const Task task, find_task(connection, id));
+  if (!blames_circuit(task)) return {};
+  const std::string circuit = task.statement.circuit.to_string();
+  const std::string why =
+      task.failure->message.empty() ? task::name_of(task.failure->code) : task.failure->message;
+  Query update(
+      connection,
+      "UPDATE circuits SET failure = ? WHERE id = ? AND version IS NOT NULL AND proven = 0");
+  ZKP_CHECK(update.bind(why).bind(circuit).run());
+  if (!connection.changed()) return {};
+  return replace_failed_version(connection, task.statement.circuit.name(), now);
+}
+
 // Fails a task, unless it is terminal, or `attempt` is set and is not the latest one.
 base::Result<Outcome> fail_task(Connection& connection, Notifications& notifications,
                                 const TaskId& id, std::optional<Attempt> attempt,
@@ -120,6 +159,7 @@ base::Result<Outcome> fail_task(Connection& connection, Notifications& notificat
   ZKP_CHECK(update.run());
   if (!connection.changed()) return Outcome::superseded;
   ZKP_CHECK(finish(connection, id_text, task::name_of(failure.code), now));
+  ZKP_CHECK(rate_circuit(connection, id, now));
   note(notifications, id, Status::failed);
   return Outcome::applied;
 }
@@ -170,27 +210,25 @@ base::Result<Outcome> is_assigned(Connection& connection, const Step& step,
   return there ? Outcome::applied : Outcome::superseded;
 }
 
-// Changes nothing if it refuses the task.
+// Changes nothing if it refuses the task. `allowed` says whether the inputs of its batch fit.
 base::Result<Submitted> submit_one(Connection& connection, Notifications& notifications,
                                    const Submission& submission, std::size_t most_pending,
-                                   bool may_be_new) {
+                                   const base::Status& allowed) {
   if (!submission.idempotency_key.empty()) {
     ZKP_TRY(auto earlier, find_earlier(connection, submission.project, submission.idempotency_key));
     if (earlier && earlier->request_digest == submission.request_digest) {
       return Submitted{std::move(earlier->task), false};
     }
-    if (earlier) {
-      return Error{ErrorCode::conflict, "the idempotency key was used for another request"};
-    }
+    if (earlier) return key_was_used();
   }
   ZKP_CHECK(check_not_deleted(connection, submission.statement.circuit));
   if (find_task(connection, submission.id).ok()) {
     return Error{ErrorCode::conflict, "another task has this id"};
   }
-  ZKP_TRY(const Counts counts, count_tasks(connection));
-  ZKP_TRY(const std::uint64_t of_project, pending_of(connection, submission.project));
-  ZKP_CHECK(check_room(submission, {counts.pending, of_project}, most_pending));
-  if (!may_be_new) return too_many_new_tasks();
+  if (submission.has_upload) ZKP_CHECK(find_upload(connection, submission.id));
+  ZKP_TRY(const Standing before, standing(connection, submission.project, {}));
+  ZKP_CHECK(check_room(before.pending, {most_pending, submission.most_pending_of_project}));
+  ZKP_CHECK(allowed);
   ZKP_CHECK(want_circuit(connection, notifications, submission));
   ZKP_CHECK(insert_task(connection, submission));
   notifications.push_back({Notification::Kind::submitted, submission.id, Status::pending});
@@ -201,7 +239,7 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
 
 base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
                                const Submission& submission, std::size_t most_pending) {
-  return submit_one(connection, notifications, submission, most_pending, true);
+  return submit_one(connection, notifications, submission, most_pending, {});
 }
 
 base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
@@ -209,14 +247,15 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connec
                                                               const Batch& batch,
                                                               std::size_t most_pending) {
   std::vector<base::Result<Submitted>> results;
-  std::size_t created = 0;
+  base::Status allowed;
+  if (const std::uint64_t more_bytes = batch.large_input_bytes(); more_bytes > 0) {
+    ZKP_TRY(const auto held, held_input_bytes(connection, batch.submissions.front().project));
+    allowed = check_input_bytes(held, more_bytes, batch.max_input_bytes);
+  }
   for (const Submission& submission : batch.submissions) {
     const auto& result = results.emplace_back(
-        submit_one(connection, notifications, submission, most_pending, created < batch.most_new));
-    if (result.ok()) {
-      created += result->created ? 1 : 0;
-      continue;
-    }
+        submit_one(connection, notifications, submission, most_pending, allowed));
+    if (result.ok()) continue;
     const ErrorCode code = result.error().code;
     const bool is_refusal = code == ErrorCode::conflict || code == ErrorCode::resource_exhausted;
     if (!is_refusal || !connection.in_transaction()) return result.error();
@@ -343,11 +382,13 @@ base::Result<Outcome> release(Connection& connection, Notifications& notificatio
   const std::string id = step.id.to_string();
   ZKP_CHECK(Query(connection,
                   "UPDATE tasks SET status = 'pending', not_before = ?, failures = failures + ?, "
+                  "losses = losses + ?, "
                   "memory_floor_bytes = max(memory_floor_bytes, ?), progress = 0, "
                   "assigned_at = NULL, started_at = NULL "
                   "WHERE id = ? AND attempt = ? AND status IN ('assigned', 'running')")
                 .bind(release.not_before)
                 .bind(release.counts() ? 1 : 0)
+                .bind(release.is_loss ? 1 : 0)
                 .bind(release.memory_floor_bytes)
                 .bind(id)
                 .bind(step.attempt.value)
@@ -427,13 +468,17 @@ base::Result<Circuit> publish_circuit(Connection& connection, Notifications& not
 }
 
 base::Result<Circuit> register_circuit(Connection& connection, const CircuitName& name,
-                                       const Circuit& circuit, const Author& author) {
+                                       const Circuit& circuit, const Author& author,
+                                       const VersionTerms& terms) {
   ZKP_TRY(const auto standing, find_files(connection, name, circuit));
   if (standing) {
     const std::string id = standing->id.to_string();
-    ZKP_CHECK(Query(connection, "UPDATE circuits SET failure = '' WHERE id = ?").bind(id).run());
+    Query update(connection,
+                 "UPDATE circuits SET failure = '', wire_count = max(wire_count, ?) WHERE id = ?");
+    ZKP_CHECK(update.bind(circuit.wire_count).bind(id).run());
     return find_circuit(connection, standing->id);
   }
+  ZKP_CHECK(add_files(connection, name.project, circuit, terms));
   ZKP_TRY(const std::uint64_t last, last_version(connection, name));
   const CircuitId made = statement::RegisteredCircuit{name, last + 1};
   const std::string id = made.to_string();
@@ -441,8 +486,8 @@ base::Result<Circuit> register_circuit(Connection& connection, const CircuitName
   ZKP_CHECK(Query(connection,
                   "INSERT INTO circuits (id, project, circuit_type, version, ready, "
                   "circuit_digest, key_digest, program_digest, verification_key_json, setup_kind, "
-                  "constraint_count, memory_bytes, created_at, inputs_json, proof_system) "
-                  "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                  "constraint_count, memory_bytes, created_at, inputs_json, proof_system, "
+                  "wire_count) VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
                 .bind(id)
                 .bind(name.project.value)
                 .bind(name.name)
@@ -457,9 +502,11 @@ base::Result<Circuit> register_circuit(Connection& connection, const CircuitName
                 .bind(circuit.created_at)
                 .bind(inputs_json)
                 .bind(circuit.proof_system)
+                .bind(circuit.wire_count)
                 .run());
   ZKP_CHECK(log_change(connection,
                        {circuit.created_at, author, name.project, text_of_registration(made)}));
+  ZKP_CHECK(replace_failed_version(connection, name, circuit.created_at));
   return find_circuit(connection, made);
 }
 

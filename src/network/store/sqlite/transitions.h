@@ -49,7 +49,8 @@ base::Result<Circuit> publish_circuit(Connection& connection, Notifications& not
 base::Status set_inputs(Connection& connection, const CircuitId& id,
                         const statement::InputSignals& inputs);
 base::Result<Circuit> register_circuit(Connection& connection, const CircuitName& name,
-                                       const Circuit& circuit, const Author& author);
+                                       const Circuit& circuit, const Author& author,
+                                       const VersionTerms& terms);
 base::Result<Outcome> set_current(Connection& connection, const CircuitName& name,
                                   const Store::VersionChange& change);
 base::Result<std::vector<TaskId>> fail_circuit(Connection& connection, Notifications& notifications,

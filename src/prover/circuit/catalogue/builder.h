@@ -28,6 +28,8 @@ class Builder {
 
   [[nodiscard]] bool has_values() const { return purpose_ == Purpose::witness; }
 
+  [[nodiscard]] std::size_t wire_count() const { return kinds_.size(); }
+
   Wire add_wire(WireKind kind, const Fr& value);
   // The value in a witness run, otherwise zero.
   [[nodiscard]] Fr value_of(const Linear& linear) const;

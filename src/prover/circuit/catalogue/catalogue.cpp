@@ -96,6 +96,15 @@ base::Result<ConstraintSystem> build(const Shape& shape) {
   return std::move(builder).finish_system();
 }
 
+base::Result<std::size_t> wire_count(const Shape& shape) {
+  ZKP_CHECK(check_shape(shape));
+  ZKP_TRY(const Family* family, find_family(shape.circuit_type));
+  Builder builder(Builder::Purpose::witness);
+  CircuitInputs zeros(builder, {});
+  family->circuit(builder, shape.sizes, zeros);
+  return builder.wire_count();
+}
+
 base::Result<Witness> solve(const Shape& shape, const Inputs& inputs) {
   ZKP_TRY(Builder builder, run_circuit(shape, inputs));
   return std::move(builder).finish_witness();

@@ -52,6 +52,9 @@ base::Status check_shape(const Shape& shape);
 // invalid_argument for an unknown shape.
 base::Result<ConstraintSystem> build(const Shape& shape);
 
+// The size of its witness. It takes as long as solve(), which needs far less time and memory than build().
+base::Result<std::size_t> wire_count(const Shape& shape);
+
 // Computes the witness. REQUIRES: shape == shape_of(type, inputs).
 // failed_precondition if the statement is false, for example because a value is outside its range.
 // The message says which part is false, but contains no private value.

@@ -40,6 +40,7 @@ TEST(Catalogue, SolvesWhatItBuilds) {
       EXPECT_EQ(decimals(signals), example.public_signals) << example.shape;
     }
     EXPECT_EQ(public_signals_of(*shape, example.inputs).value(), signals) << example.shape;
+    EXPECT_EQ(wire_count(*shape).value(), witness->size()) << example.shape;
     EXPECT_EQ(public_signal_count(*shape), signals.size()) << example.shape;
   }
 }

@@ -5,7 +5,7 @@
 namespace zkp::prover::circuit {
 
 Wire CircuitInputs::next(WireKind kind) {
-  if (!builder_.has_values()) return builder_.add_wire(kind, Fr::zero());
+  if (!builder_.has_values() || values_.empty()) return builder_.add_wire(kind, Fr::zero());
   ZKP_ASSERT(taken_ < values_.size());
   return builder_.add_wire(kind, values_[taken_++]);
 }

@@ -25,7 +25,8 @@ struct Request {
 // Creates the input wires of a circuit, one after the other.
 class CircuitInputs {
  public:
-  // `values` is only used in a witness run, and then has one value for each input wire.
+  // `values` is only used in a witness run, and then has one value for each input wire. Without
+  // values, all inputs are zero.
   CircuitInputs(Builder& builder, std::span<const Fr> values)
       : builder_(builder), values_(values) {}
 

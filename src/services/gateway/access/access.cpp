@@ -55,6 +55,11 @@ const Caller& caller_of(const http::Request& request) {
   return *caller;
 }
 
+// With open metrics, nobody is asked for a key.
+bool sees_all_metrics(const http::Request& request) {
+  return !request.sender.has_value() || caller_of(request).sees_all_metrics;
+}
+
 const statement::ProjectId& project_of(const http::Request& request) {
   return caller_of(request).project;
 }
@@ -119,7 +124,9 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
   if (!operation.role) co_return std::nullopt;
   if (open_metrics_ && operation.pattern == "/metrics") co_return std::nullopt;
   if (!keys_ && !request.is_cross_origin) {
-    request.sender = Caller{.project = statement::kDefaultProject, .role = Role::admin};
+    request.owner = statement::kDefaultProject.value;
+    request.sender = Caller{
+        .project = statement::kDefaultProject, .role = Role::admin, .sees_all_metrics = true};
     co_return std::nullopt;
   }
   const std::optional<std::string> id = credentials.key_id();
@@ -137,7 +144,8 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
                 .role = key.role,
                 .most_pending_tasks = key.most_pending_tasks,
                 .key_id = key.id,
-                .has_session = grant && !grant->limits};
+                .has_session = grant && !grant->limits,
+                .sees_all_metrics = key.sees_all_metrics};
   caller.rates.emplace_back(*known, &(*known)->rate);
   if (grant && grant->limits) {
     caller.rates.push_back(token_rates_.of(credentials.token, *grant, clock_.now()));
@@ -192,6 +200,7 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
     return limit("API key", key.key.most_requests_per_second);
   }
   if (key.key.role >= *operation.role) return std::nullopt;
+  if (key.key.sees_all_metrics && operation.pattern == "/metrics") return std::nullopt;
   return forbid(
       fmt::format("this operation needs an API key with the role {}; the role of this key is {}",
                   name_of(*operation.role), name_of(key.key.role)));

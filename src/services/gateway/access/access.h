@@ -20,6 +20,7 @@ struct Caller {
   std::uint64_t most_pending_tasks = 0;  // of the project; 0: no quota
   std::string key_id;                    // empty: the gateway needs no API keys
   bool has_session = false;              // the request has a session's token instead of a key
+  bool sees_all_metrics = false;
   // The id of a visitor (tokens.h). Empty for everybody else.
   std::string visitor;
   std::vector<std::string> circuits;   // the only ones that a visitor may use
@@ -38,6 +39,11 @@ struct Caller {
     return is_visitor() ? std::min(usual, most_request_bytes) : usual;
   }
 
+  // Together, visitors get half of what their project may hold, because everybody can become one.
+  [[nodiscard]] std::uint64_t part_of(std::uint64_t of_project) const {
+    return is_visitor() ? of_project / 2 : of_project;
+  }
+
   [[nodiscard]] network::store::Author author() const {
     return {key_id.empty() ? "anybody" : "key " + key_id};
   }
@@ -45,6 +51,8 @@ struct Caller {
 
 // REQUIRES: Access has admitted the request, for an operation with a role.
 const Caller& caller_of(const network::http::Request& request);
+// Whether the sender of an admitted request for /metrics gets those of the network and of all projects.
+bool sees_all_metrics(const network::http::Request& request);
 // The project of the request's tasks and circuits.
 const statement::ProjectId& project_of(const network::http::Request& request);
 

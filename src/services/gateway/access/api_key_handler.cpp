@@ -68,6 +68,7 @@ ordered_json api_key_json(const ApiKey& key) {
   ordered_json json{{"id", key.id}, {"role", name_of(key.role)}, {"label", key.label}};
   if (key.most_requests_per_second > 0) json["requests_per_second"] = key.most_requests_per_second;
   if (key.most_pending_tasks > 0) json["most_pending"] = key.most_pending_tasks;
+  if (key.sees_all_metrics) json["all_metrics"] = true;
   json["created_at"] = base::to_rfc3339(key.created_at);
   if (key.revoked_at) json["revoked_at"] = base::to_rfc3339(*key.revoked_at);
   return json;

@@ -155,19 +155,25 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) 
   return solidity_of(circuit.verification_key_json, circuit.setup_kind);
 }
 
+// Finished tasks link to their key, so that of a deleted circuit is found too.
+base::Result<Circuit> CircuitHandler::find_by_digest(const Request& request) {
+  const std::string& digest = request.parameter("digest");
+  auto live = store_.find_circuit_by_key(project_of(request), digest);
+  if (live.ok() || live.error().code != base::ErrorCode::not_found) return live;
+  auto deleted = store_.deleted_circuit(project_of(request), digest);
+  const bool is_found = deleted.ok() && deleted->key_digest == digest;
+  return is_found || (!deleted.ok() && deleted.error().code != base::ErrorCode::not_found) ? deleted
+                                                                                           : live;
+}
+
 CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& request) {
-  ZKP_TRY(auto key, store_.verification_key(project_of(request), request.parameter("digest")));
-  return http::Response{.body = std::move(key)};
+  ZKP_TRY(auto circuit, find_by_digest(request));
+  return http::Response{.body = std::move(circuit.verification_key_json)};
 }
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request& request) {
-  const auto circuit = store_.find_circuit_by_key(project_of(request), request.parameter("digest"));
-  if (circuit.ok()) return solidity_of(circuit->verification_key_json, circuit->setup_kind);
-  if (circuit.error().code != base::ErrorCode::not_found) return circuit.error();
-  // A deleted circuit has lost its label, so only the flaws of its verification key are reported.
-  ZKP_TRY(const auto key,
-          store_.verification_key(project_of(request), request.parameter("digest")));
-  return solidity_of(key, statement::SetupKind::contributed);
+  ZKP_TRY(const auto circuit, find_by_digest(request));
+  return solidity_of(circuit.verification_key_json, circuit.setup_kind);
 }
 
 CircuitHandler::Reply CircuitHandler::solidity_of(const std::string& key_json,

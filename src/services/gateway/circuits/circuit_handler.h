@@ -31,6 +31,7 @@ class CircuitHandler {
   Reply solidity_verifier_of_digest(const Request& request);
 
  private:
+  base::Result<network::store::Circuit> find_by_digest(const Request& request);
   // The latest versions of a name, or keys of a family.
   base::Result<std::vector<network::store::Circuit>> circuits_of(
       const statement::CircuitName& name);

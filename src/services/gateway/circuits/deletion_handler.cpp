@@ -1,9 +1,10 @@
 #include "services/gateway/circuits/deletion_handler.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "base/log/log.h"
-#include "services/gateway/access/access.h"
 #include "services/gateway/requests/replies.h"
 
 namespace zkp::services::gateway {
@@ -20,28 +21,52 @@ base::Result<network::http::Response> DeletionHandler::remove(
   const auto wanted = statement::CircuitReference::parse(caller.project, name);
   if (!wanted.ok()) return no_such_circuit(caller.project, name);
 
-  ZKP_TRY(const base::Time now, ports_.store.now());
-  ZKP_TRY(const auto holdings, ports_.store.holdings(caller.project, base::Time::max()));
-  network::store::Deletion deletion{wanted->name, {}, caller.author(), now};
-  nlohmann::ordered_json reply;
-  std::set<std::string> freed, kept;  // files of the project
-  for (const network::store::Holding& holding : holdings) {
-    const auto& [its_name, version] = holding.circuit;
-    const bool goes = its_name == wanted->name && wanted->version.value_or(version) == version;
-    (goes ? freed : kept).insert(holding.files.begin(), holding.files.end());
-    if (!goes) continue;
-    ZKP_TRY(deletion.versions[version], ports_.sizes.sum_of(holding.files));
-    reply["deleted"].push_back(holding.circuit.id_in_project());
+  ZKP_TRY(Circuits versions, find(*wanted));
+  while (!versions.empty()) {
+    auto reply = remove(caller, versions);
+    if (reply.ok() || reply.error().code == base::ErrorCode::unavailable) return reply;
+    // Other requests may have registered or deleted versions meanwhile.
+    ZKP_TRY(Circuits now, find(*wanted));
+    using network::store::Circuit;
+    if (std::ranges::equal(now, versions, {}, &Circuit::id, &Circuit::id)) return reply;
+    versions = std::move(now);
   }
-  if (deletion.versions.empty()) return no_such_circuit(caller.project, name);
-  const std::set<std::string> files = freed;
-  std::erase_if(freed, [&](const std::string& digest) { return kept.contains(digest); });
+  return no_such_circuit(caller.project, name);
+}
+
+base::Result<DeletionHandler::Circuits> DeletionHandler::find(
+    const statement::CircuitReference& wanted) const {
+  if (!wanted.version) return ports_.store.circuits_of(wanted.name, network::store::kNoLimit);
+  auto one = ports_.store.find_circuit(statement::RegisteredCircuit{wanted.name, *wanted.version});
+  if (one.ok()) return Circuits{*std::move(one)};
+  if (one.error().code == base::ErrorCode::not_found) return Circuits();
+  return one.error();
+}
+
+base::Result<network::http::Response> DeletionHandler::remove(const Caller& caller,
+                                                              const Circuits& versions) const {
+  ZKP_TRY(const base::Time now, ports_.store.now());
+  network::store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
+  nlohmann::ordered_json reply;
+  std::multiset<std::string> uses;  // of files, by these versions
+  for (const network::store::Circuit& circuit : versions) {
+    const std::set<std::string> files = files_of(circuit);
+    uses.insert(files.begin(), files.end());
+    ZKP_TRY(deletion.versions[circuit.id.registered()->version], ports_.sizes.sum_of(files));
+    reply["deleted"].push_back(circuit.id.id_in_project());
+  }
+  const std::set<std::string> files(uses.begin(), uses.end());
+  ZKP_TRY(const auto inventory, ports_.store.inventory(caller.project, files));
+  std::set<std::string> freed;
+  for (const auto& [digest, file] : inventory.files) {
+    if (file.uses <= uses.count(digest)) freed.insert(digest);
+  }
   ZKP_TRY(reply["freed_bytes"], ports_.sizes.sum_of(freed));
 
   ZKP_CHECK(ports_.store.delete_circuits(deletion));
   base::log_info("Project {}: {}", caller.project.value, deletion.audit_entry().change);
-  if (const base::Status removed = remove_if_unused(files); !removed.ok()) {
-    base::log_warning("The leader will remove the files of {} later: {}", name,
+  if (const base::Status removed = remove_if_unused(caller.project, files); !removed.ok()) {
+    base::log_warning("The leader will remove the files of {} later: {}", deletion.name.name,
                       removed.error().message);
   }
   return json_reply(200, reply);
@@ -52,7 +77,7 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
   if (const prover::Family* family = ports_.directory.find_family(name)) {
     return {base::ErrorCode::conflict,
             fmt::format("{} is a built-in circuit, which all projects share: it cannot be deleted, "
-                        "and uses no quota",
+                        "because other projects may use it",
                         family->entry.name)};
   }
   const auto found = ports_.directory.find_registered(project, name);  // it suggests a name
@@ -61,13 +86,16 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
 }
 
-// The time comes first: a registration that the list of files lacks has touched its files since then, or
-// finds that they are gone.
-base::Status DeletionHandler::remove_if_unused(const std::set<std::string>& digests) const {
+// The order of the steps matters. A registration that has not pinned a file yet touches it after `now`, or
+// finds that it is gone. One that no longer pins it is in the inventory.
+base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& project,
+                                               const std::set<std::string>& digests) const {
   ZKP_TRY(const base::Time now, ports_.store.now());
-  ZKP_TRY(const auto used, ports_.store.files_of_circuits(std::nullopt));
-  for (const std::string& digest : digests) {
-    if (!used.contains(digest)) ZKP_CHECK(ports_.artifacts.remove(digest, now));
+  std::set<std::string> free = digests;
+  std::erase_if(free, [&](const std::string& digest) { return ports_.pins.has(digest); });
+  ZKP_TRY(const auto inventory, ports_.store.inventory(project, free));
+  for (const auto& [digest, file] : inventory.files) {
+    if (!file.is_used) ZKP_CHECK(ports_.artifacts.remove(digest, now));
   }
   return {};
 }

@@ -5,6 +5,8 @@
 
 #include "network/http/message.h"
 #include "network/store/artifact_store.h"
+#include "services/gateway/access/access.h"
+#include "services/gateway/circuits/file_pins.h"
 #include "services/gateway/circuits/file_sizes.h"
 #include "services/gateway/lookup/circuit_directory.h"
 
@@ -19,6 +21,7 @@ class DeletionHandler {
     network::store::ArtifactStore& artifacts;
     const CircuitDirectory& directory;
     FileSizes& sizes;
+    const FilePins& pins;
   };
   explicit DeletionHandler(const Ports& ports) : ports_(ports) {}
 
@@ -27,9 +30,14 @@ class DeletionHandler {
       const network::http::Request& request) const;
 
  private:
+  using Circuits = std::vector<network::store::Circuit>;
+  [[nodiscard]] base::Result<Circuits> find(const statement::CircuitReference& wanted) const;
+  [[nodiscard]] base::Result<network::http::Response> remove(const Caller& caller,
+                                                             const Circuits& versions) const;
   [[nodiscard]] base::Error no_such_circuit(const statement::ProjectId& project,
                                             const std::string& name) const;
-  [[nodiscard]] base::Status remove_if_unused(const std::set<std::string>& digests) const;
+  [[nodiscard]] base::Status remove_if_unused(const statement::ProjectId& project,
+                                              const std::set<std::string>& digests) const;
 
   const Ports ports_;
 };

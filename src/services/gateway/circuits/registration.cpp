@@ -89,8 +89,10 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions, ports_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
-        versions.back().setup_kind != statement::SetupKind::insecure) {
-      return ports_.store.find_circuit(versions.back().id);
+        versions.back().setup_kind != statement::SetupKind::insecure &&
+        versions.back().wire_count > 0) {
+      auto known = ports_.store.find_circuit(versions.back().id);
+      if (known.ok() || known.error().code != ErrorCode::not_found) return known;
     }
   }
   ZKP_TRY(auto key, ports_.proofs.check_key(files.to_check(upload),
@@ -103,27 +105,26 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
                            ? std::min(key.setup_kind, statement::SetupKind::development)
                            : key.setup_kind;
   circuit.constraint_count = key.constraint_count;
+  circuit.wire_count = key.wire_count;
   circuit.memory_bytes = key.proof_memory_bytes;
   return circuit;
 }
 
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
+  ZKP_TRY(const auto terms, check_quota(upload));
   ZKP_TRY(Circuit circuit, check(upload, stop));
   circuit.created_at = ports_.clock.now();
-  ZKP_CHECK(store_files(upload, stop));
 
   Registration registration;
   ZKP_TRY(const MappedFile zkey, upload.zkey->map());
   ZKP_TRY(registration.key_warnings, ports_.proofs.key_warnings(zkey.bytes()));
-  ZKP_TRY(registration.circuit, ports_.store.register_circuit({upload.caller.project, upload.name},
-                                                              circuit, upload.caller.author()));
-  // Somebody may have deleted another circuit with the same files meanwhile, and these with it.
-  ZKP_CHECK(store_files(upload, {}));
+  ZKP_TRY(registration.circuit, store(upload, circuit, terms, stop));
   registration.is_new = registration.circuit.created_at == circuit.created_at;
-  // The same files again, but now with the names of the inputs.
+  // The same files now come with the names of the inputs. The circuit may just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
-    ZKP_CHECK(ports_.store.set_inputs(registration.circuit.id, circuit.inputs));
-    ZKP_TRY(registration.circuit, ports_.store.find_circuit(registration.circuit.id));
+    const base::Status named = ports_.store.set_inputs(registration.circuit.id, circuit.inputs);
+    if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
+    registration.circuit.inputs = circuit.inputs;
   }
   if (upload.example) {
     const auto submit_trial = [&]() -> base::Result<network::task::Task> {
@@ -137,26 +138,71 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   return registration;
 }
 
-// Each file counts once. Files that the project already has are always accepted.
-base::Status Registry::check_quota(const CircuitUpload& upload) const {
-  ZKP_TRY(const Files files, files_of(upload));
-  std::map<std::string, std::uint64_t> wanted_bytes{
-      {upload.wasm->digest(), files.wasm.bytes().size()},
-      {upload.zkey->digest(), files.zkey.bytes().size()}};
-  if (files.r1cs) wanted_bytes.emplace(upload.r1cs->digest(), files.r1cs->bytes().size());
-  ZKP_TRY(const auto stored, ports_.store.files_of_circuits(upload.caller.project));
-  std::uint64_t bytes = 0, more = 0;
-  for (const std::string& digest : stored) {
-    ZKP_TRY(const std::uint64_t size, ports_.artifacts.size_bytes(digest));
-    bytes += size;
+base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
+                                            const statement::CircuitId& id) const {
+  Registration registration;
+  ZKP_TRY(registration.circuit, ports_.store.find_circuit(id));
+  const Circuit& circuit = registration.circuit;
+  const auto is_other = [](const std::optional<TemporaryFile>& file, const std::string& digest) {
+    return file && file->digest() != digest;
+  };
+  if (id.name().name != upload.name || is_other(upload.r1cs, circuit.circuit_digest) ||
+      is_other(upload.zkey, circuit.key_digest) || is_other(upload.wasm, circuit.program_digest)) {
+    return Error{ErrorCode::not_found, "the uploads were used for another circuit"};
   }
-  for (const auto& [digest, size] : wanted_bytes) more += stored.contains(digest) ? 0 : size;
-  if (more == 0 || bytes + more <= most_project_bytes_) return {};
-  return Error{
-      ErrorCode::resource_exhausted,
-      fmt::format("the files of the project's circuits may have {} bytes; they have {}, and "
-                  "this circuit needs {} more",
-                  most_project_bytes_, bytes, more)};
+  ZKP_TRY(registration.key_warnings,
+          ports_.proofs.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+  return registration;
+}
+
+// The project may have the file already, from a time when its quota was higher.
+base::Status Registry::check_file_size(const statement::ProjectId& project,
+                                       std::uint64_t size_bytes) const {
+  if (size_bytes <= quota_.max_bytes) return {};
+  ZKP_TRY(const auto inventory, ports_.store.inventory(project, {}));
+  if (size_bytes <= inventory.file_bytes) return {};
+  return network::store::VersionTerms{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
+}
+
+// The store checks the quota again. Without a new file, this may be a version that exists.
+base::Result<network::store::VersionTerms> Registry::check_quota(
+    const CircuitUpload& upload) const {
+  ZKP_CHECK(files_of(upload));
+  network::store::VersionTerms terms{.max_versions = quota_.max_versions,
+                                     .max_bytes = quota_.max_bytes};
+  std::set<std::string> digests;
+  for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey}) {
+    if (!*file) continue;
+    terms.file_bytes[(*file)->digest()] = (*file)->size_bytes();
+    digests.insert((*file)->digest());
+  }
+  ZKP_TRY(const auto inventory, ports_.store.inventory(upload.caller.project, digests));
+  const std::uint64_t more_bytes = terms.more_bytes(inventory);
+  const base::Status room = terms.check(inventory, more_bytes);
+  if (room.ok()) return terms;
+  if (more_bytes > 0) return room.error();
+  ZKP_TRY(const auto versions,
+          ports_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
+  const auto has_these_files = [&](const Circuit& version) {
+    return network::store::files_of(version) == digests;
+  };
+  if (std::ranges::none_of(versions, has_these_files)) return room.error();
+  return terms;
+}
+
+// Another gateway may delete a circuit with the same files meanwhile, and these with it.
+base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit& circuit,
+                                      const network::store::VersionTerms& terms,
+                                      const std::stop_token& stop) {
+  constexpr int kMaxTries = 5;
+  const FilePins::Pin pin(ports_.pins, network::store::files_of(circuit));
+  for (int tries = 0; tries < kMaxTries; ++tries) {
+    ZKP_CHECK(store_files(upload, stop));
+    auto registered = ports_.store.register_circuit({upload.caller.project, upload.name}, circuit,
+                                                    upload.caller.author(), terms);
+    if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
+  }
+  return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};
 }
 
 base::Status Registry::store_files(const CircuitUpload& upload, const std::stop_token& stop) {
@@ -166,12 +212,14 @@ base::Status Registry::store_files(const CircuitUpload& upload, const std::stop_
   return {};
 }
 
-// Stores a file, unless it exists.
+// Stores a file, unless it exists and the storage still has its bytes.
 base::Status Registry::store_file(const TemporaryFile& file, const std::stop_token& stop) {
-  base::Status known = ports_.artifacts.touch(file.digest());
-  if (known.ok() || known.error().code != ErrorCode::not_found) return known;
+  const base::Status known = ports_.artifacts.touch(file.digest());
+  if (!known.ok() && known.error().code != ErrorCode::not_found) return known;
+  ZKP_TRY(const auto upload,
+          known.ok() ? ports_.artifacts.begin_if_lost(file.digest()) : ports_.artifacts.begin());
+  if (upload == nullptr) return {};
   ZKP_TRY(const MappedFile mapped, file.map());
-  ZKP_TRY(const auto upload, ports_.artifacts.begin());
   base::ByteView rest = mapped.bytes();
   while (!rest.empty()) {
     if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};

@@ -9,6 +9,7 @@
 #include "network/store/store.h"
 #include "network/store/upload_store.h"
 #include "prover/checker.h"
+#include "services/gateway/circuits/file_pins.h"
 #include "services/gateway/requests/temporary_file.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/gateway/tasks/submission.h"
@@ -48,20 +49,27 @@ class Registry {
     const prover::Checker& proofs;
     const base::Clock& clock;
     Submissions& submissions;
+    FilePins& pins;
   };
-  // most_project_bytes: the quota of each project for the files of its circuits.
-  Registry(const Ports& ports, std::uint64_t most_project_bytes)
-      : ports_(ports), most_project_bytes_(most_project_bytes) {}
+  // What the circuits of each project may have.
+  struct Quota {
+    std::uint64_t max_versions, max_bytes;
+  };
+  Registry(const Ports& ports, const Quota& quota) : ports_(ports), quota_(quota) {}
 
-  // resource_exhausted if the project's quota has no space for the files, and the errors of add() for
-  // missing files. Uploads at the same time can exceed the quota. Blocks.
-  [[nodiscard]] base::Status check_quota(const CircuitUpload& upload) const;
+  // resource_exhausted if a file of this size can never fit into the project's quota. It is cheap enough
+  // for each piece of a file that arrives or is unpacked.
+  [[nodiscard]] base::Status check_file_size(const statement::ProjectId& project,
+                                             std::uint64_t size_bytes) const;
+  // What an earlier add() of these files has returned. not_found if the circuit has others, or is gone.
+  [[nodiscard]] base::Result<Registration> repeat(const CircuitUpload& upload,
+                                                  const statement::CircuitId& circuit) const;
 
   // Stores the files as artifacts, and registers the next version of the circuit. The version
   // becomes available when a proof for the example, or for another task, has been verified.
   //
   // Blocks. Needs memory for the witness program and a few MiB more, whatever the size of the key.
-  // invalid_argument with a pointer to the wrong part, cancelled after a stop request, and the errors
+  // invalid_argument with a pointer to the wrong part, resource_exhausted beyond the quota, cancelled after a stop request, and the errors
   // of the store.
   base::Result<Registration> add(const CircuitUpload& upload, std::stop_token stop);
 
@@ -69,11 +77,16 @@ class Registry {
   // Returns the circuit that the files make, without an id.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
                                               const std::stop_token& stop) const;
+  base::Result<network::store::VersionTerms> check_quota(const CircuitUpload& upload) const;
+  base::Result<network::store::Circuit> store(const CircuitUpload& upload,
+                                              const network::store::Circuit& circuit,
+                                              const network::store::VersionTerms& terms,
+                                              const std::stop_token& stop);
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);
 
   const Ports ports_;
-  const std::uint64_t most_project_bytes_;
+  const Quota quota_;
 };
 
 }  // namespace zkp::services::gateway

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -37,6 +38,10 @@ constexpr std::array<FilePart, 4> kFileParts = {{{"wasm", files::Kind::wasm, &Ci
                                                  {"r1cs", files::Kind::r1cs, &CircuitUpload::r1cs},
                                                  {"sym", files::Kind::sym, &CircuitUpload::sym}}};
 
+files::Kind kind_of(std::string_view name) {
+  return std::ranges::find(kFileParts, name, &FilePart::name)->kind;
+}
+
 std::optional<TemporaryFile>* file_of(CircuitUpload& upload, std::string_view name) {
   const auto part = std::ranges::find(kFileParts, name, &FilePart::name);
   return part == kFileParts.end() ? nullptr : &(upload.*part->file);
@@ -64,7 +69,7 @@ base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::str
     return below("/input", {ErrorCode::too_large,
                             fmt::format("the example is larger than {} bytes", most_bytes)});
   }
-  ZKP_CHECK(parts.keep(bytes.size() * http::kMemoryPerJsonByte));
+  ZKP_CHECK(parts.keep(bytes.size()));
   example.append(base::as_bytes(bytes));
   return {};
 }
@@ -110,14 +115,42 @@ http::Task<RegistrationHandler::Reply> RegistrationHandler::put(const Request& r
   // The upload may have taken hours.
   const base::Status allowed = co_await ports_.access.check_again(upload.caller);
   if (!allowed.ok()) co_return allowed.error();
-  co_return co_await ports_.pool.run([&]() -> Reply {
-    ZKP_CHECK(collect(ids, upload));
-    ZKP_CHECK(unpack(upload, body));
-    ZKP_TRY(auto reply, registered(upload));
-    // After a refusal they stay, so that the client sends only the wrong file again.
-    for (const Uploads::Upload& used : upload.uploads) (void)ports_.uploads.remove(used);
-    return reply;
-  });
+  for (auto& [kind, id] : ids) id.resize(std::min(id.size(), id.find_first_of("\r\n")));
+  const auto registration = co_await ports_.lanes.run(
+      Lane::registration, request.owner, [&] { return register_files(ids, upload, body); });
+  if (!registration.ok()) co_return registration.error();
+  co_return reply_to(*registration);
+}
+
+base::Result<Registration> RegistrationHandler::register_files(const UploadIds& ids,
+                                                               CircuitUpload& upload,
+                                                               http::BodySource& body) {
+  if (const base::Status collected = collect(ids, upload); !collected.ok()) {
+    if (collected.error().reason != base::Reason::upload_lost) return collected.error();
+    auto repeated = repeat(ids, upload, body);
+    return repeated.ok() ? std::move(repeated) : collected.error();
+  }
+  ZKP_CHECK(unpack(upload, body));
+  ZKP_TRY(Registration registration, ports_.registry.add(upload, stop_.get_token()));
+  // After a refusal they stay, so that the client sends only the wrong file again.
+  for (const Uploads::Upload& used : upload.uploads) {
+    (void)ports_.uploads.mark_used(used, registration.circuit.id);  // or it expires
+  }
+  return registration;
+}
+
+base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, CircuitUpload& upload,
+                                                       http::BodySource& body) const {
+  std::set<std::optional<statement::CircuitId>> circuits;
+  for (const auto& [kind, id] : ids) {
+    circuits.insert(ports_.uploads.used_for(upload.caller, id));
+    file_of(upload, kind)->reset();  // what was collected of it
+  }
+  if (circuits.size() != 1 || !*circuits.begin()) {
+    return Error{ErrorCode::not_found, "no registration has used these uploads"};
+  }
+  ZKP_CHECK(unpack(upload, body));
+  return ports_.registry.repeat(upload, **circuits.begin());
 }
 
 // Writes the files on the threads of the pool, because the disk can be slow.
@@ -139,8 +172,9 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
       }
     } else if (const auto* data = std::get_if<Parser::Data>(&*event)) {
       if (auto* file = file_of(upload, name)) {
-        status = co_await ports_.pool.run([&] { return (*file)->append(data->bytes); });
-        if (!status.ok()) status = not_stored(status.error());
+        status = co_await ports_.lanes.run(Lane::transfer, upload.caller.project.value, [&] {
+          return append(upload, kind_of(name), **file, data->bytes);
+        });
       } else if (name == "input") {
         status = append_example(*upload.example, data->bytes, options_.most_example_bytes, parts);
       } else if (std::string& id = ids[kind_in(name)]; id.size() < kMostIdBytes) {
@@ -168,8 +202,7 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
   std::uint64_t total_bytes = bytes_of_files(upload);
   for (const auto& [kind, id] : ids) {
     const std::string part = kind + std::string(kUploadSuffix);
-    auto found =
-        ports_.uploads.find_complete(upload.caller, id.substr(0, id.find_first_of("\r\n")));
+    auto found = ports_.uploads.find_complete(upload.caller, id);
     if (!found.ok()) return in_part(part, found.error());
     if (found->kind != kind || *file_of(upload, kind)) {
       return in_part(part,
@@ -186,28 +219,53 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
   }
   for (const Uploads::Upload& sent : upload.uploads) {
     ZKP_CHECK(begin_file(sent.kind, upload));
-    ZKP_CHECK(
-        in_part(sent.kind, ports_.uploads.read(sent, writer_of(**file_of(upload, sent.kind)))));
+    const auto write = [&](base::ByteView piece) {
+      return append(upload, kind_of(sent.kind), **file_of(upload, sent.kind), base::as_text(piece));
+    };
+    ZKP_CHECK(in_part(sent.kind, ports_.uploads.read(sent, write)));
   }
   return {};
 }
 
-files::Sink RegistrationHandler::writer_of(TemporaryFile& file) const {
-  return [this, &file](base::ByteView piece) -> base::Status {
-    if (stop_.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
-    const base::Status written = file.append(base::as_text(piece));
-    return written.ok() ? written : not_stored(written.error());
-  };
+// The names in a .sym are read, but the file is not stored, so it needs no room.
+base::Status RegistrationHandler::append(const CircuitUpload& upload, files::Kind kind,
+                                         TemporaryFile& file, std::string_view piece) const {
+  if (stop_.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
+  if (kind != files::Kind::sym) {
+    ZKP_CHECK(
+        ports_.registry.check_file_size(upload.caller.project, file.size_bytes() + piece.size()));
+  }
+  const base::Status written = file.append(piece);
+  return written.ok() ? written : not_stored(written.error());
 }
+
+// A decoder of xz or zstd keeps what it has unpacked last, up to the window that the file asks for. One
+// decoder runs at a time, so a request reserves the memory of the largest.
+class RegistrationHandler::WindowMemory {
+ public:
+  explicit WindowMemory(http::BodySource& body) : body_(body) {}
+
+  base::Status reserve(files::Kind packing, std::uint64_t unpacked_bytes) {
+    if (packing != files::Kind::xz && packing != files::Kind::zstd) return {};
+    const std::uint64_t wanted_bytes = std::min(unpacked_bytes, files::kMaxWindowBytes);
+    if (wanted_bytes <= reserved_bytes_) return {};
+    return body_.keep(wanted_bytes - std::exchange(reserved_bytes_, wanted_bytes));
+  }
+
+ private:
+  http::BodySource& body_;
+  std::uint64_t reserved_bytes_ = 0;
+};
 
 base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource& body) const {
   std::uint64_t total_bytes = bytes_of_files(upload);
+  WindowMemory window(body);
   for (const FilePart& part : kFileParts) {
     std::optional<TemporaryFile>& file = upload.*part.file;
     if (!file) continue;
     total_bytes -= file->size_bytes();
     const files::Wanted wanted{part.kind, options_.most_circuit_bytes - total_bytes};
-    ZKP_CHECK(in_part(part.name, unpack_file(file, wanted)));
+    ZKP_CHECK(in_part(part.name, unpack_file(upload, file, wanted, window)));
     total_bytes += file->size_bytes();
   }
   if (!upload.example) return {};
@@ -215,27 +273,26 @@ base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource
   return in_part("input", make_plain(*upload.example, wanted, body));
 }
 
-base::Status RegistrationHandler::unpack_file(std::optional<TemporaryFile>& file,
-                                              const files::Wanted& wanted) const {
+base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
+                                              std::optional<TemporaryFile>& file,
+                                              const files::Wanted& wanted,
+                                              WindowMemory& window) const {
   ZKP_TRY(base::MappedFile content, file->map());
   const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {
     auto plain = TemporaryFile::make(options_.upload_folder);
     if (!plain.ok()) return not_stored(plain.error());
-    ZKP_CHECK(produce(writer_of(*plain)));
+    const files::Kind packing = files::kind_of(content.bytes());
+    ZKP_CHECK(produce([&](base::ByteView piece) -> base::Status {
+      ZKP_CHECK(append(upload, wanted.kind, *plain, base::as_text(piece)));
+      return window.reserve(packing, plain->size_bytes());
+    }));
     ZKP_TRY(content, file.emplace(*std::move(plain)).map());
     return content.bytes();
   };
   return files::unpack(content.bytes(), wanted, keep);
 }
 
-RegistrationHandler::Reply RegistrationHandler::registered(const CircuitUpload& upload) {
-  std::mutex& of_project = [&]() -> std::mutex& {
-    const std::lock_guard lock(mutex_);
-    return checks_[upload.caller.project];
-  }();
-  const std::lock_guard one_at_a_time(of_project);
-  ZKP_CHECK(ports_.registry.check_quota(upload));
-  ZKP_TRY(const Registration registration, ports_.registry.add(upload, stop_.get_token()));
+http::Response RegistrationHandler::reply_to(const Registration& registration) const {
   auto json = circuit_json(registration.circuit, options_.compatibility);
   if (!registration.key_warnings.empty()) json["key_warnings"] = registration.key_warnings;
   json["input_schema"] = input_schema(registration.circuit.inputs);

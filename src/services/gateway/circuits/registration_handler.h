@@ -2,16 +2,15 @@
 
 #include <filesystem>
 #include <map>
-#include <mutex>
 #include <stop_token>
 
 #include "files/unpack.h"
-#include "network/http/blocking_pool.h"
 #include "network/http/multipart_reader.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/circuits/registration.h"
 #include "services/gateway/lookup/circuit_directory.h"
 #include "services/gateway/requests/compatibility.h"
+#include "services/gateway/requests/lanes.h"
 #include "services/gateway/requests/permits.h"
 #include "services/gateway/uploads/uploads.h"
 
@@ -36,7 +35,7 @@ class RegistrationHandler {
     const CircuitDirectory& directory;
     Registry& registry;
     Uploads& uploads;
-    network::http::BlockingPool& pool;  // with a thread for each upload
+    Lanes& lanes;
   };
   RegistrationHandler(Options options, const Ports& ports)
       : options_(std::move(options)), ports_(ports) {}
@@ -49,23 +48,29 @@ class RegistrationHandler {
   void stop() { stop_.request_stop(); }
 
  private:
+  class WindowMemory;
   using UploadIds = std::map<std::string, std::string>;  // by the kind of the file
   network::http::Task<base::Status> receive(network::http::MultipartReader& parts,
                                             CircuitUpload& upload, UploadIds& ids);
   base::Status begin_file(const std::string& name, CircuitUpload& upload) const;
   // Puts the parts of these uploads together.
   base::Status collect(const UploadIds& ids, CircuitUpload& upload) const;
-  [[nodiscard]] files::Sink writer_of(TemporaryFile& file) const;
+  base::Status append(const CircuitUpload& upload, files::Kind kind, TemporaryFile& file,
+                      std::string_view piece) const;
   // Replaces packed files by their content, so that a circuit is the same however it was sent.
   base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
-  base::Status unpack_file(std::optional<TemporaryFile>& file, const files::Wanted& wanted) const;
-  Reply registered(const CircuitUpload& upload);
+  base::Status unpack_file(const CircuitUpload& upload, std::optional<TemporaryFile>& file,
+                           const files::Wanted& wanted, WindowMemory& window) const;
+  base::Result<Registration> register_files(const UploadIds& ids, CircuitUpload& upload,
+                                            network::http::BodySource& body);
+  // The answer to a request whose uploads an earlier one has registered. not_found if it is none.
+  base::Result<Registration> repeat(const UploadIds& ids, CircuitUpload& upload,
+                                    network::http::BodySource& body) const;
+  [[nodiscard]] network::http::Response reply_to(const Registration& registration) const;
 
   const Options options_;
   const Ports ports_;
   Permits uploads_{{.all = kMostUploads, .of_owner = 2}};  // of each project
-  std::mutex mutex_;                                       // protects the map below
-  std::map<statement::ProjectId, std::mutex> checks_;      // a project waits only for its own
   std::stop_source stop_;
 };
 

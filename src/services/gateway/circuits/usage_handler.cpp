@@ -184,11 +184,12 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
   return json_reply(200, body);
 }
 
-base::Status UsageHandler::add_metrics(status::Metrics& metrics) const {
-  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMostSeries));
+base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>& only,
+                                       status::Metrics& metrics) const {
+  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMostSeries, only));
   add_totals(totals, metrics);
 
-  ZKP_TRY(const auto holdings, ports_.store.holdings(std::nullopt, base::Time::max()));
+  ZKP_TRY(const auto holdings, ports_.store.holdings(only, base::Time::max()));
   std::map<std::string, std::set<std::string>> files;  // by project
   for (const Holding& holding : holdings) {
     files[holding.circuit.name.project.value].insert(holding.files.begin(), holding.files.end());

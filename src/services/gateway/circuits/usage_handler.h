@@ -22,8 +22,9 @@ class UsageHandler {
   // GET /api/v1/usage, for the caller's project.
   [[nodiscard]] base::Result<network::http::Response> get(
       const network::http::Request& request) const;
-  // For all projects. After an error, some metrics are missing.
-  base::Status add_metrics(status::Metrics& metrics) const;
+  // Adds those of one project or, without one, of all. After an error, some metrics are missing.
+  base::Status add_metrics(const std::optional<statement::ProjectId>& only,
+                           status::Metrics& metrics) const;
 
  private:
   const Ports ports_;

@@ -82,7 +82,9 @@ ordered_json workers_json(const ClusterState& cluster) {
 ClusterHandler::Reply ClusterHandler::get(const network::http::Request& request,
                                           std::chrono::steady_clock::time_point arrived) {
   const statement::ProjectId& project = project_of(request);
+  std::unique_lock lock(mutex_);
   Answer& answer = answers_[project];
+  lock.unlock();
   if (!answer.reply || answer.begun_at < arrived) {
     answer.begun_at = std::chrono::steady_clock::now();
     answer.reply = read(project);
@@ -106,6 +108,7 @@ ClusterHandler::Reply ClusterHandler::read(const statement::ProjectId& project) 
 base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId& project) {
   NetworkState state{.most_pending = options_.most_pending,
                      .has_pools = options_.has_pools,
+                     .is_open = options_.is_open,
                      .store_problem = ports_.submissions.store_problem(),
                      .version = options_.version,
                      .https_certificate = read_certificate(options_.https_certificate)};

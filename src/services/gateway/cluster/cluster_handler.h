@@ -3,6 +3,7 @@
 #include <chrono>
 #include <filesystem>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -20,7 +21,7 @@ namespace zkp::services::gateway {
 nlohmann::ordered_json workers_json(const ClusterState& cluster);
 
 // Serves GET /api/v1/cluster. Requests that wait at the same time get the same response, so many viewers
-// cost little more than one. Single-threaded. Calls block.
+// cost little more than one. Calls block. Each project may have one call at a time.
 class ClusterHandler {
  public:
   using Reply = base::Result<network::http::Response>;
@@ -29,6 +30,7 @@ class ClusterHandler {
     std::string version;
     std::filesystem::path https_certificate;  // empty if there is none
     bool has_pools;
+    bool is_open;  // see NetworkState
   };
   // REQUIRES: all of them outlive this object.
   struct Ports {
@@ -53,6 +55,7 @@ class ClusterHandler {
 
   const Options options_;
   const Ports ports_;
+  std::mutex mutex_;  // guards the map, but not its entries
   std::map<statement::ProjectId, Answer> answers_;
 };
 

@@ -34,18 +34,21 @@ Statistics::Reply Statistics::get(const network::http::Request& request) {
     return base::Error{base::ErrorCode::invalid_argument, "period: want 15m, 1h, 6h or 24h"};
   }
   const SteadyTime now = std::chrono::steady_clock::now();
-  std::erase_if(views_,
-                [&](const auto& entry) { return now - entry.second.used_at > kForgetAfter; });
-
   const statement::ProjectId& project = project_of(request);
-  View& view = views_.try_emplace({project, name}, View{.history = {store_, project, period->step}})
-                   .first->second;
-  view.used_at = now;
-  if (!view.reply || now - view.made_at >= reuse_) {
-    view.reply = refresh(view.history, clock_.now());
-    view.made_at = std::chrono::steady_clock::now();
+  std::unique_lock lock(mutex_);
+  std::erase_if(views_,
+                [&](const auto& entry) { return now - entry.second->used_at > kForgetAfter; });
+  std::shared_ptr<View>& kept = views_[{project, name}];
+  if (!kept) kept = std::make_shared<View>(View{.history = {store_, project, period->step}});
+  const std::shared_ptr<View> view = kept;
+  view->used_at = now;
+  lock.unlock();
+
+  if (!view->reply || now - view->made_at >= reuse_) {
+    view->reply = refresh(view->history, clock_.now());
+    view->made_at = std::chrono::steady_clock::now();
   }
-  return *view.reply;
+  return *view->reply;
 }
 
 }  // namespace zkp::services::gateway

@@ -2,6 +2,8 @@
 
 #include <chrono>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <utility>
@@ -12,7 +14,7 @@
 namespace zkp::services::gateway {
 
 // Serves GET /api/v1/statistics. Many viewers cause only one query, because responses are used again for
-// a short time. Single-threaded: statistics use at most one connection to the database at a time.
+// a short time. Each project may have one call at a time.
 class Statistics {
  public:
   using Reply = base::Result<network::http::Response>;
@@ -36,7 +38,9 @@ class Statistics {
   const std::chrono::milliseconds reuse_;
   network::store::Store& store_;
   const base::Clock& clock_;
-  std::map<std::pair<statement::ProjectId, std::string>, View> views_;  // by project and period
+  std::mutex mutex_;  // guards the map, and View::used_at
+  // The key is the project and the period.
+  std::map<std::pair<statement::ProjectId, std::string>, std::shared_ptr<View>> views_;
 };
 
 }  // namespace zkp::services::gateway

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "base/similar_name.h"
 
@@ -55,10 +56,9 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
       return {ErrorCode::not_found, fmt::format("'{}' is not a registered circuit", name)};
     }
     const std::string similar = similar_name(project, name.substr(0, name.find_first_of("@/")));
-    // The name could be a private input in the wrong place, so the message does not quote it.
-    return {ErrorCode::not_found,
-            "there is no circuit of this name" +
-                (similar.empty() ? "" : fmt::format(". Did you mean '{}'?", similar))};
+    Error error = unknown_circuit();
+    if (!similar.empty()) error.message += fmt::format(". Did you mean '{}'?", similar);
+    return error;
   };
   if (name.starts_with("sha256:")) {
     auto circuit = store_.find_circuit_by_key(project, std::string(name));
@@ -79,6 +79,12 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
   if (current.ok() || current.error().code != ErrorCode::not_found) return current;
   ZKP_TRY(const auto versions, store_.circuits_of(reference->name, 1));
   if (versions.empty()) return no_such_circuit();
+  if (versions.back().setup_kind != statement::SetupKind::insecure) {
+    // It has just been registered.
+    current = store_.current_circuit(reference->name);
+    if (current.ok() || current.error().code != ErrorCode::not_found) return current;
+    if (versions.back().failure.empty()) return no_such_circuit();
+  }
   return Error{
       ErrorCode::conflict,
       fmt::format("'{}' has no current version, because all its keys are insecure: anybody "
@@ -110,6 +116,26 @@ Result<Circuit> CircuitDirectory::find_ready(const ProjectId& project,
                fmt::format("{} has no key yet: submit a task for it first", shape.id())};
 }
 
+Result<Circuit> CircuitDirectory::find_for_proofs(const ProjectId& project,
+                                                  std::string_view name) const {
+  auto live = find_ready(project, name);
+  if (live.ok() || live.error().code != ErrorCode::not_found) return live;
+  std::string wanted(name);
+  if (!name.starts_with("sha256:")) {
+    const auto reference = statement::CircuitReference::parse(project, name);
+    if (!reference.ok() || !reference->version) return live;
+    wanted =
+        statement::CircuitId(statement::RegisteredCircuit{reference->name, *reference->version})
+            .to_string();
+  }
+  auto deleted = store_.deleted_circuit(project, wanted);
+  if (!deleted.ok()) return deleted.error().code == ErrorCode::not_found ? live : deleted;
+  const auto key = nlohmann::json::parse(deleted->verification_key_json, nullptr, false);
+  if (key.contains("protocol") && key["protocol"].is_string())
+    deleted->proof_system = key["protocol"];
+  return deleted;
+}
+
 base::Status CircuitDirectory::check_new_name(std::string_view name) const {
   const bool fits = !name.empty() && name.size() <= kMostCharacters && is_letter(name.front()) &&
                     std::ranges::all_of(name, is_allowed_in_name);
@@ -123,6 +149,8 @@ base::Status CircuitDirectory::check_new_name(std::string_view name) const {
   return Error{ErrorCode::invalid_argument,
                fmt::format("'{}' is a built-in circuit: choose another name", name)};
 }
+
+Error unknown_circuit() { return {ErrorCode::not_found, "there is no circuit of this name"}; }
 
 base::Status check_takes_tasks(const Circuit& circuit) {
   if (circuit.proven || circuit.failure.empty()) return {};

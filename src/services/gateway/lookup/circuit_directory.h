@@ -31,6 +31,10 @@ class CircuitDirectory {
   // Finds a built-in or registered circuit with its key. Also not_found if the key is not made yet.
   [[nodiscard]] base::Result<network::store::Circuit> find_ready(
       const statement::ProjectId& project, std::string_view name) const;
+  // The same, and also a deleted version, by its number or by the digest of its key. That has only what
+  // verifies its proofs.
+  [[nodiscard]] base::Result<network::store::Circuit> find_for_proofs(
+      const statement::ProjectId& project, std::string_view name) const;
 
   // Checks a name for a new registered circuit: 1 to 48 letters, digits, '_', '-' or '.', beginning
   // with a letter. It must not be the name of a family.
@@ -44,6 +48,9 @@ class CircuitDirectory {
   network::store::Store& store_;
   const prover::Checker& proofs_;
 };
+
+// not_found. The name could be a private input in the wrong place, so the message does not quote it.
+base::Error unknown_circuit();
 
 // conflict, with the reason, if the circuit's trial has failed. Such a circuit accepts no tasks.
 base::Status check_takes_tasks(const network::store::Circuit& circuit);

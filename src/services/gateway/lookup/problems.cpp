@@ -371,6 +371,15 @@ std::string size_text(std::uint64_t bytes) {
                       : fmt::format("{:.1f} GiB", static_cast<double>(bytes) / kGib);
 }
 
+Problem open_gateway() {
+  return {
+      "gateway_open", Severity::warning,
+      "This gateway needs no API keys. Whoever reaches it can submit tasks, read all proofs, and "
+      "replace or delete circuits.",
+      "Create keys with `zkp keys create`, and start the gateway without --no-api-keys and "
+      "--insecure. Each connection without TLS has a switch of its own."};
+}
+
 std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now) {
   if (!restored_at || now - *restored_at > std::chrono::days(1)) return std::nullopt;
   return Problem{
@@ -389,6 +398,7 @@ Problems find_problems(const NetworkState& state) {
   check_store(state, problems);
   check_storage(state.cluster, problems);
   if (auto restore = find_restore(state.restored_at, state.now)) problems.push_back(*restore);
+  if (state.is_open) problems.push_back(open_gateway());
   check_queue(state, problems);
   check_needs(state, problems);
   check_circuits(state, problems);

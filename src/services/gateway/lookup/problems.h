@@ -29,6 +29,7 @@ struct NetworkState {
   network::store::Counts tasks;
   std::size_t most_pending = 0;  // the limit of the queue
   bool has_pools = false;        // workers start when there are tasks
+  bool is_open = false;          // other machines can use this gateway without an API key
   std::string store_problem;     // why the last task could not be stored; empty if it could
   // For each proof system with pending tasks: what the largest of them needs.
   std::map<std::string, std::uint64_t> wanted_memory_bytes;
@@ -57,6 +58,9 @@ std::string storage_problem_of(const ClusterState& cluster, const network::task:
 
 // Such as "40 MiB" or "1.5 GiB".
 std::string size_text(std::uint64_t bytes);
+
+// The warning for NetworkState::is_open.
+Problem open_gateway();
 
 // A warning for one day after the database was restored.
 std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now);

@@ -17,6 +17,7 @@ constexpr Operation kOperations[] = {
     {"GET", "/api/v1/proof/{id}/events", Role::read, true},
     // Those of circuits' files need more: see Uploads.
     {"POST", "/api/v1/uploads", Role::submit, true},
+    {"GET", "/api/v1/uploads", Role::submit},
     {"GET", "/api/v1/uploads/{id}", Role::submit, true},
     {"DELETE", "/api/v1/uploads/{id}", Role::submit, true},
     {"PUT", "/api/v1/uploads/{id}/parts/{number}", Role::submit, true},
@@ -35,9 +36,8 @@ constexpr Operation kOperations[] = {
     {"GET", "/api/v1/keys/{digest}/verifier.sol", Role::read},
     {"GET", "/api/v1/statistics", Role::read},
     {"GET", "/api/v1/usage", Role::read},
-    // These cover all projects.
     {"GET", "/api/v1/cluster", Role::admin},
-    {"GET", "/metrics", Role::admin},
+    {"GET", "/metrics", Role::admin},  // or any key that sees all metrics
 
     {"GET", "/api/v1/api-keys", Role::admin},
     {"POST", "/api/v1/api-keys", Role::admin},

@@ -1,13 +1,27 @@
 #include "services/gateway/requests/plain_content.h"
 
+#include <algorithm>
+
 #include "services/gateway/requests/witness_upload.h"
 
 namespace zkp::services::gateway {
+namespace {
+
+// A long text is copied a few times on its way to the database. Each value also costs a node in the parsed
+// document, and follows one of a few characters.
+std::size_t memory_to_parse(base::ByteView json) {
+  constexpr std::size_t kPerByte = 12, kPerValue = 128;
+  const auto values = static_cast<std::size_t>(std::ranges::count_if(
+      json, [](std::uint8_t c) { return c == ',' || c == ':' || c == '[' || c == '{'; }));
+  return std::min(kPerByte * json.size() + kPerValue * values,
+                  (kMemoryPerJsonByte - 1) * json.size());
+}
+
+}  // namespace
 
 base::Status make_plain(base::GrowingSecret<std::uint8_t>& content, const files::Wanted& wanted,
                         network::http::BodySource& body) {
-  const std::size_t memory_per_byte =
-      wanted.kind == files::Kind::json ? network::http::kMemoryPerJsonByte : kMemoryPerWitnessByte;
+  const bool is_json = wanted.kind == files::Kind::json;
   std::size_t counted_bytes = content.size();
   const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {
     base::GrowingSecret<std::uint8_t> plain;
@@ -15,12 +29,18 @@ base::Status make_plain(base::GrowingSecret<std::uint8_t>& content, const files:
       plain.append(piece);
       if (plain.size() <= counted_bytes) return {};
       const std::size_t more_bytes = plain.size() - std::exchange(counted_bytes, plain.size());
-      return body.keep(more_bytes * memory_per_byte);
+      return body.keep(more_bytes * (is_json ? 1 : kMemoryPerWitnessByte));
     }));
     content = std::move(plain);
     return content.reveal();
   };
-  return files::unpack(content.reveal(), wanted, keep);
+  ZKP_CHECK(files::unpack(content.reveal(), wanted, keep));
+  return is_json ? body.keep(memory_to_parse(content.reveal())) : base::Status();
+}
+
+Lane lane_for(base::ByteView content, files::Kind kind) {
+  const bool is_quick = content.size() <= kMaxQuickBodyBytes && files::kind_of(content) == kind;
+  return is_quick ? Lane::quick : Lane::heavy;
 }
 
 }  // namespace zkp::services::gateway

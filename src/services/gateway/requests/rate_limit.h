@@ -15,24 +15,22 @@ class RateLimit {
   RateLimit(std::uint64_t per_second, Clock::time_point now)
       : per_second_(static_cast<double>(per_second)), allowed_(per_second_), as_of_(now) {}
 
-  bool allows(Clock::time_point now) { return take(1, now) == 1; }
-
-  // Counts up to `wanted` requests, and returns how many are allowed.
-  std::size_t take(std::size_t wanted, Clock::time_point now) {
-    if (per_second_ == 0) return wanted;
+  // Counts a request, if it is allowed.
+  bool allows(Clock::time_point now) {
+    if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
     now = std::max(now, as_of_);
     const std::chrono::duration<double> passed = now - as_of_;
     allowed_ = std::min(per_second_, allowed_ + passed.count() * per_second_);
     as_of_ = now;
-    const std::size_t taken = std::min(wanted, static_cast<std::size_t>(allowed_));
-    allowed_ -= static_cast<double>(taken);
-    return taken;
+    if (allowed_ < 1) return false;
+    allowed_ -= 1;
+    return true;
   }
-  // For requests that were taken and not made.
-  void give_back(std::size_t unused) {
+  // Takes back a request that was counted and not made.
+  void give_back() {
     const std::lock_guard lock(mutex_);
-    allowed_ = std::min(per_second_, allowed_ + static_cast<double>(unused));
+    allowed_ = std::min(per_second_, allowed_ + 1);
   }
 
  private:

@@ -48,7 +48,7 @@ http::Task<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& p
     if (std::holds_alternative<http::MultipartReader::End>(*event)) break;
     if (const auto* begin = std::get_if<Parser::PartBegin>(&*event)) {
       part = begin->name == "task"
-                 ? Part{&upload.task, limits.task, http::kMemoryPerJsonByte, "/task"}
+                 ? Part{&upload.task, limits.task, 1, "/task"}
                  : Part{&upload.witness, limits.witness, kMemoryPerWitnessByte, "/" + begin->name};
       const bool is_share = begin->name == "share";
       const bool is_known = begin->name == "task" || begin->name == "witness" || is_share;

@@ -19,8 +19,9 @@ struct WitnessUploadLimits {
   std::size_t task, witness;  // bytes
 };
 
-// The memory for each byte of a witness: the received bytes, a copy, and the encrypted copy.
-inline constexpr std::size_t kMemoryPerWitnessByte = 3;
+// The memory for each byte of a witness: the received bytes, the encrypted copy, and its copies on the way
+// to the database.
+inline constexpr std::size_t kMemoryPerWitnessByte = 5;
 // The most that a gateway holds of one witness.
 inline constexpr std::size_t kMostHeldWitnessBytes = 32 << 20;
 

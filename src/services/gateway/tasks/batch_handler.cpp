@@ -12,6 +12,7 @@
 #include "network/http/problem.h"
 #include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/body_reader.h"
+#include "services/gateway/tasks/batch_room.h"
 #include "services/gateway/tasks/task_json.h"
 
 namespace zkp::services::gateway {
@@ -44,24 +45,55 @@ base::Status check_batch(const json& body) {
 // Finds each circuit once, so all tasks with the same name get the same version.
 class CircuitsOfBatch {
  public:
-  CircuitsOfBatch(const CircuitDirectory& directory, const Caller& caller, http::BodySource& memory)
-      : directory_(directory), caller_(caller), memory_(memory) {}
+  CircuitsOfBatch(const BatchHandler::Ports& ports, const Caller& caller, const json& tasks,
+                  http::BodySource& memory)
+      : ports_(ports), caller_(caller), tasks_(tasks), memory_(memory) {}
 
   base::Result<Circuit> find(const std::string& name) {
     if (const auto known = found_.find(name); known != found_.end()) return known->second;
-    auto circuit = find_for_tasks(directory_, caller_, name);
+    if (misses_ >= kMaxSuggestions && !name.starts_with("sha256:")) {
+      ZKP_TRY(const bool is_known, exists(without_version(name)));
+      if (!is_known) return unknown_circuit();
+    }
+    auto circuit = find_for_tasks(ports_.directory, caller_, name);
     if (circuit.ok()) {
       ZKP_CHECK(memory_.keep(circuit->verification_key_json.size() +
                              2 * circuit->inputs.size() * sizeof(statement::InputSignal)));
+    } else {
+      ++misses_;
     }
     return found_.emplace(name, std::move(circuit)).first->second;
   }
 
  private:
-  const CircuitDirectory& directory_;
+  // The search for a similar name is slow. After so many wrong names, one query checks all others.
+  static constexpr std::size_t kMaxSuggestions = 3;
+
+  static std::string without_version(const std::string& name) {
+    return name.substr(0, name.find('@'));
+  }
+
+  base::Result<bool> exists(const std::string& wanted) {
+    if (!existing_) {
+      std::vector<std::string> names;
+      for (const json& task : tasks_) {
+        if (!task.contains("circuit_type") || !task["circuit_type"].is_string()) continue;
+        std::string name = without_version(task["circuit_type"].get_ref<const std::string&>());
+        if (statement::CircuitReference::parse(caller_.project, name).ok())
+          names.push_back(std::move(name));
+      }
+      ZKP_TRY(existing_, ports_.store.existing_names(caller_.project, names));
+    }
+    return existing_->contains(wanted);
+  }
+
+  const BatchHandler::Ports& ports_;
   const Caller& caller_;
+  const json& tasks_;
   http::BodySource& memory_;
   std::map<std::string, base::Result<Circuit>> found_;
+  std::size_t misses_ = 0;
+  std::optional<std::set<std::string>> existing_;
 };
 
 // The response, made of the results' texts. They can be set in any order.
@@ -103,12 +135,32 @@ class BatchReply {
   http::Response reply_;
 };
 
-// Keys of clients have no spaces, so these differ from the keys of single tasks.
-Submissions::Idempotency idempotency_of(const json& task, std::size_t index, const std::string& key,
-                                        const Fingerprints& fingerprints) {
-  if (key.empty()) return {};
-  return {fmt::format("task {} of {}", index, key),
-          fingerprints.of(base::write_json(task).reveal())};
+// Keys of clients have no spaces, so these differ from the keys of single tasks. Without a key, there are none.
+std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count) {
+  std::vector<std::string> keys;
+  for (std::size_t index = 0; index < count && !key.empty(); ++index) {
+    keys.push_back(fmt::format("task {} of {}", index, key));
+  }
+  return keys;
+}
+
+// Without the database or memory, the other tasks would only get the same error.
+bool ends_batch(const Error& error) {
+  return error.code == ErrorCode::unavailable || error.code == ErrorCode::too_large;
+}
+
+// Does the expensive work for a new task, if there is room for it.
+base::Result<ProofRequest> prepare(const json& task, const KnownCircuits& circuits, BatchRoom& room,
+                                   Submissions& submissions) {
+  ZKP_CHECK(room.take());
+  auto proof = read_proof_request(task, circuits);
+  if (!proof.ok()) {
+    room.give_back();
+    return proof;
+  }
+  // If this refuses the task, the work is done nevertheless, so its place stays taken.
+  ZKP_CHECK(submissions.charge(circuits.caller, *proof));
+  return proof;
 }
 
 }  // namespace
@@ -124,23 +176,35 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   ZKP_CHECK(memory.keep(tasks.size() * kMemoryPerTask));
 
   const Caller& caller = caller_of(request);
-  CircuitsOfBatch found(ports_.directory, caller, memory);
+  const std::vector<std::string> keys = keys_of_tasks(key, tasks.size());
+  ZKP_TRY(const auto standing, ports_.store.standing(caller.project, keys));
+  BatchRoom room(caller, standing.pending, ports_.submissions.limits_of(caller), max_time_);
+  CircuitsOfBatch found(ports_, caller, tasks, memory);
   const KnownCircuits circuits{ports_.proofs, std::bind_front(&CircuitsOfBatch::find, &found),
                                caller};
+  const auto idempotency_of = [&](std::size_t index) -> Submissions::Idempotency {
+    if (keys.empty()) return {};
+    return {keys[index], ports_.fingerprints.of(base::write_json(tasks[index]).reveal())};
+  };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
   std::vector<std::size_t> indexes;  // of the items
   for (std::size_t index = 0; index < tasks.size(); ++index) {
-    auto proof = read_proof_request(tasks[index], circuits);
-    // Without the database or memory, the other tasks would only wait for the same error.
-    if (!proof.ok() && proof.error().code == ErrorCode::unavailable) return proof.error();
+    if (!keys.empty() && standing.earlier.contains(keys[index])) {
+      const auto task = Submissions::repeat(standing.earlier.at(keys[index]),
+                                            {idempotency_of(index).request_digest});
+      task.ok() ? reply.accept(index, *task, repeat_warnings(tasks[index], circuits))
+                : reply.refuse(index, task.error());
+      continue;
+    }
+    auto proof = prepare(tasks[index], circuits, room, ports_.submissions);
+    if (!proof.ok() && ends_batch(proof.error())) return proof.error();
     if (!proof.ok()) {
       reply.refuse(index, std::move(proof).error());
       continue;
     }
     ZKP_CHECK(memory.keep(kCopiesOfExpected * proof->expected.json.size()));
-    items.push_back(
-        {*std::move(proof), idempotency_of(tasks[index], index, key, ports_.fingerprints)});
+    items.push_back({*std::move(proof), idempotency_of(index)});
     indexes.push_back(index);
   }
   if (items.empty()) return std::move(reply).finish();

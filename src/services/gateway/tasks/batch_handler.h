@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <string_view>
 
 #include "network/http/message.h"
@@ -17,12 +18,15 @@ class BatchHandler {
 
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
+    network::store::Store& store;
     const prover::Checker& proofs;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     Submissions& submissions;
   };
-  explicit BatchHandler(const Ports& ports) : ports_(ports) {}
+  // `max_time`: the processor time after which the remaining tasks of a batch are refused.
+  BatchHandler(const Ports& ports, std::chrono::milliseconds max_time)
+      : ports_(ports), max_time_(max_time) {}
 
   // Blocks. `text` is the body, and `memory` its source, which reserves what the tasks need.
   base::Result<network::http::Response> accept(const network::http::Request& request,
@@ -31,6 +35,7 @@ class BatchHandler {
 
  private:
   const Ports ports_;
+  const std::chrono::milliseconds max_time_;
 };
 
 }  // namespace zkp::services::gateway

@@ -24,6 +24,9 @@ using network::task::TaskId;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
+// Reading such a body takes less time than asking the database whether there is room for its task.
+constexpr std::size_t kMaxCheapBodyBytes = 256;
+
 std::string event(const char* name, const nlohmann::ordered_json& data) {
   return fmt::format("event: {}\ndata: {}\n\n", name,
                      data.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
@@ -67,23 +70,45 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
 http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_json(const Request& request,
                                                                            http::BodySource& body) {
   const Caller& caller = caller_of(request);
-  const std::size_t most_bytes = caller.most_bytes(options_.most_body_bytes);
-  auto whole = co_await http::read_whole(body, most_bytes);
+  auto whole = co_await http::read_whole(body, caller.most_bytes(options_.most_body_bytes));
   if (!whole.ok()) co_return whole.error();
-  co_return co_await ports_.pool.run([&]() -> base::Result<Accepted> {
-    ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
-    ZKP_TRY(nlohmann::json parsed, base::parse_json(base::as_text(whole->reveal())));
-    const base::Wiped json(std::move(parsed));
-    if ((*json).contains("upload_id")) {
-      ZKP_TRY(auto task, ports_.witnesses.submit_upload(request, *json));
-      return Accepted{std::move(task), {}};
-    }
-    ZKP_TRY(auto proof,
-            read_proof_request(*json, known_circuits(ports_.proofs, ports_.directory, caller)));
-    ZKP_TRY(auto task, ports_.submissions.submit_once(
-                           request, proof, ports_.fingerprints.of_parts({whole->reveal()})));
-    return Accepted{std::move(task), std::move(proof.warnings)};
-  });
+  co_return co_await ports_.lanes.run(lane_for(whole->reveal(), files::Kind::json), request.owner,
+                                      [&] { return submit_text(request, *whole, body); });
+}
+
+base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& request,
+                                                               http::WholeBody& text,
+                                                               http::BodySource& body) {
+  const Caller& caller = caller_of(request);
+  ZKP_CHECK(
+      make_plain(text, {files::Kind::json, caller.most_bytes(options_.most_body_bytes)}, body));
+  std::optional<Submissions::Earlier> earlier;
+  if (text.size() > kMaxCheapBodyBytes) {
+    ZKP_TRY(earlier, ports_.submissions.admit(request));
+  }
+  ZKP_TRY(nlohmann::json parsed, base::parse_json(base::as_text(text.reveal())));
+  const base::Wiped json(std::move(parsed));
+  if ((*json).contains("upload_id")) {
+    ZKP_TRY(auto task, ports_.witnesses.submit_upload(request, *json));
+    return Accepted{std::move(task), {}};
+  }
+  const KnownCircuits circuits = known_circuits(ports_.proofs, ports_.directory, caller);
+  const auto fingerprint = ports_.fingerprints.of_parts({text.reveal()});
+  if (earlier) {
+    ZKP_TRY(auto task, Submissions::repeat(*earlier, fingerprint));
+    return Accepted{std::move(task), repeat_warnings(*json, circuits)};
+  }
+  auto proof = read_proof_request(*json, circuits);
+  if (proof.ok()) {
+    ZKP_TRY(auto task, ports_.submissions.submit_once(request, *proof, fingerprint));
+    return Accepted{std::move(task), std::move(proof->warnings)};
+  }
+  // The circuit may have been deleted or replaced since the request was first sent.
+  if (proof.error().code == ErrorCode::unavailable) return proof.error();
+  ZKP_TRY(earlier, ports_.submissions.find_earlier(request));
+  auto task = earlier ? Submissions::repeat(*earlier, fingerprint) : proof.error();
+  if (!task.ok()) return proof.error();
+  return Accepted{*std::move(task), {}};
 }
 
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {
@@ -118,7 +143,8 @@ base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
 
 http::Task<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
                                                                  const TaskId& id) {
-  auto task = co_await ports_.pool.run([&] { return find_task(caller, id); });
+  auto task = co_await ports_.lanes.run(Lane::quick, caller.project.value,
+                                        [&] { return find_task(caller, id); });
   // The request may have waited for minutes.
   const base::Status allowed = co_await ports_.access.check_again(caller);
   if (!allowed.ok()) co_return allowed.error();
@@ -127,17 +153,18 @@ http::Task<base::Result<network::task::Task>> ProofHandler::find(const Caller& c
 
 http::Task<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
     const network::task::Task& task) {
-  co_return co_await ports_.pool.run([&]() -> base::Result<nlohmann::ordered_json> {
-    std::vector<network::task::AttemptRecord> history;
-    if (task.attempt.value > 0) {
-      ZKP_TRY(history, ports_.store.attempts_of(task.id));
-    }
-    auto json = task_json(task, history);
-    if (const auto why = ports_.wait_reasons.find(task, history)) {
-      json["waiting"] = {{"code", why->code}, {"message", why->message}};
-    }
-    return json;
-  });
+  co_return co_await ports_.lanes.run(
+      Lane::quick, task.project.value, [&]() -> base::Result<nlohmann::ordered_json> {
+        std::vector<network::task::AttemptRecord> history;
+        if (task.attempt.value > 0) {
+          ZKP_TRY(history, ports_.store.attempts_of(task.id));
+        }
+        auto json = task_json(task, history);
+        if (const auto why = ports_.wait_reasons.find(task, history)) {
+          json["waiting"] = {{"code", why->code}, {"message", why->message}};
+        }
+        return json;
+      });
 }
 
 http::Task<ProofHandler::Reply> ProofHandler::get(const Request& request) {

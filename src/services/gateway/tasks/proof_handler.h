@@ -5,11 +5,11 @@
 #include <nlohmann/json.hpp>
 
 #include "base/time.h"
-#include "network/http/blocking_pool.h"
 #include "network/http/message.h"
 #include "network/store/store.h"
 #include "services/gateway/lookup/circuit_directory.h"
 #include "services/gateway/requests/fingerprints.h"
+#include "services/gateway/requests/lanes.h"
 #include "services/gateway/requests/permits.h"
 #include "services/gateway/tasks/submission.h"
 #include "services/gateway/tasks/task_watch.h"
@@ -36,7 +36,7 @@ class ProofHandler {
     const base::Clock& clock;
     Submissions& submissions;
     WitnessSubmissions& witnesses;
-    network::http::BlockingPool& pool;
+    Lanes& lanes;
     TaskWatch& watch;
     Access& access;
     WaitReasons& wait_reasons;
@@ -66,6 +66,8 @@ class ProofHandler {
 
   network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
                                                           network::http::BodySource& body);
+  base::Result<Accepted> submit_text(const Request& request, network::http::WholeBody& text,
+                                     network::http::BodySource& body);
   // Returns the task when it has ended, or when the time is over.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
                                               std::chrono::milliseconds wait);

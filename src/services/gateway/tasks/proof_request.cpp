@@ -7,6 +7,7 @@
 #include "base/json/json_text.h"
 #include "base/json/wiped.h"
 #include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/witness_size.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -128,8 +129,7 @@ KnownCircuits known_circuits(const prover::Checker& proofs, const CircuitDirecto
 base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
                                         base::SecretBytes inputs, const prover::Checker& proofs) {
   const statement::Statement statement{circuit.id, kind};
-  ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(),
-                                                 {circuit.verification_key_json, circuit.inputs}));
+  ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(), key_of(circuit)));
   return ProofRequest{.statement = statement,
                       .key_digest = circuit.key_digest,
                       .program_digest = circuit.program_digest,
@@ -163,6 +163,13 @@ base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircu
   return request;
 }
 
+std::vector<base::ErrorDetail> repeat_warnings(const json& body, const KnownCircuits& circuits) {
+  if (!body.contains("circuit_type") || !body["circuit_type"].is_string()) return {};
+  if (is_family(circuits.proofs, body["circuit_type"].get_ref<const std::string&>())) return {};
+  auto request = read_proof_request(body, circuits);
+  return request.ok() ? std::move(request->warnings) : std::vector<base::ErrorDetail>();
+}
+
 base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
                                        const KnownCircuits& circuits) {
   ZKP_CHECK(check_may_name(circuits.caller, name));
@@ -170,7 +177,7 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
     auto shape = statement::Shape::parse(name);
     base::Status status = shape.ok() ? circuits.proofs.check_shape(*shape) : shape.error();
     if (!status.ok()) return below("/circuit_type", std::move(status).error());
-    return Circuit{.id = *std::move(shape)};
+    return built_in_circuit(*shape, circuits.proofs);
   }
   ZKP_TRY(Circuit circuit, find_registered(name, circuits));
   if (kind != InputKind::share || circuit.proof_system == statement::kGroth16) return circuit;
@@ -190,7 +197,9 @@ base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind ki
 
 base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::SecretBytes witness,
                                                 const prover::Checker& proofs) {
-  auto request = make_request(task.circuit, task.kind, std::move(witness), proofs);
+  const base::Status fits = check_witness_size(task.circuit, name_of(task.kind), witness.size());
+  auto request =
+      fits.ok() ? make_request(task.circuit, task.kind, std::move(witness), proofs) : fits.error();
   if (!request.ok())
     return below(std::string("/") + name_of(task.kind), std::move(request).error());
   request->options = task.options;
@@ -204,6 +213,11 @@ ProofRequest request_with_upload(const WitnessTask& task, network::store::Upload
   request.upload = std::move(upload);
   request.warnings = warnings_about(task.circuit);
   return request;
+}
+
+Error upload_of_other_circuit(const statement::CircuitId& its_circuit, const std::string& wanted) {
+  return {ErrorCode::conflict, fmt::format("the upload is for the circuit {}, not for {}",
+                                           its_circuit.id_in_project(), wanted)};
 }
 
 base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller) {
@@ -224,11 +238,8 @@ base::Result<ProofRequest> request_with_upload(const UploadTask& task,
                                 "want the upload of a witness or a share, got a " + upload.kind});
   }
   ZKP_TRY(Circuit circuit, find_for_witness(task.circuit_type, *kind, circuits));
-  if (circuit.id != *upload.circuit) {
-    return Error{ErrorCode::conflict,
-                 fmt::format("the upload is for the circuit {}, not for {}",
-                             upload.circuit->id_in_project(), circuit.id.id_in_project())};
-  }
+  if (circuit.id != *upload.circuit)
+    return upload_of_other_circuit(*upload.circuit, circuit.id.id_in_project());
   return request_with_upload(WitnessTask{std::move(circuit), *kind, task.options},
                              std::move(upload));
 }

@@ -65,6 +65,10 @@ base::Result<ProofRequest> parse_proof_request(std::string_view body,
 base::Result<ProofRequest> read_proof_request(const nlohmann::json& body,
                                               const KnownCircuits& circuits);
 
+// The warnings of read_proof_request() for a task that was accepted before, without its expensive work.
+std::vector<base::ErrorDetail> repeat_warnings(const nlohmann::json& body,
+                                               const KnownCircuits& circuits);
+
 // The circuit for a witness (a .wtns file) that the client has calculated, or for a share of it. The name of a
 // built-in circuit contains its sizes ("merkle_tree/3,2").
 base::Result<network::store::Circuit> find_for_witness(const std::string& name,
@@ -91,6 +95,8 @@ struct UploadTask {
   network::task::Options options;
 };
 base::Result<UploadTask> read_upload_task(const nlohmann::json& body, const Caller& caller);
+base::Error upload_of_other_circuit(const statement::CircuitId& its_circuit,
+                                    const std::string& wanted);
 // conflict if the upload is for another circuit. REQUIRES: it is complete.
 base::Result<ProofRequest> request_with_upload(const UploadTask& task,
                                                network::store::Upload upload,

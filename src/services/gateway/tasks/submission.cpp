@@ -17,35 +17,73 @@ void log_submitted(const network::store::Submitted& submitted) {
                  submitted.created ? "Task submitted" : "Task submitted again");
 }
 
-// Returns how many requests all of the caller's limits allow, and counts that many.
-std::size_t take_requests(const Caller& caller, std::size_t wanted) {
-  for (std::size_t i = 0; i < caller.rates.size(); ++i) {
-    const std::size_t taken = caller.rates[i]->take(wanted, RateLimit::Clock::now());
-    for (std::size_t earlier = 0; earlier < i; ++earlier)
-      caller.rates[earlier]->give_back(wanted - taken);
-    wanted = taken;
-  }
-  return wanted;
+}  // namespace
+
+base::Result<network::store::Standing> Submissions::standing_of(const Request& request) {
+  ZKP_TRY(const std::string key, idempotency_key(request));
+  return ports_.store.standing(project_of(request),
+                               key.empty() ? std::vector<std::string>() : std::vector{key});
 }
 
-}  // namespace
+base::Result<std::optional<Submissions::Earlier>> Submissions::find_earlier(
+    const Request& request) {
+  if (!request.header("Idempotency-Key")) return std::optional<Earlier>();
+  ZKP_TRY(auto standing, standing_of(request));
+  if (standing.earlier.empty()) return std::optional<Earlier>();
+  return std::optional(std::move(standing.earlier.begin()->second));
+}
+
+base::Result<std::optional<Submissions::Earlier>> Submissions::admit(const Request& request) {
+  ZKP_TRY(auto standing, standing_of(request));
+  if (!standing.earlier.empty()) return std::optional(std::move(standing.earlier.begin()->second));
+  ZKP_CHECK(check_room(standing.pending, limits_of(caller_of(request))));
+  return std::optional<Earlier>();
+}
+
+base::Result<network::task::Task> Submissions::repeat(const Earlier& earlier,
+                                                      const Fingerprint& fingerprint) {
+  if (std::ranges::count(fingerprint, earlier.request_digest) == 0) {
+    return network::store::key_was_used();
+  }
+  log_submitted({earlier.task, false});
+  return earlier.task;
+}
+
+template <class T>
+base::Result<T> Submissions::noted(base::Result<T> result) {
+  const std::lock_guard lock(mutex_);
+  store_problem_ = result.ok() ? "" : result.error().for_clients;
+  noted_at_ = std::chrono::steady_clock::now();
+  return result;
+}
 
 base::Result<network::task::Task> Submissions::submit(const Caller& caller,
                                                       const base::Trace& trace,
                                                       const ProofRequest& request,
                                                       Idempotency idempotency) {
-  ZKP_TRY(const auto submission, seal(caller, trace, request, std::move(idempotency)));
-  auto stored = ports_.store.submit(submission, most_pending_);
-  note_store_problem(stored.ok() ? "" : stored.error().for_clients);
-  ZKP_TRY(auto submitted, std::move(stored));
+  ZKP_CHECK(charge(caller, request));
+  ZKP_TRY(auto submission, seal(caller, trace, request, std::move(idempotency)));
+  ZKP_TRY(auto submitted, noted(store_one(caller, std::move(submission))));
   log_submitted(submitted);
   store_input_names(request);
   return std::move(submitted.task);
 }
 
-base::Result<network::task::Task> Submissions::submit_once(
-    const network::http::Request& request, const ProofRequest& proof,
-    const std::vector<std::string>& fingerprints) {
+// A task with large inputs is a batch of one. So it counts for the quota, and other projects do not wait for it.
+base::Result<network::store::Submitted> Submissions::store_one(
+    const Caller& caller, network::store::Submission submission) {
+  if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
+    return ports_.store.submit(submission, options_.most_pending);
+  }
+  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.most_project_bytes)};
+  batch.submissions.push_back(std::move(submission));
+  ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.most_pending));
+  return std::move(results.front());
+}
+
+base::Result<network::task::Task> Submissions::submit_once(const Request& request,
+                                                           const ProofRequest& proof,
+                                                           const Fingerprint& fingerprints) {
   ZKP_TRY(const auto key, idempotency_key(request));
   const auto submit_with = [&](const std::string& fingerprint) {
     return submit(caller_of(request), request.trace, proof, {key, key.empty() ? "" : fingerprint});
@@ -58,28 +96,21 @@ base::Result<network::task::Task> Submissions::submit_once(
 
 base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::submit_all(
     const Caller& caller, const base::Trace& trace, const std::vector<Item>& items) {
-  network::store::Batch batch;
+  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.most_project_bytes)};
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  batch.most_new = 1 + take_requests(caller, items.size() - 1);
-  auto stored = ports_.store.submit_all(batch, most_pending_);
-  note_store_problem(stored.ok() ? "" : stored.error().for_clients);
-  std::size_t created = 0;
+  ZKP_TRY(auto results, noted(ports_.store.submit_all(batch, options_.most_pending)));
   std::set<statement::CircuitId> named;
-  for (std::size_t i = 0; stored.ok() && i < items.size(); ++i) {
-    const auto& result = stored->at(i);
-    if (!result.ok()) continue;
-    log_submitted(*result);
-    created += result->created ? 1 : 0;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (!results[i].ok()) continue;
+    log_submitted(*results[i]);
     const ProofRequest& request = items[i].request;
     if (!request.named_inputs.empty() && named.insert(request.statement.circuit).second) {
       store_input_names(request);
     }
   }
-  for (const auto& rate : caller.rates)
-    rate->give_back(batch.most_new - std::max<std::size_t>(created, 1));
-  return stored;
+  return results;
 }
 
 base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
@@ -104,7 +135,9 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .idempotency_key = std::move(idempotency.key),
                                     .request_digest = std::move(idempotency.request_digest),
                                     .most_pending_of_project = caller.most_pending_tasks,
-                                    .now = now};
+                                    .now = now,
+                                    .is_of_visitor = caller.is_visitor(),
+                                    .has_upload = request.upload.has_value()};
 }
 
 // If this fails, the next request names them.
@@ -115,12 +148,6 @@ void Submissions::store_input_names(const ProofRequest& request) {
   if (named.ok()) return;
   base::log_warning("Cannot store the names of the inputs of {}: {}",
                     request.statement.circuit.to_string(), named.error().message);
-}
-
-void Submissions::note_store_problem(const std::string& problem) {
-  const std::lock_guard lock(mutex_);
-  store_problem_ = problem;
-  noted_at_ = std::chrono::steady_clock::now();
 }
 
 std::string Submissions::store_problem() const {

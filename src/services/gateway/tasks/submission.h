@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,59 +10,91 @@
 #include "base/time.h"
 #include "network/store/store.h"
 #include "services/gateway/access/access.h"
+#include "services/gateway/tasks/built_in_quota.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/input_seal/input_seal.h"
 
 namespace zkp::services::gateway {
 
-// Encrypts the inputs of tasks and submits the tasks to the store. Any thread.
+// Admits tasks, encrypts their inputs and submits them to the store. Calls block. Any thread.
 class Submissions {
  public:
+  struct Options {
+    std::size_t most_pending;
+    // This limits the large inputs of a project's unfinished tasks, and also its built-in keys.
+    std::uint64_t most_project_bytes;
+  };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {
     network::store::Store& store;
+    const prover::Checker& proofs;
     const InputSeal& seal;
     const base::Clock& clock;
     base::Random& random;
   };
-  Submissions(const Ports& ports, std::size_t most_pending)
-      : ports_(ports), most_pending_(most_pending) {}
+  Submissions(const Options& options, const Ports& ports)
+      : options_(options), ports_(ports), built_in_quota_(ports.store, ports.proofs) {}
+
+  using Request = network::http::Request;
+  using Earlier = network::store::Earlier;
+  using Fingerprint = std::vector<std::string>;  // see Fingerprints::of_parts
+
+  // Finds the task that has the request's Idempotency-Key.
+  base::Result<std::optional<Earlier>> find_earlier(const Request& request);
+  // The same, and resource_exhausted if there is neither such a task nor room for a new one. A handler
+  // calls this before it spends time on the request.
+  base::Result<std::optional<Earlier>> admit(const Request& request);
+  // Answers a request whose Idempotency-Key has a task. conflict if that was another request.
+  static base::Result<network::task::Task> repeat(const Earlier& earlier,
+                                                  const Fingerprint& fingerprint);
 
   // See network::store::Submission. Empty if the client sent no key.
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Blocks. Returns the errors of Store::submit. `trace`: of the client's HTTP request.
+  // Returns the errors of Store::submit and of charge(). `trace`: of the client's HTTP request.
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
-
-  // The same for the request's sender, with its Idempotency-Key. `fingerprints`: see Fingerprints::of_parts.
-  base::Result<network::task::Task> submit_once(const network::http::Request& request,
-                                                const ProofRequest& proof,
-                                                const std::vector<std::string>& fingerprints);
+  // The same for the request's sender, with its Idempotency-Key.
+  base::Result<network::task::Task> submit_once(const Request& request, const ProofRequest& proof,
+                                                const Fingerprint& fingerprints);
 
   struct Item {
     ProofRequest request;
     Idempotency idempotency;
   };
-  // The same for many tasks, with one commit: see Store::submit_all. Each new task after the first counts
-  // as a request for the caller's rate limits. REQUIRES: there is an item.
+  // The same for many tasks, with one commit: see Store::submit_all.
+  // REQUIRES: there is an item, and charge() has accepted each.
   base::Result<std::vector<base::Result<network::store::Submitted>>> submit_all(
       const Caller& caller, const base::Trace& trace, const std::vector<Item>& items);
+  // See BuiltInQuota.
+  base::Status charge(const Caller& caller, const ProofRequest& request) {
+    return built_in_quota_.charge(caller.project, request.statement.circuit,
+                                  caller.part_of(options_.most_project_bytes));
+  }
+  [[nodiscard]] network::store::PendingLimits limits_of(const Caller& caller) const {
+    return {options_.most_pending, caller.most_pending_tasks};
+  }
 
   // Why the store could not take the last task, in a text for clients. Empty if it could, or if the
   // task came more than a minute ago.
   [[nodiscard]] std::string store_problem() const;
 
  private:
+  base::Result<network::store::Standing> standing_of(const Request& request);
   base::Result<network::store::Submission> seal(const Caller& caller, const base::Trace& trace,
                                                 const ProofRequest& request,
                                                 Idempotency idempotency);
+  base::Result<network::store::Submitted> store_one(const Caller& caller,
+                                                    network::store::Submission submission);
   void store_input_names(const ProofRequest& request);
-  void note_store_problem(const std::string& problem);
+  // Notes the result of a call for store_problem(), and returns it.
+  template <class T>
+  base::Result<T> noted(base::Result<T> result);
 
+  const Options options_;
   const Ports ports_;
-  const std::size_t most_pending_;
+  BuiltInQuota built_in_quota_;
   mutable std::mutex mutex_;
   std::string store_problem_;
   std::chrono::steady_clock::time_point noted_at_;

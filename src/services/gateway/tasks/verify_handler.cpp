@@ -39,7 +39,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
                                           const CircuitDirectory& directory,
                                           const prover::Checker& proofs) {
   ZKP_TRY(const Claim claim, read_claim(body));
-  auto circuit = directory.find_ready(project_of(request), claim.circuit_type);
+  auto circuit = directory.find_for_proofs(project_of(request), claim.circuit_type);
   if (!circuit.ok()) {
     const ErrorCode code = circuit.error().code;
     const bool is_wrong_name = code == ErrorCode::invalid_argument || code == ErrorCode::not_found;

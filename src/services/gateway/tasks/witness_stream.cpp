@@ -1,21 +1,27 @@
 #include "services/gateway/tasks/witness_stream.h"
 
 #include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/witness_size.h"
 
 namespace zkp::services::gateway {
 
 base::Status WitnessStream::begin(std::string_view task, statement::InputKind kind) {
   ZKP_TRY(task_, parse_witness_task(task, kind, circuits_));
   ZKP_TRY(auto begun,
-          uploads_.begin(circuits_.caller, {.kind = name_of(kind), .circuit = task_.circuit.id}));
+          uploads_.begin(circuits_.caller, {.kind = name_of(kind), .circuit = task_.circuit}));
   upload_ = std::move(begun.upload);
+  has_begun_ = true;
   return {};
 }
 
 base::Status WitnessStream::store(base::ByteView part, bool is_last) {
-  if (first_part_.empty()) first_part_ = base::SecretBytes::copy_of(part);
   hashed_.update(part);
-  return uploads_.put_streamed(*upload_, part, is_last);
+  if (!upload_) return {};
+  const base::Status fits =
+      check_witness_size(task_.circuit, upload_->kind, upload_->parts.size_bytes + part.size());
+  if (!fits.ok()) return below("/" + upload_->kind, fits.error());
+  if (first_part_.empty()) first_part_ = base::SecretBytes::copy_of(part);
+  return uploads_.put_streamed(circuits_.caller, *upload_, part, is_last);
 }
 
 base::Status WitnessStream::drain(base::GrowingSecret<std::uint8_t>& bytes) {
@@ -30,19 +36,25 @@ base::Status WitnessStream::drain(base::GrowingSecret<std::uint8_t>& bytes) {
   return {};
 }
 
-base::Result<ProofRequest> WitnessStream::finish(base::GrowingSecret<std::uint8_t>& bytes) {
+base::Status WitnessStream::finish(base::GrowingSecret<std::uint8_t>& bytes) {
   ZKP_CHECK(drain(bytes));
   ZKP_CHECK(store(bytes.reveal(), true));
   digest_ = hashed_.finish();
+  return {};
+}
+
+base::Result<ProofRequest> WitnessStream::request() const {
   // Only now does the size show whether the file is complete.
-  const auto whole = circuits_.proofs.expected_of_beginning(
-      {task_.circuit.id, task_.kind}, first_part_.reveal(), upload_->parts.size_bytes,
-      {task_.circuit.verification_key_json, task_.circuit.inputs});
+  const auto whole =
+      circuits_.proofs.expected_of_beginning({task_.circuit.id, task_.kind}, first_part_.reveal(),
+                                             upload_->parts.size_bytes, key_of(task_.circuit));
   if (!whole.ok()) return below("/" + upload_->kind, whole.error());
   return request_with_upload(task_, *upload_);
 }
 
 // If this fails, the upload expires.
-void WitnessStream::discard() { (void)uploads_.remove(*upload_); }
+void WitnessStream::discard() {
+  if (upload_) (void)uploads_.remove(*upload_);
+}
 
 }  // namespace zkp::services::gateway

@@ -16,16 +16,20 @@ class WitnessStream {
   WitnessStream(Uploads& uploads, const KnownCircuits& circuits)
       : uploads_(uploads), circuits_(circuits) {}
 
-  [[nodiscard]] bool has_begun() const { return upload_.has_value(); }
+  [[nodiscard]] bool has_begun() const { return has_begun_; }
   // `task`: see parse_witness_task().
   base::Status begin(std::string_view task, statement::InputKind kind);
+  // Stores nothing, and only calculates the digest. That is enough for a request that is sent again.
+  void begin_digest() { has_begun_ = true; }
 
   // REQUIRES, for all of these: has_begun().
 
   // Stores the full parts at the beginning of `bytes`, and removes them. Leaves at least one byte.
   base::Status drain(base::GrowingSecret<std::uint8_t>& bytes);
   // Stores the rest.
-  base::Result<ProofRequest> finish(base::GrowingSecret<std::uint8_t>& bytes);
+  base::Status finish(base::GrowingSecret<std::uint8_t>& bytes);
+  // REQUIRES: begin() and finish() have succeeded.
+  [[nodiscard]] base::Result<ProofRequest> request() const;
   // Of the whole file, after finish().
   [[nodiscard]] const base::Sha256Digest& digest() const { return digest_; }
   // Deletes the upload, unless a task uses it.
@@ -36,6 +40,7 @@ class WitnessStream {
 
   Uploads& uploads_;
   const KnownCircuits& circuits_;
+  bool has_begun_ = false;
   WitnessTask task_;
   std::optional<Uploads::Upload> upload_;
   base::SecretBytes first_part_;

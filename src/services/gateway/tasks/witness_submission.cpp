@@ -26,6 +26,13 @@ base::Status unpack_task(WitnessUpload& upload, http::BodySource& body) {
   return plain.ok() ? plain : below("/task", plain.error());
 }
 
+bool has_options(const network::task::Task& task, const network::task::Options& options) {
+  std::optional<base::Time> deadline_at;
+  if (options.deadline) deadline_at = task.created_at + *options.deadline;
+  return task.priority == options.priority && task.max_attempts == options.max_attempts &&
+         task.deadline_at == deadline_at;
+}
+
 // After `unavailable`, the task may still appear.
 bool may_have_task(const WitnessSubmissions::Submitted& task) {
   return !task.ok() && task.error().code == ErrorCode::unavailable;
@@ -37,7 +44,10 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
     const Request& request, http::BodySource& body, http::MultipartReader& parts) {
   const Caller& caller = caller_of(request);
   const KnownCircuits circuits = known_circuits(ports_.proofs, ports_.directory, caller);
-  Arrival arrival{request, body, circuits, {ports_.uploads, circuits}};
+  auto earlier = co_await ports_.lanes.run(Lane::quick, request.owner,
+                                           [&] { return ports_.submissions.admit(request); });
+  if (!earlier.ok()) co_return earlier.error();
+  Arrival arrival{request, body, circuits, {ports_.uploads, circuits}, *std::move(earlier)};
   const DrainWitness to_stream = [&](WitnessUpload& upload) { return drain(arrival, upload); };
   auto upload = co_await receive_witness(
       parts, {.task = kMostTaskBytes, .witness = caller.most_bytes(options_.most_bytes)},
@@ -45,14 +55,18 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
 
   if (!arrival.stream.has_begun()) {
     if (!upload.ok()) co_return upload.error();
-    auto small = co_await ports_.pool.run([&]() -> std::optional<Submitted> {
+    const bool is_quick = lane_for(upload->task.reveal(), files::Kind::json) == Lane::quick &&
+                          upload->witness.size() <= network::store::kMaxSmallInputBytes &&
+                          is_plain(*upload);
+    const Lane lane = is_quick ? Lane::quick : Lane::heavy;
+    auto small = co_await ports_.lanes.run(lane, request.owner, [&]() -> std::optional<Submitted> {
       if (const base::Status plain = unpack(arrival, *upload); !plain.ok()) return plain.error();
       if (upload->witness.size() > options_.most_small_bytes) return std::nullopt;
       return submit_small(arrival, *upload);
     });
     if (small) co_return *std::move(small);
   }
-  co_return co_await ports_.part_pool.run([&]() -> Submitted {
+  co_return co_await ports_.lanes.run(Lane::transfer, request.owner, [&]() -> Submitted {
     if (upload.ok()) return submit_large(arrival, *upload);
     arrival.stream.discard();
     return upload.error();
@@ -67,13 +81,20 @@ http::Task<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUplo
                                          : held_bytes > options_.most_small_bytes &&
                                                upload.task.size() > 0 && is_plain(upload);
   if (!is_due) co_return base::Status();
-  co_return co_await ports_.part_pool.run([&]() -> base::Status {
+  co_return co_await ports_.lanes.run(Lane::transfer, arrival.request.owner, [&]() -> base::Status {
     if (!stream.has_begun()) {
       ZKP_CHECK(unpack_task(upload, arrival.body));
-      ZKP_CHECK(stream.begin(base::as_text(upload.task.reveal()), upload.kind));
+      ZKP_CHECK(begin_stream(arrival, upload));
     }
     return stream.drain(upload.witness);
   });
+}
+
+base::Status WitnessSubmissions::begin_stream(Arrival& arrival, const WitnessUpload& upload) {
+  if (!arrival.earlier)
+    return arrival.stream.begin(base::as_text(upload.task.reveal()), upload.kind);
+  arrival.stream.begin_digest();
+  return {};
 }
 
 base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload) const {
@@ -95,6 +116,7 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_small(Arrival& arrival,
                                                                WitnessUpload& upload) {
   const auto fingerprints =
       ports_.fingerprints.of_parts({upload.task.reveal(), upload.witness.reveal()});
+  if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
   ZKP_TRY(const WitnessTask task,
           parse_witness_task(base::as_text(upload.task.reveal()), upload.kind, arrival.circuits));
   ZKP_TRY(const auto proof, request_with_witness(task, upload.witness.take(), ports_.proofs));
@@ -104,33 +126,70 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_small(Arrival& arrival,
 WitnessSubmissions::Submitted WitnessSubmissions::submit_large(Arrival& arrival,
                                                                WitnessUpload& upload) {
   WitnessStream& stream = arrival.stream;
-  if (!stream.has_begun())
-    ZKP_CHECK(stream.begin(base::as_text(upload.task.reveal()), upload.kind));
-  const auto proof = stream.finish(upload.witness);
-  if (!proof.ok()) {
-    stream.discard();
-    return proof.error();
-  }
-  Submitted task = ports_.submissions.submit_once(
-      arrival.request, *proof,
-      ports_.fingerprints.of_parts({upload.task.reveal(), stream.digest()}));
-  if (!may_have_task(task)) stream.discard();
+  if (!stream.has_begun()) ZKP_CHECK(begin_stream(arrival, upload));
+  bool is_sent = false;
+  const auto submit = [&]() -> Submitted {
+    ZKP_CHECK(stream.finish(upload.witness));
+    const auto fingerprints = ports_.fingerprints.of_parts({upload.task.reveal(), stream.digest()});
+    if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
+    ZKP_TRY(const ProofRequest proof, stream.request());
+    is_sent = true;
+    return ports_.submissions.submit_once(arrival.request, proof, fingerprints);
+  };
+  Submitted task = submit();
+  if (!is_sent || !may_have_task(task)) stream.discard();
   return task;
 }
 
 WitnessSubmissions::Submitted WitnessSubmissions::submit_upload(const Request& request,
                                                                 const nlohmann::json& body) {
+  ZKP_TRY(const UploadTask asked, read_upload_task(body, caller_of(request)));
+  if (auto repeated = repeat_upload(request, asked)) return *std::move(repeated);
+  Submitted task = submit_open_upload(request, body, asked);
+  if (task.ok() || may_have_task(task)) return task;
+  // Another request may have used the upload meanwhile.
+  return repeat_upload(request, asked).value_or(std::move(task));
+}
+
+std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
+    const Request& request, const UploadTask& asked) {
   const Caller& caller = caller_of(request);
-  ZKP_TRY(const UploadTask asked, read_upload_task(body, caller));
+  const Submitted task = ports_.store.find(asked.upload);
+  if (!task.ok() && task.error().code != ErrorCode::not_found) return task;
+  const bool is_own = task.ok() && task->has_upload && task->project == caller.project &&
+                      caller.may_use(task->statement.circuit.name().name);
+  if (!is_own) return std::nullopt;
+  return [&]() -> Submitted {
+    ZKP_TRY(const bool is_same_circuit, is_named(*task, asked.circuit_type));
+    if (!is_same_circuit)
+      return upload_of_other_circuit(task->statement.circuit, asked.circuit_type);
+    if (!request.header("Idempotency-Key")) return task;
+    ZKP_TRY(const auto earlier, ports_.submissions.find_earlier(request));
+    if (!earlier || earlier->task.id != task->id) {
+      return Error{ErrorCode::conflict, "another request has used this upload"}.with(
+          base::Reason::upload_lost);
+    }
+    return has_options(*task, asked.options) ? task : network::store::key_was_used();
+  }();
+}
+
+// A name without a version may mean another one by now.
+base::Result<bool> WitnessSubmissions::is_named(const network::task::Task& task,
+                                                const std::string& name) const {
+  const statement::CircuitId& id = task.statement.circuit;
+  if (name == id.id_in_project() || (id.registered() != nullptr && name == id.name().name))
+    return true;
+  if (!name.starts_with("sha256:")) return false;
+  ZKP_TRY(const auto circuit, ports_.directory.find_for_proofs(task.project, id.id_in_project()));
+  return circuit.key_digest == name;
+}
+
+WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Request& request,
+                                                                     const nlohmann::json& body,
+                                                                     const UploadTask& asked) {
+  const Caller& caller = caller_of(request);
   const auto upload = ports_.uploads.find_complete(caller, asked.upload.to_string());
-  if (!upload.ok()) {
-    // This may be a repeated request, whose task has ended.
-    auto ended = ports_.store.find(asked.upload);
-    const bool is_own = ended.ok() && ended->project == caller.project &&
-                        caller.may_use(ended->statement.circuit.name().name);
-    if (is_own) return ended;
-    return below("/upload_id", upload.error());
-  }
+  if (!upload.ok()) return below("/upload_id", upload.error());
   ZKP_TRY(
       const ProofRequest proof,
       request_with_upload(asked, *upload, known_circuits(ports_.proofs, ports_.directory, caller)));
@@ -141,12 +200,8 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_upload(const Request& r
       request, proof,
       ports_.fingerprints.of_parts({base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
   if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);  // or it expires
-  if (task.ok() || task.error().code != ErrorCode::conflict) return task;
-  auto other = ports_.store.find(upload->id);
-  if (!other.ok()) return task;
-  if (!request.header("Idempotency-Key")) return other;
-  return Error{ErrorCode::conflict, "another request has used this upload"}.with(
-      base::Reason::upload_lost);
+  if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
+  return below("/upload_id", task.error());
 }
 
 }  // namespace zkp::services::gateway

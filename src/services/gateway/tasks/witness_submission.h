@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "network/http/blocking_pool.h"
 #include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/requests/lanes.h"
 #include "services/gateway/requests/witness_upload.h"
 #include "services/gateway/tasks/submission.h"
 #include "services/gateway/tasks/witness_stream.h"
@@ -26,8 +26,7 @@ class WitnessSubmissions {
     const Fingerprints& fingerprints;
     Submissions& submissions;
     Uploads& uploads;
-    network::http::BlockingPool& pool;
-    network::http::BlockingPool& part_pool;  // for calls that wait for the storage
+    Lanes& lanes;
   };
   WitnessSubmissions(const Options& options, const Ports& ports)
       : options_(options), ports_(ports) {}
@@ -47,11 +46,19 @@ class WitnessSubmissions {
     network::http::BodySource& body;
     const KnownCircuits& circuits;
     WitnessStream stream;
+    std::optional<Submissions::Earlier> earlier;  // the task that has its Idempotency-Key
   };
   network::http::Task<base::Status> drain(Arrival& arrival, WitnessUpload& upload);
+  static base::Status begin_stream(Arrival& arrival, const WitnessUpload& upload);
   base::Status unpack(Arrival& arrival, WitnessUpload& upload) const;
   Submitted submit_small(Arrival& arrival, WitnessUpload& upload);
   Submitted submit_large(Arrival& arrival, WitnessUpload& upload);
+  // Answers a request whose upload has a task. Returns nothing if it has none.
+  std::optional<Submitted> repeat_upload(const Request& request, const UploadTask& asked);
+  Submitted submit_open_upload(const Request& request, const nlohmann::json& body,
+                               const UploadTask& asked);
+  [[nodiscard]] base::Result<bool> is_named(const network::task::Task& task,
+                                            const std::string& name) const;
 
   const Options options_;
   const Ports ports_;

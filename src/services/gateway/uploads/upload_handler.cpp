@@ -8,7 +8,6 @@
 #include "base/json/json_text.h"
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/requests/replies.h"
-#include "services/gateway/requests/witness_upload.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -16,6 +15,9 @@ namespace {
 namespace http = network::http;
 using base::Error;
 using base::ErrorCode;
+
+// A part is held as it arrives, in a buffer that grows, and encrypted.
+constexpr std::size_t kMemoryPerPartByte = 3;
 
 // Empty after an error.
 std::string read_digest(const nlohmann::json& body, BodyReader& reader) {
@@ -25,6 +27,15 @@ std::string read_digest(const nlohmann::json& body, BodyReader& reader) {
   if (digest.ok()) return base::digest_name(*digest);
   reader.refuse("/sha256", "want the SHA-256 of the file as 64 hexadecimal digits");
   return "";
+}
+
+nlohmann::ordered_json upload_json(const Uploads::Upload& upload) {
+  nlohmann::ordered_json json{{"upload_id", upload.id.to_string()}, {"kind", upload.kind}};
+  if (upload.circuit) json["circuit"] = upload.circuit->id_in_project();
+  json["size_bytes"] = upload.parts.size_bytes;
+  json["part_bytes"] = upload.parts.part_bytes;
+  json["expires_at"] = base::to_rfc3339(upload.expires_at);
+  return json;
 }
 
 base::Result<std::size_t> part_number(const http::Request& request) {
@@ -66,13 +77,16 @@ base::Result<Uploads::File> UploadHandler::read_file(const Request& request) con
 
 UploadHandler::Reply UploadHandler::describe(int status, const Uploads::Upload& upload) {
   ZKP_TRY(const auto missing, ports_.uploads.missing_parts(upload));
-  nlohmann::ordered_json json{{"upload_id", upload.id.to_string()}, {"kind", upload.kind}};
-  if (upload.circuit) json["circuit"] = upload.circuit->id_in_project();
-  json["size_bytes"] = upload.parts.size_bytes;
-  json["part_bytes"] = upload.parts.part_bytes;
+  nlohmann::ordered_json json = upload_json(upload);
   json["missing_parts"] = missing;
-  json["expires_at"] = base::to_rfc3339(upload.expires_at);
   return json_reply(status, json);
+}
+
+UploadHandler::Reply UploadHandler::list(const Request& request) {
+  ZKP_TRY(const auto open, ports_.uploads.list(caller_of(request)));
+  nlohmann::ordered_json body{{"uploads", nlohmann::ordered_json::array()}};
+  for (const Uploads::Upload& upload : open) body["uploads"].push_back(upload_json(upload));
+  return json_reply(200, body);
 }
 
 UploadHandler::Reply UploadHandler::begin(const Request& request) {
@@ -99,8 +113,9 @@ http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
                                                          http::BodySource& body) {
   const auto number = part_number(request);
   if (!number.ok()) co_return number.error();
-  const auto upload = co_await ports_.pool.run(
-      [&] { return ports_.uploads.find(caller_of(request), request.parameter("id")); });
+  const auto upload = co_await ports_.lanes.run(Lane::quick, request.owner, [&] {
+    return ports_.uploads.find(caller_of(request), request.parameter("id"));
+  });
   if (!upload.ok()) co_return upload.error();
   // A visitor's part is small, because his file is.
   const std::uint64_t most_bytes = upload->parts.bytes_of(0);
@@ -113,12 +128,13 @@ http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
       co_return Error{ErrorCode::too_large,
                       fmt::format("want a part of at most {} bytes", most_bytes)};
     }
-    const base::Status kept = body.keep(piece->size() * kMemoryPerWitnessByte);
+    const base::Status kept = body.keep(piece->size() * kMemoryPerPartByte);
     if (!kept.ok()) co_return kept.error();
     part.append(base::as_bytes(*piece));
   }
-  const base::Status stored = co_await ports_.part_pool.run(
-      [&] { return ports_.uploads.put(*upload, *number, part.reveal()); });
+  const base::Status stored = co_await ports_.lanes.run(Lane::transfer, request.owner, [&] {
+    return ports_.uploads.put(*upload, *number, part.reveal());
+  });
   if (!stored.ok()) co_return stored.error();
   co_return json_reply(200, {{"upload_id", upload->id.to_string()}, {"part", *number}});
 }

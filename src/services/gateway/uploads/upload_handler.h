@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "network/http/blocking_pool.h"
+#include "services/gateway/requests/lanes.h"
 #include "services/gateway/uploads/uploads.h"
 
 namespace zkp::services::gateway {
@@ -17,16 +17,16 @@ class UploadHandler {
   struct Ports {
     Uploads& uploads;
     // Finds the circuit for which the sender has a witness or a share.
-    std::function<base::Result<statement::CircuitId>(const Request&, const std::string& name,
-                                                     statement::InputKind kind)>
+    std::function<base::Result<network::store::Circuit>(const Request&, const std::string& name,
+                                                        statement::InputKind kind)>
         find_circuit;
-    network::http::BlockingPool& pool;
-    network::http::BlockingPool& part_pool;  // for calls that wait for the storage
+    Lanes& lanes;
   };
   explicit UploadHandler(Ports ports) : ports_(std::move(ports)) {}
 
   // These block.
   Reply begin(const Request& request);
+  Reply list(const Request& request);
   Reply get(const Request& request);
   Reply remove(const Request& request);
 

@@ -7,6 +7,7 @@
 #include "base/crypto/sha256.h"
 #include "files/unpack.h"
 #include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/witness_size.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -15,7 +16,6 @@ using base::Error;
 using base::ErrorCode;
 using network::store::Upload;
 
-// Everybody can become a visitor. So together they get only half of what the project may have.
 constexpr std::size_t kMostOpenOfProject = 1000, kMostOpenOfVisitor = 4;
 
 // After the last part. An upload without a fingerprint is one request, and cannot be continued.
@@ -26,6 +26,13 @@ base::Duration lifetime_of(const Upload& upload) {
 bool may_send(const Caller& caller, std::string_view kind) {
   return Uploads::is_input(kind) ||
          (!caller.is_visitor() && caller.role >= network::store::Role::register_circuits);
+}
+
+bool may_use(const Caller& caller, const Upload& upload) {
+  const bool is_own = upload.project == caller.project && !upload.fingerprint.empty() &&
+                      (!caller.is_visitor() || upload.visitor == caller.visitor);
+  return is_own && may_send(caller, upload.kind) &&
+         (!upload.circuit || caller.may_use(upload.circuit->name().name));
 }
 
 base::Status check_is_plain(base::ByteView witness) {
@@ -49,11 +56,7 @@ std::string Uploads::fingerprint_of(const Upload& upload, const std::string& dig
       digest, upload.circuit ? upload.circuit->to_string() : "-", upload.visitor)));
 }
 
-base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& file) {
-  if (!may_send(caller, file.kind)) {
-    return Error{ErrorCode::permission_denied,
-                 "the files of circuits need an API key with the role register"};
-  }
+base::Status Uploads::check_size(const Caller& caller, const File& file) const {
   const std::uint64_t most_bytes = is_input(file.kind)
                                        ? caller.most_bytes(options_.most_witness_bytes)
                                        : options_.most_circuit_bytes;
@@ -61,64 +64,60 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
     return Error{ErrorCode::too_large, fmt::format("want a {} of at most {} bytes, got {}",
                                                    file.kind, most_bytes, file.size_bytes)};
   }
+  if (!file.circuit) return {};
+  const base::Status fits = check_witness_size(*file.circuit, file.kind, file.size_bytes);
+  return fits.ok() ? fits : below("/size_bytes", fits.error());
+}
+
+base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& file) {
+  if (!may_send(caller, file.kind)) {
+    return Error{ErrorCode::permission_denied,
+                 "the files of circuits need an API key with the role register"};
+  }
+  ZKP_CHECK(check_size(caller, file));
   ZKP_TRY(const base::Time now, ports_.store.now());
   Upload upload{.id = network::task::TaskId::make(now, ports_.random),
                 .project = caller.project,
                 .visitor = caller.visitor,
                 .kind = file.kind,
-                .circuit = file.circuit,
                 .parts = {file.size_bytes, options_.part_bytes}};
+  if (file.circuit) upload.circuit = file.circuit->id;
   if (!file.digest.empty()) upload.fingerprint = fingerprint_of(upload, file.digest);
   upload.expires_at = now + lifetime_of(upload);
 
-  ZKP_TRY(auto open, ports_.store.uploads().open_of(caller.project));
-  const auto earlier = std::ranges::find(open, upload.fingerprint, &Upload::fingerprint);
-  if (!file.digest.empty() && earlier != open.end() && prolong(*earlier).ok()) {
-    return Begun{.upload = std::move(*earlier), .is_new = false};
-  }
-  ZKP_CHECK(check_room(upload, open));
-  ZKP_CHECK(ports_.store.uploads().add(upload));
-  return Begun{std::move(upload)};
+  const network::store::UploadLimits limits{
+      .max_open = caller.part_of(kMostOpenOfProject),
+      .max_of_visitor = caller.is_visitor() ? kMostOpenOfVisitor : network::store::kNoLimit,
+      .max_bytes = caller.part_of(options_.most_project_bytes)};
+  ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
+  if (id == upload.id) return Begun{std::move(upload)};
+  // The client will not send the parts again that seem to exist.
+  auto earlier = ports_.store.uploads().find(id);
+  if (earlier.ok() && is_input(file.kind))
+    (void)ports_.artifacts.forget_lost_parts(id, std::nullopt);
+  if (!earlier.ok() && earlier.error().code != ErrorCode::not_found) return earlier.error();
+  upload.id = id;  // if it has just ended, the client's next request finds that out
+  return Begun{.upload = earlier.ok() ? *std::move(earlier) : std::move(upload), .is_new = false};
 }
 
-// Requests at the same time can exceed the limits a little.
-base::Status Uploads::check_room(const Upload& upload, const std::vector<Upload>& open) {
-  const bool is_visitor = !upload.visitor.empty();
-  const std::size_t share = is_visitor ? 2 : 1;
-  const auto own =
-      static_cast<std::size_t>(std::ranges::count(open, upload.visitor, &Upload::visitor));
-  if (open.size() >= kMostOpenOfProject / share || (is_visitor && own >= kMostOpenOfVisitor)) {
-    return Error{ErrorCode::resource_exhausted,
-                 fmt::format("too many uploads are open: a project may have {}, and a visitor {}. "
-                             "Finish or delete one, or wait until it expires",
-                             kMostOpenOfProject, kMostOpenOfVisitor)};
-  }
-  ZKP_TRY(const std::uint64_t bytes, ports_.store.uploads().bytes_of(upload.project));
-  if (bytes + upload.parts.size_bytes <= options_.most_project_bytes / share) return {};
-  return Error{
-      ErrorCode::resource_exhausted,
-      fmt::format("the uploads of the project may have {} bytes until their tasks end, and "
-                  "there is no room for {} more",
-                  options_.most_project_bytes / share, upload.parts.size_bytes)};
-}
-
-base::Status Uploads::prolong(Upload& upload) {
+base::Status Uploads::prolong(Upload& upload, std::uint64_t max_bytes) {
   ZKP_TRY(const base::Time now, ports_.store.now());
   upload.expires_at = now + lifetime_of(upload);
-  return ports_.store.uploads().extend(upload);
+  return ports_.store.uploads().extend(upload, max_bytes);
 }
 
 base::Result<Upload> Uploads::find(const Caller& caller, std::string_view id) {
   const auto parsed = network::task::TaskId::parse(id);
   if (!parsed.ok()) return Error{ErrorCode::not_found, "there is no such upload: want a UUID"};
   ZKP_TRY(Upload upload, ports_.store.uploads().find(*parsed));
-  const bool is_own = upload.project == caller.project && !upload.fingerprint.empty() &&
-                      (!caller.is_visitor() || upload.visitor == caller.visitor);
-  if (is_own && may_send(caller, upload.kind) &&
-      (!upload.circuit || caller.may_use(upload.circuit->name().name))) {
-    return upload;
-  }
+  if (may_use(caller, upload)) return upload;
   return network::store::no_upload(*parsed);
+}
+
+base::Result<std::vector<Upload>> Uploads::list(const Caller& caller) {
+  ZKP_TRY(auto open, ports_.store.uploads().open_of(caller.project));
+  std::erase_if(open, [&](const Upload& upload) { return !may_use(caller, upload); });
+  return open;
 }
 
 base::Result<std::vector<std::size_t>> Uploads::missing_parts(const Upload& upload) {
@@ -152,24 +151,32 @@ base::Status Uploads::put(Upload upload, std::size_t number, base::ByteView part
     return Error{ErrorCode::invalid_argument, fmt::format("part {}: want {} bytes, got {}", number,
                                                           parts.bytes_of(number), part.size())};
   }
+  ZKP_CHECK(prolong(upload));
   return store_part(upload, {number, number + 1 == parts.count()}, part, parts.size_bytes);
 }
 
-base::Status Uploads::put_streamed(Upload& upload, base::ByteView part, bool is_last) {
+base::Status Uploads::put_streamed(const Caller& caller, Upload& upload, base::ByteView part,
+                                   bool is_last) {
   const std::size_t number = upload.parts.count();
   upload.parts.size_bytes += part.size();
+  ZKP_CHECK(prolong(upload, caller.part_of(options_.most_project_bytes)));
   return store_part(upload, {number, is_last}, part,
                     is_last ? upload.parts.size_bytes : UINT64_MAX);
 }
 
 base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, base::ByteView part,
                                  std::uint64_t file_bytes) {
-  ZKP_CHECK(prolong(upload));
-  if (!upload.circuit) return ports_.artifacts.put_part(upload.id, place.number, part);
+  if (!upload.circuit) return write_part(upload, place.number, part);
 
   network::store::Circuit circuit{.id = *upload.circuit};
   if (circuit.id.registered() != nullptr) {
-    ZKP_TRY(circuit, ports_.store.find_circuit(circuit.id));
+    auto found = ports_.store.find_circuit(circuit.id);
+    if (!found.ok() && found.error().code == ErrorCode::not_found) {
+      return network::store::no_upload(upload.id);  // it has ended with its circuit
+    }
+    ZKP_TRY(circuit, std::move(found));
+  } else if (place.number == 0) {
+    ZKP_TRY(circuit, built_in_circuit(*circuit.id.shape(), ports_.proofs));
   }
   if (place.number == 0) {
     const base::Status recorded = record_signals(upload, circuit, part, file_bytes);
@@ -181,7 +188,19 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
   const InputOwner owner{upload.id,          upload.project,         circuit.id,
                          circuit.key_digest, circuit.program_digest, place};
   ZKP_TRY(const base::Bytes sealed, ports_.seal.close(owner, part, ports_.random));
-  return ports_.artifacts.put_part(upload.id, place.number, sealed);
+  return write_part(upload, place.number, sealed);
+}
+
+base::Status Uploads::write_part(const Upload& upload, std::size_t number, base::ByteView part) {
+  const base::Status written = ports_.artifacts.put_part(upload.id, number, part);
+  return written.ok() ? written : unless_deleted(upload, written.error());
+}
+
+Error Uploads::unless_deleted(const Upload& upload, Error error) {
+  const auto found = ports_.store.uploads().find(upload.id);
+  const bool is_deleted = found.ok() ? found->kind == network::store::kUsedUpload
+                                     : found.error().code == ErrorCode::not_found;
+  return is_deleted ? network::store::no_upload(upload.id) : std::move(error);
 }
 
 // Before the part is stored, and only once. If the signals were those of another first part, the leader
@@ -190,11 +209,11 @@ base::Status Uploads::record_signals(Upload& upload, const network::store::Circu
                                      base::ByteView first_part, std::uint64_t file_bytes) {
   ZKP_TRY(const auto kind, statement::parse_input_kind(upload.kind));
   if (kind == statement::InputKind::witness) ZKP_CHECK(check_is_plain(first_part));
-  ZKP_TRY(upload.expected,
-          ports_.proofs.expected_of_beginning({circuit.id, kind}, first_part, file_bytes,
-                                              {circuit.verification_key_json, circuit.inputs}));
+  ZKP_TRY(upload.expected, ports_.proofs.expected_of_beginning({circuit.id, kind}, first_part,
+                                                               file_bytes, key_of(circuit)));
   ZKP_TRY(const bool is_same, ports_.store.uploads().set_expected(upload.id, upload.expected));
   if (is_same) return {};
+  ZKP_CHECK(ports_.store.uploads().find(upload.id));
   return Error{ErrorCode::conflict, "part 0 differs from the one that came before"};
 }
 
@@ -203,10 +222,8 @@ base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
   for (std::size_t number = 0; number < upload.parts.count(); ++number) {
     const auto part = ports_.artifacts.read(network::store::part_name(upload.id, number), 0,
                                             upload.parts.part_bytes);
-    if (!part.ok() && part.error().code == ErrorCode::not_found) {
-      return network::store::no_upload(upload.id);
-    }
-    if (!part.ok()) return part.error();
+    if (!part.ok())
+      return explain_failed_read(upload, number, unless_deleted(upload, part.error()));
     digest.update(*part);
     ZKP_CHECK(sink(*part));
   }
@@ -218,11 +235,41 @@ base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
       .with(base::Reason::upload_lost);
 }
 
+Error Uploads::explain_failed_read(const Upload& upload, std::size_t number, Error error) {
+  if (error.code == ErrorCode::not_found) return network::store::no_upload(upload.id);
+  if (error.code == ErrorCode::data_loss) {
+    if (!remove(upload).ok()) return error;
+  } else {
+    if (error.reason != base::Reason::storage_failed) return error;
+    const auto lost = ports_.artifacts.forget_lost_parts(upload.id, number);
+    if (!lost.ok() || *lost == 0) return error;
+  }
+  return Error{
+      ErrorCode::conflict,
+      fmt::format("the storage has lost part {} of the upload; begin the upload again", number)}
+      .with(base::Reason::upload_lost);
+}
+
+base::Status Uploads::mark_used(const Upload& upload, const statement::CircuitId& circuit) {
+  ZKP_CHECK(ports_.store.uploads().mark_used(upload.id, circuit));
+  return ports_.artifacts.remove_parts(upload.id);
+}
+
+std::optional<statement::CircuitId> Uploads::used_for(const Caller& caller, std::string_view id) {
+  const auto parsed = network::task::TaskId::parse(id);
+  const auto upload = parsed.ok() ? ports_.store.uploads().find(*parsed) : parsed.error();
+  const bool is_used = upload.ok() && upload->project == caller.project &&
+                       upload->kind == network::store::kUsedUpload;
+  return is_used ? upload->circuit : std::nullopt;
+}
+
 base::Status Uploads::remove(const Upload& upload) {
   ZKP_TRY(const bool was_open, ports_.store.uploads().remove_open(upload.id));
   if (was_open) return ports_.artifacts.remove_parts(upload.id);
   const auto task = ports_.store.find(upload.id);
-  if (!task.ok()) return task.error().code == ErrorCode::not_found ? base::Status() : task.error();
+  if (!task.ok() && task.error().code == ErrorCode::not_found)
+    return network::store::no_upload(upload.id);
+  if (!task.ok()) return task.error();
   return Error{ErrorCode::conflict, "a task uses this upload, which is deleted when the task ends"};
 }
 

@@ -1,0 +1,248 @@
+#include "network/store/postgres/ownership.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include <fmt/format.h>
+
+#include "base/hex.h"
+#include "base/log/log.h"
+
+namespace zkp::network::store::postgres {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr Statement kIdentity{"database_identity",
+                              "SELECT bucket_owner(), coalesce(lost_claim, ''), note_restore() IS "
+                              "NOT NULL FROM database_identity"};
+constexpr Statement kNoteLostClaim{"note_lost_claim",
+                                   "UPDATE database_identity SET lost_claim = nullif($1, '')"};
+// Returns the place of the coordinators that ran last, and whether they still run. It returns nothing if
+// one of them has the place $1, or if their rows come from a dump.
+constexpr Statement kOtherPlace{
+    "other_place",
+    "WITH last AS (SELECT * FROM coordinator_buckets WHERE place <> '' AND seen_at > greatest("
+    "(SELECT max(seen_at) FROM coordinator_buckets) - interval '30 seconds', "
+    "(SELECT restored_at FROM origin))) "
+    "SELECT place, seen_at > now() - interval '30 seconds' FROM last "
+    "WHERE $1 NOT IN (SELECT place FROM last) ORDER BY seen_at DESC LIMIT 1"};
+constexpr Statement kForgetOtherPlaces{"forget_other_places",
+                                       "DELETE FROM coordinator_buckets WHERE place <> $1"};
+constexpr Statement kAnyObject{
+    "any_object",
+    "SELECT key FROM artifact_objects WHERE upload_id IS NOT NULL AND block_digests IS NOT NULL "
+    "LIMIT 1"};
+constexpr Statement kKnowsKey{"knows_object_key",
+                              "SELECT key FROM artifact_objects WHERE key = $1"};
+
+base::Error not_ours() {
+  return s3::storage_error(
+      "the bucket and its prefix do not belong to this database. Check --s3-url and --database. If "
+      "both are right, and no other network needs the objects, run `zkp storage adopt`");
+}
+
+base::Error in_use() {
+  return s3::storage_error(
+      "another network with another database uses this bucket and prefix. Give a copy of a "
+      "database a copy of the bucket. To replace that network, stop it and run `zkp storage "
+      "adopt`");
+}
+
+base::Error may_be_in_use() {
+  return s3::storage_error(
+      "this database comes from a dump, and the bucket has no marker, so a network of release 3 "
+      "may still use it. If none does, run `zkp storage adopt`");
+}
+
+base::Error coordinators_use(const std::string& theirs, const std::string& place) {
+  return s3::storage_error(fmt::format(
+      "the coordinators use {}, but this program has {}. Check its --s3-url. To change the "
+      "network's bucket, first restart the coordinators with the new one",
+      theirs, place));
+}
+
+base::Error coordinators_used(const std::string& theirs, const std::string& place) {
+  return s3::storage_error(fmt::format(
+      "the coordinators last used {}, but this command has {}. Check its --s3-url. If the network "
+      "shall use this one, run `zkp storage adopt`",
+      theirs, place));
+}
+
+base::Error is_copy(const std::string& original) {
+  return s3::storage_error(fmt::format(
+      "this is a copy of the database's bucket {}. Check --s3-url. If the network shall "
+      "use the copy, run `zkp storage adopt`",
+      original));
+}
+
+std::string lineage_of(const std::string& name) { return name.substr(0, name.find('/')); }
+
+}  // namespace
+
+bool is_our_key(std::string_view key) {
+  return key.starts_with(kKeyStart) && key.size() == kKeyStart.size() + 32 &&
+         base::from_hex(key.substr(kKeyStart.size())).ok();
+}
+
+struct Ownership::Sight {
+  std::string self, place;
+  std::string lost_claim;
+  bool is_restored = false;
+  // These are the words of the marker. Each may be empty. A copy of a bucket has the place of its original.
+  std::string owner, owners_place, claimant;
+  // This is the place of the coordinators that ran last, unless one of them has ours.
+  std::string other_place;
+  bool is_other_place_used = false;
+
+  [[nodiscard]] std::string own_marker() const { return self + ' ' + place; }
+};
+
+base::Status Ownership::look() {
+  const std::lock_guard looking(looking_);
+  ZKP_TRY(const Sight sight, see());
+  ZKP_TRY(const base::Status verdict, decide(sight));
+  const std::lock_guard lock(mutex_);
+  verdict_ = verdict;
+  return verdict;
+}
+
+base::Status Ownership::check() {
+  std::unique_lock lock(mutex_);
+  if (verdict_) return *verdict_;
+  lock.unlock();
+  ZKP_CHECK(bucket_.probe());  // so that callers do not wait for each other while it is down
+  return look();
+}
+
+bool Ownership::is_owner() const {
+  const std::lock_guard lock(mutex_);
+  return verdict_ && verdict_->ok();
+}
+
+bool Ownership::is_claiming() const {
+  const std::lock_guard lock(mutex_);
+  return claimed_at_.has_value();
+}
+
+base::Status Ownership::check_relation() {
+  const std::lock_guard looking(looking_);
+  ZKP_TRY(const Sight sight, see());
+  if (sight.is_other_place_used) return coordinators_use(sight.other_place, sight.place);
+  ZKP_TRY(const bool related, is_related(sight));
+  if (related) return {};
+  return not_ours();
+}
+
+base::Result<Ownership::Sight> Ownership::see() {
+  ZKP_CHECK(bucket_.probe());
+  ZKP_TRY(const std::string marker, bucket_.read_marker());
+  Sight sight;
+  sight.place = bucket_.place();
+  std::istringstream(marker) >> sight.owner >> sight.owners_place >> sight.claimant;
+  const auto rows = pool_.write([](Connection& c) { return c.query(kIdentity, {}); });
+  if (rows.ok()) {
+    last_name_ = sight.self = rows->text(0, 0);
+    sight.lost_claim = rows->text(0, 1);
+    sight.is_restored = rows->flag(0, 2);
+    if (role_ != Role::coordinator) ZKP_CHECK(see_coordinators(sight));
+    return sight;
+  }
+  // The owner keeps its bucket while its database is down.
+  if (!sight.claimant.empty() && sight.owner == last_name_) {
+    ZKP_CHECK(bucket_.write_marker(sight.owner + ' ' + sight.owners_place));
+  }
+  return rows.error();
+}
+
+base::Status Ownership::see_coordinators(Sight& sight) {
+  ZKP_TRY(const Rows rows, pool_.use([&](Connection& c) {
+    return c.query(kOtherPlace, Params().text(sight.place));
+  }));
+  if (rows.empty()) return {};
+  sight.other_place = rows.text(0, 0);
+  sight.is_other_place_used = rows.flag(0, 1);
+  return {};
+}
+
+// The outer error means that nothing was decided.
+base::Result<base::Status> Ownership::decide(const Sight& sight) {
+  const auto conclude = [&](base::Status verdict,
+                            std::optional<Clock::time_point> claimed_at = {}) {
+    const std::lock_guard lock(mutex_);
+    claimed_at_ = claimed_at;
+    return base::Result<base::Status>(std::move(verdict));
+  };
+  const auto note_lost_claim = [&](const std::string& claim) {
+    return pool_.write(
+        [&](Connection& c) { return c.query(kNoteLostClaim, Params().text(claim)); });
+  };
+  const auto take = [&]() -> base::Result<base::Status> {
+    ZKP_CHECK(bucket_.write_marker(sight.own_marker()));
+    if (sight.lost_claim == sight.own_marker()) ZKP_CHECK(note_lost_claim(""));
+    return conclude({});
+  };
+  const auto wait = [&] {
+    return conclude(s3::storage_error(fmt::format(
+                        "this database takes over the bucket from another one. That takes {:.0f} s",
+                        std::chrono::duration<double>(claim_time_).count())),
+                    claimed_at_.value_or(Clock::now()));
+  };
+
+  if (sight.is_other_place_used) return conclude(coordinators_use(sight.other_place, sight.place));
+  if (!sight.other_place.empty() && role_ == Role::command) {
+    return conclude(coordinators_used(sight.other_place, sight.place));
+  }
+  if (!sight.other_place.empty() && role_ == Role::adoption) {
+    ZKP_CHECK(pool_.write(
+        [&](Connection& c) { return c.query(kForgetOtherPlaces, Params().text(sight.place)); }));
+  }
+  if (sight.owner == sight.self && sight.owners_place != sight.place) {
+    return role_ == Role::command ? conclude(is_copy(sight.owners_place)) : take();
+  }
+  if (sight.owner == sight.self) {
+    if (sight.claimant.empty()) return conclude({});
+    base::log_warning("object storage: another database has claimed this network's bucket in vain");
+    return take();
+  }
+  if (sight.claimant == sight.self) {
+    return claimed_at_ && Clock::now() - *claimed_at_ >= claim_time_ ? take() : wait();
+  }
+  if (claimed_at_) {
+    ZKP_CHECK(note_lost_claim(sight.own_marker()));
+    return conclude(in_use());
+  }
+  const bool has_lost = !sight.owner.empty() && sight.lost_claim == sight.own_marker();
+  if (has_lost && role_ != Role::adoption) return conclude(in_use());
+  if (sight.owner.empty() && sight.is_restored && role_ == Role::command) {
+    return conclude(may_be_in_use());
+  }
+  ZKP_TRY(const bool may, may_take(sight));
+  if (!may) return conclude(not_ours());
+  if (sight.owner.empty()) return take();
+  ZKP_CHECK(
+      bucket_.write_marker(fmt::format("{} {} {}", sight.owner, sight.owners_place, sight.self)));
+  return wait();
+}
+
+base::Result<bool> Ownership::is_related(const Sight& sight) {
+  if (lineage_of(sight.owner) == lineage_of(sight.self)) return true;
+  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyStart)));
+  for (const std::string& key : stored) {
+    ZKP_TRY(const Rows known,
+            pool_.use([&](Connection& c) { return c.query(kKnowsKey, Params().text(key)); }));
+    if (!known.empty()) return true;
+  }
+  return false;
+}
+
+base::Result<bool> Ownership::may_take(const Sight& sight) {
+  if (role_ == Role::adoption) return true;
+  ZKP_TRY(const bool related, is_related(sight));
+  if (related || role_ == Role::command) return related;
+  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyStart)));
+  ZKP_TRY(const Rows listed, pool_.use([](Connection& c) { return c.query(kAnyObject, {}); }));
+  return listed.empty() && std::ranges::none_of(stored, is_our_key);
+}
+
+}  // namespace zkp::network::store::postgres

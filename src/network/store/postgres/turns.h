@@ -1,0 +1,40 @@
+#pragma once
+
+#include <condition_variable>
+#include <mutex>
+#include <set>
+#include <string>
+
+namespace zkp::network::store::postgres {
+
+// Lets one call of each project run at a time. Calls that need a project's lock in the database wait
+// here instead, where they hold no connection that other projects need. Thread-safe.
+class Turns {
+ public:
+  // Waits until the project has no other Turn.
+  class Turn {
+   public:
+    Turn(Turns& turns, std::string project) : turns_(turns), project_(std::move(project)) {
+      std::unique_lock lock(turns_.mutex_);
+      turns_.ended_.wait(lock, [&] { return turns_.running_.insert(project_).second; });
+    }
+    Turn(const Turn&) = delete;
+    Turn& operator=(const Turn&) = delete;
+    ~Turn() {
+      const std::lock_guard lock(turns_.mutex_);
+      turns_.running_.erase(project_);
+      turns_.ended_.notify_all();
+    }
+
+   private:
+    Turns& turns_;
+    const std::string project_;
+  };
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable ended_;
+  std::set<std::string> running_;
+};
+
+}  // namespace zkp::network::store::postgres

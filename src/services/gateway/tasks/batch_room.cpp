@@ -1,0 +1,52 @@
+#include "services/gateway/tasks/batch_room.h"
+
+#include <utility>
+
+#include "network/http/fair_pool.h"
+
+namespace zkp::services::gateway {
+
+BatchRoom::BatchRoom(const Caller& caller, const network::store::Pending& pending,
+                     const network::store::PendingLimits& limits,
+                     std::chrono::milliseconds max_time)
+    : caller_(caller),
+      pending_(pending),
+      limits_(limits),
+      end_(network::http::thread_cpu_time() + max_time) {}
+
+base::Status BatchRoom::take() {
+  if (status_.ok()) status_ = check();
+  if (status_.ok()) ++taken_;
+  return status_;
+}
+
+void BatchRoom::give_back() {
+  if (--taken_ == 0) return;
+  for (const auto& rate : caller_.rates) rate->give_back();
+}
+
+// The first task is looked at however late it is.
+base::Status BatchRoom::check() {
+  ZKP_CHECK(check_room({pending_.of_all + taken_, pending_.of_project + taken_}, limits_));
+  if (std::exchange(is_first_, false)) return {};
+  if (network::http::thread_cpu_time() > end_) {
+    return base::Error{base::ErrorCode::resource_exhausted,
+                       "the batch has used up its processor time; send the remaining tasks again"};
+  }
+  if (taken_ == 0 || take_request()) return {};
+  return base::Error{
+      base::ErrorCode::resource_exhausted,
+      "the rate limit allows no more tasks now: each new task counts as one request"};
+}
+
+// Counts a request for all of the caller's limits, or for none.
+bool BatchRoom::take_request() {
+  for (std::size_t i = 0; i < caller_.rates.size(); ++i) {
+    if (caller_.rates[i]->allows(RateLimit::Clock::now())) continue;
+    for (std::size_t earlier = 0; earlier < i; ++earlier) caller_.rates[earlier]->give_back();
+    return false;
+  }
+  return true;
+}
+
+}  // namespace zkp::services::gateway

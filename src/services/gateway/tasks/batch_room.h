@@ -1,0 +1,37 @@
+#pragma once
+
+#include <chrono>
+
+#include "network/store/store.h"
+#include "services/gateway/access/access.h"
+
+namespace zkp::services::gateway {
+
+// Decides whether the gateway looks at another new task of a batch: by the quota of waiting tasks, by the
+// caller's rate limits, and by the processor time that the batch has taken. For one thread.
+class BatchRoom {
+ public:
+  // REQUIRES: the caller outlives this object.
+  BatchRoom(const Caller& caller, const network::store::Pending& pending,
+            const network::store::PendingLimits& limits, std::chrono::milliseconds max_time);
+
+  // Takes a place for a task. Each after the first counts as a request. After resource_exhausted, all
+  // further calls return the same error.
+  base::Status take();
+  // Frees the last place, because its task is refused for another reason.
+  void give_back();
+
+ private:
+  base::Status check();
+  bool take_request();
+
+  const Caller& caller_;
+  const network::store::Pending pending_;
+  const network::store::PendingLimits limits_;
+  const std::chrono::nanoseconds end_;  // in the processor time of this thread
+  std::uint64_t taken_ = 0;
+  bool is_first_ = true;
+  base::Status status_;
+};
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,24 @@
+#include "services/gateway/tasks/built_in_quota.h"
+
+namespace zkp::services::gateway {
+
+base::Status BuiltInQuota::charge(const statement::ProjectId& project,
+                                  const statement::CircuitId& circuit, std::uint64_t max_bytes) {
+  const statement::Shape* const shape = circuit.shape();
+  if (shape == nullptr) return {};
+  {
+    const std::lock_guard lock(mutex_);
+    if (paid_.contains(circuit)) return {};
+  }
+  const auto found = store_.find_circuit(circuit);
+  if (!found.ok()) {
+    if (found.error().code != base::ErrorCode::not_found) return found.error();
+    ZKP_TRY(const prover::FamilySize size, proofs_.size_of(*shape));
+    ZKP_CHECK(store_.charge_built_in(project, *shape, {size.file_bytes, max_bytes}));
+  }
+  const std::lock_guard lock(mutex_);
+  paid_.insert(circuit);
+  return {};
+}
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <mutex>
+#include <set>
+
+#include "network/store/store.h"
+#include "prover/checker.h"
+
+namespace zkp::services::gateway {
+
+// The first task for a size of a built-in circuit makes the network store a key for ever. This counts
+// such keys for the project that causes them. Thread-safe.
+class BuiltInQuota {
+ public:
+  // REQUIRES: the store and the checker outlive this object.
+  BuiltInQuota(network::store::Store& store, const prover::Checker& proofs)
+      : store_(store), proofs_(proofs) {}
+
+  // resource_exhausted if the circuit needs a new key, and the project has no room for it. It blocks only
+  // for a built-in circuit that this gateway has not seen yet.
+  base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
+                      std::uint64_t max_bytes);
+
+ private:
+  network::store::Store& store_;
+  const prover::Checker& proofs_;
+  std::mutex mutex_;
+  std::set<statement::CircuitId> paid_;
+};
+
+}  // namespace zkp::services::gateway
