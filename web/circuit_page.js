@@ -8,7 +8,7 @@ import { problemView } from "./problem_view.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
 
-const MOST_VERSIONS = 10; // the latest ones
+const MOST_VERSIONS = 10; // the latest ones; the current and the chosen one are shown too
 
 const setups = {
   verified: "Safe if one contributor to its ceremony deleted their secret. The ceremony was verified.",
@@ -127,7 +127,11 @@ export const circuitPage = {
 
   async load({ name }) {
     const circuit = await get(circuitPath(name));
-    const others = (circuit.versions ?? []).slice(-MOST_VERSIONS).reverse();
+    const all = circuit.versions ?? [];
+    const isOlder = !circuit.current && all.length > MOST_VERSIONS;
+    const current = isOlder ? await get(circuitPath(circuit.circuit_type)).catch(() => circuit) : circuit;
+    const shown = all.length ? new Set([...all.slice(-MOST_VERSIONS), circuit.circuit, current.circuit]) : [];
+    const others = [...shown].sort((first, second) => second.split("@")[1] - first.split("@")[1]);
     const versions = await Promise.all(others.map((id) => (id === circuit.circuit ? circuit : get(circuitPath(id)))));
     return { circuit, versions };
   },

@@ -53,10 +53,11 @@ const problemView = ({ code, severity, message, advice }) =>
     h("p", {}, advice, " ", code && moreAbout(code)),
   ]);
 
-// The overview shows all problems, the other pages only errors. `since`: the time of the data that the page shows, if it
-// could not be refreshed.
+// The overview shows all problems, the other pages only errors and an open gateway. `since`: the time of the data that the
+// page shows, if it could not be refreshed.
 export function problemsView({ problems }, route, since) {
-  const shown = problems.filter((problem) => route.page === "" || problem.severity === "error");
+  const isUrgent = ({ severity, code }) => severity === "error" || code === "gateway_open";
+  const shown = problems.filter((problem) => route.page === "" || isUrgent(problem));
   const age = since && h("li", { class: "plain", "data-key": "age" }, `This page shows the state of ${since}.`);
   return (
     (shown.length > 0 || age) && h("ul", { class: "problems", "aria-label": "Problems" }, shown.map(problemView), age)

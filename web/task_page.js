@@ -1,5 +1,5 @@
 // One task: where it is now, how it got there, and its proof or the reason for its failure.
-import { call, get, taskPath } from "./api.js";
+import { call, circuitPath, get, taskPath } from "./api.js";
 import { h } from "./dom.js";
 import { duration, time } from "./format.js";
 import { badge, card, confirm, copyable, facts, head, moreAbout, say } from "./parts.js";
@@ -56,7 +56,11 @@ export const taskPage = {
     if (before && TERMINAL.includes(before.task.status)) return before;
     const task = await get(taskPath(name));
     const calldata = task.result?.proof && (await get(`${taskPath(name)}/calldata`));
-    return { task, calldata };
+    // The sizes of a built-in circuit follow a slash. All sizes have one page.
+    const circuit = task.circuit.split("/")[0];
+    const isDeleted =
+      TERMINAL.includes(task.status) && (await get(circuitPath(circuit)).catch((problem) => problem.status)) === 404;
+    return { task, calldata, circuit: isDeleted ? null : circuit };
   },
 
   // The server tells each change of the state and of the progress.
@@ -70,10 +74,8 @@ export const taskPage = {
     return () => events.close();
   },
 
-  view({ session, data: { task, calldata }, state, redraw, refresh }) {
+  view({ session, data: { task, calldata, circuit }, state, redraw, refresh }) {
     const hasEnded = TERMINAL.includes(task.status);
-    // The sizes of a built-in circuit follow a slash. All sizes have one page.
-    const circuit = task.circuit.split("/")[0];
     return [
       head(
         `Proof of ${task.circuit}`,
@@ -91,7 +93,12 @@ export const taskPage = {
           { id: "facts" },
           facts([
             ["ID", copyable("the ID", task.task_id)],
-            ["Circuit", h("a", { href: link("circuits", circuit) }, task.circuit)],
+            [
+              "Circuit",
+              circuit
+                ? h("a", { href: link("circuits", circuit) }, task.circuit)
+                : h("span", {}, task.circuit, " ", badge("deleted")),
+            ],
             ["Submitted", time(task.created_at)],
             ["Worker", task.worker_id],
             ["Waited", task.queue_ms !== undefined && duration(task.queue_ms)],

@@ -51,6 +51,9 @@ const circuitRow = (used) =>
     used.deleted ? "–" : size(used.stored_bytes),
   ]);
 
+/** @type {(first: CircuitUsage, second: CircuitUsage) => number} */
+const byName = (first, second) => first.circuit.localeCompare(second.circuit, "en", { numeric: true });
+
 /** @type {(route: Route) => HTMLElement} */
 const choices = (route) =>
   h(
@@ -105,7 +108,7 @@ export const usagePage = {
         "Circuits",
         { id: "usage" },
         data.usage.length
-          ? table("Table of the usage of each circuit", columns, data.usage.map(circuitRow))
+          ? table("Table of the usage of each circuit", columns, [...data.usage].sort(byName).map(circuitRow))
           : empty("No task has ended in this period."),
         pages("Pages of circuits", route, data.next_cursor, ["First page", "Next page"]),
       ),

@@ -1,6 +1,6 @@
 // Deleting circuits, and the page of usage.
 import { strict as assert } from "node:assert";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { file, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
@@ -20,6 +20,15 @@ function addProduct(url, version, key, ...options) {
   writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
   zkpOk("proof", "submit", `product@${version}`, "--inputs", file("product.json"), "--wait", "--url", url);
 }
+
+// A custom section changes the program's digest, so each number makes a new version.
+function addVersion(url, name, number) {
+  const section = Buffer.from([0, 3, 1, "v".charCodeAt(0), number]);
+  writeFileSync(file("version.wasm"), Buffer.concat([readFileSync(data("product.wasm")), section]));
+  zkpOk("circuit", "add", name, "--wasm", file("version.wasm"), "--zkey", data("product_plonk.zkey"), "--url", url);
+}
+
+const keysOf = (page, selector) => page.$$eval(selector, (all) => all.map((each) => each.dataset.key));
 
 export async function testAccounts(inPage) {
   await inPage("a refused deletion says why, and a version is deleted only after a question", async ({ page, t, allowErrors }) => {
@@ -61,5 +70,32 @@ export async function testAccounts(inPage) {
     await inspect(page);
     await page.goto(`${url}/#/usage?period=last+month`);
     await shows(page, "#period", new Date(new Date().setUTCDate(0)).toISOString().slice(0, 10));
+  });
+  await inPage("a long name with many versions fits a phone, and keeps its order", async ({ page, t, allowErrors }) => {
+    allowErrors(/status of 404 .*circuits\/W+/);
+    const url = await startDevelopmentNetwork(t);
+    const name = "W".repeat(48);
+    const version = (number) => `${name}@${number}`;
+    for (let number = 1; number <= 12; number++) addVersion(url, name, number);
+    writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
+    for (const number of [1, 2, 10])
+      zkpOk("proof", "submit", version(number), "--inputs", file("product.json"), "--wait", "--url", url);
+
+    await page.goto(`${url}/#/circuits/${version(12)}`);
+    await page.waitForSelector(".version");
+    assert.deepEqual(await keysOf(page, ".version"), [12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 1].map(version));
+    await inspect(page);
+
+    await page.click('nav a[href="#/usage"]');
+    await shows(page, "#usage", version(10));
+    const proven = [1, 2, 10].map(version);
+    const rows = await keysOf(page, "#usage tbody tr");
+    assert.deepEqual(rows.filter((row) => proven.includes(row)), proven);
+
+    zkpOk("circuit", "delete", version(2), "--url", url);
+    const { tasks } = await (await fetch(`${url}/api/v1/proof`)).json();
+    await page.goto(`${url}/#/tasks/${tasks.find((task) => task.circuit === version(2)).task_id}`);
+    await shows(page, "#facts", "deleted");
+    assert.equal(await page.$('#facts a[href*="circuits"]'), null);
   });
 }

@@ -35,6 +35,19 @@ export async function testFailures(inPage) {
     cluster("start", leader);
     await shows(page, "#health", "Working");
   });
+  await inPage("each page warns of a gateway that needs no API keys", async ({ page, t }) => {
+    const restart = (withoutKeys) => {
+      cluster("stop", "api-gateway");
+      process.env.ZKP_NO_API_KEYS = String(withoutKeys);
+      cluster("start", "api-gateway");
+      delete process.env.ZKP_NO_API_KEYS;
+    };
+    t.after(() => restart(false));
+    restart(true);
+    await open(page, `${url}/#/usage`, "Usage");
+    await shows(page, ".problems", "needs no API keys");
+    await inspect(page);
+  });
   for (const node of ["postgres", "api-gateway"]) {
     await inPage(`without ${node}, the page says what is wrong, and keeps what it showed`, async ({ page, t, allowErrors }) => {
       allowErrors(/Failed to load resource/);
