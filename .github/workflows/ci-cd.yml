@@ -60,7 +60,8 @@ jobs:
           - name: cluster
             groups: deployments operations
             run: >-
-              scripts/ci circuits && scripts/ci operations && scripts/ci deployments && scripts/ci storage &&
+              scripts/ci circuits && scripts/ci operations && scripts/ci isolation &&
+              scripts/ci deployments && scripts/ci storage &&
               scripts/ci kubernetes && scripts/ci monitoring && scripts/ci upgrade
           - name: library
             groups: library projects wasm

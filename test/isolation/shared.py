@@ -1,0 +1,40 @@
+"""A cluster with several projects."""
+
+import itertools
+
+from harness import wait_until
+from harness.operated import Operated
+from tenant import Tenant
+
+WORKERS = ["worker-1", "worker-2"]
+NUMBERS = itertools.count(1)
+
+
+class Shared(Operated):
+    def tenant(self, *options, name="", role="admin"):
+        """By default, it has a new project."""
+        options = options or ("--most-pending", "0")
+        key = self.operator("keys", "create", "--project", name or f"p{next(NUMBERS)}", "--role", role, *options)
+        tenant = Tenant(self.api.url, key)
+        self.addCleanup(tenant.close)
+        return tenant
+
+    def restart(self, node, **settings):
+        self.cluster("stop", node)
+        self.cluster("start", node, **settings)
+        wait_until(f"{node} is ready", self.cluster.api(node).is_ready)
+
+    def log_of(self, node):
+        return (self.cluster.folder / f"logs/{node}.log").read_text()
+
+    def pid_of(self, node):
+        return int((self.cluster.folder / "pids" / node).read_text())
+
+    def copy_circuit(self, project, name, count, memory_bytes=None):
+        """Adds the names copy-1, copy-2 and so on, far quicker than registrations."""
+        self.sql(f"""
+            INSERT INTO circuits SELECT (jsonb_populate_record(c, jsonb_build_object(
+              'id', '{project}:copy-' || n || '@1', 'circuit_type', 'copy-' || n,
+              'memory_bytes', {memory_bytes or "c.memory_bytes"}))).*
+            FROM circuits c, generate_series(1, {count}) n WHERE c.id = '{project}:{name}@1' ON CONFLICT DO NOTHING;
+            INSERT INTO circuit_names SELECT '{project}', 'copy-' || n, 1 FROM generate_series(1, {count}) n ON CONFLICT DO NOTHING""")
