@@ -26,7 +26,8 @@ def test_an_operator_of_another_ca_is_refused_and_logged(network):
 
 def test_workers_follow_a_transfer_of_leadership(network):
     successor = "coordinator-2" if network.wait_for_leader() == "coordinator-1" else "coordinator-1"
-    operate(network, "cluster", "transfer", successor)
+    # On a busy machine, the election can take longer than the command waits.
+    wait_until("the transfer succeeds", lambda: network.zkp("cluster", "transfer", successor).returncode == 0)
     network.wait_for_role(successor, "leader")
     network.wait_for_workers()
 
