@@ -25,7 +25,7 @@ std::string pointer_to(std::string_view parent, std::size_t index) {
 
 void InputErrors::add(std::string pointer, std::string detail) {
   ++count_;
-  if (details_.size() < kMostDetails) details_.push_back({std::move(pointer), std::move(detail)});
+  if (details_.size() < kMaxDetails) details_.push_back({std::move(pointer), std::move(detail)});
 }
 
 Status InputErrors::status(std::string_view subject) const {

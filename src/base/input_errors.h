@@ -18,7 +18,7 @@ std::string pointer_to(std::string_view parent, std::size_t index);
 class InputErrors {
  public:
   // Only the first errors are kept, so that the answer stays short. All are counted.
-  static constexpr std::size_t kMostDetails = 20;
+  static constexpr std::size_t kMaxDetails = 20;
 
   void add(std::string pointer, std::string detail);
   [[nodiscard]] std::size_t count() const { return count_; }

@@ -38,7 +38,7 @@ TEST(InputErrors, KeepOnlyTheFirstOnesAndCountAll) {
   InputErrors errors;
   for (std::size_t i = 0; i < 1000; ++i) errors.add(pointer_to("", i), "is wrong");
   const Error error = errors.status().error();
-  ASSERT_EQ(error.details.size(), InputErrors::kMostDetails);
+  ASSERT_EQ(error.details.size(), InputErrors::kMaxDetails);
   EXPECT_EQ(error.details.back().pointer, "/19");
   EXPECT_EQ(error.message, "/0: is wrong (the first of 1000 errors)");
   EXPECT_EQ(errors.count(), 1000U);

@@ -27,16 +27,16 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 std::string similar_name(std::string_view word, std::span<const std::string> names) {
-  constexpr std::size_t kMostLetters = 64;  // the distance takes quadratic time
-  if (word.empty() || word.size() > kMostLetters) return {};
+  constexpr std::size_t kMaxLetters = 64;  // the distance takes quadratic time
+  if (word.empty() || word.size() > kMaxLetters) return {};
   // Two swapped letters count as two changes.
-  std::size_t least = 2 + word.size() / 4;
+  std::size_t min = 2 + word.size() / 4;
   std::string similar;
   for (const std::string& name : names) {
-    if (name.size() > kMostLetters) continue;
+    if (name.size() > kMaxLetters) continue;
     const std::size_t distance = edit_distance(word, name);
-    if (distance >= least || distance >= name.size()) continue;
-    least = distance;
+    if (distance >= min || distance >= name.size()) continue;
+    min = distance;
     similar = name;
   }
   return similar;

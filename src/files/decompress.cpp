@@ -20,8 +20,8 @@ namespace {
 using Room = std::span<std::uint8_t>;
 
 // Twice what `zstd --ultra -22` and `zstd --long` need, and four times `xz -9`.
-constexpr int kMostWindowLog = 28;
-static_assert(std::uint64_t{1} << kMostWindowLog == kMaxWindowBytes);
+constexpr int kMaxWindowLog = 28;
+static_assert(std::uint64_t{1} << kMaxWindowLog == kMaxWindowBytes);
 
 enum class State : std::uint8_t { unfinished, finished, damaged, out_of_memory };
 
@@ -83,7 +83,7 @@ class Bzip2 : Pinned {
 
 class Xz : Pinned {
  public:
-  Xz() { std::ignore = lzma_stream_decoder(&stream_, std::uint64_t{1} << kMostWindowLog, 0); }
+  Xz() { std::ignore = lzma_stream_decoder(&stream_, std::uint64_t{1} << kMaxWindowLog, 0); }
   ~Xz() { lzma_end(&stream_); }
 
   Step step(base::ByteView input, Room room) {
@@ -108,7 +108,7 @@ class Xz : Pinned {
 class Zstd : Pinned {
  public:
   Zstd() : context_(ZSTD_createDCtx()) {
-    if (context_ != nullptr) ZSTD_DCtx_setParameter(context_, ZSTD_d_windowLogMax, kMostWindowLog);
+    if (context_ != nullptr) ZSTD_DCtx_setParameter(context_, ZSTD_d_windowLogMax, kMaxWindowLog);
   }
   ~Zstd() { ZSTD_freeDCtx(context_); }
 

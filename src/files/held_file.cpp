@@ -23,15 +23,15 @@ base::Result<std::span<std::uint8_t>> HeldFile::allocate(std::uint64_t size_byte
 
 base::Status HeldFile::unpack_as(Kind wanted) {
   // While the content grows, it takes up to three times its size.
-  const std::uint64_t most_bytes =
-      std::min(most_bytes_of(wanted), base::usable_resources().memory_bytes / 4);
+  const std::uint64_t max_bytes =
+      std::min(max_bytes_of(wanted), base::usable_resources().memory_bytes / 4);
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
     ZKP_TRY(auto content, collect_in_memory(produce));
     bytes_ = content.reveal();
     memory_ = std::move(content);
     return bytes_;
   };
-  return about(subject_of(wanted), unpack(bytes_, {wanted, most_bytes}, keep));
+  return about(subject_of(wanted), unpack(bytes_, {wanted, max_bytes}, keep));
 }
 
 base::Result<HeldFile> HeldFile::read(const std::filesystem::path& path, Kind wanted) {

@@ -10,7 +10,7 @@ namespace zkp::files {
 namespace {
 
 // Encoded text, compressed by its author, and again by a web server.
-constexpr int kMostWrappings = 3;
+constexpr int kMaxWrappings = 3;
 
 bool is_wrapping(Kind kind) { return is_compressed(kind) || kind == Kind::encoded_text; }
 
@@ -32,10 +32,10 @@ base::Status unwrap_wanted(base::ByteView file, const Wanted& wanted, const Sink
   return unwrap(file, [&](base::ByteView piece) -> base::Status {
     if (size_bytes == 0) ZKP_CHECK(check_first_piece(piece, wanted.kind));
     size_bytes += piece.size();
-    if (size_bytes <= wanted.most_bytes) return sink(piece);
+    if (size_bytes <= wanted.max_bytes) return sink(piece);
     return base::Error{base::ErrorCode::too_large,
                        fmt::format("this is {}, and unpacked it exceeds the limit of {} bytes",
-                                   describe(kind_of(file)), wanted.most_bytes)};
+                                   describe(kind_of(file)), wanted.max_bytes)};
   });
 }
 
@@ -43,7 +43,7 @@ base::Status unwrap_wanted(base::ByteView file, const Wanted& wanted, const Sink
 
 base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& keep) {
   for (int removed = 0; is_wrapping(kind_of(file)); ++removed) {
-    if (removed == kMostWrappings) {
+    if (removed == kMaxWrappings) {
       return base::Error{
           base::ErrorCode::invalid_argument,
           fmt::format("it is compressed or encoded more than {} times: unpack it first", removed)}
@@ -56,7 +56,7 @@ base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& kee
 
 Kind kind_of_content(base::ByteView file) {
   base::SecretBytes head;
-  for (int removed = 0; removed < kMostWrappings && is_wrapping(kind_of(file)); ++removed) {
+  for (int removed = 0; removed < kMaxWrappings && is_wrapping(kind_of(file)); ++removed) {
     base::SecretBytes inner;
     std::ignore = unwrap(file, [&](base::ByteView piece) -> base::Status {
       inner = base::SecretBytes::copy_of(piece);
@@ -69,7 +69,7 @@ Kind kind_of_content(base::ByteView file) {
   return kind_of(file);
 }
 
-std::uint64_t most_bytes_of(Kind kind) {
+std::uint64_t max_bytes_of(Kind kind) {
   constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
   if (kind == Kind::json) return 512 * kMiB;  // the longest string of Node, and so of snarkjs
   if (kind == Kind::wasm) return kGiB;        // the largest module of Node

@@ -13,14 +13,14 @@ namespace zkp::files {
 
 struct Wanted {
   Kind kind;
-  std::uint64_t most_bytes;  // after unpacking; a file without a wrapping has no limit
+  std::uint64_t max_bytes;  // after unpacking; a file without a wrapping has no limit
 };
 
 // The memory that a decoder of xz or zstd may use. It needs no more than it has unpacked.
 inline constexpr std::uint64_t kMaxWindowBytes = std::uint64_t{1} << 28;
 
 // The limit for content that is unpacked, or comes from a pipe.
-std::uint64_t most_bytes_of(Kind kind);
+std::uint64_t max_bytes_of(Kind kind);
 
 // Passes content to the sink.
 using Producer = std::function<base::Status(const Sink& sink)>;
@@ -32,7 +32,7 @@ base::Result<base::GrowingSecret<std::uint8_t>> collect_in_memory(const Producer
 // Calls `keep` once for each wrapping, from the outside, and so never for a plain file. Then the
 // caller holds the plain content.
 //   invalid_argument  the file is damaged, or of another kind: see expect_kind()
-//   too_large         the content exceeds wanted.most_bytes
+//   too_large         the content exceeds wanted.max_bytes
 base::Status unpack(base::ByteView file, const Wanted& wanted, const Keeper& keep);
 
 // The kind of what is inside the wrappings, as far as the beginning of the file tells.

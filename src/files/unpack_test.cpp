@@ -14,7 +14,7 @@ using namespace std::string_literals;
 using testing::HasSubstr;
 
 // The plain content, or the message of the error.
-std::string unpacked(std::string file, Kind kind, std::uint64_t most_bytes = 1 << 20) {
+std::string unpacked(std::string file, Kind kind, std::uint64_t max_bytes = 1 << 20) {
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
     std::string plain;
     ZKP_CHECK(produce([&](base::ByteView piece) {
@@ -24,7 +24,7 @@ std::string unpacked(std::string file, Kind kind, std::uint64_t most_bytes = 1 <
     file = plain;
     return base::as_bytes(file);
   };
-  const base::Status status = unpack(base::as_bytes(file), {kind, most_bytes}, keep);
+  const base::Status status = unpack(base::as_bytes(file), {kind, max_bytes}, keep);
   return status.ok() ? file : status.error().message;
 }
 

@@ -27,14 +27,14 @@ std::string name_of_file(const fs::path& path) {
   return path == "-" ? "standard input" : path.native();
 }
 
-base::Status read_stream(const fs::path& path, std::uint64_t most_bytes, const Sink& sink) {
+base::Status read_stream(const fs::path& path, std::uint64_t max_bytes, const Sink& sink) {
   // Node gives its children a socket as standard input, which cannot be opened by its name.
   const bool is_stdin = path == "-" || path == "/dev/stdin";
   const base::Descriptor stream(is_stdin ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
                                          : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (stream.get() < 0) return base::file_error(name_of_file(path), "open", errno);
   base::SecretBytes piece(kPieceBytes);
-  for (std::uint64_t size_bytes = 0; size_bytes <= most_bytes;) {
+  for (std::uint64_t size_bytes = 0; size_bytes <= max_bytes;) {
     const ssize_t got = ::read(stream.get(), piece.reveal_mutable().data(), piece.size());
     if (got == 0) return {};
     if (got < 0 && errno == EINTR) continue;
@@ -44,7 +44,7 @@ base::Status read_stream(const fs::path& path, std::uint64_t most_bytes, const S
   }
   return base::Error{base::ErrorCode::too_large,
                      fmt::format("{}: want at most {} bytes from a pipe: save them to a file",
-                                 name_of_file(path), most_bytes)};
+                                 name_of_file(path), max_bytes)};
 }
 
 base::Error about_temporary_file(base::Error error) {
@@ -74,7 +74,7 @@ base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
   const fs::file_status status = fs::status(path, ignored);
   if (path == "-" || path == "/dev/stdin" || fs::is_fifo(status)) {
     return collect(kind,
-                   [&](const Sink& sink) { return read_stream(path, most_bytes_of(kind), sink); });
+                   [&](const Sink& sink) { return read_stream(path, max_bytes_of(kind), sink); });
   }
   if (fs::is_directory(status)) {
     return about_file(path, {.code = base::ErrorCode::invalid_argument,
@@ -91,7 +91,7 @@ base::Result<UserFile> UserFile::open(const fs::path& path, Kind wanted) {
     ZKP_TRY(file, collect(wanted, produce));
     return file.bytes();
   };
-  const base::Status unpacked = unpack(file.bytes(), {wanted, most_bytes_of(wanted)}, keep);
+  const base::Status unpacked = unpack(file.bytes(), {wanted, max_bytes_of(wanted)}, keep);
   if (unpacked.ok()) return file;
   base::Error error = about(subject_of(wanted), unpacked.error());
   error.names_file = false;  // It may name a temporary file.

@@ -9,8 +9,8 @@
 namespace zkp::statement {
 namespace {
 
-constexpr std::size_t kMostTypeBytes = 64;
-constexpr std::size_t kMostSizes = 8;
+constexpr std::size_t kMaxTypeBytes = 64;
+constexpr std::size_t kMaxSizes = 8;
 
 base::Error wrong_id() {
   return {base::ErrorCode::invalid_argument,
@@ -31,9 +31,9 @@ std::string Shape::id() const {
 
 base::Result<Shape> Shape::parse(std::string_view id) {
   const std::size_t slash = std::min(id.find('/'), id.size());
-  Shape shape{.circuit_type = std::string(id.substr(0, std::min(slash, kMostTypeBytes + 1))),
+  Shape shape{.circuit_type = std::string(id.substr(0, std::min(slash, kMaxTypeBytes + 1))),
               .sizes = {}};
-  if (slash == 0 || slash > kMostTypeBytes ||
+  if (slash == 0 || slash > kMaxTypeBytes ||
       !std::ranges::all_of(shape.circuit_type, may_stand_in_name)) {
     return wrong_id();
   }
@@ -44,7 +44,7 @@ base::Result<Shape> Shape::parse(std::string_view id) {
     const auto [stop, error] = std::from_chars(digits.data(), digits.data() + digits.size(), size);
     const bool one_form = digits.size() == 1 || !digits.starts_with('0');  // one text for one shape
     if (error != std::errc{} || stop != digits.data() + digits.size() || !one_form ||
-        shape.sizes.size() == kMostSizes) {
+        shape.sizes.size() == kMaxSizes) {
       return wrong_id();
     }
     shape.sizes.push_back(size);

@@ -23,8 +23,8 @@ std::optional<std::uint64_t> parse_version(std::string_view digits) {
 
 base::Result<ProjectId> ProjectId::parse(std::string_view text) {
   constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789-";
-  constexpr std::size_t kMostCharacters = 48;
-  if (!text.empty() && text.size() <= kMostCharacters && text.front() >= 'a' &&
+  constexpr std::size_t kMaxCharacters = 48;
+  if (!text.empty() && text.size() <= kMaxCharacters && text.front() >= 'a' &&
       text.find_first_not_of(kAllowed) == std::string_view::npos) {
     return ProjectId{std::string(text)};
   }
@@ -32,7 +32,7 @@ base::Result<ProjectId> ProjectId::parse(std::string_view text) {
       ErrorCode::invalid_argument,
       fmt::format("project: want 1 to {} lower-case letters, digits and '-', beginning with "
                   "a letter, got '{}'",
-                  kMostCharacters, text)};
+                  kMaxCharacters, text)};
 }
 
 base::Result<CircuitReference> CircuitReference::parse(ProjectId project, std::string_view text) {

@@ -109,6 +109,6 @@ struct Proof {
   friend bool operator==(const Proof&, const Proof&) = default;
 };
 // More do not fit into the network's messages.
-inline constexpr std::size_t kMostPublicSignals = 8192;
+inline constexpr std::size_t kMaxPublicSignals = 8192;
 
 }  // namespace zkp::statement

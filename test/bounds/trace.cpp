@@ -91,14 +91,13 @@ void trace_difference() {
 
 template <class M>
 void trace_sums() {
-  trace<M>("carried", [] {
-    return Arguments{kMostBound, output(carried(input<Uncarried<M, kMostBound>>()))};
-  });
+  trace<M>("carried",
+           [] { return Arguments{kMaxBound, output(carried(input<Uncarried<M, kMaxBound>>()))}; });
   trace<M>("negated_where", [] {
     const Mask mask = is_negative(broadcast(input_word()));
     return Arguments{output(negated_where(mask, input<Lanes<M, 1>>()))};
   });
-  trace_difference<M, 0, 1, kMostBound - 1>();
+  trace_difference<M, 0, 1, kMaxBound - 1>();
   trace_difference<M, 0, 4, 2>();
   trace_difference<M, 2, 1, 1>();
   trace_difference<M, 4, 1, 1>();
@@ -110,16 +109,16 @@ void trace_sums() {
 template <class M>
 void trace_products() {
   trace<M>("wide_product", [] {
-    const auto a = input<Uncarried<M, kMostBound>>();
-    const auto b = input<Lanes<M, kMostBound>>();
+    const auto a = input<Uncarried<M, kMaxBound>>();
+    const auto b = input<Lanes<M, kMaxBound>>();
     output(wide_product(factor_of(a), b).column);
-    return Arguments{kMostBound};
+    return Arguments{kMaxBound};
   });
   trace<M>("wide_square", [] {
-    output(wide_square(input<Lanes<M, kMostBound>>()).column);
-    return Arguments{kMostBound};
+    output(wide_square(input<Lanes<M, kMaxBound>>()).column);
+    return Arguments{kMaxBound};
   });
-  for_largest_products<kMostBound>([]<unsigned N> {
+  for_largest_products<kMaxBound>([]<unsigned N> {
     trace<M>("product", [] {
       const auto a = input<Lanes<M, N>>();
       const auto b = input<Lanes<M, 1>>();
@@ -134,12 +133,12 @@ void trace_products() {
 }
 
 void trace_fq2() {
-  for_largest_products<kMostBound / 2>([]<unsigned N> {
+  for_largest_products<kMaxBound / 2>([]<unsigned N> {
     trace<Modulus<FqPrime>>("fq2_product", [] {
       const Fq2Lanes<N> a{input<FqLanes<N>>(), input<FqLanes<N>>()};
       const Fq2Lanes<1> b{input<FqLanes<1>>(), input<FqLanes<1>>()};
       const auto result = product(a, b);
-      return Arguments{N, kMostBound / 2, output(result.c0), output(result.c1)};
+      return Arguments{N, kMaxBound / 2, output(result.c0), output(result.c1)};
     });
   });
 #if defined(__AVX512IFMA__)
@@ -177,7 +176,7 @@ void trace_ntt() {
     cross<2 * kLaneProductBound>(a, b);
     output(a.limb);
     output(b.limb);
-    return Arguments{2 * kLaneProductBound, kMostGrowth};
+    return Arguments{2 * kLaneProductBound, kMaxGrowth};
   });
 }
 #endif

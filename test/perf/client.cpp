@@ -18,7 +18,7 @@ using base::ErrorCode;
 using boost::system::error_code;
 
 constexpr auto kNoThrow = asio::as_tuple(asio::use_awaitable);
-constexpr std::chrono::seconds kMostIdle{3};
+constexpr std::chrono::seconds kMaxIdle{3};
 constexpr int kHttp11 = 11;
 
 Error failure(const char* step, error_code error) {
@@ -65,7 +65,7 @@ Client::Client(const asio::any_io_executor& executor, Address address, tcp::endp
 
 asio::awaitable<base::Status> Client::connect() {
   const auto now = std::chrono::steady_clock::now();
-  if (open_ && now - last_used_ < kMostIdle) co_return base::Status();
+  if (open_ && now - last_used_ < kMaxIdle) co_return base::Status();
   stream_.close();
   buffer_.clear();
   const auto [error] = co_await stream_.async_connect(endpoint_, kNoThrow);

@@ -64,7 +64,7 @@ class Load {
 
   // When request `number` is due; none: no more are.
   std::optional<Steady::time_point> due(std::uint64_t number) const {
-    if (number >= options_.most_requests) return std::nullopt;
+    if (number >= options_.max_requests) return std::nullopt;
     const Steady::time_point at =
         options_.rate == 0
             ? Steady::now()

@@ -25,7 +25,7 @@ struct LoadOptions {
   double rate = 0;
   std::size_t connections = 64;                  // at most
   std::chrono::milliseconds duration{10'000};    // in which requests become due
-  std::uint64_t most_requests = UINT64_MAX;      // that become due
+  std::uint64_t max_requests = UINT64_MAX;       // that become due
   std::chrono::milliseconds task_limit{60'000};  // a request is given up after so long
 };
 

@@ -66,14 +66,14 @@ LoadResult run(const FakeGateway& gateway, const LoadOptions& options) {
 TEST(Load, MeasuresFromWhenARequestWasDue) {
   const FakeGateway gateway(std::chrono::milliseconds(20));
   const LoadResult result =
-      run(gateway, {.mode = Mode::submit, .rate = 200, .connections = 1, .most_requests = 10});
+      run(gateway, {.mode = Mode::submit, .rate = 200, .connections = 1, .max_requests = 10});
   ASSERT_EQ(result.samples.size(), 10U);
   EXPECT_GE(*result.samples.back().accepted_ms, 10 * 20 - 9 * 5);
 }
 
 TEST(Load, FollowsTasksToTheirEnd) {
   const FakeGateway gateway(std::chrono::milliseconds(0));
-  const LoadOptions options{.mode = Mode::end_to_end, .connections = 1, .most_requests = 3};
+  const LoadOptions options{.mode = Mode::end_to_end, .connections = 1, .max_requests = 3};
   const LoadResult result = run(gateway, options);
   ASSERT_EQ(result.samples.size(), 3U);
   EXPECT_EQ(result.samples[0].task_status, "completed");
@@ -84,7 +84,7 @@ TEST(Load, FollowsTasksToTheirEnd) {
 
 TEST(Load, CountsRefusals) {
   const FakeGateway gateway(std::chrono::milliseconds(0), 429);
-  const LoadOptions options{.mode = Mode::end_to_end, .connections = 1, .most_requests = 2};
+  const LoadOptions options{.mode = Mode::end_to_end, .connections = 1, .max_requests = 2};
   const LoadResult result = run(gateway, options);
   EXPECT_EQ(report_of(result, options)["statuses"]["429"], 2);
   EXPECT_FALSE(all_went_well(result, options));
@@ -92,7 +92,7 @@ TEST(Load, CountsRefusals) {
 
 TEST(Load, CountsWhatCouldNotConnect) {
   const auto bodies = Bodies::open({});
-  const LoadOptions options{.connections = 1, .most_requests = 2};
+  const LoadOptions options{.connections = 1, .max_requests = 2};
   const auto result = run_load(options, {"127.0.0.1", "1"}, *bodies);
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(report_of(*result, options)["errors"]["connect: Connection refused"], 2);

@@ -42,7 +42,7 @@ void declare(CLI::App& app, Settings& settings) {
   app.add_option("--duration", settings.duration_s, "Seconds in which requests become due")
       ->check(CLI::Range(0.001, 1e6))
       ->capture_default_str();
-  app.add_option("--count", settings.load.most_requests, "At most so many requests");
+  app.add_option("--count", settings.load.max_requests, "At most so many requests");
   app.add_option("--task-limit", settings.task_limit_s, "Seconds until a request is given up")
       ->check(CLI::Range(0.001, 1e6))
       ->capture_default_str();

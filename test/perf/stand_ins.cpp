@@ -132,7 +132,7 @@ base::Status run(const Settings& settings) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{4} << 30;
   // Real workers have cores of their own. Here, the answer to a ping waits behind the others' handshakes.
   constexpr std::chrono::seconds kPingTimeout{30};
-  constexpr std::size_t kMostJoining = 16;
+  constexpr std::size_t kMaxJoining = 16;
   constexpr std::chrono::milliseconds kTick{100};
   ZKP_TRY(auto proofs, read_proofs(settings.proofs));
   ZKP_TRY(const auto authority, certificates::Authority::read(settings.certificates));
@@ -155,7 +155,7 @@ base::Status run(const Settings& settings) {
             .make_channel = rpc::open_channels(own, kPingTimeout),
             .prepare_within = rpc::CoordinatorLink::Options::kPrepareWithin},
         fleet);
-    while (stand_ins.size() >= fleet.joined() + kMostJoining) tick(std::chrono::milliseconds(10));
+    while (stand_ins.size() >= fleet.joined() + kMaxJoining) tick(std::chrono::milliseconds(10));
   }
   while (true) tick(kTick);
 }

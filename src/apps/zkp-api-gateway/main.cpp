@@ -38,15 +38,15 @@ struct Settings {
   KeySetting fingerprint_key{.name = "fingerprint-key", .default_file = kFingerprintFile};
   std::string inputs_key;
   Compatibility compatibility = Compatibility::release_2;
-  std::size_t most_pending = 10'000;
-  std::uint64_t most_body_kib = 5 << 10;
+  std::size_t max_pending = 10'000;
+  std::uint64_t max_body_kib = 5 << 10;
   unsigned idle_timeout_s = 620;
   unsigned idle_grace_ms = 4000;
-  std::uint64_t most_witness_mib = 513;
-  std::uint64_t most_circuit_mib = 16 << 10;
-  std::uint64_t most_project_mib = 256 << 10;
+  std::uint64_t max_witness_mib = 513;
+  std::uint64_t max_circuit_mib = 16 << 10;
+  std::uint64_t max_project_mib = 256 << 10;
   std::uint64_t max_project_versions = 20'000;
-  std::uint64_t most_memory_mib = 0;
+  std::uint64_t max_memory_mib = 0;
   std::string upload_dir = "/tmp";
   std::string trusted_powers;
   std::string certificates;
@@ -80,19 +80,19 @@ void declare(CLI::App& app, Settings& settings) {
       app, settings.inputs_key,
       "Opens its stored inputs, and replaces the two other keys if they are not set");
   add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
-  add_setting(app, "most-pending", settings.most_pending,
+  add_setting(app, "most-pending", settings.max_pending,
               "Maximum number of waiting tasks; further ones get status 429, unless their project "
               "has less than a tenth of this");
-  add_setting(app, "most-body-kib", settings.most_body_kib,
+  add_setting(app, "most-body-kib", settings.max_body_kib,
               "Maximum size of a request's body in KiB; larger ones get status 413")
       ->check(CLI::Range(1, 1 << 20));
-  add_setting(app, "most-witness-mib", settings.most_witness_mib,
+  add_setting(app, "most-witness-mib", settings.max_witness_mib,
               "Maximum size of a witness (.wtns) or a share in MiB. Each wire has 32 bytes")
       ->check(CLI::Range(1, 4096));
-  add_setting(app, "most-circuit-mib", settings.most_circuit_mib,
+  add_setting(app, "most-circuit-mib", settings.max_circuit_mib,
               "Maximum total size of a registered circuit's files in MiB")
       ->check(CLI::Range(1, 1 << 20));
-  add_setting(app, "most-project-mib", settings.most_project_mib,
+  add_setting(app, "most-project-mib", settings.max_project_mib,
               "Maximum total size of the files of a project's circuits in MiB. Its uploads may "
               "have as much again, and so may the keys of the built-in circuits that it asks for")
       ->check(CLI::Range(1, 1 << 30));
@@ -100,7 +100,7 @@ void declare(CLI::App& app, Settings& settings) {
               "Maximum number of versions of all circuits of a project")
       ->check(CLI::Range(1, 1 << 30));
   add_setting(
-      app, "most-memory-mib", settings.most_memory_mib,
+      app, "most-memory-mib", settings.max_memory_mib,
       "Maximum memory for all requests in MiB, estimated as 64 times the size of their JSON; "
       "further requests get status 503. 0: 384, or more if --most-body-kib needs it")
       ->check(CLI::Range(0, 1 << 20));
@@ -243,12 +243,12 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                .cors_origins = settings.cors_origins,
                .version = version(),
                .compatibility = settings.compatibility,
-               .most_pending = settings.most_pending,
-               .most_body_bytes = settings.most_body_kib << 10,
-               .most_witness_bytes = settings.most_witness_mib << 20,
-               .most_memory_bytes = settings.most_memory_mib << 20,
-               .most_circuit_bytes = settings.most_circuit_mib << 20,
-               .most_project_bytes = settings.most_project_mib << 20,
+               .max_pending = settings.max_pending,
+               .max_body_bytes = settings.max_body_kib << 10,
+               .max_witness_bytes = settings.max_witness_mib << 20,
+               .max_memory_bytes = settings.max_memory_mib << 20,
+               .max_circuit_bytes = settings.max_circuit_mib << 20,
+               .max_project_bytes = settings.max_project_mib << 20,
                .max_project_versions = settings.max_project_versions,
                .upload_folder = settings.upload_dir,
                .access = {.needs_api_keys = !settings.exposure.is_without_keys(),

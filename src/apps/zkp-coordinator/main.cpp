@@ -41,7 +41,7 @@ struct Settings {
   unsigned election_ms = 500, raft_heartbeat_ms = 100, connect_retry_ms = 250;
   unsigned heartbeat_ms = 2000, heartbeats_missed = 3, poll_ms = 2000;
   unsigned retention_days = 30;
-  std::size_t most_workers = 1024;
+  std::size_t max_workers = 1024;
   CertificateSettings certificates;
   LogSettings log;
 };
@@ -93,7 +93,7 @@ void declare(CLI::App& app, Settings& settings) {
       ->check(CLI::Range(1, 100));
   add_setting(app, "poll-ms", settings.poll_ms, "Interval of database polls in ms")->check(any_ms);
   add_retention_setting(app, settings.retention_days);
-  add_setting(app, "most-workers", settings.most_workers, "Maximum number of connected workers")
+  add_setting(app, "most-workers", settings.max_workers, "Maximum number of connected workers")
       ->check(CLI::Range(1, 100'000));
   add_certificate_settings(app, settings.certificates);
   add_log_settings(app, settings.log);
@@ -145,7 +145,7 @@ services::coordinator::CoordinatorOptions coordinator_options(
                         .heartbeats_missed = static_cast<int>(settings.heartbeats_missed),
                         .poll = milliseconds(settings.poll_ms),
                         .retention = std::chrono::days(settings.retention_days),
-                        .most_workers = settings.most_workers},
+                        .max_workers = settings.max_workers},
           .watch = {.election_patience = milliseconds(std::max(5'000U, 10 * settings.election_ms)),
                     .own_addresses = fmt::format("{}/{}/{}", self.raft_address, self.worker_address,
                                                  self.http_address),
@@ -200,7 +200,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
        .listen_address = addresses.raft_listen,
        .bootstrap_members = addresses.first_members,
        .peers = addresses.peers,
-       .least_term = last_term.value,
+       .min_term = last_term.value,
        .election = milliseconds(settings.election_ms),
        .heartbeat = milliseconds(settings.raft_heartbeat_ms),
        .connect_retry = milliseconds(settings.connect_retry_ms),

@@ -44,7 +44,7 @@ struct DevOptions {
   std::string data_dir = default_data_dir();
   std::string listen = "127.0.0.1:8080";
   unsigned slots = core_count();
-  std::size_t most_pending = 10'000;
+  std::size_t max_pending = 10'000;
   unsigned retention_days = 30;
   Compatibility compatibility = Compatibility::release_2;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
@@ -179,7 +179,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .cors_origins = options.cors_origins,
                                              .version = version(),
                                              .compatibility = options.compatibility,
-                                             .most_pending = options.most_pending,
+                                             .max_pending = options.max_pending,
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
                                              .is_open = !is_private && !needs_keys,
@@ -226,7 +226,7 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
                     "HOST:PORT for the HTTP API; port 0 selects a free one");
         add_setting(command, "slots", options.slots, "Number of concurrent proofs")
             ->check(CLI::Range(1, 256));
-        add_setting(command, "most-pending", options.most_pending,
+        add_setting(command, "most-pending", options.max_pending,
                     "Maximum number of waiting tasks; further ones get status 429");
         add_retention_setting(command, options.retention_days);
         add_api_compatibility_setting(command,

@@ -16,8 +16,8 @@ using network::store::ApiKey;
 struct KeysOptions : StoreOptions {
   // create
   std::string project = statement::kDefaultProject.value, role = "submit", label;
-  std::uint64_t most_requests_per_second = 0;
-  std::uint64_t most_pending_tasks = 1'000;  // a tenth of what a gateway accepts by default
+  std::uint64_t max_requests_per_second = 0;
+  std::uint64_t max_pending_tasks = 1'000;  // a tenth of what a gateway accepts by default
   bool all_metrics = false;
   std::string id;    // revoke
   PageOptions page;  // log
@@ -37,11 +37,11 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
   if (!network::store::is_label(options.label)) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("label: want at most {} bytes without control characters",
-                                   network::store::kMostLabelBytes)};
+                                   network::store::kMaxLabelBytes)};
   }
-  key.most_requests_per_second = options.most_requests_per_second;
+  key.max_requests_per_second = options.max_requests_per_second;
   key.sees_all_metrics = options.all_metrics;
-  key.most_pending_tasks = options.most_pending_tasks;
+  key.max_pending_tasks = options.max_pending_tasks;
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(key.created_at, store->now());
   const std::string text = issue_api_key(key, environment.random);
@@ -113,11 +113,11 @@ void declare_create(CLI::App& command, KeysOptions& options) {
       "With any role, the key gets /metrics for the network and for all projects, with "
       "the names and the usage of their circuits. This is for your Prometheus");
   command.add_option("--label", options.label, "Who or what the key is for");
-  command.add_option("--requests-per-second", options.most_requests_per_second,
+  command.add_option("--requests-per-second", options.max_requests_per_second,
                      "Limit for this key at each gateway (default: none)");
   command
       .add_option(
-          "--most-pending", options.most_pending_tasks,
+          "--most-pending", options.max_pending_tasks,
           "The key cannot submit while so many tasks of its project are waiting. 0: no limit")
       ->capture_default_str();
   declare_list(command, options);

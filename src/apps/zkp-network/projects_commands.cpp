@@ -17,7 +17,7 @@ using Allowances = std::map<statement::ProjectId, Allowance>;
 
 struct ProjectsOptions : StoreOptions {
   std::string project;
-  std::optional<std::uint64_t> weight, most_slots;
+  std::optional<std::uint64_t> weight, max_slots;
   AnswerFormat format;
 };
 
@@ -35,7 +35,7 @@ void print_projects(const Allowances& projects, const AnswerFormat& format) {
   for (const auto& [project, allowance] : projects) {
     Json& json = answer["projects"].emplace_back(
         Json{{"project", project.value}, {"weight", allowance.weight}});
-    if (allowance.most_slots > 0) json["most_slots"] = allowance.most_slots;
+    if (allowance.max_slots > 0) json["most_slots"] = allowance.max_slots;
   }
   print_answer(format, answer, describe_projects);
 }
@@ -49,7 +49,7 @@ base::Status list_projects(const ProjectsOptions& options, const Environment& en
 
 base::Status set_project(const ProjectsOptions& options, const Environment& environment) {
   ZKP_TRY(const auto project, statement::ProjectId::parse(options.project));
-  if (!options.weight && !options.most_slots) {
+  if (!options.weight && !options.max_slots) {
     return base::Error{base::ErrorCode::invalid_argument, "want --weight or --most-slots"};
   }
   ZKP_TRY(const auto store, open_store(options, environment));
@@ -58,7 +58,7 @@ base::Status set_project(const ProjectsOptions& options, const Environment& envi
     fmt::print(stderr, "The project {} has no API key yet.\n", project.value);
   }
   const Allowance allowance{options.weight.value_or(projects[project].weight),
-                            options.most_slots.value_or(projects[project].most_slots)};
+                            options.max_slots.value_or(projects[project].max_slots)};
   ZKP_TRY(const base::Time now, store->now());
   ZKP_CHECK(store->set_allowance(project, allowance, author(), now));
   print_projects({{project, allowance}}, options.format);
@@ -77,7 +77,7 @@ void declare_allowance(CLI::App& command, ProjectsOptions& options) {
                   "Busy projects get worker time in proportion to their weights. At first 1")
       ->check(CLI::Range(1, 1'000'000));
   command
-      .add_option("--most-slots", options.most_slots,
+      .add_option("--most-slots", options.max_slots,
                   "How many of its tasks may run at the same time. At first 0: no limit")
       ->check(CLI::Range(0, 1'000'000));
   declare_projects(command, options);

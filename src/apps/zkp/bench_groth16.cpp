@@ -108,8 +108,8 @@ base::Result<ProvingWork> proving_work(const BenchOptions& options,
 Json describe_scaling(const prover::parallel::Scaling& scaling) {
   Json report = {{"cpu_seconds", scaling.work}, {"longest_sequence_seconds", scaling.span}};
   for (const int cores : {4, 16, 64}) {
-    report[fmt::format("speedup_on_{}_cores", cores)] = {scaling.least_speedup(cores),
-                                                         scaling.most_speedup(cores)};
+    report[fmt::format("speedup_on_{}_cores", cores)] = {scaling.min_speedup(cores),
+                                                         scaling.max_speedup(cores)};
   }
   return report;
 }

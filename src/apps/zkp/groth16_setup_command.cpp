@@ -31,7 +31,7 @@ struct SetupArguments {
   [[nodiscard]] std::uint64_t memory_bytes() const {
     if (memory_mb != 0) return memory_mb << 20;
     return std::clamp(base::usable_resources().memory_bytes / 2,
-                      groth16::SetupPieces::kLeastMemoryBytes,
+                      groth16::SetupPieces::kMinMemoryBytes,
                       groth16::SetupPieces::kUsualMemoryBytes);
   }
 };
@@ -144,7 +144,7 @@ void add_groth16_setup_command(CLI::App& groth16, Chosen& chosen) {
                         "Memory that a setup from powers of tau may take, in MiB (default: half of "
                         "the machine's, at most 1024)")
             ->check(
-                CLI::Range(groth16::SetupPieces::kLeastMemoryBytes >> 20, std::uint64_t{1} << 24));
+                CLI::Range(groth16::SetupPieces::kMinMemoryBytes >> 20, std::uint64_t{1} << 24));
       },
       setup);
 }

@@ -197,7 +197,7 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen) {
         command.add_option("power", arguments.power, "log2 of the most constraints of a circuit")
             ->required()
             ->transform(read_as_parse_int)
-            ->check(CLI::Range(std::uint32_t{1}, ceremony::kMostPower));
+            ->check(CLI::Range(std::uint32_t{1}, ceremony::kMaxPower));
         command.add_option("ptau", arguments.ptau,
                            "File to write (default: powersOfTauPOWER_0000.ptau)");
       },

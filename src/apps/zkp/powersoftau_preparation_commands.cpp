@@ -19,8 +19,8 @@ struct PreparePowersArguments {
 base::Result<double> prepare_into_file(const powers::Preparation& preparation,
                                        const std::filesystem::path& path,
                                        const std::string& input) {
-  constexpr std::size_t kMostNameBytes = 230;
-  const std::string name = path.filename().native().substr(0, kMostNameBytes);
+  constexpr std::size_t kMaxNameBytes = 230;
+  const std::string name = path.filename().native().substr(0, kMaxNameBytes);
   const std::filesystem::path part_path = path.parent_path() / (name + ".unfinished");
   const std::filesystem::path notes_path = path.parent_path() / (name + ".unfinished.notes");
   for (const std::filesystem::path& used : {part_path, notes_path}) {

@@ -14,20 +14,20 @@ namespace zkp::apps {
 using prover::ceremony::MemoryPlan;
 
 void PowersLimits::declare(CLI::App& command) {
-  constexpr std::uint64_t kMostMb = std::uint64_t{1} << 30;
+  constexpr std::uint64_t kMaxMb = std::uint64_t{1} << 30;
   command
       .add_option("--memory-mb", memory_mb,
                   "Memory that it may take, in MiB (default: half of the machine's, at most 4096)")
-      ->check(CLI::Range(MemoryPlan::kLeastBytes >> 20, kMostMb));
+      ->check(CLI::Range(MemoryPlan::kMinBytes >> 20, kMaxMb));
   command.add_option("--threads", threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
 }
 
 MemoryPlan PowersLimits::plan() const {
-  constexpr std::uint64_t kMostByDefault = std::uint64_t{4096} << 20;
+  constexpr std::uint64_t kMaxByDefault = std::uint64_t{4096} << 20;
   const base::Resources& machine = base::usable_resources();
   const std::uint64_t usual =
-      std::clamp(machine.memory_bytes / 2, MemoryPlan::kLeastBytes, kMostByDefault);
+      std::clamp(machine.memory_bytes / 2, MemoryPlan::kMinBytes, kMaxByDefault);
   return {memory_mb == 0 ? usual : memory_mb << 20,
           threads == 0 ? machine.cores : std::min(threads, machine.cores)};
 }

@@ -107,7 +107,7 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen) {
   add_command<PrepareArguments>(
       zkey, chosen, "prepare", "Make the cache KEY.zkey.prepared, with which proofs are faster",
       [](CLI::App& command, PrepareArguments& arguments) {
-        constexpr std::uint64_t kMostMb = std::uint64_t{1} << 30;
+        constexpr std::uint64_t kMaxMb = std::uint64_t{1} << 30;
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         command.add_option("--r1cs", arguments.r1cs, "Its constraint system: most keys gain more");
         command.add_option("--wasm", arguments.wasm, "Its witness program, to be unrolled");
@@ -116,7 +116,7 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen) {
             .add_option(
                 "--memory-mb", arguments.memory_mb,
                 "Memory that it may take, in MiB (default: half of the machine's, at most 4096)")
-            ->check(CLI::Range(std::uint64_t{1}, kMostMb));
+            ->check(CLI::Range(std::uint64_t{1}, kMaxMb));
         command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
             ->check(CLI::Range(1, 1024));
       },

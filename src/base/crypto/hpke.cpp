@@ -200,10 +200,10 @@ Result<SecretBytes> decrypt(ByteView sealed, const AeadKey& key, std::string_vie
 }
 
 Status check_size(ByteView sealed, std::size_t head_bytes) {
-  const std::size_t least = head_bytes + kAeadTagBytes;
-  if (sealed.size() >= least) return {};
+  const std::size_t min = head_bytes + kAeadTagBytes;
+  if (sealed.size() >= min) return {};
   return Error{ErrorCode::data_loss,
-               fmt::format("sealed bytes: want at least {}, got {}", least, sealed.size())};
+               fmt::format("sealed bytes: want at least {}, got {}", min, sealed.size())};
 }
 
 }  // namespace

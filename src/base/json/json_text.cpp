@@ -72,8 +72,8 @@ class Builder final : public nlohmann::json_sax<json> {
   }
   bool open(json container) {
     json& placed = place(std::move(container));
-    if (open_.size() == limits_.most_depth) {
-      return refuse(fmt::format("want at most {} levels", limits_.most_depth));
+    if (open_.size() == limits_.max_depth) {
+      return refuse(fmt::format("want at most {} levels", limits_.max_depth));
     }
     open_.push_back({&placed, {}});
     return true;

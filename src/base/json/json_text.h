@@ -14,7 +14,7 @@
 namespace zkp::base {
 
 struct JsonLimits {
-  std::size_t most_depth = 32;  // of nested objects and lists
+  std::size_t max_depth = 32;  // of nested objects and lists
 };
 
 // Parses a text. A whole number beyond 64 bits becomes a `binary` value of its characters: read

@@ -103,8 +103,8 @@ TEST(ParseJson, RefusesTooManyLevels) {
   EXPECT_TRUE(parse_json(nested(32)).ok());
   EXPECT_FALSE(parse_json(nested(33)).ok());
   EXPECT_FALSE(parse_json(nested(1'000'000)).ok());
-  EXPECT_TRUE(parse_json("[[1]]", {.most_depth = 2}).ok());
-  const auto parsed = parse_json(R"({"a": [0, {"b": []}]})", {.most_depth = 3});
+  EXPECT_TRUE(parse_json("[[1]]", {.max_depth = 2}).ok());
+  const auto parsed = parse_json(R"({"a": [0, {"b": []}]})", {.max_depth = 3});
   ASSERT_FALSE(parsed.ok());
   EXPECT_EQ(parsed.error().message, "JSON: /a/1/b: want at most 3 levels");
   EXPECT_EQ(parsed.error().details[0].pointer, "/a/1/b");

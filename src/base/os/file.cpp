@@ -67,11 +67,11 @@ Result<std::size_t> File::read(std::uint64_t offset, std::span<std::uint8_t> out
   return done;
 }
 
-Result<std::string> read_file(const std::filesystem::path& path, std::uint64_t most_bytes) {
+Result<std::string> read_file(const std::filesystem::path& path, std::uint64_t max_bytes) {
   ZKP_TRY(const File file, File::open(path));
-  if (file.size_bytes() > most_bytes) {
+  if (file.size_bytes() > max_bytes) {
     return Error{ErrorCode::too_large, fmt::format("{}: want at most {} bytes, got {}",
-                                                   path.native(), most_bytes, file.size_bytes())};
+                                                   path.native(), max_bytes, file.size_bytes())};
   }
   std::string content(to_size(file.size_bytes()), '\0');
   ZKP_TRY(const std::size_t size,

@@ -43,9 +43,9 @@ class File {
   unsigned mode_;
 };
 
-// The content of a small file. too_large if it has more than `most_bytes`.
+// The content of a small file. too_large if it has more than `max_bytes`.
 Result<std::string> read_file(const std::filesystem::path& path,
-                              std::uint64_t most_bytes = std::uint64_t{64} << 20);
+                              std::uint64_t max_bytes = std::uint64_t{64} << 20);
 
 // A file's content, mapped read-only. The view is valid as long as this object. Any thread.
 // REQUIRES: nobody truncates the file. Reading past a new end would end the process. write_file()

@@ -21,7 +21,7 @@ Result<Pages> Pages::reserve(std::uint64_t size_bytes, std::string_view purpose)
 }
 
 Result<Pages> Pages::reserve(const Growth& growth, std::string_view purpose) {
-  return reserve(growth.most_bytes, purpose);
+  return reserve(growth.max_bytes, purpose);
 }
 
 // NOLINTNEXTLINE(readability-make-member-function-const): see pages_wasm.cpp

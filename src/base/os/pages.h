@@ -18,11 +18,11 @@ class Pages {
 
   // The same for pages that grow() can extend.
   struct Growth {
-    std::uint64_t first_bytes, most_bytes;
+    std::uint64_t first_bytes, max_bytes;
   };
   static Result<Pages> reserve(const Growth& growth, std::string_view purpose);
   // Makes at least this many bytes usable. Only in WebAssembly, which cannot reserve addresses, this
-  // can change data(), or throw std::bad_alloc. REQUIRES: size_bytes <= most_bytes.
+  // can change data(), or throw std::bad_alloc. REQUIRES: size_bytes <= max_bytes.
   void grow(std::uint64_t size_bytes);
 
   Pages(Pages&& other) noexcept

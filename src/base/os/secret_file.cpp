@@ -9,7 +9,7 @@
 namespace zkp::base {
 namespace {
 
-constexpr std::uint64_t kMostSecretBytes = 64 << 10;
+constexpr std::uint64_t kMaxSecretBytes = 64 << 10;
 
 }  // namespace
 
@@ -21,9 +21,9 @@ Result<SecretBytes> read_secret_file(const std::filesystem::path& path) {
                              "{:04o}",
                              path.native(), file.mode())};
   }
-  if (file.size_bytes() > kMostSecretBytes) {
+  if (file.size_bytes() > kMaxSecretBytes) {
     return Error{ErrorCode::too_large,
-                 fmt::format("{}: want at most {} bytes, got {}", path.native(), kMostSecretBytes,
+                 fmt::format("{}: want at most {} bytes, got {}", path.native(), kMaxSecretBytes,
                              file.size_bytes())};
   }
   SecretBytes secret(to_size(file.size_bytes()));

@@ -7,9 +7,9 @@
 namespace zkp::base {
 
 void SystemRandom::fill(std::span<std::uint8_t> out) {
-  constexpr std::size_t kMostBytes = 65536;  // of crypto.getRandomValues()
+  constexpr std::size_t kMaxBytes = 65536;  // of crypto.getRandomValues()
   while (!out.empty()) {
-    const std::size_t size = std::min(out.size(), kMostBytes);
+    const std::size_t size = std::min(out.size(), kMaxBytes);
     const bool is_filled = host::fill_randomly(out.first(size));
     ZKP_ASSERT(is_filled);
     out = out.subspan(size);

@@ -28,16 +28,16 @@ void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context) {
 }
 
 void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms) {
-  constexpr std::uint64_t kMostMs = std::uint64_t{1} << 40;  // 35 years: a deadline cannot overflow
+  constexpr std::uint64_t kMaxMs = std::uint64_t{1} << 40;  // 35 years: a deadline cannot overflow
   if (job == nullptr) return;
   job->limits.time = time_ms == 0 ? zkp::prover::witness::Limits{}.time
-                                  : std::chrono::milliseconds(std::min(time_ms, kMostMs));
+                                  : std::chrono::milliseconds(std::min(time_ms, kMaxMs));
 }
 
 void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes) {
-  const std::uint64_t most_bytes = zkp::prover::witness::Limits{}.memory_bytes;
+  const std::uint64_t max_bytes = zkp::prover::witness::Limits{}.memory_bytes;
   if (job == nullptr) return;
-  job->limits.memory_bytes = size_bytes == 0 ? most_bytes : std::min(size_bytes, most_bytes);
+  job->limits.memory_bytes = size_bytes == 0 ? max_bytes : std::min(size_bytes, max_bytes);
 }
 
 void zkp_job_set_preparation_memory(zkp_job* job, uint64_t size_bytes) {

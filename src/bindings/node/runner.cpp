@@ -59,7 +59,7 @@ class Runner::Thread {
   using Job = std::unique_ptr<zkp_job, decltype(&zkp_job_free)>;
 
   // A circuit that logs more waits for JavaScript.
-  static constexpr std::size_t kMostLines = 256;
+  static constexpr std::size_t kMaxLines = 256;
 
   static Job new_job() {
     zkp_job* job = nullptr;
@@ -124,7 +124,7 @@ class Runner::Thread {
 
   void send_line(std::string_view line) {
     std::unique_lock lock(mutex_);
-    changed_.wait(lock, [&] { return cancelled_ || lines_.size() < kMostLines; });
+    changed_.wait(lock, [&] { return cancelled_ || lines_.size() < kMaxLines; });
     if (cancelled_) return;
     try {
       lines_.push_back(std::make_unique<Bytes>(line));

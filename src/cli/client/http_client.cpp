@@ -27,7 +27,7 @@ using network::curl::Libcurl;
 using network::curl::libcurl;
 using std::chrono::steady_clock;
 
-constexpr std::size_t kMostAnswerBytes = 256 << 20;
+constexpr std::size_t kMaxAnswerBytes = 256 << 20;
 constexpr long kPieceBytes = 256 << 10;
 constexpr std::chrono::seconds kPatienceAfterStop{5};
 
@@ -71,9 +71,9 @@ struct PartReader {
   std::string_view content;
   std::size_t offset = 0;
 
-  static std::size_t read(char* out, std::size_t /*one*/, std::size_t most, void* self) {
+  static std::size_t read(char* out, std::size_t /*one*/, std::size_t max, void* self) {
     auto& reader = *static_cast<PartReader*>(self);
-    const std::string_view piece = reader.content.substr(reader.offset, most);
+    const std::string_view piece = reader.content.substr(reader.offset, max);
     reader.offset += piece.size();
     return guarded_copy(piece, out) ? piece.size() : CURL_READFUNC_ABORT;
   }
@@ -195,7 +195,7 @@ class Exchange {
     }
     body.append(data, size);
     exchange.progressed_at_ = steady_clock::now();
-    return body.size() <= kMostAnswerBytes ? size : 0;
+    return body.size() <= kMaxAnswerBytes ? size : 0;
   }
 
   // REQUIRES: the connection is open.

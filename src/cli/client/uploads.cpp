@@ -201,7 +201,7 @@ class Uploader {
 base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& request,
                                      const std::function<base::Result<Json>(HttpRequest)>& send,
                                      const UploadOptions& options) {
-  const int most =
+  const int max =
       std::ranges::any_of(request.parts, is_input) ? kBeginningsOfInputs : kBeginningsOfCircuits;
   for (int beginning = 1;; ++beginning) {
     Uploader uploader(api, request, options);
@@ -210,7 +210,7 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& re
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
     // Another client with the same file may have used the upload up.
-    if (answer.ok() || beginning == most || answer.error().reason != base::Reason::upload_lost)
+    if (answer.ok() || beginning == max || answer.error().reason != base::Reason::upload_lost)
       return answer;
   }
 }

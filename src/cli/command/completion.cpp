@@ -33,9 +33,9 @@ std::vector<Candidate> options_of(const CLI::App& command) {
 const CLI::Option* argument_after(const CLI::App& command, std::size_t given) {
   for (const CLI::Option* option : command.get_options()) {
     if (!option->get_positional()) continue;
-    const auto most = static_cast<std::size_t>(option->get_items_expected_max());
-    if (given < most) return option;
-    given -= most;
+    const auto max = static_cast<std::size_t>(option->get_items_expected_max());
+    if (given < max) return option;
+    given -= max;
   }
   return nullptr;
 }

@@ -15,12 +15,12 @@ using base::ErrorCode;
 using Level = Finding::Level;
 
 Finding check_clock(const ServerFacts& facts) {
-  constexpr std::chrono::seconds kMost{30};
+  constexpr std::chrono::seconds kMax{30};
   if (!facts.clock) return {"clock", Level::skipped, "The gateway does not tell its time"};
   const base::Time now = base::SystemClock().now();
   const auto difference = std::chrono::abs(now - *facts.clock);
   const std::string text = duration_text(static_cast<double>(difference.count()));
-  if (difference < kMost) return {"clock", Level::ok, "Agrees with the gateway's"};
+  if (difference < kMax) return {"clock", Level::ok, "Agrees with the gateway's"};
   return {
       "clock", Level::error,
       fmt::format("Differs from the gateway's by {}: here it is {}, there {}", text,

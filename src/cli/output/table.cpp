@@ -10,7 +10,7 @@
 namespace zkp::apps {
 namespace {
 
-constexpr std::size_t kLeastWidth = 24;  // a narrower last column is not broken into lines
+constexpr std::size_t kMinWidth = 24;  // a narrower last column is not broken into lines
 constexpr std::string_view kGap = "  ";
 
 // The letters of a text in UTF-8: all bytes but those that continue a letter.
@@ -81,7 +81,7 @@ std::string Table::text(std::size_t width) const {
   }
   for (std::size_t i = 0; i < last; ++i)
     before_last += widths[i] == 0 ? 0 : widths[i] + kGap.size();
-  const std::size_t left = width >= before_last + kLeastWidth ? width - before_last : kAnyWidth;
+  const std::size_t left = width >= before_last + kMinWidth ? width - before_last : kAnyWidth;
 
   std::string text;
   const auto write = [&](const std::vector<std::string>& row) {

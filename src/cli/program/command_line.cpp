@@ -27,13 +27,12 @@ const CLI::App* find_command(const CLI::App& parent, const std::string& name) {
   return commands.empty() ? nullptr : commands.front();
 }
 
-std::size_t most_arguments(const CLI::App& command) {
-  std::size_t most = 0;
+std::size_t max_arguments(const CLI::App& command) {
+  std::size_t max = 0;
   for (const CLI::Option* option : command.get_options()) {
-    if (option->get_positional())
-      most += static_cast<std::size_t>(option->get_items_expected_max());
+    if (option->get_positional()) max += static_cast<std::size_t>(option->get_items_expected_max());
   }
-  return most;
+  return max;
 }
 
 std::vector<std::string> names_in(const CLI::App& command, bool options) {
@@ -103,9 +102,9 @@ class Help final : public CLI::Formatter {
   static constexpr std::size_t kColumn = 30;
 
   static std::string in_lines(const std::string& text) {
-    constexpr std::size_t kLeast = 60, kMost = 100;
+    constexpr std::size_t kMin = 60, kMax = 100;
     const std::size_t width = output_width();
-    const std::size_t line = width == kAnyWidth ? kMost : std::clamp(width, kLeast, kMost);
+    const std::size_t line = width == kAnyWidth ? kMax : std::clamp(width, kMin, kMax);
     return fmt::format("{}", fmt::join(wrap(text, line - kColumn), "\n"));
   }
 };
@@ -141,7 +140,7 @@ Place find_place(const CLI::App& program, std::span<const std::string> words) {
       place = {.command = command};
       list = nullptr;
     } else if (list == nullptr) {
-      if (place.arguments == most_arguments(*place.command)) {
+      if (place.arguments == max_arguments(*place.command)) {
         place.unknown = word;
         return place;
       }

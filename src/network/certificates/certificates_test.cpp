@@ -128,8 +128,8 @@ struct Connection {
     SSL_set_bio(server.get(), server_end, server_end);
     SSL_set_connect_state(client.get());
     SSL_set_accept_state(server.get());
-    constexpr int kMostMessages = 10;
-    for (int i = 0; i < kMostMessages; ++i) {
+    constexpr int kMaxMessages = 10;
+    for (int i = 0; i < kMaxMessages; ++i) {
       SSL_do_handshake(client.get());
       SSL_do_handshake(server.get());
     }

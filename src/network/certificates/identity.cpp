@@ -12,7 +12,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::string_view kScheme = "zkp://";
-constexpr std::size_t kMostIdBytes = 64;  // of a common name: ub-common-name in RFC 5280
+constexpr std::size_t kMaxIdBytes = 64;  // of a common name: ub-common-name in RFC 5280
 constexpr std::array kRoles{Role::coordinator, Role::gateway, Role::worker, Role::operator_};
 
 bool is_letter_or_digit(char c) {
@@ -46,7 +46,7 @@ base::Result<Role> parse_role(std::string_view name) {
 base::Status check(const Identity& identity) {
   std::string_view id = identity.id;
   if (identity.role == Role::worker && id.ends_with('*')) id.remove_suffix(1);
-  const bool valid = !id.empty() && id.size() <= kMostIdBytes && id[0] != '.' && id[0] != '-' &&
+  const bool valid = !id.empty() && id.size() <= kMaxIdBytes && id[0] != '.' && id[0] != '-' &&
                      std::ranges::all_of(id, [](char c) {
                        return is_letter_or_digit(c) || c == '.' || c == '_' || c == '-';
                      });
@@ -54,7 +54,7 @@ base::Status check(const Identity& identity) {
   return Error{ErrorCode::invalid_argument,
                fmt::format("id: want 1 to {} letters, digits, '.', '_' or '-', beginning with a "
                            "letter, a digit or '_', got '{}'",
-                           kMostIdBytes, identity.id)};
+                           kMaxIdBytes, identity.id)};
 }
 
 bool allows_id(const Identity& certificate, std::string_view id) {

@@ -22,14 +22,14 @@ base::Status check(const Command& command) {
   using base::Error;
   using base::ErrorCode;
   const std::size_t id_bytes = command.worker_id.size();
-  if (id_bytes == 0 || id_bytes > kMostWorkerIdBytes) {
-    return Error{ErrorCode::invalid_argument, fmt::format("worker id: {} bytes, expected 1 to {}",
-                                                          id_bytes, kMostWorkerIdBytes)};
+  if (id_bytes == 0 || id_bytes > kMaxWorkerIdBytes) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("worker id: {} bytes, expected 1 to {}", id_bytes, kMaxWorkerIdBytes)};
   }
   const std::size_t reason_bytes = command.record ? command.record->reason.size() : 0;
-  if (reason_bytes > kMostReasonBytes) {
+  if (reason_bytes > kMaxReasonBytes) {
     return Error{ErrorCode::invalid_argument, fmt::format("reason: {} bytes, expected at most {}",
-                                                          reason_bytes, kMostReasonBytes)};
+                                                          reason_bytes, kMaxReasonBytes)};
   }
   return {};
 }

@@ -68,8 +68,8 @@ struct Command {
   std::string worker_id;
   std::optional<WorkerRecord> record;  // nullopt: delete it
 };
-constexpr std::size_t kMostWorkerIdBytes = 256;
-constexpr std::size_t kMostReasonBytes = 1024;
+constexpr std::size_t kMaxWorkerIdBytes = 256;
+constexpr std::size_t kMaxReasonBytes = 1024;
 // invalid_argument if the worker's id is empty or a limit is exceeded.
 base::Status check(const Command& command);
 

@@ -23,8 +23,8 @@ namespace {
 using namespace std::chrono_literals;
 using testing::HasSubstr;
 
-constexpr std::size_t kPiece = BodySource::kMostPieceBytes;
-constexpr std::uint64_t kMostBody = 200 << 20;
+constexpr std::size_t kPiece = BodySource::kMaxPieceBytes;
+constexpr std::uint64_t kMaxBody = 200 << 20;
 
 std::string sized(std::size_t size) { return "Content-Length: " + std::to_string(size) + "\r\n"; }
 std::string put(const std::string& path, const std::string& headers) {
@@ -41,26 +41,26 @@ class BodyTest : public testing::Test {
  protected:
   BodyTest() {
     options_.listen = "127.0.0.1:0";
-    options_.most_body_bytes = 100;
+    options_.max_body_bytes = 100;
     router_.add("GET", "/hello", [](const Request&) -> Task<base::Result<Response>> {
       co_return Response{.body = "hello"};
     });
     router_.add("POST", "/length", [](const Request& request) -> Task<base::Result<Response>> {
       co_return Response{.body = std::to_string(request.body.size())};
     });
-    router_.add_streamed("PUT", "/digest", kMostBody, &digest);
+    router_.add_streamed("PUT", "/digest", kMaxBody, &digest);
     router_.add_streamed("PUT", "/small", 10, [this](const Request&, BodySource& body) {
       ++calls_;
       return count(body);
     });
-    router_.add_streamed("PUT", "/count", kMostBody,
+    router_.add_streamed("PUT", "/count", kMaxBody,
                          [this](const Request&, BodySource& body) { return count(body); });
-    router_.add_streamed("PUT", "/first", kMostBody, &first_piece);
-    router_.add_streamed("PUT", "/never", kMostBody,
+    router_.add_streamed("PUT", "/first", kMaxBody, &first_piece);
+    router_.add_streamed("PUT", "/never", kMaxBody,
                          [](const Request&, BodySource&) -> Task<base::Result<Response>> {
                            co_return base::Error{base::ErrorCode::conflict, "not now"};
                          });
-    router_.add_streamed("PUT", "/parts", kMostBody, &list_parts);
+    router_.add_streamed("PUT", "/parts", kMaxBody, &list_parts);
   }
 
   static Task<base::Result<Response>> digest(const Request& request, BodySource& body) {
@@ -207,7 +207,7 @@ TEST_F(BodyTest, HasALimitForEachRoute) {
 
 // Everybody may send such requests, so they must not use much memory.
 TEST_F(BodyTest, TakesNoLargeBodyThatNobodyReads) {
-  options_.most_body_bytes = kPiece;
+  options_.max_body_bytes = kPiece;
   start();
   EXPECT_EQ(client().request("GET", "/hello", std::string(4096, 'x')).body, "hello");
   EXPECT_EQ(client().request("GET", "/hello", std::string(4097, 'x')).status, 413U);
@@ -274,10 +274,10 @@ TEST_F(BodyTest, GivesMoreTimeForMoreBytes) {
 
 TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
   options_.body_timeout = 200ms;
-  options_.least_bytes_per_second = 64 * kPiece;
+  options_.min_bytes_per_second = 64 * kPiece;
   start();
   auto client = this->client();
-  client.send(put("/count", sized(kMostBody)));
+  client.send(put("/count", sized(kMaxBody)));
   auto failed = failed_.get_future();
   const std::string piece(kPiece, 'x');  // extends the time limit by 16 ms
   int pieces = 0;
@@ -294,8 +294,8 @@ TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
 }
 
 TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
-  options_.most_body_bytes = 2 * kPiece;
-  options_.most_memory_bytes = 3 * kPiece;
+  options_.max_body_bytes = 2 * kPiece;
+  options_.max_memory_bytes = 3 * kPiece;
   std::promise<void> is_held;
   std::atomic<bool> is_done = false;
   router_.add("POST", "/hold", [&](const Request&) -> Task<base::Result<Response>> {

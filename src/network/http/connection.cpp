@@ -24,9 +24,9 @@ namespace wire = boost::beast::http;
 using boost::system::error_code;
 
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
-constexpr std::size_t kMostDrainedBytes = 64 << 20;
+constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;
-constexpr std::uint64_t kMostUnusedBytes = 4096;  // of the body of a GET or DELETE request
+constexpr std::uint64_t kMaxUnusedBytes = 4096;  // of the body of a GET or DELETE request
 
 bool is_sane_id(std::string_view id) {
   return !id.empty() && id.size() <= 64 && std::all_of(id.begin(), id.end(), [](char c) {
@@ -50,7 +50,7 @@ std::optional<Response> problem_of_read(error_code error, const Server::Options&
   if (error == wire::error::header_limit || error == wire::error::buffer_overflow) {
     return problem(
         431, "header_too_large",
-        "the header is larger than " + std::to_string(options.most_header_bytes) + " bytes",
+        "the header is larger than " + std::to_string(options.max_header_bytes) + " bytes",
         request_id);
   }
   const bool is_syntax = error.category() == make_error_code(wire::error::bad_method).category();
@@ -229,7 +229,7 @@ Task<bool> Connection::serve_one() {
   if (co_await wait_for_request()) co_return false;
   serving_ = true;
   RequestParser parser;
-  parser.header_limit(context_.options.most_header_bytes);
+  parser.header_limit(context_.options.max_header_bytes);
   parser.body_limit(boost::none);  // RequestBody applies the route's limit
   const auto [error, size] = co_await wire::async_read_header(stream_, buffer_, parser, kNoThrow);
   Terms terms{.request_id = request_id_of(parser.get(), context_.random)};
@@ -255,7 +255,7 @@ Task<bool> Connection::serve(RequestParser& parser, Terms& terms) {
   Request request = request_of(message, terms.request_id, context_.random);
   const auto& options = context_.options;
   RequestBody body(stream_, buffer_, parser, context_.memory,
-                   {options.most_body_bytes, options.body_timeout, options.least_bytes_per_second});
+                   {options.max_body_bytes, options.body_timeout, options.min_bytes_per_second});
   Response response = co_await respond(request, message.target(), body, terms);
   options.sites.add_headers(request, response);
   body.release();
@@ -348,14 +348,13 @@ bool Connection::take_place(const std::string& owner) {
 
 Task<base::Result<Response>> Connection::handle(const Router::Route& route, Request& request,
                                                 RequestBody& body) {
-  std::uint64_t most_bytes =
-      route.streamed ? route.most_body_bytes : context_.options.most_body_bytes;
+  std::uint64_t max_bytes = route.streamed ? route.max_body_bytes : context_.options.max_body_bytes;
   const bool uses_body = route.method == "POST" || route.method == "PUT";
-  if (!uses_body) most_bytes = std::min(most_bytes, kMostUnusedBytes);
-  if (auto accepted = body.limit(most_bytes); !accepted.ok()) co_return accepted.error();
+  if (!uses_body) max_bytes = std::min(max_bytes, kMaxUnusedBytes);
+  if (auto accepted = body.limit(max_bytes); !accepted.ok()) co_return accepted.error();
   if (route.streamed) co_return co_await route.streamed(request, body);
 
-  const auto whole = co_await read_whole(body, most_bytes);
+  const auto whole = co_await read_whole(body, max_bytes);
   if (!whole.ok()) co_return whole.error();
   request.body = base::as_text(whole->reveal());
   co_return co_await route.handler(request);
@@ -399,7 +398,7 @@ Task<void> Connection::drain() {
   stream_.expires_after(only_probes_ ? context_.options.probe_timeout : kDrainTimeout);
   co_await stream_.end();
   std::size_t size = 1, drained = 0;
-  while (size > 0 && !context_.stopping && drained < kMostDrainedBytes) {
+  while (size > 0 && !context_.stopping && drained < kMaxDrainedBytes) {
     size = co_await stream_.discard();
     drained += size;
   }

@@ -20,7 +20,7 @@ struct ServerContext {
   Router router;
   std::unique_ptr<ServerCertificate> certificate;  // null: HTTP without TLS
   base::Random& random;
-  Budget memory{options.most_memory_bytes};
+  Budget memory{options.max_memory_bytes};
   Budget connections{options.max_connections};
   std::atomic<bool> stopping = false;
   std::atomic<bool> is_crowded = false;  // see Server::Options::idle_timeout

@@ -26,15 +26,15 @@ const std::string& Request::parameter(std::string_view name) const {
   return found->second;
 }
 
-Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t most_bytes) {
+Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes) {
   WholeBody whole;
   while (true) {
     const auto piece = co_await body.next();
     if (!piece.ok()) co_return piece.error();
     if (piece->empty()) break;
-    if (piece->size() > most_bytes - whole.size()) {
+    if (piece->size() > max_bytes - whole.size()) {
       co_return base::Error{base::ErrorCode::too_large,
-                            "the body is larger than " + std::to_string(most_bytes) + " bytes"};
+                            "the body is larger than " + std::to_string(max_bytes) + " bytes"};
     }
     if (auto kept = body.keep(piece->size()); !kept.ok()) co_return kept.error();
     whole.append(base::as_bytes(*piece));

@@ -49,10 +49,10 @@ struct Request {
 // Reads a request's body in pieces. Only for the request's handler, one call at a time.
 class BodySource {
  public:
-  static constexpr std::size_t kMostPieceBytes = 64 << 10;
+  static constexpr std::size_t kMaxPieceBytes = 64 << 10;
 
   virtual ~BodySource() = default;
-  // Returns the next 1 to kMostPieceBytes bytes, or nothing at the end of the body. The piece is
+  // Returns the next 1 to kMaxPieceBytes bytes, or nothing at the end of the body. The piece is
   // valid until the next call. It may contain secrets; its memory is wiped.
   // Errors, which all further calls return too:
   //   too_large          the body exceeds the route's limit
@@ -61,15 +61,15 @@ class BodySource {
   //   deadline_exceeded  the client is too slow. The handler's response is not sent
   virtual Task<base::Result<std::string_view>> next() = 0;
   // Reserves memory for what the handler stores of the body, until it returns. `unavailable` if all
-  // requests together would exceed Server::Options::most_memory_bytes, and too_large if this one
+  // requests together would exceed Server::Options::max_memory_bytes, and too_large if this one
   // alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
 };
 
 using WholeBody = base::GrowingSecret<std::uint8_t>;
 // Reads a whole body. Reserves memory according to the bytes received and not to the announced length.
-// Returns the errors of next() and keep(), and too_large above `most_bytes`.
-Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t most_bytes);
+// Returns the errors of next() and keep(), and too_large above `max_bytes`.
+Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes);
 
 // Sends a response of unknown length.
 class StreamWriter {

@@ -26,8 +26,8 @@ std::string_view trimmed(std::string_view text) {
 
 // The characters of RFC 2046, 5.1.1.
 bool is_boundary(std::string_view text) {
-  constexpr std::size_t kMostCharacters = 70;
-  return !text.empty() && text.size() <= kMostCharacters && text.back() != ' ' &&
+  constexpr std::size_t kMaxCharacters = 70;
+  return !text.empty() && text.size() <= kMaxCharacters && text.back() != ' ' &&
          std::ranges::all_of(text, [](char c) {
            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
                   std::string_view("0123456789'()+_,-./:=? ").find(c) != std::string_view::npos;
@@ -180,9 +180,9 @@ std::optional<MultipartParser::Event> MultipartParser::scan() {
 base::Result<std::optional<MultipartParser::Event>> MultipartParser::read_line() {
   const std::size_t size = std::min(rest_.find('\n'), rest_.size() - 1) + 1;
   header_bytes_ += size;
-  if (header_bytes_ > kMostHeaderBytes) {
+  if (header_bytes_ > kMaxHeaderBytes) {
     return Error{ErrorCode::too_large, "multipart: the header of a part has more than " +
-                                           std::to_string(kMostHeaderBytes) + " bytes"};
+                                           std::to_string(kMaxHeaderBytes) + " bytes"};
   }
   line_ += rest_.substr(0, size);
   rest_.remove_prefix(size);
@@ -201,9 +201,9 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::read_line()
 base::Result<std::optional<MultipartParser::Event>> MultipartParser::end_line() {
   if (state_ == State::header_line) return end_header_line();
   if (!trimmed(line_).empty()) return wrong("expected CRLF or '--' after a boundary");
-  if (++parts_ > kMostParts) {
+  if (++parts_ > kMaxParts) {
     return Error{ErrorCode::too_large,
-                 "multipart: there are more than " + std::to_string(kMostParts) + " parts"};
+                 "multipart: there are more than " + std::to_string(kMaxParts) + " parts"};
   }
   state_ = State::header_line;
   return std::optional<Event>();

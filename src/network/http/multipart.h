@@ -20,8 +20,8 @@ namespace zkp::network::http {
 // too_large above a limit. After an error, the parser cannot be used any more.
 class MultipartParser {
  public:
-  static constexpr std::size_t kMostHeaderBytes = 8 << 10;  // of one part
-  static constexpr std::size_t kMostParts = 32;
+  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // of one part
+  static constexpr std::size_t kMaxParts = 32;
 
   struct NeedMore {};  // the piece is consumed
   struct PartBegin {

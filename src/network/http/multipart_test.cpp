@@ -142,17 +142,17 @@ TEST(Multipart, SaysWhatIsWrongWithABody) {
 
 TEST(Multipart, BoundsPartsAndTheirHeaders) {
   std::string body;
-  for (std::size_t i = 0; i < MultipartParser::kMostParts; ++i) body += part("name=a", "");
-  EXPECT_EQ(parts_of({body + "--B--"}).size(), MultipartParser::kMostParts);
+  for (std::size_t i = 0; i < MultipartParser::kMaxParts; ++i) body += part("name=a", "");
+  EXPECT_EQ(parts_of({body + "--B--"}).size(), MultipartParser::kMaxParts);
   EXPECT_THAT(parts_of({body + part("name=a", "")}).back(), HasSubstr("more than 32 parts"));
 
   const std::size_t rest = part("name=\"\"", "").size() - std::string("--B\r\n").size();
-  const std::string longest(MultipartParser::kMostHeaderBytes - rest, 'x');
+  const std::string longest(MultipartParser::kMaxHeaderBytes - rest, 'x');
   EXPECT_THAT(parts_of({part("name=\"" + longest + "\"", "") + "--B--"}),
               ElementsAre(longest + "|none||"));
   EXPECT_THAT(parts_of({part("name=\"" + longest + "x\"", "") + "--B--"}).back(),
               HasSubstr("more than 8192 bytes"));
-  EXPECT_THAT(parts_of({"--B" + std::string(MultipartParser::kMostHeaderBytes + 1, ' ')}).back(),
+  EXPECT_THAT(parts_of({"--B" + std::string(MultipartParser::kMaxHeaderBytes + 1, ' ')}).back(),
               HasSubstr("more than 8192 bytes"));
 }
 

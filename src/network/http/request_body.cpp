@@ -33,9 +33,9 @@ RequestBody::~RequestBody() {
   if (received_ > 0) buffer_.shrink_to_fit();
 }
 
-base::Status RequestBody::limit(std::uint64_t most_bytes) {
-  limits_.most_bytes = most_bytes;
-  if (parser_.content_length().value_or(0) <= most_bytes) return {};
+base::Status RequestBody::limit(std::uint64_t max_bytes) {
+  limits_.max_bytes = max_bytes;
+  if (parser_.content_length().value_or(0) <= max_bytes) return {};
   failure_ = too_large();
   return *failure_;
 }
@@ -47,13 +47,13 @@ Task<base::Result<std::string_view>> RequestBody::next() {
     if (const error_code error = co_await read_some()) fail(error);
   }
   received_ += piece.size();
-  if (!failure_ && received_ > limits_.most_bytes) failure_ = too_large();
+  if (!failure_ && received_ > limits_.max_bytes) failure_ = too_large();
   if (failure_) co_return *failure_;
 
   // Received bytes extend the time limit. A slow client may continue as long as it reaches the
   // minimum rate.
   const std::chrono::duration<double> earned(static_cast<double>(piece.size()) /
-                                             static_cast<double>(limits_.least_bytes_per_second));
+                                             static_cast<double>(limits_.min_bytes_per_second));
   time_left_ = std::min<std::chrono::nanoseconds>(
       limits_.timeout, time_left_ + std::chrono::duration_cast<std::chrono::nanoseconds>(earned));
   co_return piece;
@@ -71,7 +71,7 @@ base::Status RequestBody::keep(std::size_t bytes) {
 
 bool RequestBody::worth_finishing() const {
   const auto left = parser_.content_length_remaining();
-  return !failure_ && !must_ask_ && left && *left <= kMostPieceBytes;
+  return !failure_ && !must_ask_ && left && *left <= kMaxPieceBytes;
 }
 
 Task<bool> RequestBody::skip() {
@@ -92,7 +92,7 @@ Task<error_code> RequestBody::read_some() {
     error = co_await write(stream_, {"HTTP/1.1 100 Continue\r\n\r\n"});
   }
   if (!error) {
-    if (buffer_.size() == 0) buffer_.reserve(kMostPieceBytes);
+    if (buffer_.size() == 0) buffer_.reserve(kMaxPieceBytes);
     std::tie(error, size) = co_await wire::async_read_some(stream_, buffer_, parser_, kNoThrow);
   }
   time_left_ -= std::min<std::chrono::nanoseconds>(time_left_, steady_clock::now() - began);
@@ -113,7 +113,7 @@ void RequestBody::fail(error_code error) {
 
 base::Error RequestBody::too_large() const {
   return {ErrorCode::too_large,
-          "the body is larger than " + std::to_string(limits_.most_bytes) + " bytes"};
+          "the body is larger than " + std::to_string(limits_.max_bytes) + " bytes"};
 }
 
 }  // namespace zkp::network::http

@@ -64,9 +64,9 @@ using RequestParser = boost::beast::http::request_parser<PieceBody>;
 class RequestBody final : public BodySource {
  public:
   struct Limits {
-    std::uint64_t most_bytes = 0;
+    std::uint64_t max_bytes = 0;
     std::chrono::milliseconds timeout{};  // the longest pause
-    std::uint64_t least_bytes_per_second = 1;
+    std::uint64_t min_bytes_per_second = 1;
   };
 
   // REQUIRES: the arguments outlive this object, and nothing else reads from the stream.
@@ -75,7 +75,7 @@ class RequestBody final : public BodySource {
   ~RequestBody() override;  // the buffer keeps only what was received after the body
 
   // Sets the limit, before the first call of next(). too_large if Content-Length exceeds it.
-  base::Status limit(std::uint64_t most_bytes);
+  base::Status limit(std::uint64_t max_bytes);
   Task<base::Result<std::string_view>> next() override;
   base::Status keep(std::size_t bytes) override;
 

@@ -42,11 +42,11 @@ void Router::add(std::string method, std::string pattern, Handler handler) {
   add(std::move(route));
 }
 
-void Router::add_streamed(std::string method, std::string pattern, std::uint64_t most_body_bytes,
+void Router::add_streamed(std::string method, std::string pattern, std::uint64_t max_body_bytes,
                           StreamedHandler handler) {
   Route route{.method = std::move(method), .pattern = std::move(pattern)};
   route.streamed = std::move(handler);
-  route.most_body_bytes = most_body_bytes;
+  route.max_body_bytes = max_body_bytes;
   add(std::move(route));
 }
 

@@ -12,17 +12,17 @@ class Router {
  public:
   struct Route {
     std::string method, pattern;
-    Handler handler;                    // exactly one of these
-    StreamedHandler streamed;           // two is set
-    std::uint64_t most_body_bytes = 0;  // for `streamed`; other routes use the server's limit
+    Handler handler;                   // exactly one of these
+    StreamedHandler streamed;          // two is set
+    std::uint64_t max_body_bytes = 0;  // for `streamed`; other routes use the server's limit
     bool is_probe = false;
     std::vector<std::string> segments;  // of the pattern
   };
 
   // REQUIRES: there is no route with the same method and pattern.
   void add(std::string method, std::string pattern, Handler handler);
-  // A route whose body is processed in pieces. Bodies above `most_body_bytes` are rejected.
-  void add_streamed(std::string method, std::string pattern, std::uint64_t most_body_bytes,
+  // A route whose body is processed in pieces. Bodies above `max_body_bytes` are rejected.
+  void add_streamed(std::string method, std::string pattern, std::uint64_t max_body_bytes,
                     StreamedHandler handler);
   // A page for monitoring, such as /health. It is served for every Host header, and also when
   // max_connections is reached.

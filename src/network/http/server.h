@@ -41,17 +41,17 @@ class Server {
     // beyond these wait in the kernel's queue.
     std::size_t probe_connections = 64;
     std::chrono::milliseconds probe_timeout{2'000};  // header_timeout for these
-    std::uint32_t most_header_bytes = 16 << 10;
-    std::uint64_t most_body_bytes = 5 << 20;  // for routes that are not streamed
+    std::uint32_t max_header_bytes = 16 << 10;
+    std::uint64_t max_body_bytes = 5 << 20;  // for routes that are not streamed
     // For the bodies of all requests and what handlers store of them. Above it, requests get 503.
-    std::uint64_t most_memory_bytes = 384 << 20;
+    std::uint64_t max_memory_bytes = 384 << 20;
     std::chrono::milliseconds header_timeout{30'000};
     // Between two requests. While more than half of max_connections are open, header_timeout applies.
     std::chrono::milliseconds idle_timeout{30'000};
     // The longest pause within a body. A whole body may take this long, plus one second for each
-    // least_bytes_per_second bytes.
+    // min_bytes_per_second bytes.
     std::chrono::milliseconds body_timeout{60'000};
-    std::uint64_t least_bytes_per_second = 32 << 10;
+    std::uint64_t min_bytes_per_second = 32 << 10;
     std::chrono::milliseconds write_timeout{30'000};  // for a response, or one piece of a stream
     // stop() keeps idle connections open for idle_grace, because a request may be on its way. Then
     // requests have stop_timeout to finish.

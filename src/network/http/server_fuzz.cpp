@@ -36,7 +36,7 @@ asio::ip::tcp::endpoint start_server() {
   router.add_streamed("PUT", "/a", 1000, &count_parts);
   router.add_probe("/probe", &answer);
   static const auto server =
-      Server::start({.listen = "127.0.0.1:0", .threads = 1, .most_body_bytes = 1000},
+      Server::start({.listen = "127.0.0.1:0", .threads = 1, .max_body_bytes = 1000},
                     std::move(router), random)
           .value();
   const std::string address = server->address();

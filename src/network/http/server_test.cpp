@@ -267,7 +267,7 @@ TEST_F(ServerTest, StreamsInChunksAndGoesOn) {
 }
 
 TEST_F(ServerTest, RefusesABodyOverTheLimitWithoutReadingIt) {
-  options_.most_body_bytes = 100;
+  options_.max_body_bytes = 100;
   start();
   EXPECT_EQ(client().post("/echo", std::string(100, 'x')).status, 201U);
   EXPECT_EQ(client().post("/echo", std::string(101, 'x')).status, 413U);

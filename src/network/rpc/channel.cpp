@@ -19,7 +19,7 @@ struct Timing {
 constexpr milliseconds kQuickPing{1'000};
 constexpr Timing kPatient{milliseconds(10'000), milliseconds(60'000)};
 // gRPC also gives a handshake the longer time. Whoever needs a failed channel sooner asks it to try again.
-constexpr milliseconds kLeastReconnect{2'000}, kMostReconnect = kLongestHandshake;
+constexpr milliseconds kMinReconnect{2'000}, kMaxReconnect = kLongestHandshake;
 // A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
 // This leaves time to ask a second server, which resolvers do after 5 s.
 constexpr milliseconds kLookupTimeout{6'000};
@@ -36,14 +36,14 @@ void skip_deadlock_detection() {
 ChannelFactory channels_with(const Timing& timing, const Certificates& certificates) {
   skip_deadlock_detection();
   grpc::ChannelArguments arguments;
-  arguments.SetMaxReceiveMessageSize(kMostMessageBytes);
+  arguments.SetMaxReceiveMessageSize(kMaxMessageBytes);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, count(timing.after_silence));
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(timing.timeout));
   arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, count(timing.first_reconnect));
-  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, count(kMostReconnect));
-  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, count(kMostReconnect));
+  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, count(kMaxReconnect));
+  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, count(kMaxReconnect));
   arguments.SetInt(GRPC_ARG_DNS_ARES_QUERY_TIMEOUT_MS, count(kLookupTimeout));
   arguments.SetInt(GRPC_ARG_DNS_MIN_TIME_BETWEEN_RESOLUTIONS_MS, count(kMinLookupInterval));
   arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // channels do not share connections
@@ -56,7 +56,7 @@ ChannelFactory channels_with(const Timing& timing, const Certificates& certifica
 }  // namespace
 
 ChannelFactory open_channels(const Certificates& certificates, std::chrono::seconds ping_timeout) {
-  return channels_with({kQuickPing, ping_timeout, kLeastReconnect}, certificates);
+  return channels_with({kQuickPing, ping_timeout, kMinReconnect}, certificates);
 }
 
 ChannelFactory open_file_channels(const Certificates& certificates) {

@@ -142,9 +142,9 @@ base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
   return answers ? check_protocol(description) : base::Status();
 }
 
-std::chrono::milliseconds up_to(std::chrono::milliseconds most) {
+std::chrono::milliseconds up_to(std::chrono::milliseconds max) {
   std::random_device random;
-  return most * std::uniform_int_distribution(0, 1000)(random) / 1000;
+  return max * std::uniform_int_distribution(0, 1000)(random) / 1000;
 }
 
 class GrpcLink final : public CoordinatorLink {
@@ -391,11 +391,11 @@ class GrpcLink final : public CoordinatorLink {
 
 std::chrono::milliseconds CoordinatorLink::Options::back_off(
     std::chrono::milliseconds without_leader) const {
-  return std::clamp(without_leader / 8, least_back_off, most_back_off);
+  return std::clamp(without_leader / 8, min_back_off, max_back_off);
 }
 
 std::chrono::milliseconds CoordinatorLink::Options::refused_back_off(int refusals) const {
-  return std::min(least_back_off * (1 << std::min(refusals, 20)), most_refused_back_off);
+  return std::min(min_back_off * (1 << std::min(refusals, 20)), max_refused_back_off);
 }
 
 std::unique_ptr<CoordinatorLink> CoordinatorLink::start(Options options, LinkHandler& handler) {

@@ -47,14 +47,14 @@ class CoordinatorLink {
     // to the other coordinators after a random time of up to this length, again and again.
     std::optional<std::chrono::milliseconds> prepare_within = std::nullopt;
     static constexpr std::chrono::seconds kPrepareWithin{20};  // for workers on a network
-    std::chrono::milliseconds least_back_off{50}, most_back_off{2000};
+    std::chrono::milliseconds min_back_off{50}, max_back_off{2000};
     // The pause before the next attempt: an eighth of the time without a leader, within the two
     // limits. With exponential back-off, a worker that just missed the new leader would wait again
     // for as long as the election took.
     [[nodiscard]] std::chrono::milliseconds back_off(
         std::chrono::milliseconds without_leader) const;
-    // The pause after consecutive refusals. It starts at least_back_off and doubles each time.
-    std::chrono::milliseconds most_refused_back_off{30'000};
+    // The pause after consecutive refusals. It starts at min_back_off and doubles each time.
+    std::chrono::milliseconds max_refused_back_off{30'000};
     [[nodiscard]] std::chrono::milliseconds refused_back_off(int refusals) const;
   };
   // REQUIRES: the handler outlives the link.

@@ -15,7 +15,7 @@
 namespace zkp::network::rpc {
 namespace {
 
-constexpr std::size_t kMostQueued = 1024;
+constexpr std::size_t kMaxQueued = 1024;
 
 // Counts the open streams, so that stop() can wait for them.
 class OpenStreams {
@@ -70,7 +70,7 @@ class Stream final : public Session,
     {
       const std::lock_guard lock(mutex_);
       if (closing_) return;
-      if (queue_.size() >= kMostQueued) {
+      if (queue_.size() >= kMaxQueued) {
         closing_ = true;
         context_->TryCancel();
         return;
@@ -213,7 +213,7 @@ class GrpcServer final : public CoordinatorServer {
   base::Status listen(const Options& options) {
     const std::string& address = options.listen;
     grpc::ServerBuilder builder;
-    builder.SetMaxReceiveMessageSize(kMostReceivedBytes);
+    builder.SetMaxReceiveMessageSize(kMaxReceivedBytes);
     builder.RegisterService(&service_);
     builder.RegisterService(administration_.get());
     // Fail if another process listens on this port, instead of sharing it.
@@ -238,7 +238,7 @@ class GrpcServer final : public CoordinatorServer {
 
   std::shared_ptr<grpc::Channel> in_process_channel() override {
     grpc::ChannelArguments arguments;
-    arguments.SetMaxReceiveMessageSize(kMostMessageBytes);
+    arguments.SetMaxReceiveMessageSize(kMaxMessageBytes);
     return server_->InProcessChannel(arguments);
   }
 

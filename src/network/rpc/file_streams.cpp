@@ -20,8 +20,8 @@ namespace zkp::network::rpc {
 namespace {
 
 // More than the key of the largest circuit for which workers make one.
-constexpr std::uint64_t kMostPublishedBytes = std::uint64_t{1} << 30;
-constexpr std::size_t kMostReportBytes = 1000;
+constexpr std::uint64_t kMaxPublishedBytes = std::uint64_t{1} << 30;
+constexpr std::size_t kMaxReportBytes = 1000;
 
 // Threads for the calls of the store, which must not block those of gRPC.
 class StoreThreads {
@@ -103,7 +103,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
   base::Status take_report() {
     const v1::StorageReport& report = request_.report();
     const std::string text = report.worker_id() + report.problem();
-    if (text.size() > kMostReportBytes || base::has_control_characters(text)) {
+    if (text.size() > kMaxReportBytes || base::has_control_characters(text)) {
       return base::Error{base::ErrorCode::invalid_argument, "the report is not one short line"};
     }
     ZKP_CHECK(artifacts_.size_bytes(request_.digest()));
@@ -175,10 +175,10 @@ class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
   base::Status append() {
     received_ += chunk_.data().size();
     if (chunk_.total_bytes() != 0) announced_ = chunk_.total_bytes();
-    if (std::max(received_, announced_) > kMostPublishedBytes) {
+    if (std::max(received_, announced_) > kMaxPublishedBytes) {
       return base::Error{base::ErrorCode::invalid_argument,
                          fmt::format("publish: the file has {} bytes, want at most {}",
-                                     std::max(received_, announced_), kMostPublishedBytes)};
+                                     std::max(received_, announced_), kMaxPublishedBytes)};
     }
     ZKP_CHECK(upload_->append(base::as_bytes(chunk_.data())));
     StartRead(&chunk_);

@@ -19,7 +19,7 @@ std::shared_ptr<grpc::Channel> KeptChannels::try_out(const std::string& address)
   Kept& kept = kept_[address];
   if (!kept.replace_at) {
     if (kept.channel == nullptr) kept.channel = open_(address);
-    kept.patience = least_patience_;
+    kept.patience = min_patience_;
     kept.replace_at = now + kept.patience;
   } else if (now >= *kept.replace_at) {
     kept.channel = open_(address);

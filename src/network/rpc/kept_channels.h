@@ -19,8 +19,8 @@ class KeptChannels {
  public:
   // REQUIRES: `open` returns channels over the network.
   explicit KeptChannels(ChannelFactory open,
-                        std::chrono::seconds least_patience = std::chrono::seconds(2))
-      : open_(std::move(open)), least_patience_(least_patience) {}
+                        std::chrono::seconds min_patience = std::chrono::seconds(2))
+      : open_(std::move(open)), min_patience_(min_patience) {}
 
   // Returns a channel that is connected, or one whose calls fail at once and say why. Null if the
   // coordinator has not answered within a second. The handshake then goes on, for a later call.
@@ -28,7 +28,7 @@ class KeptChannels {
   // Begins to connect to those that have no connection.
   void prepare(const std::vector<std::string>& addresses);
   // The last connect() has led to a leader. A channel that leads to none is replaced, first after
-  // `least_patience` and then ever more rarely. A new one looks the name up again, and has the latest certificate.
+  // `min_patience` and then ever more rarely. A new one looks the name up again, and has the latest certificate.
   void confirm(const std::string& address);
   // Drops the channels that have no connection. Call it when the leader is lost.
   void drop_unconnected();
@@ -43,7 +43,7 @@ class KeptChannels {
   std::shared_ptr<grpc::Channel> try_out(const std::string& address);
 
   const ChannelFactory open_;
-  const std::chrono::seconds least_patience_;
+  const std::chrono::seconds min_patience_;
   std::map<std::string, Kept> kept_;
 };
 

@@ -81,16 +81,16 @@ TEST_F(Rpc, ARedirectGoesToTheLeaderAtOnce) {
     session.close();
   };
   Worker worker;
-  const auto link =
-      CoordinatorLink::start({.coordinators = {"first"},
-                              .make_channel =
-                                  [&](const std::string& address) {
-                                    return address == "second" ? (*second)->in_process_channel()
-                                                               : server->in_process_channel();
-                                  },
-                              .least_back_off = 1h,  // a redirect must not wait for it
-                              .most_back_off = 1h},
-                             worker);
+  const auto link = CoordinatorLink::start({.coordinators = {"first"},
+                                            .make_channel =
+                                                [&](const std::string& address) {
+                                                  return address == "second"
+                                                             ? (*second)->in_process_channel()
+                                                             : server->in_process_channel();
+                                                },
+                                            .min_back_off = 1h,  // a redirect must not wait for it
+                                            .max_back_off = 1h},
+                                           worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
   EXPECT_THAT(other.heard.copy().events, ElementsAre("hello worker-1"));
 }

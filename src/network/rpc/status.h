@@ -12,10 +12,10 @@ grpc::Status to_grpc(const base::Error& error);
 base::Error from_grpc(const grpc::Status& status);
 
 // A message may contain a task's inputs: at most 32 MiB, for a witness.
-inline constexpr int kMostMessageBytes = 40 << 20;
+inline constexpr int kMaxMessageBytes = 40 << 20;
 // What a coordinator receives is smaller: a piece of a file, or a proof with at most 8192 public
 // signals and its receipt, which contains them again.
-inline constexpr int kMostReceivedBytes = 2 << 20;
+inline constexpr int kMaxReceivedBytes = 2 << 20;
 // Files are sent in chunks of this size.
 inline constexpr std::size_t kChunkBytes = 1 << 20;
 

@@ -330,9 +330,9 @@ base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& c
 // Exponential back-off with jitter. False if there is no further try.
 bool Bucket::pause_after(unsigned failures) const {
   if (failures >= kTries) return false;
-  const auto most = options_.first_back_off * (1 << failures);
+  const auto max = options_.first_back_off * (1 << failures);
   const auto percent = static_cast<int>(50 + base::SystemRandom().next_u64() % 50);
-  return base::pause(most * percent / 100, stop_.get_token());
+  return base::pause(max * percent / 100, stop_.get_token());
 }
 
 std::string Bucket::path_of(const std::string& key) const {

@@ -11,7 +11,7 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr std::size_t kMostIdleHandles = 8;
+constexpr std::size_t kMaxIdleHandles = 8;
 constexpr curl_off_t kBytesPerTimeout = 1 << 20;
 constexpr long kBufferBytes = 256 << 10;
 
@@ -201,7 +201,7 @@ void* Endpoint::take_handle() {
 
 void Endpoint::give_back(void* handle) {
   const std::lock_guard lock(mutex_);
-  if (idle_.size() < kMostIdleHandles) {
+  if (idle_.size() < kMaxIdleHandles) {
     idle_.push_back(handle);
   } else {
     curl::libcurl()->easy_cleanup(handle);

@@ -8,10 +8,10 @@ namespace zkp::network::s3 {
 
 base::Status ObjectWriter::append(base::ByteView piece) {
   size_bytes_ += piece.size();
-  if (size_bytes_ > kMostParts * kPartBytes) {
+  if (size_bytes_ > kMaxParts * kPartBytes) {
     return base::Error{
         base::ErrorCode::too_large,
-        fmt::format("a file in object storage may have at most {} bytes", kMostParts * kPartBytes)};
+        fmt::format("a file in object storage may have at most {} bytes", kMaxParts * kPartBytes)};
   }
   digests_.update(piece);
   while (!piece.empty()) {

@@ -14,7 +14,7 @@ namespace zkp::network::s3 {
 class ObjectWriter {
  public:
   // S3 wants at least 5 MiB in each part but the last, and some servers want equal parts.
-  static constexpr std::size_t kPartBytes = 8 << 20, kMostParts = 10'000;
+  static constexpr std::size_t kPartBytes = 8 << 20, kMaxParts = 10'000;
 
   // REQUIRES: the bucket outlives the writer.
   ObjectWriter(Bucket& bucket, std::string key) : bucket_(bucket), key_(std::move(key)) {}

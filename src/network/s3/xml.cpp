@@ -8,7 +8,7 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr std::size_t kMostDepth = 16, kMostElements = 100'000;
+constexpr std::size_t kMaxDepth = 16, kMaxElements = 100'000;
 
 // Expat's callbacks.
 struct TreeBuilder {
@@ -20,7 +20,7 @@ struct TreeBuilder {
     auto& tree = *static_cast<TreeBuilder*>(self);
     const std::string_view whole = name;
     tree.open.emplace_back().name = whole.substr(whole.find(':') + 1);
-    if (tree.open.size() > kMostDepth || ++tree.elements > kMostElements) {
+    if (tree.open.size() > kMaxDepth || ++tree.elements > kMaxElements) {
       XML_StopParser(tree.parser, XML_FALSE);
     }
   }

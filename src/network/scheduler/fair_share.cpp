@@ -7,7 +7,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr double kLeastAttemptMs = 100;
+constexpr double kMinAttemptMs = 100;
 constexpr double kNone = std::numeric_limits<double>::infinity();
 
 }  // namespace
@@ -47,7 +47,7 @@ void FairShare::set_waiting(const std::map<ProjectId, task::Allowance>& waiting)
 // Looks one long attempt ahead. Otherwise a project that is owed a little would get all free slots, and
 // keep them for long.
 std::vector<ProjectId> FairShare::order() const {
-  double ahead_ms = kLeastAttemptMs;
+  double ahead_ms = kMinAttemptMs;
   std::vector<ProjectId> projects;
   for (const auto& [project, account] : accounts_) {
     if (account.is_busy()) ahead_ms = std::max(ahead_ms, account.attempt_ms);
@@ -62,7 +62,7 @@ std::vector<ProjectId> FairShare::order() const {
 
 bool FairShare::is_at_limit(const ProjectId& project) const {
   const Account& account = accounts_.at(project);
-  return account.allowance.most_slots != 0 && account.slots >= account.allowance.most_slots;
+  return account.allowance.max_slots != 0 && account.slots >= account.allowance.max_slots;
 }
 
 void FairShare::serve(const std::vector<ProjectId>& order, std::size_t place) {

@@ -17,7 +17,7 @@ class BusyProjects {
   };
   struct Use {
     double slot_ms = 0;
-    std::size_t most_slots = 0;
+    std::size_t max_slots = 0;
     base::Duration longest_pause{0};  // between two starts
     base::Time started_at{};
   };
@@ -64,7 +64,7 @@ class BusyProjects {
     for (auto& [name, use] : uses) {
       use.slot_ms +=
           static_cast<double>(slots[name]) * static_cast<double>((next.first - world.now).count());
-      use.most_slots = std::max(use.most_slots, slots[name]);
+      use.max_slots = std::max(use.max_slots, slots[name]);
       use.longest_pause = std::max(use.longest_pause, next.first - use.started_at);
     }
     world.now = next.first;
@@ -117,10 +117,10 @@ TEST(FairShare, PriorityCountsOnlyWithinAProject) {
 
 TEST(FairShare, ALimitHoldsAndSavesNothingUp) {
   BusyProjects busy({TestWorld::hello("w1", 6)});
-  busy.add("batch", {.cost = 1s, .allowance = {.most_slots = 1}});
-  EXPECT_EQ(busy.run(10s)["batch"].most_slots, 1U) << "also beside idle slots";
+  busy.add("batch", {.cost = 1s, .allowance = {.max_slots = 1}});
+  EXPECT_EQ(busy.run(10s)["batch"].max_slots, 1U) << "also beside idle slots";
   busy.add("shop", {.cost = 1s});
-  EXPECT_EQ(busy.run(2min)["batch"].most_slots, 1U);
+  EXPECT_EQ(busy.run(2min)["batch"].max_slots, 1U);
   busy.world.allowances[{"batch"}] = {};
   EXPECT_LE(busy.run(1min)["shop"].longest_pause, 2s);
 }

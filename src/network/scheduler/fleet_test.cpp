@@ -36,7 +36,7 @@ void add_tasks(TestWorld& world, int count) {
 }
 
 TEST(Fleet, WorkersWithEverNewNamesFillNothingAndLiftNoQuarantine) {
-  TestWorld world({.most_workers = 4});
+  TestWorld world({.max_workers = 4});
   world.take_over();
   world.tell(TestWorld::hello("liar"));
   const int task = world.submit();

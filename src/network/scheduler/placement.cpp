@@ -7,12 +7,12 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kLeastRead = 4, kMostRead = 32;  // new tasks of each queue
-constexpr std::size_t kMostReadOfFewQueues = 256;      // together
+constexpr std::size_t kMinRead = 4, kMaxRead = 32;  // new tasks of each queue
+constexpr std::size_t kMaxReadOfFewQueues = 256;    // together
 // While more claims are open, a reading waits for them: it would mostly find their tasks again.
 constexpr std::size_t kFewClaims = 32;
 // While more proofs wait for their verdict, workers get no tasks: they are faster than the leader.
-constexpr std::size_t kMostOpenProofs = 1024;
+constexpr std::size_t kMaxOpenProofs = 1024;
 constexpr base::Duration kReadAgain = std::chrono::milliseconds(500);
 constexpr base::Duration kSurveyEvery = std::chrono::milliseconds(100);
 
@@ -31,15 +31,15 @@ void Scheduler::read_queues() {
     read_not_before_ = read_at_ + kReadAgain;
     return;
   }
-  const std::size_t most =
-      std::max(kMostRead, kMostReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
-  const std::size_t free = workers_.free_slots(most, lease_now_);
+  const std::size_t max =
+      std::max(kMaxRead, kMaxReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
+  const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
   // These may be pending in the store, and would hide the tasks behind them.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });
-  read_limit_ = std::max(free, kLeastRead) + static_cast<std::size_t>(unsettled);
+  read_limit_ = std::max(free, kMinRead) + static_cast<std::size_t>(unsettled);
   reading_ = true;
   read_at_ = now_;
   queues_outdated_ = false;
@@ -72,7 +72,7 @@ void Scheduler::fill_slots() {
 
 // Returns the queue of the task that got a slot, or null.
 const Queues::Queue* Scheduler::fill_one_slot() {
-  if (open_proofs_ >= kMostOpenProofs || workers_.free_slots(1, lease_now_) == 0) return nullptr;
+  if (open_proofs_ >= kMaxOpenProofs || workers_.free_slots(1, lease_now_) == 0) return nullptr;
   Workers::Reserved reserved;
   const std::vector<ProjectId> order = shares_.order();
   for (std::size_t place = 0; place < order.size(); ++place) {
@@ -115,8 +115,8 @@ const WorkerId* Scheduler::choose_or_reserve(const Need& need, Workers::Reserved
 
 // Small inputs never wait for large ones, which can take minutes on a slow link.
 bool Scheduler::has_room_for_inputs(const task::Task& task) const {
-  return input_bytes_ == 0 || task.input_bytes <= options_.most_input_bytes / 100 ||
-         input_bytes_ + task.input_bytes <= options_.most_input_bytes;
+  return input_bytes_ == 0 || task.input_bytes <= options_.max_input_bytes / 100 ||
+         input_bytes_ + task.input_bytes <= options_.max_input_bytes;
 }
 
 void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {

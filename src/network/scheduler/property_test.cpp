@@ -18,7 +18,7 @@ using task::Status;
 class Storm {
  public:
   explicit Storm(std::uint64_t seed)
-      : world_({.most_workers = 3, .most_input_bytes = 100, .seed = seed}), random_(seed) {
+      : world_({.max_workers = 3, .max_input_bytes = 100, .seed = seed}), random_(seed) {
     world_.take_over();
   }
 
@@ -122,7 +122,7 @@ class Storm {
     TestWorld::Row row;
     row.key = fmt::format("key{}", draw(3));
     row.task.project = {fmt::format("p{}", draw(3))};
-    world_.allowances[row.task.project] = {.weight = 1 + draw(3), .most_slots = draw(3)};
+    world_.allowances[row.task.project] = {.weight = 1 + draw(3), .max_slots = draw(3)};
     row.key_memory_bytes = draw(3) * 4'000;
     row.task.input_bytes = draw(3) * 50;
     if (draw(3) == 0) row.task.deadline_at = world_.now + std::chrono::seconds(draw(20));

@@ -7,7 +7,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMostOverdue = 256, kMostRemoved = 512;  // in one call of the store
+constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // in one call of the store
 constexpr base::Duration kRemoveEvery = std::chrono::minutes(10);
 // The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
 constexpr base::Duration kRemoveMore = std::chrono::milliseconds(100);
@@ -22,11 +22,11 @@ Scheduler::Scheduler(const Options& options)
       random_(options.seed),
       workers_({.heartbeat = options.heartbeat,
                 .lease = options.lease(),
-                .most_workers = options.most_workers}),
+                .max_workers = options.max_workers}),
       setups_({.lease = options.lease(),
                .delivery = options.delivery(0),
-               .most_at_a_time = options.most_setups,
-               .most_failures = options.most_setup_failures}) {}
+               .max_at_a_time = options.max_setups,
+               .max_failures = options.max_setup_failures}) {}
 
 Effects Scheduler::on(Event event, base::Time now) {
   ZKP_ASSERT(took_over_ != std::holds_alternative<TookOver>(event));
@@ -109,7 +109,7 @@ void Scheduler::run_timers() {
   if (now_ >= compare_at_ && !compared_) compare();
   if (now_ >= remove_at_) {
     remove_at_ = now_ + kRemoveEvery;
-    if (!removing_) emit(RemoveFinished{now_ - options_.retention, kMostRemoved});
+    if (!removing_) emit(RemoveFinished{now_ - options_.retention, kMaxRemoved});
     removing_ = true;
   }
 }
@@ -131,7 +131,7 @@ void Scheduler::expire_leases() {
 void Scheduler::fail_overdue() {
   if (failing_overdue_) return;
   failing_overdue_ = true;
-  emit(FailOverdue{kMostOverdue});
+  emit(FailOverdue{kMaxOverdue});
 }
 
 void Scheduler::compare() {
@@ -250,7 +250,7 @@ void Scheduler::handle(Surveyed& event) {
 void Scheduler::handle(OverdueFailed& event) {
   failing_overdue_ = false;
   for (const TaskId& task : event.tasks) withdraw(task);
-  if (event.tasks.size() >= kMostOverdue) fail_overdue();
+  if (event.tasks.size() >= kMaxOverdue) fail_overdue();
 }
 
 void Scheduler::handle(SetupChecked& event) {
@@ -270,7 +270,7 @@ void Scheduler::handle(CircuitFailed& event) {
 
 void Scheduler::handle(FinishedRemoved& event) {
   removing_ = false;
-  if (event.count >= kMostRemoved) remove_at_ = now_ + kRemoveMore;
+  if (event.count >= kMaxRemoved) remove_at_ = now_ + kRemoveMore;
 }
 
 void Scheduler::handle(TaskSubmitted&) { queues_outdated_ = survey_due_ = true; }

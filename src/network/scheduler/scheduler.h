@@ -25,13 +25,13 @@ struct Options {
   // How often the leader compares its attempts with those in the store.
   base::Duration compare = std::chrono::seconds(10);
   base::Duration retention = std::chrono::days(30);  // of finished tasks
-  std::size_t most_workers = 1024;
+  std::size_t max_workers = 1024;
   // Limits the inputs that are being read and sent to workers. Further tasks wait, so a few large
   // witnesses use neither all memory nor all threads.
-  std::uint64_t most_input_bytes = std::uint64_t{256} << 20;
-  std::size_t most_setups = 2;  // key setups that run at the same time, on all workers
-  int most_setup_failures = 3;  // then the circuit fails
-  std::uint64_t seed = 0;       // of the jitter in back-offs
+  std::uint64_t max_input_bytes = std::uint64_t{256} << 20;
+  std::size_t max_setups = 2;  // key setups that run at the same time, on all workers
+  int max_setup_failures = 3;  // then the circuit fails
+  std::uint64_t seed = 0;      // of the jitter in back-offs
 
   [[nodiscard]] base::Duration lease() const { return heartbeat * heartbeats_missed; }
   // The first lease of a job, if so many bytes may be ahead of it on a link with 128 kbit/s. It can be long,

@@ -291,7 +291,7 @@ TEST_F(SchedulerTest, ANewLeaderCountsTheMemoryOfProofsThatRunAlready) {
 }
 
 TEST(Inputs, LargeOnesAreSentAFewAtATimeAndSmallOnesGoAtOnce) {
-  TestWorld world({.most_input_bytes = 100});
+  TestWorld world({.max_input_bytes = 100});
   world.take_over();
   world.tell(hello("w1", 4));
   TestWorld::Row large, small;

@@ -62,7 +62,7 @@ std::vector<WorkerId> Setups::busy_workers() const {
 
 void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects) {
   std::vector<WorkerId> busy = busy_workers();
-  while (busy.size() < std::min(jobs_.size(), options_.most_at_a_time)) {
+  while (busy.size() < std::min(jobs_.size(), options_.max_at_a_time)) {
     const WorkerId* any = workers.choose_for_setup(busy, lease_now);
     const auto next = any == nullptr ? jobs_.end() : take_turn(lease_now);
     if (next == jobs_.end()) return;
@@ -185,7 +185,7 @@ void Setups::fail_once(const CircuitId& circuit, Job& job, const WorkerId& worke
   job.failed_on.insert(worker);
   job.failures += 1;
   job.state = Job::State::waiting;
-  if (job.failures < options_.most_failures) return;
+  if (job.failures < options_.max_failures) return;
   job.state = Job::State::failing;
   effects.push_back(FailCircuit{
       circuit,

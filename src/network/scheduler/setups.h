@@ -17,8 +17,8 @@ class Setups {
  public:
   struct Options {
     base::Duration lease, delivery;
-    std::size_t most_at_a_time;
-    int most_failures;
+    std::size_t max_at_a_time;
+    int max_failures;
   };
   explicit Setups(Options options) : options_(options) {}
 

@@ -6,7 +6,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMostVerifying =
+constexpr std::size_t kMaxVerifying =
     256;  // proofs of one worker; then only expected ones are taken
 
 bool contains(const std::vector<AttemptRef>& refs, const AttemptRef& ref) {
@@ -127,7 +127,7 @@ void Scheduler::handle(AttemptSucceeded& event) {
   workers_.heard(event.worker, lease_now_, now_);
   std::set<AttemptRef>& verifying = verifying_[event.worker];
   Flight* flight = find_at_worker(event.ref, event.worker);
-  if (flight == nullptr && verifying.size() >= kMostVerifying && !verifying.contains(event.ref)) {
+  if (flight == nullptr && verifying.size() >= kMaxVerifying && !verifying.contains(event.ref)) {
     if (connected(event.worker)) {
       emit(Disconnect{event.worker, "it sends proofs faster than they can be checked"});
       WorkerLeft left{event.worker};

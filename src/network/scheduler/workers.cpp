@@ -8,7 +8,7 @@ namespace {
 
 constexpr base::Duration kDeadKept = std::chrono::minutes(10);
 constexpr base::Duration kAvoided = std::chrono::seconds(10);
-constexpr std::size_t kMostKeys = 64;  // remembered of one worker
+constexpr std::size_t kMaxKeys = 64;  // remembered of one worker
 
 std::uint64_t free_bytes_of(const Worker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);
@@ -65,7 +65,7 @@ void Workers::check_invariants() const {
 
 // Forgets a dead worker if it must. A quarantine is forgotten last.
 bool Workers::make_room() {
-  if (workers_.size() < options_.most_workers) return true;
+  if (workers_.size() < options_.max_workers) return true;
   const auto oldest = std::ranges::min_element(workers_, {}, [](const auto& entry) {
     return std::tuple(entry.second.alive, entry.second.record.quarantined, entry.second.heard);
   });
@@ -133,7 +133,7 @@ void Workers::note_key(const WorkerId& id, const std::string& key_digest) {
   Worker* worker = find(id);
   if (worker == nullptr || key_digest.empty()) return;
   std::erase(worker->loaded_keys, key_digest);
-  if (worker->loaded_keys.size() == kMostKeys)
+  if (worker->loaded_keys.size() == kMaxKeys)
     worker->loaded_keys.erase(worker->loaded_keys.begin());
   worker->loaded_keys.push_back(key_digest);
 }
@@ -195,7 +195,7 @@ bool Workers::is_heard(const Worker& worker, LeaseTime lease_now) const {
 }
 
 bool Workers::suits(const Worker& worker, const Need& need, LeaseTime lease_now) const {
-  if (worker.memory_bytes < task::least_memory_bytes(need.memory_bytes, need.memory_floor_bytes)) {
+  if (worker.memory_bytes < task::min_memory_bytes(need.memory_bytes, need.memory_floor_bytes)) {
     return false;
   }
   const auto avoided = worker.avoided_until.find(need.key_digest);
@@ -279,11 +279,11 @@ task::Abilities Workers::abilities(LeaseTime lease_now) const {
   return all;
 }
 
-std::size_t Workers::free_slots(std::size_t most, LeaseTime lease_now) const {
+std::size_t Workers::free_slots(std::size_t max, LeaseTime lease_now) const {
   std::size_t free = 0;
   for (const Entry* entry : with_free_slot_) {
     if (health(entry->second, lease_now) == Health::active) free += free_slots_of(entry->second);
-    if (free >= most) return most;
+    if (free >= max) return max;
   }
   return free;
 }

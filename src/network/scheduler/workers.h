@@ -59,7 +59,7 @@ class Workers {
  public:
   struct Options {
     base::Duration heartbeat, lease;
-    std::size_t most_workers;
+    std::size_t max_workers;
   };
   explicit Workers(Options options) : options_(options) {}
   Workers(const Workers&) = delete;
@@ -105,8 +105,8 @@ class Workers {
                                                  LeaseTime lease_now) const;
   // Returns what the active workers can run. It notices a quarantine or a drain within a heartbeat.
   [[nodiscard]] task::Abilities abilities(LeaseTime lease_now) const;
-  // Stops counting at `most`.
-  [[nodiscard]] std::size_t free_slots(std::size_t most, LeaseTime lease_now) const;
+  // Stops counting at `max`.
+  [[nodiscard]] std::size_t free_slots(std::size_t max, LeaseTime lease_now) const;
 
   // Whether it is connected and sends heartbeats.
   [[nodiscard]] bool is_heard(const Worker& worker, LeaseTime lease_now) const;

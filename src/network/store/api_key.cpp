@@ -44,7 +44,7 @@ base::Result<Role> parse_role(std::string_view text) {
 }
 
 bool is_label(std::string_view text) {
-  return text.size() <= kMostLabelBytes && !base::has_control_characters(text);
+  return text.size() <= kMaxLabelBytes && !base::has_control_characters(text);
 }
 
 base::Error no_api_key(const std::string& id) {

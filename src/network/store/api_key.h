@@ -25,7 +25,7 @@ const char* name_of(Role role);
 base::Result<Role> parse_role(std::string_view text);  // invalid_argument
 
 // Labels have at most this many bytes, and no control characters, because terminals show them.
-inline constexpr std::size_t kMostLabelBytes = 100;
+inline constexpr std::size_t kMaxLabelBytes = 100;
 bool is_label(std::string_view text);
 
 // A key for the HTTP API. Except for its revocation, it never changes.
@@ -36,9 +36,9 @@ struct ApiKey {
   // SHA-256. A slow hash, as for passwords, is not needed: the secret has 160 random bits, and
   // nobody can try them all.
   base::Sha256Digest secret_hash{};
-  std::uint64_t most_requests_per_second = 0;  // for each gateway; 0: no limit
+  std::uint64_t max_requests_per_second = 0;  // for each gateway; 0: no limit
   // The key submits no task while so many tasks of the project are pending. 0: no limit.
-  std::uint64_t most_pending_tasks = 0;
+  std::uint64_t max_pending_tasks = 0;
   std::string label;  // is_label()
   base::Time created_at{};
   std::optional<base::Time> revoked_at;

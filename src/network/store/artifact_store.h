@@ -60,10 +60,10 @@ class ArtifactStore {
 
   // `name` is a digest or a part_name().
   virtual base::Result<std::uint64_t> size_bytes(const std::string& name) = 0;  // not_found
-  // Returns up to `most` bytes from `offset`: fewer at the end of the file, none after it.
+  // Returns up to `max` bytes from `offset`: fewer at the end of the file, none after it.
   // not_found if the file does not exist.
   virtual base::Result<base::Bytes> read(const std::string& name, std::uint64_t offset,
-                                         std::size_t most) = 0;
+                                         std::size_t max) = 0;
 
   // --- object storage. Drivers without it keep these as they are -------------------------------
 

@@ -26,7 +26,7 @@ std::string text_of_revocation(const std::string& key_id) {
 
 std::string text_of_allowance(const task::Allowance& allowance) {
   return fmt::format("set the weight to {}, and the limit of slots to {}", allowance.weight,
-                     allowance.most_slots == 0 ? "none" : std::to_string(allowance.most_slots));
+                     allowance.max_slots == 0 ? "none" : std::to_string(allowance.max_slots));
 }
 
 std::string text_of_registration(const statement::CircuitId& circuit) {

@@ -6,7 +6,7 @@
 namespace zkp::network::store {
 namespace {
 
-constexpr std::size_t kMostNotifications = 16'384;
+constexpr std::size_t kMaxNotifications = 16'384;
 
 }  // namespace
 
@@ -43,7 +43,7 @@ void Notifier::post(const std::vector<Notification>& notifications) {
   {
     const std::lock_guard lock(mutex_);
     notifications_.insert(notifications_.end(), notifications.begin(), notifications.end());
-    while (notifications_.size() > kMostNotifications) notifications_.pop_front();
+    while (notifications_.size() > kMaxNotifications) notifications_.pop_front();
   }
   changed_.notify_one();
 }

@@ -62,7 +62,7 @@ struct Submission {
   std::string idempotency_key, request_digest;
   // The quota: resource_exhausted if so many tasks of the project are pending. 0: no quota.
   // Processes that submit at the same time can exceed it by a few tasks.
-  std::uint64_t most_pending_of_project = 0;
+  std::uint64_t max_pending_of_project = 0;
   base::Time now;
   bool is_of_visitor = false;
   bool has_upload = false;  // see task::Task; then it is not in a Batch
@@ -215,12 +215,11 @@ class Store {
   // Adds a task. In the same commit, marks its circuit as wanted if it has no key.
   // Fails if check_room() does. conflict if the id exists, if the circuit was deleted, or because of
   // the idempotency key (see Submission). not_found if its upload does not exist.
-  virtual base::Result<Submitted> submit(const Submission& submission,
-                                         std::size_t most_pending) = 0;
+  virtual base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) = 0;
   // The same for each submission in turn, with one commit. Returns their results, in the same order.
   // It delays no other project. So it and other calls can exceed the limits by what they add meanwhile.
   virtual base::Result<std::vector<base::Result<Submitted>>> submit_all(
-      const Batch& batch, std::size_t most_pending) = 0;
+      const Batch& batch, std::size_t max_pending) = 0;
   virtual base::Result<Standing> standing(const ProjectId& project,
                                           const std::vector<std::string>& idempotency_keys) = 0;
   virtual base::Result<task::Task> find(const TaskId& id) = 0;  // not_found

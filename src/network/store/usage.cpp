@@ -15,9 +15,9 @@ double seconds_of_one(const UnfinishedTasks& tasks) {
     return std::max(ms, 1.0) / 1000;
   }
   // Orders of magnitude on two cores (docs/PERFORMANCE.md). They hold only until the first proof.
-  constexpr double kLeast = 0.1;
+  constexpr double kMin = 0.1;
   const double for_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
-  return kLeast + for_constraint * static_cast<double>(tasks.constraint_count);
+  return kMin + for_constraint * static_cast<double>(tasks.constraint_count);
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ Usage usage_of(const task::TaskRecord& record) {
 std::vector<Backlog> backlog_of(const std::vector<UnfinishedTasks>& unfinished) {
   std::map<std::uint64_t, Backlog> by_memory;
   for (const UnfinishedTasks& tasks : unfinished) {
-    const auto bytes = task::least_memory_bytes(tasks.memory_bytes, tasks.memory_floor_bytes);
+    const auto bytes = task::min_memory_bytes(tasks.memory_bytes, tasks.memory_floor_bytes);
     Backlog& backlog = by_memory[bytes];
     backlog.memory_bytes = bytes;
     backlog.tasks += tasks.count;

@@ -73,7 +73,7 @@ struct Holding {
 // The unfinished tasks (pending and in flight) that need the same memory, and the time that they will
 // take, from the usage of their circuit; estimated from its constraints if there is none.
 struct Backlog {
-  std::uint64_t memory_bytes = 0;  // see task::least_memory_bytes()
+  std::uint64_t memory_bytes = 0;  // see task::min_memory_bytes()
   std::uint64_t tasks = 0;
   double slot_seconds = 0;  // more than 0
 };

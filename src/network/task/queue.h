@@ -25,7 +25,7 @@ inline std::pair<std::int64_t, TaskId> place_of(const Task& task) {
 }
 
 // The least memory of a worker for a task: see QueuedTask::memory_bytes and Task::memory_floor_bytes.
-inline std::uint64_t least_memory_bytes(std::uint64_t predicted_bytes, std::uint64_t floor_bytes) {
+inline std::uint64_t min_memory_bytes(std::uint64_t predicted_bytes, std::uint64_t floor_bytes) {
   return std::max(predicted_bytes, floor_bytes == 0 ? 0 : floor_bytes + 1);
 }
 
@@ -48,8 +48,8 @@ inline bool can_run(const Abilities& abilities, std::string_view proof_system,
 
 // How much of the workers a project gets.
 struct Allowance {
-  std::uint64_t weight = 1;      // busy projects get slot time in proportion to it
-  std::uint64_t most_slots = 0;  // at the same time; 0: no limit
+  std::uint64_t weight = 1;     // busy projects get slot time in proportion to it
+  std::uint64_t max_slots = 0;  // at the same time; 0: no limit
   friend bool operator==(const Allowance&, const Allowance&) = default;
 };
 

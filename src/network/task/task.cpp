@@ -11,7 +11,7 @@ constexpr std::array kStatuses = {Status::pending,   Status::assigned, Status::r
                                   Status::completed, Status::failed,   Status::cancelled};
 
 constexpr base::Duration kFirstBackOff = std::chrono::milliseconds(200);
-constexpr base::Duration kMostBackOff = std::chrono::seconds(30);
+constexpr base::Duration kMaxBackOff = std::chrono::seconds(30);
 constexpr base::Duration kRankPerPriority = std::chrono::minutes(1);
 
 template <class Values>
@@ -97,7 +97,7 @@ std::int64_t queue_rank(base::Time created_at, int priority) {
 base::Duration back_off(int failures, std::uint64_t jitter) {
   if (failures <= 0) return base::Duration::zero();
   const int doublings = std::min(failures - 1, 20);
-  const base::Duration longest = std::min(kFirstBackOff * (1 << doublings), kMostBackOff);
+  const base::Duration longest = std::min(kFirstBackOff * (1 << doublings), kMaxBackOff);
   const std::int64_t half_ms = longest.count() / 2;
   const double fraction = static_cast<double>(jitter >> 11) * 0x1p-53;  // [0, 1), exact
   return base::Duration(half_ms +

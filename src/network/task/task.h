@@ -55,7 +55,7 @@ struct Failure {
 };
 
 struct Options {
-  static constexpr int kLeastPriority = 0, kMostPriority = 9, kMostAttempts = 10;
+  static constexpr int kMinPriority = 0, kMaxPriority = 9, kMaxAttempts = 10;
   int priority = 5;
   int max_attempts = 3;  // counts only failures that workers report, not lost workers
   std::optional<base::Duration> deadline;  // from submission to a terminal state

@@ -100,10 +100,10 @@ TEST(QueueRank, LetsOldTasksOvertakeHigherPriorities) {
 }
 
 TEST(BackOff, DoublesUpToItsLimitWithBoundedJitter) {
-  constexpr std::uint64_t kMost = ~std::uint64_t{0};
-  EXPECT_EQ(back_off(0, kMost), 0ms);
+  constexpr std::uint64_t kMax = ~std::uint64_t{0};
+  EXPECT_EQ(back_off(0, kMax), 0ms);
   EXPECT_EQ(back_off(1, 0), 100ms);
-  EXPECT_EQ(back_off(1, kMost), 199ms);
+  EXPECT_EQ(back_off(1, kMax), 199ms);
   EXPECT_EQ(back_off(2, 0), 200ms);
   EXPECT_EQ(back_off(8, 0), 12800ms);
   EXPECT_EQ(back_off(9, 0), 15s);

@@ -23,7 +23,7 @@ struct Folding {
 // The result of a reduction is less than this many p, for t < Times * p^2. 2^260 is more than
 // 84.64 p.
 template <unsigned Times>
-  requires(Times <= kMostBound)
+  requires(Times <= kMaxBound)
 constexpr unsigned kReduced = static_cast<unsigned>(2.584 + Times / 84.64) + 1;
 
 }  // namespace

@@ -55,7 +55,7 @@ ZKP_LANES Fq2Uncarried<(A + B) << Shift> difference(const Fq2Form<FormA, A>& a,
 // Karatsuba, with one reduction per coefficient (Aranha et al. 2011, section 3.1).
 template <unsigned A, unsigned B>
 ZKP_LANES Fq2Uncarried<kReduced<A * B> + 1> product(const Fq2Lanes<A>& a, const Fq2Lanes<B>& b) {
-  static_assert(4 * A * B <= 2 * kMostBound);
+  static_assert(4 * A * B <= 2 * kMaxBound);
   constexpr unsigned kBound = kReduced<A * B> + 1;  // at least kReduced<2 * A * B>
   const Columns low = wide_product(a.c0, b.c0);
   const Columns high = wide_product(a.c1, b.c1);

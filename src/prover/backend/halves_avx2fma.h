@@ -73,7 +73,7 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
 }
 
 // A lower half is at most so many times 2^51.
-constexpr unsigned kMostLow = 2;
+constexpr unsigned kMaxLow = 2;
 // What a column gets in addition to a lower and to an upper half.
 constexpr std::uint64_t kLowBias = std::uint64_t{1023 + 52} << 52;
 constexpr std::uint64_t kHighBias = std::uint64_t{1023 + 104} << 52;

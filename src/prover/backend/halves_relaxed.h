@@ -59,7 +59,7 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
 }
 
 // A lower half is at most so many times 2^51.
-constexpr unsigned kMostLow = 3;
+constexpr unsigned kMaxLow = 3;
 // What a column gets in addition to a lower and to an upper half.
 constexpr std::uint64_t kLowBias =
     0 - __builtin_bit_cast(std::uint64_t, -1.5 * kLowUnit) - (std::uint64_t{1} << 52);

@@ -8,7 +8,7 @@ namespace {
 using field::Fq;
 using field::Fr;
 
-constexpr std::size_t kMost = 41;  // more than the 32 elements that are interleaved
+constexpr std::size_t kMax = 41;  // more than the 32 elements that are interleaved
 
 template <class Field>
 struct Operands {
@@ -48,7 +48,7 @@ struct Arrays {
   std::vector<Field> a, b, c;
 
   explicit Arrays(FuzzInput input) {
-    while (!input.at_end() && a.size() < kMost) {
+    while (!input.at_end() && a.size() < kMax) {
       const Operands<Field> next = next_operands<Field>(input);
       a.push_back(next.a);
       b.push_back(next.b);

@@ -18,7 +18,7 @@ using field::Fr;
 using field::Limbs;
 using testing::HasSubstr;
 
-constexpr std::size_t kMostCount = 41;  // more than the 32 elements that are interleaved
+constexpr std::size_t kMaxCount = 41;  // more than the 32 elements that are interleaved
 
 // Random elements, and values that cause carries in every limb.
 template <class Field>
@@ -53,10 +53,10 @@ class EveryBackend : public testing::TestWithParam<KernelsChoice> {
     return kernels_for<Field>(*GetParam().kernels);
   }
 
-  // Calls check(a, b, factor) with arrays of every size up to kMostCount.
+  // Calls check(a, b, factor) with arrays of every size up to kMaxCount.
   template <class Field, class Check>
   void for_each_count(const Check& check) {
-    for (std::size_t count = 0; count <= kMostCount; ++count) {
+    for (std::size_t count = 0; count <= kMaxCount; ++count) {
       for (std::uint64_t seed = 0; seed < 20; ++seed) {
         check(values_for<Field>(count, 1000 * count + seed),
               values_for<Field>(count, 1000 * count + seed + 500), values_for<Field>(1, seed)[0]);
@@ -165,18 +165,18 @@ void EveryBackend::check_butterflies() {
 // Arrays may start at any multiple of 8 bytes. The memory around them must not change.
 template <class Field>
 void EveryBackend::check_unaligned() {
-  const std::vector<Field> a = values_for<Field>(kMostCount, 1);
-  const std::vector<Field> b = values_for<Field>(kMostCount, 2);
+  const std::vector<Field> a = values_for<Field>(kMaxCount, 1);
+  const std::vector<Field> b = values_for<Field>(kMaxCount, 2);
   constexpr std::uint64_t kFence = 0xfedcba9876543210;
   for (std::size_t offset = 0; offset < 8; ++offset) {
-    std::vector<std::uint64_t> memory(8 + 4 * kMostCount + 8, kFence);
+    std::vector<std::uint64_t> memory(8 + 4 * kMaxCount + 8, kFence);
     auto* const out = reinterpret_cast<Field*>(memory.data() + offset);
-    for (std::size_t i = 0; i < kMostCount; ++i) out[i] = a[i];
-    table<Field>().multiply(out, out, b.data(), kMostCount);
-    table<Field>().add(out, out, b.data(), kMostCount);
-    for (std::size_t i = 0; i < kMostCount; ++i) EXPECT_EQ(out[i], a[i] * b[i] + b[i]);
+    for (std::size_t i = 0; i < kMaxCount; ++i) out[i] = a[i];
+    table<Field>().multiply(out, out, b.data(), kMaxCount);
+    table<Field>().add(out, out, b.data(), kMaxCount);
+    for (std::size_t i = 0; i < kMaxCount; ++i) EXPECT_EQ(out[i], a[i] * b[i] + b[i]);
     for (std::size_t i = 0; i < memory.size(); ++i) {
-      if (i < offset || i >= offset + 4 * kMostCount) EXPECT_EQ(memory[i], kFence) << i;
+      if (i < offset || i >= offset + 4 * kMaxCount) EXPECT_EQ(memory[i], kFence) << i;
     }
   }
 }
@@ -218,8 +218,8 @@ TEST(OtherFactor, GivesTheWantedProduct) {
 // also the flags of past exceptions, and which exceptions end the process.
 TEST_P(EveryBackend, KeepsTheRoundingMode) {
   const FieldKernels<Fr>& kernels = table<Fr>();
-  const std::vector<Fr> a = values_for<Fr>(kMostCount, 1);
-  const std::vector<Fr> b = values_for<Fr>(kMostCount, 2);
+  const std::vector<Fr> a = values_for<Fr>(kMaxCount, 1);
+  const std::vector<Fr> b = values_for<Fr>(kMaxCount, 2);
   const std::vector<Fr> products = pointwise(a, b, std::multiplies<Fr>{});
   const unsigned before = _mm_getcsr();
   for (const unsigned mode :

@@ -119,8 +119,8 @@ struct Modulus {
     Multiples result{};
     Constant multiple{};
     for (std::uint64_t i = 1, factor = 0; i < 15; ++i) {
-      const Constant most{{0, 0, 0, 0, i << 46}};
-      while (!less(most, times(kValue, factor + 1))) multiple = times(kValue, ++factor);
+      const Constant max{{0, 0, 0, 0, i << 46}};
+      while (!less(max, times(kValue, factor + 1))) multiple = times(kValue, ++factor);
       for (std::size_t j = 0; j < kLimbs; ++j) result.limb[j].entry[i] = multiple.limb[j];
     }
     return result;
@@ -137,7 +137,7 @@ struct Modulus {
 
 // The largest N with N * p <= 2^260. Also the limit for the product of the bounds of two factors,
 // since a * b / 2^260 is then at most p.
-constexpr unsigned kMostBound = 84;
+constexpr unsigned kMaxBound = 84;
 
 }  // namespace
 }  // namespace zkp::prover::backend

@@ -28,7 +28,7 @@ namespace {
 
 template <class Modulus, unsigned Bound>
 struct Lanes {
-  static_assert(Bound >= 1 && Bound <= kMostBound);
+  static_assert(Bound >= 1 && Bound <= kMaxBound);
   Vector limb[kLimbs];  // each below 2^52
 
   // To a larger bound.

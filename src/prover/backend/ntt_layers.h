@@ -54,10 +54,10 @@ ZKP_LANES void first_two_layers(Value& x0, Value& x1, Value& x2, Value& x3, cons
 // at first.
 template <unsigned Bound>
 constexpr std::size_t kSteps =
-    1 + (kMostBound - 2 * (Bound + kLaneProductBound)) / (2 * kProductBound);
+    1 + (kMaxBound - 2 * (Bound + kLaneProductBound)) / (2 * kProductBound);
 static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // the steps for 2^14 values
-static_assert(kReducedBound + 4 * 2 * kProductBound <= kMostBound);
-static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMostGrowth);  // limbs below 2^64
+static_assert(kReducedBound + 4 * 2 * kProductBound <= kMaxBound);
+static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth);  // limbs below 2^64
 
 // Several NTTs at once, one in each lane. Radix 4, with one radix-2 layer if log2(size) is odd;
 // recursive, so that small blocks stay in the cache. Step number `steps` reduces the values. That

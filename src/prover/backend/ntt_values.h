@@ -11,7 +11,7 @@ namespace {
 using Fr = Modulus<FrPrime>;
 
 // An integer modulo 2^260, whose carries are not yet propagated. With IFMA, limbs may be negative.
-// Invariant: the value mod 2^260 is less than kMostBound * p.
+// Invariant: the value mod 2^260 is less than kMaxBound * p.
 struct Value {
   Vector limb[kLimbs];
 };
@@ -20,7 +20,7 @@ struct Value {
 constexpr unsigned kReducedBound = 2;  // reduced(Value)
 constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
 constexpr unsigned kLaneProductBound =
-    6 + (kLimbs * kMostLow + 1) / 2;  // product(Value, LaneTwiddle)
+    6 + (kLimbs * kMaxLow + 1) / 2;  // product(Value, LaneTwiddle)
 
 constexpr Constant kNegativeP = minus(Constant{}, Fr::kValue);
 
@@ -205,8 +205,8 @@ ZKP_LANES Lanes<Fr, kReducedBound> carried(Value value) {
 
 // The limbs of a product are sums of at most 18 halves. Without signed carries, the loan must be
 // larger than those of two products, and cross() adds less than this to a limb.
-constexpr std::uint64_t kMostGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
-static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMostLow} << 51));
+constexpr std::uint64_t kMaxGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
+static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMaxLow} << 51));
 
 // (a, b) <- (a + b, a - b + Bound * p). REQUIRES: b is below Bound * p, and is the result of a
 // product, or the sum of two.

@@ -156,7 +156,7 @@ void store_multiples(const Pairs& from, LanePair* to) {
 
 void miller_loop(const signed char* digits, std::size_t digit_count, const std::uint64_t* three_b,
                  LanePair* pairs, std::size_t count, Fq12Words* values) {
-  Pairs loaded[kMostPairs / kLanes];
+  Pairs loaded[kMaxPairs / kLanes];
   for (std::size_t i = 0; i < count; i += kLanes) load_pairs(pairs + i, loaded[i / kLanes]);
   Steps steps{loaded, count / kLanes, load_fq2<0>(three_b)};
   const Fq12 value = run_miller_loop<Fq12>(digits, digit_count, steps);

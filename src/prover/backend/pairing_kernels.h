@@ -7,7 +7,7 @@
 namespace zkp::prover::backend {
 
 inline constexpr std::size_t kPairingLanes = 8;
-inline constexpr std::size_t kMostPairs = 128;  // of one call
+inline constexpr std::size_t kMaxPairs = 128;  // of one call
 
 // One pair of a Miller loop.
 struct LanePair {
@@ -31,7 +31,7 @@ struct LaneMultiplication {
 struct PairingKernel {
   // values[i] = the product of the Miller loops of the pairs i, i + 8, i + 16 and so on; see
   // run_miller_loop().
-  // three_b is 3 b of the twist. REQUIRES: `count` is a multiple of 8, and at most kMostPairs.
+  // three_b is 3 b of the twist. REQUIRES: `count` is a multiple of 8, and at most kMaxPairs.
   void (*miller_loop)(const signed char* digits, std::size_t digit_count,
                       const std::uint64_t* three_b, LanePair* pairs, std::size_t count,
                       Fq12Words* values);

@@ -108,7 +108,7 @@ ZKP_LANES Vector stored(FactorLimb a) { return a; }
 ZKP_LANES FactorLimb restored(Vector a) { return a; }
 
 // A lower half is at most so many times 2^51.
-constexpr unsigned kMostLow = 2;
+constexpr unsigned kMaxLow = 2;
 // Adds a * b, or one half of it.
 ZKP_LANES void add_low_half(Vector& low, FactorLimb a, FactorLimb b) {
   low = low_product(low, a, b);
@@ -207,7 +207,7 @@ ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLim
 }
 // The result of a reduction is less than this many p, for t < Times * p^2.
 template <unsigned Times>
-  requires(Times <= kMostBound)
+  requires(Times <= kMaxBound)
 constexpr unsigned kReduced = 2;
 
 // Loads and stores eight consecutive elements: word[i] has word i of each. The order of the

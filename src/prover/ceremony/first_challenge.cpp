@@ -9,7 +9,7 @@ namespace zkp::prover::ceremony {
 // A table, because the initial powers have 384 * 2^power bytes. That is 103 GB even for the
 // smallest file that was cut from a ceremony of power 28. first_challenge_test.cpp has the formula.
 TranscriptHash first_challenge(std::uint32_t power) {
-  static constexpr std::string_view kHashes[kMostPower] = {
+  static constexpr std::string_view kHashes[kMaxPower] = {
       // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash takes two lines
       "e809c07e01ec4d01624089c1f4009ec9ba62964e9056113d2fa6f3bfdf29ff2c"
       "c4ebcda749cd53327598cb0caac7dbe3b50cda3f75c64f87845ce6345fd964e4",  // 1
@@ -68,7 +68,7 @@ TranscriptHash first_challenge(std::uint32_t power) {
       "93da91920d5a54a8a0fde55cd9dc3a10c4f3eef768b62c0948741370864254b4"
       "c1920f3f29d4ebc0ef3acecf2e2db63a755713d77e1ed77347a56fbc317c7a93",  // 28
   };
-  ZKP_ASSERT(power >= 1 && power <= kMostPower);
+  ZKP_ASSERT(power >= 1 && power <= kMaxPower);
   TranscriptHash hash{};
   std::ranges::copy(base::from_hex(kHashes[power - 1]).value(), hash.begin());
   return hash;

@@ -6,10 +6,10 @@
 
 namespace zkp::prover::ceremony {
 
-inline constexpr std::uint32_t kMostPower = 28;
+inline constexpr std::uint32_t kMaxPower = 28;
 
 // The hash of the initial powers of a ceremony, which are all generators.
-// REQUIRES: 1 <= power <= kMostPower.
+// REQUIRES: 1 <= power <= kMaxPower.
 TranscriptHash first_challenge(std::uint32_t power);
 
 }  // namespace zkp::prover::ceremony

@@ -11,8 +11,8 @@ namespace {
 
 // ZKP_ALL_POWERS=1 checks the whole table, which hashes 206 GB.
 TEST(FirstChallenge, IsTheHashOfTheGenerators) {
-  const std::uint32_t most = std::getenv("ZKP_ALL_POWERS") != nullptr ? kMostPower : 16;
-  for (std::uint32_t power = 1; power <= most; ++power) {
+  const std::uint32_t max = std::getenv("ZKP_ALL_POWERS") != nullptr ? kMaxPower : 16;
+  for (std::uint32_t power = 1; power <= max; ++power) {
     Transcript transcript;
     const auto repeat = [&](const auto& point, std::uint64_t count) {
       base::Bytes bytes;

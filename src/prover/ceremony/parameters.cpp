@@ -17,8 +17,8 @@ using base::ErrorCode;
 constexpr std::uint32_t kRandomContribution = 0, kBeaconContribution = 1;
 constexpr std::uint8_t kName = 1, kIterationsLog = 2, kBeaconValue = 3;
 
-constexpr std::size_t kMostNameUnits = 64;
-constexpr std::size_t kMostBytes = 255;  // the size is stored in one byte
+constexpr std::size_t kMaxNameUnits = 64;
+constexpr std::size_t kMaxBytes = 255;  // the size is stored in one byte
 
 // The length of a UTF-8 text in UTF-16 units. Characters of four bytes count twice.
 std::size_t utf16_units(std::string_view text) {
@@ -36,9 +36,9 @@ bool is_control(char c) {
 }
 
 base::Status check_beacon(const Beacon& beacon) {
-  if (beacon.value.empty() || beacon.value.size() > kMostBytes) {
-    return Error{ErrorCode::invalid_argument, fmt::format("a beacon of {} bytes, want 1 to {}",
-                                                          beacon.value.size(), kMostBytes)};
+  if (beacon.value.empty() || beacon.value.size() > kMaxBytes) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("a beacon of {} bytes, want 1 to {}", beacon.value.size(), kMaxBytes)};
   }
   if (beacon.iterations_log < Beacon::kMinIterationsLog ||
       beacon.iterations_log > Beacon::kMaxIterationsLog) {
@@ -91,9 +91,9 @@ class ParameterReader {
 
 base::Status check_parameters(const Parameters& parameters) {
   if (const std::size_t units = utf16_units(parameters.name);
-      units > kMostNameUnits || parameters.name.size() > kMostBytes) {
+      units > kMaxNameUnits || parameters.name.size() > kMaxBytes) {
     return Error{ErrorCode::invalid_argument,
-                 fmt::format("a name of {} characters, want at most {}", units, kMostNameUnits)};
+                 fmt::format("a name of {} characters, want at most {}", units, kMaxNameUnits)};
   }
   if (std::ranges::any_of(parameters.name, is_control)) {
     return Error{ErrorCode::invalid_argument, "a name with control characters"};

@@ -12,7 +12,7 @@ namespace zkp::prover::ceremony {
 MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
   constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
   constexpr std::uint64_t kArrays = 12;  // of the size of a piece, with what malloc keeps of them
-  ZKP_ASSERT(memory_bytes >= kLeastBytes && cores > 0);
+  ZKP_ASSERT(memory_bytes >= kMinBytes && cores > 0);
   const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
   threads =
       static_cast<unsigned>(std::min<std::uint64_t>(cores, free_bytes * 2 / 3 / kThreadBytes));
@@ -22,7 +22,7 @@ MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
 
 std::size_t PieceReader::piece_points(std::size_t point_bytes) const {
   constexpr std::size_t kPointsPerThread = 1 << 14;
-  return std::clamp<std::size_t>(pieces_.most_bytes / point_bytes, 1,
+  return std::clamp<std::size_t>(pieces_.max_bytes / point_bytes, 1,
                                  kPointsPerThread * parallel::thread_count());
 }
 
@@ -41,7 +41,7 @@ base::Status PieceReader::read_items(base::ByteView part, std::size_t item_bytes
 base::Status PieceReader::read_bytes(
     base::ByteView part, const std::function<base::Status(base::ByteView)>& visit) const {
   constexpr std::size_t kEnoughBytes = 1 << 20;
-  return read_items(part, 1, std::min(pieces_.most_bytes, kEnoughBytes),
+  return read_items(part, 1, std::min(pieces_.max_bytes, kEnoughBytes),
                     [&](base::ByteView piece, std::size_t) { return visit(piece); });
 }
 

@@ -11,16 +11,16 @@ namespace zkp::prover::ceremony {
 
 struct Pieces {
   // Of the points of one piece. An operation has a few arrays of this size.
-  std::size_t most_bytes = std::size_t{64} << 20;
+  std::size_t max_bytes = std::size_t{64} << 20;
   // All inputs are the bytes of a base::MappedFile. Their pages are released after each piece.
   bool inputs_are_mapped = false;
 };
 
 // How a process stays within a limit of its resident memory.
 struct MemoryPlan {
-  static constexpr std::uint64_t kLeastBytes = std::uint64_t{32} << 20;
+  static constexpr std::uint64_t kMinBytes = std::uint64_t{32} << 20;
 
-  // REQUIRES: memory_bytes >= kLeastBytes, cores > 0.
+  // REQUIRES: memory_bytes >= kMinBytes, cores > 0.
   MemoryPlan(std::uint64_t memory_bytes, unsigned cores);
 
   unsigned threads;

@@ -7,10 +7,10 @@ namespace {
 
 TEST(MemoryPlan, UsesFewerThreadsIfMemoryIsShort) {
   EXPECT_EQ(MemoryPlan(std::uint64_t{4096} << 20, 64).threads, 64U);
-  EXPECT_EQ(MemoryPlan(MemoryPlan::kLeastBytes, 1).threads, 1U);
-  const MemoryPlan least(MemoryPlan::kLeastBytes, 64);
-  EXPECT_EQ(least.threads, 2U);
-  EXPECT_GE(least.piece_bytes, 1024 * sizeof(curve::G2Affine));
+  EXPECT_EQ(MemoryPlan(MemoryPlan::kMinBytes, 1).threads, 1U);
+  const MemoryPlan min(MemoryPlan::kMinBytes, 64);
+  EXPECT_EQ(min.threads, 2U);
+  EXPECT_GE(min.piece_bytes, 1024 * sizeof(curve::G2Affine));
 }
 
 }  // namespace

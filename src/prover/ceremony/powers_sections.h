@@ -68,7 +68,7 @@ struct Coset {
 // The domain of a basis of 2^log points. Fr has no root of unity of the order 2^29, so snarkjs makes
 // that domain of two halves.
 inline std::vector<Coset> cosets_of_domain(std::size_t log) {
-  if (log <= poly::Domain::kMostLog) return {{log, field::Fr::one()}};
+  if (log <= poly::Domain::kMaxLog) return {{log, field::Fr::one()}};
   return {{log - 1, field::Fr::one()}, {log - 1, field::Fr::from_u64(25)}};
 }
 

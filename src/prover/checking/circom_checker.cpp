@@ -28,7 +28,7 @@ constexpr const char* kNoProof = "null";  // see ExpectedSignals
 Result<std::size_t> public_count_of(std::string_view verification_key_json) {
   const auto key = nlohmann::json::parse(verification_key_json, nullptr, false);
   const auto count = key.is_object() ? key.value("nPublic", nlohmann::json()) : nlohmann::json();
-  if (count.is_number_unsigned() && count <= statement::kMostPublicSignals) {
+  if (count.is_number_unsigned() && count <= statement::kMaxPublicSignals) {
     return count.get<std::size_t>();
   }
   return base::Error{base::ErrorCode::data_loss, "the verification key has no valid nPublic"};

@@ -13,7 +13,7 @@ namespace {
 
 using backend::FuzzInput;
 
-constexpr std::size_t kMost = 24;
+constexpr std::size_t kMax = 24;
 
 template <class Params>
 AffinePoint<Params> next_point(FuzzInput& input);
@@ -37,7 +37,7 @@ struct Batch {
   std::vector<std::uint8_t> negate;
 
   Batch(FuzzInput input, const std::vector<Affine>& multiples) {
-    while (!input.at_end() && a.size() < kMost) {
+    while (!input.at_end() && a.size() < kMax) {
       const unsigned kind = input.byte();
       negate.push_back(kind & 3);
       if ((kind >> 2 & 3) == 0) {  // equal, opposite or infinite points
@@ -76,7 +76,7 @@ void check(const Batch<Params>& batch, const backend::Kernels& kernels) {
     b.push_back(&batch.b[i]);
     out.push_back(&sums[i]);
   }
-  make_batch_adder<Params>(kernels, kMost)
+  make_batch_adder<Params>(kernels, kMax)
       ->add({a.data(), b.data(), out.data(), batch.negate.data(), sums.size()});
   ZKP_ASSERT(sums == batch.sums);
 }

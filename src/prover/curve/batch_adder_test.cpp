@@ -11,7 +11,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr std::size_t kMostCount = 40;  // more than four times the lanes of a vector
+constexpr std::size_t kMaxCount = 40;  // more than four times the lanes of a vector
 
 // A batch with its memory.
 template <class Params>
@@ -67,9 +67,9 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
   template <class Params>
   void check_every_count() {
     const auto points = points_for_tests(Params{});
-    const auto adder = make_batch_adder<Params>(*GetParam().kernels, kMostCount);
+    const auto adder = make_batch_adder<Params>(*GetParam().kernels, kMaxCount);
     base::SeededRandom random(1);
-    for (std::size_t count = 0; count <= kMostCount; ++count) {
+    for (std::size_t count = 0; count <= kMaxCount; ++count) {
       for (const auto to :
            {Sums<Params>::To::elsewhere, Sums<Params>::To::a, Sums<Params>::To::b}) {
         std::vector<AffinePoint<Params>> drawn;

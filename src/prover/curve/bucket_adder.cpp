@@ -104,9 +104,9 @@ template <class Params>
 base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
     std::span<const Affine> buckets, std::size_t log) {
   const std::size_t rows = buckets.size() >> log;
-  const std::size_t most_bits = std::max(buckets.size() / 4, (log + 1) * rows);
-  Affine* halved = room_for(buckets.size() / 2 + most_bits, buffer_);
-  Affine* held = room_for(buckets.size() / 4 + most_bits, next_);
+  const std::size_t max_bits = std::max(buckets.size() / 4, (log + 1) * rows);
+  Affine* halved = room_for(buckets.size() / 2 + max_bits, buffer_);
+  Affine* held = room_for(buckets.size() / 4 + max_bits, next_);
   Affine* next = halved + buckets.size() / 2;
   Affine* old = held + buckets.size() / 4;
   std::size_t bit_count = 0;

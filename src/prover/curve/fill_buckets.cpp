@@ -9,7 +9,7 @@ namespace {
 struct Group {
   std::uint32_t first_bucket, bucket_count, first_entry, entry_count;
 };
-std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t most) {
+std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t max) {
   std::vector<Group> groups;
   Group group{};
   const auto end_before = [&](std::uint32_t bucket) {
@@ -18,10 +18,10 @@ std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t
   };
   for (std::uint32_t bucket = 0; bucket + 1 < start.size(); ++bucket) {
     const std::uint32_t count = start[bucket + 1] - start[bucket];
-    if (group.entry_count + count > most) end_before(bucket);
-    if (count > most) {
-      for (std::uint32_t first = 0; first < count; first += most) {
-        groups.push_back({bucket, 1, start[bucket] + first, std::min(most, count - first)});
+    if (group.entry_count + count > max) end_before(bucket);
+    if (count > max) {
+      for (std::uint32_t first = 0; first < count; first += max) {
+        groups.push_back({bucket, 1, start[bucket] + first, std::min(max, count - first)});
       }
       end_before(bucket + 1);
     } else {

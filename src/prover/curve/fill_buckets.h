@@ -7,13 +7,13 @@
 namespace zkp::prover::curve {
 
 // Entries of one task: enough for full batches, and their points fit into the L2 cache.
-inline constexpr std::size_t kMostGroupEntries = 16384;
+inline constexpr std::size_t kMaxGroupEntries = 16384;
 
 struct FillOptions {
   MsmBuffers& buffers;
   const std::stop_token& stop;
   bool empty;  // all buckets are infinity
-  std::size_t group_entries = kMostGroupEntries;
+  std::size_t group_entries = kMaxGroupEntries;
 };
 
 // Adds the points of the sorted entries to their buckets, on the threads of the calling tbb arena.

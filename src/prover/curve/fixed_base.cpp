@@ -14,13 +14,13 @@ constexpr std::size_t kChunk = 1024;  // scalars of one task
 
 // The windows with the fewest additions, for the table and the multiplications together.
 Windows windows_for(std::size_t scalars) {
-  constexpr std::size_t kMostBits = 13;  // a table of 4096 points a window
-  Windows best = windows_of(2, kMostScalarBits);
+  constexpr std::size_t kMaxBits = 13;  // a table of 4096 points a window
+  Windows best = windows_of(2, kMaxScalarBits);
   const auto additions = [scalars](const Windows& windows) {
     return windows.count * (scalars + windows.buckets());
   };
-  for (std::size_t bits = 3; bits <= kMostBits; ++bits) {
-    const Windows windows = windows_of(bits, kMostScalarBits);
+  for (std::size_t bits = 3; bits <= kMaxBits; ++bits) {
+    const Windows windows = windows_of(bits, kMaxScalarBits);
     if (additions(windows) < additions(best)) best = windows;
   }
   return best;

@@ -10,7 +10,7 @@ namespace {
 constexpr std::size_t kRows = 6, kColumns = 43;
 static_assert(kRows * kColumns >= 254);
 constexpr std::size_t kSets = std::size_t{1} << kRows;
-constexpr std::size_t kMostPoints = 64;
+constexpr std::size_t kMaxPoints = 64;
 
 std::size_t rows_of_column(const field::Limbs& scalar, std::size_t column) {
   std::size_t rows = 0;
@@ -25,7 +25,7 @@ std::size_t rows_of_column(const field::Limbs& scalar, std::size_t column) {
 
 FixedBasesMsm::FixedBasesMsm(std::span<const G1Affine> points)
     : points_(points.begin(), points.end()) {
-  if (points.size() > kMostPoints) return;
+  if (points.size() > kMaxPoints) return;
   std::vector<G1> sums;
   for (const G1Affine& point : points) {
     const std::size_t first = sums.size();

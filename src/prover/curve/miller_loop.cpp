@@ -14,7 +14,7 @@ namespace {
 using backend::Addend;
 using backend::Fq12Words;
 using backend::kAddends;
-using backend::kMostPairs;
+using backend::kMaxPairs;
 using backend::kPairingLanes;
 using backend::LanePair;
 using backend::MultipleOf;
@@ -193,8 +193,8 @@ MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::
   MillerLoop loop{Fq12::one(), true};
   std::vector<LanePair> all = lane_pairs(pairs);
   const auto three_b_words = std::bit_cast<std::array<std::uint64_t, 8>>(three_b());
-  for (std::size_t i = 0; i < all.size(); i += kMostPairs) {
-    const auto some = std::span(all).subspan(i, std::min(kMostPairs, all.size() - i));
+  for (std::size_t i = 0; i < all.size(); i += kMaxPairs) {
+    const auto some = std::span(all).subspan(i, std::min(kMaxPairs, all.size() - i));
     std::array<Fq12Words, kPairingLanes> values;
     kernel->miller_loop(kLoopDigits.data(), kLoopDigits.size(), three_b_words.data(), some.data(),
                         some.size(), values.data());

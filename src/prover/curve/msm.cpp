@@ -200,7 +200,7 @@ std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t buckets = MsmScalars::windows_for(point_count).buckets();
   const std::size_t kept_buckets = point_count <= kChunkPoints<G1Affine> ? buckets : 0;
   // Of BucketAdder: for the sums of a group, or those of a window.
-  const std::size_t sums = std::max(kMostGroupEntries, 3 * buckets / 2);
+  const std::size_t sums = std::max(kMaxGroupEntries, 3 * buckets / 2);
   return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);
 }
 template std::uint64_t msm_memory_bytes<G1Params>(std::size_t);

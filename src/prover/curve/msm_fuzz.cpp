@@ -8,7 +8,7 @@ namespace zkp::prover::curve {
 namespace {
 
 constexpr std::size_t kMultiples = 64;
-constexpr std::size_t kMostTerms = 200;
+constexpr std::size_t kMaxTerms = 200;
 
 const std::vector<G1Affine>& multiples() {
   static const std::vector<G1Affine> kTable = [] {
@@ -33,7 +33,7 @@ void check(std::span<const std::uint8_t> data) {
   std::vector<G1Affine> points;
   std::vector<field::Limbs> scalars;
   Fr logarithm = Fr::zero();  // of the result
-  while (!data.empty() && points.size() < kMostTerms) {
+  while (!data.empty() && points.size() < kMaxTerms) {
     const std::size_t multiple = data[0] % kMultiples;
     const bool negative = data[0] >= 128;
     data = data.subspan(1);

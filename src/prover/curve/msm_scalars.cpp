@@ -44,10 +44,10 @@ MsmCost cost_of(const Windows& windows, std::size_t terms, std::size_t total_bit
                          double(windows.count) * (kWindowCost + kSortCost * double(terms))};
 }
 
-Windows cheapest_windows(std::size_t most_bits, std::size_t terms, std::size_t total_bits) {
-  Windows cheapest = windows_of(2, most_bits);
-  for (std::size_t bits = 3; bits <= kMostWindowBits; ++bits) {
-    const Windows windows = windows_of(bits, most_bits);
+Windows cheapest_windows(std::size_t max_bits, std::size_t terms, std::size_t total_bits) {
+  Windows cheapest = windows_of(2, max_bits);
+  for (std::size_t bits = 3; bits <= kMaxWindowBits; ++bits) {
+    const Windows windows = windows_of(bits, max_bits);
     if (cost_of(windows, terms, total_bits).total < cost_of(cheapest, terms, total_bits).total) {
       cheapest = windows;
     }
@@ -66,7 +66,7 @@ struct Length {
 
 // What the scalars of one task add to the MSM. `units` are 1 or -1, `longs` are longer.
 struct TaskTotals {
-  std::size_t longs = 0, units = 0, total_bits = 0, most_bits = 0;
+  std::size_t longs = 0, units = 0, total_bits = 0, max_bits = 0;
   std::size_t first_long = 0, first_unit = 0;  // after those of the previous tasks
 
   void add(std::size_t bits) {
@@ -74,7 +74,7 @@ struct TaskTotals {
     if (bits <= 1) return;
     ++longs;
     total_bits += bits;
-    most_bits = std::max(most_bits, bits);
+    max_bits = std::max(max_bits, bits);
   }
 };
 
@@ -126,7 +126,7 @@ MsmScalars::MsmScalars(std::span<const Limbs> scalars, const std::function<bool(
   });
   for (TaskTotals& task : tasks) {
     total_bits_ += task.total_bits;
-    most_bits_ = std::max(most_bits_, task.most_bits);
+    max_bits_ = std::max(max_bits_, task.max_bits);
     task.first_long = std::exchange(long_count_, long_count_ + task.longs);
     task.first_unit = std::exchange(unit_count_, unit_count_ + task.units);
   }
@@ -146,18 +146,18 @@ MsmScalars::MsmScalars(std::span<const Limbs> scalars, const std::function<bool(
 }
 
 void MsmScalars::choose_windows(std::size_t window_bits) {
-  ZKP_ASSERT(window_bits == 0 || (window_bits >= 2 && window_bits <= kMostWindowBits));
-  windows_ = window_bits == 0 ? cheapest_windows(most_bits_, long_term_count(), total_bits_)
-                              : windows_of(window_bits, most_bits_);
+  ZKP_ASSERT(window_bits == 0 || (window_bits >= 2 && window_bits <= kMaxWindowBits));
+  windows_ = window_bits == 0 ? cheapest_windows(max_bits_, long_term_count(), total_bits_)
+                              : windows_of(window_bits, max_bits_);
   cost_ = cost_of(windows_, long_term_count(), total_bits_);
 }
 
 Windows MsmScalars::windows_for(std::size_t count) {
-  return cheapest_windows(kMostScalarBits, count, count * kMostScalarBits);
+  return cheapest_windows(kMaxScalarBits, count, count * kMaxScalarBits);
 }
 
 MsmCost MsmScalars::cost_for(std::size_t count) {
-  return cost_of(windows_for(count), count, count * kMostScalarBits);
+  return cost_of(windows_for(count), count, count * kMaxScalarBits);
 }
 
 void MsmScalars::begin_chunk(std::size_t first_term, std::size_t count) {

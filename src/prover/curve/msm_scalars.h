@@ -67,8 +67,8 @@ struct SortedEntries {
   }
 };
 
-inline constexpr std::size_t kMostWindowBits = 20;
-inline constexpr std::size_t kMostScalarBits = 253;  // of a magnitude of signed_of()
+inline constexpr std::size_t kMaxWindowBits = 20;
+inline constexpr std::size_t kMaxScalarBits = 253;  // of a magnitude of signed_of()
 
 // The predicted cost of an MSM, from which the window width is chosen.
 struct MsmCost {
@@ -81,12 +81,12 @@ struct MsmCost {
 class MsmScalars {
  public:
   // Leaves out the scalars that are 0 and those with skip(i), which any thread may call. window_bits
-  // is between 2 and kMostWindowBits, or 0 for the cheapest width. REQUIRES: `scalars` outlives this
+  // is between 2 and kMaxWindowBits, or 0 for the cheapest width. REQUIRES: `scalars` outlives this
   // object.
   MsmScalars(std::span<const field::Limbs> scalars, const std::function<bool(std::size_t)>& skip,
              std::size_t window_bits = 0);
 
-  // The cheapest windows for this many scalars of kMostScalarBits.
+  // The cheapest windows for this many scalars of kMaxScalarBits.
   static Windows windows_for(std::size_t count);
   static MsmCost cost_for(std::size_t count);
 
@@ -113,7 +113,7 @@ class MsmScalars {
   std::size_t long_count_ = 0, unit_count_ = 0;  // unit: 1 or -1
   std::size_t chunk_long_count_ = 0, chunk_unit_count_ = 0;
   base::SecretVector<std::int32_t> digits_;  // of the long terms of the chunk, window by window
-  std::size_t most_bits_ = 1, total_bits_ = 0;
+  std::size_t max_bits_ = 1, total_bits_ = 0;
   Windows windows_;
   MsmCost cost_;
 };

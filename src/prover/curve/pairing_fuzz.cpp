@@ -10,7 +10,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr std::size_t kMost = 20;
+constexpr std::size_t kMax = 20;
 constexpr std::size_t kBytes = 49;
 
 G1Affine g1_point(const std::uint8_t* bytes) {
@@ -45,7 +45,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const auto kMultiples = points_that_meet(g2_generator());
   std::vector<PointPair> pairs;
   std::vector<ShortScalar> scalars;
-  for (; size >= kBytes && pairs.size() < kMost; data += kBytes, size -= kBytes) {
+  for (; size >= kBytes && pairs.size() < kMax; data += kBytes, size -= kBytes) {
     pairs.push_back({g1_point(data + 1), kMultiples[data[0] % kMultiples.size()]});
     scalars.push_back({zkp::base::load_le<std::uint64_t>(data + 33),
                        zkp::base::load_le<std::uint64_t>(data + 41)});

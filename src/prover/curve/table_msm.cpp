@@ -29,12 +29,12 @@ class DigitSorter {
       : scalars_(scalars),
         terms_(terms),
         windows_(windows),
-        slices_(std::min({parallel::thread_count(), kMostSlices, terms.size() / kLeastSlice + 1})),
+        slices_(std::min({parallel::thread_count(), kMaxSlices, terms.size() / kMinSlice + 1})),
         recoded_(terms.size()),
         places_(slices_ * windows.buckets()) {}
 
   SortedEntries run() {
-    parallel::for_chunks(terms_.size(), kLeastSlice, [&](std::size_t begin, std::size_t end) {
+    parallel::for_chunks(terms_.size(), kMinSlice, [&](std::size_t begin, std::size_t end) {
       for (std::size_t i = begin; i < end; ++i) {
         const SignedScalar scalar = signed_of(scalars_[terms_[i] & ~kNegative]);
         recoded_.reveal_mutable()[i] = recode(scalar.magnitude, windows_);
@@ -58,7 +58,7 @@ class DigitSorter {
   }
 
  private:
-  static constexpr std::size_t kMostSlices = 16, kLeastSlice = 512;
+  static constexpr std::size_t kMaxSlices = 16, kMinSlice = 512;
 
   std::uint32_t* places_of(std::size_t slice) {
     return &places_.reveal_mutable()[slice * windows_.buckets()];
@@ -98,8 +98,8 @@ template <class Params>
 JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> buckets, std::size_t log,
                                      MsmBuffers& buffers) {
   using Point = JacobianPoint<Params>;
-  constexpr std::size_t kMostRowLog = 11;
-  const std::size_t row_log = std::min(log, kMostRowLog);
+  constexpr std::size_t kMaxRowLog = 11;
+  const std::size_t row_log = std::min(log, kMaxRowLog);
   std::vector<base::SecretVector<AffinePoint<Params>>> by_bit(buckets.size() >> row_log);
   parallel::for_chunks(buckets.size(), std::size_t{1} << row_log, [&](auto begin, auto end) {
     by_bit[begin >> row_log] =
@@ -122,21 +122,21 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
 // Each point of a table is read once, so larger groups than these only need more memory. With many
 // threads, small groups let all of them end at about the same time.
 std::size_t group_entries(std::size_t entries) {
-  constexpr std::size_t kLeast = 4096, kMost = 8192, kGroupsPerThread = 8;
-  return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kLeast, kMost);
+  constexpr std::size_t kMin = 4096, kMax = 8192, kGroupsPerThread = 8;
+  return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kMin, kMax);
 }
 
 }  // namespace
 
 std::size_t table_rows(std::size_t window_bits) {
-  return windows_of(window_bits, kMostScalarBits).count;
+  return windows_of(window_bits, kMaxScalarBits).count;
 }
 
 TablePlan plan_table(std::size_t count) {
   TablePlan best{};
-  for (std::size_t bits = kLeastTableBits; bits <= kMostTableBits; ++bits) {
+  for (std::size_t bits = kMinTableBits; bits <= kMaxTableBits; ++bits) {
     const double cost = table_cost(bits, 0, count * table_rows(bits) * bits);
-    if (bits == kLeastTableBits || cost < best.cost) best = {bits, cost};
+    if (bits == kMinTableBits || cost < best.cost) best = {bits, cost};
   }
   return best;
 }
@@ -170,7 +170,7 @@ base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
                                               std::span<const Limbs> scalars,
                                               const backend::Kernels& kernels,
                                               const MsmOptions& options) {
-  const Windows windows = windows_of(table.window_bits, kMostScalarBits);
+  const Windows windows = windows_of(table.window_bits, kMaxScalarBits);
   ZKP_ASSERT(table.points.size() == scalars.size() * windows.count);
   ZKP_ASSERT(table.points.size() < kNegative);
   const MsmScalars terms(scalars, [](std::size_t) { return false; });

@@ -14,7 +14,7 @@ struct PointTable {
   std::size_t window_bits = 0;
 };
 
-inline constexpr std::size_t kLeastTableBits = 4, kMostTableBits = 18;
+inline constexpr std::size_t kMinTableBits = 4, kMaxTableBits = 18;
 std::size_t table_rows(std::size_t window_bits);
 
 // The cheapest table for this many random scalars. `cost` compares with msm_cost().

@@ -61,7 +61,7 @@ TEST(TableMsm, IsTheSumOfMultiplesInBothGroups) {
 
 TEST(TableMsm, TakesEachWidth) {
   base::SeededRandom random(2);
-  for (std::size_t bits = kLeastTableBits; bits <= 14; ++bits) {
+  for (std::size_t bits = kMinTableBits; bits <= 14; ++bits) {
     KnownTable(g1_generator(), 100, bits, fastest())
         .expect_sum([&](std::size_t) { return Fr::random(random); }, fastest());
   }

@@ -137,8 +137,8 @@ bool Cache::use_for(const Program& program) const {
   auto steps = witness::read_steps(arrays);
   if (!steps || !arrays.is_complete() || steps->witness_size != code.witness_size()) return false;
   // Each place is that of an input, a constant or a result. More would only waste memory.
-  const std::uint64_t most_places = steps->memory_bytes() + code.input_count();
-  if (std::max(steps->small_places, steps->wide_places) > most_places) return false;
+  const std::uint64_t max_places = steps->memory_bytes() + code.input_count();
+  if (std::max(steps->small_places, steps->wide_places) > max_places) return false;
   code.use(std::move(steps), witness::Program::Trust::foreign);
   return true;
 }

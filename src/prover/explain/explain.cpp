@@ -345,7 +345,7 @@ std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& s
       count_among(wanted, originals_of(values.wired_labels(), trace)) < wanted.size();
   std::optional<std::size_t> best;
   // A distance tells whether a constraint is off by another amount, and counts its foreign and lacking signals.
-  std::tuple<bool, std::size_t, std::size_t> least;
+  std::tuple<bool, std::size_t, std::size_t> min;
   for (const std::size_t index : values.find_broken(system)) {
     const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);
     const std::size_t common = count_among(found, wanted);
@@ -355,13 +355,13 @@ std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& s
     const bool is_as_written =
         !std::get<0>(distance) && ((common > 0 && common == found.size()) || !read.is_complete);
     const bool is_merged = may_be_merged && count_among(found, related) > 0;
-    if ((!is_as_written && !is_merged) || (best && distance >= least)) continue;
+    if ((!is_as_written && !is_merged) || (best && distance >= min)) continue;
     best = index;
-    least = distance;
+    min = distance;
   }
   if (!best) return std::nullopt;
   BrokenConstraint constraint = values.describe(system, *best);
-  constraint.is_simplified = may_be_merged && least != decltype(least)();
+  constraint.is_simplified = may_be_merged && min != decltype(min)();
   return constraint;
 }
 

@@ -10,7 +10,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kMostDecimalDigits = 78;  // 2^256 - 1 has as many
+constexpr std::size_t kMaxDecimalDigits = 78;  // 2^256 - 1 has as many
 
 }  // namespace
 
@@ -36,10 +36,10 @@ void PrimeField<Params>::to_bytes(std::span<std::uint8_t, kBytes> out) const {
 
 template <class Params>
 base::Result<PrimeField<Params>> PrimeField<Params>::from_decimal(std::string_view text) {
-  if (text.empty() || text.size() > kMostDecimalDigits ||
+  if (text.empty() || text.size() > kMaxDecimalDigits ||
       !std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; })) {
     return Error{ErrorCode::invalid_argument,
-                 fmt::format("{}: want 1 to {} decimal digits", Params::kName, kMostDecimalDigits)};
+                 fmt::format("{}: want 1 to {} decimal digits", Params::kName, kMaxDecimalDigits)};
   }
   if (text.size() > 1 && text[0] == '0') {
     return Error{ErrorCode::invalid_argument,

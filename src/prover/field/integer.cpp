@@ -12,7 +12,7 @@ namespace zkp::prover::field {
 namespace {
 
 // A round number has at most so many digits before its trailing zeros.
-constexpr std::size_t kMostRoundDigits = 12;
+constexpr std::size_t kMaxRoundDigits = 12;
 
 // ECMAScript's WhiteSpace and LineTerminator.
 constexpr auto kWhiteSpace = std::to_array<std::string_view>(
@@ -107,8 +107,8 @@ base::Result<Integer> integer_of_text(std::string_view text) {
 base::Result<Integer> integer_of_double(double value) {
   if (std::trunc(value) != value) return not_an_integer("a fraction");
   const std::string exact = fmt::format("{:+.0f}", value);
-  const bool is_round = exact.find_last_not_of('0') <= kMostRoundDigits;
-  if (std::abs(value) >= static_cast<double>(kLeastUnsafeInteger) && !is_round) {
+  const bool is_round = exact.find_last_not_of('0') <= kMaxRoundDigits;
+  if (std::abs(value) >= static_cast<double>(kMinUnsafeInteger) && !is_round) {
     return not_an_integer(
         "a floating-point number that has lost digits: write them all, in quotes");
   }

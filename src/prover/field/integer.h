@@ -22,7 +22,7 @@ struct Integer {
 };
 
 // From here on a double, and so a number in JavaScript, does not hold every integer.
-inline constexpr std::uint64_t kLeastUnsafeInteger = std::uint64_t{1} << 53;
+inline constexpr std::uint64_t kMinUnsafeInteger = std::uint64_t{1} << 53;
 
 // nullopt unless these are one or more digits of the radix. REQUIRES: radix <= 16.
 std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t radix);
@@ -32,7 +32,7 @@ std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t 
 base::Result<Integer> integer_of_text(std::string_view text);
 
 // A number that was written with a point or an exponent, such as 7.0 or 1e18. From
-// kLeastUnsafeInteger on, only round numbers that a double holds exactly are accepted: any other is
+// kMinUnsafeInteger on, only round numbers that a double holds exactly are accepted: any other is
 // most likely what is left of a longer one.
 base::Result<Integer> integer_of_double(double value);
 

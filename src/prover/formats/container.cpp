@@ -16,7 +16,7 @@ using base::Reason;
 constexpr std::size_t kFileHeaderBytes = 12;     // magic, version, number of sections
 constexpr std::size_t kSectionHeaderBytes = 12;  // id, size
 // The formats define at most 15 sections. The limit keeps the linear search in find() cheap.
-constexpr std::uint32_t kMostSections = 64;
+constexpr std::uint32_t kMaxSections = 64;
 constexpr const char* kIncomplete = "it is incomplete, so download or make it again";
 
 base::Status check_file_header(base::ByteView file, const FileKind& kind) {
@@ -34,9 +34,9 @@ base::Status check_file_header(base::ByteView file, const FileKind& kind) {
     return fault_in(kind.subject, Reason::malformed,
                     fmt::format("file has version {}, want {}", version, kind.version));
   }
-  if (const auto count = base::load_le<std::uint32_t>(&file[8]); count > kMostSections) {
+  if (const auto count = base::load_le<std::uint32_t>(&file[8]); count > kMaxSections) {
     return fault_in(kind.subject, Reason::malformed,
-                    fmt::format("file has {} sections, want at most {}", count, kMostSections));
+                    fmt::format("file has {} sections, want at most {}", count, kMaxSections));
   }
   return {};
 }

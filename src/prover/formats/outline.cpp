@@ -20,15 +20,15 @@ std::string protocol_of(std::uint32_t id) {
 
 base::Result<Outline> outline_of(base::ByteView file) {
   constexpr std::size_t kHeadBytes = 12;  // of the file, and of each section
-  constexpr std::uint32_t kMostListed = 1024;
+  constexpr std::uint32_t kMaxListed = 1024;
   if (file.size() < kHeadBytes) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("file has {} bytes, want at least {}", file.size(), kHeadBytes)};
   }
   const auto count = base::load_le<std::uint32_t>(&file[8]);
-  if (count > kMostListed) {
+  if (count > kMaxListed) {
     return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("file has {} sections, want at most {}", count, kMostListed)};
+                       fmt::format("file has {} sections, want at most {}", count, kMaxListed)};
   }
   Outline outline;
   outline.magic = base::to_string(file.first(4));

@@ -27,9 +27,9 @@ inline base::ByteView bytes_of(const field::Limbs& limbs) {
 // Checks the field with which `bytes` begin.
 template <class Field>
 base::Status check_prime(const Container& file, base::ByteView bytes) {
-  constexpr std::size_t kMostBytes = 128;  // of any prime in use
+  constexpr std::size_t kMaxBytes = 128;  // of any prime in use
   const std::size_t size = bytes.size() < 4 ? 0 : base::load_le<std::uint32_t>(bytes.data());
-  if (size > kMostBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
+  if (size > kMaxBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
   if (size == Field::kBytes && load_limbs(&bytes[4]) == Field::kModulus) return {};
   return file.error("only the curve BN254 (bn128) is supported, but this file has " +
                         field::describe_prime(bytes.subspan(4, size)),

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
 constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;  // power and ceremony_power, u32 each
-constexpr std::uint32_t kMostPower = 28;               // Fr has roots of unity up to order 2^28
+constexpr std::uint32_t kMaxPower = 28;                // Fr has roots of unity up to order 2^28
 
 }  // namespace
 
@@ -35,10 +35,10 @@ base::Result<PtauLayout> PtauLayout::parse_history(base::ByteView bytes) {
   PtauLayout layout(std::move(container));
   ZKP_CHECK(layout.parse_header());
   if (layout.power < 1 || layout.power > layout.ceremony_power ||
-      layout.ceremony_power > kMostPower) {
+      layout.ceremony_power > kMaxPower) {
     return layout.file.error(fmt::format(
         "header has power {} of a ceremony of power {}, want 1 <= power <= ceremony <= {}",
-        layout.power, layout.ceremony_power, kMostPower));
+        layout.power, layout.ceremony_power, kMaxPower));
   }
   ZKP_TRY(layout.contributions, layout.file.section(7));
   return layout;
@@ -79,8 +79,8 @@ base::Status PtauLayout::parse_header() {
   ZKP_TRY(header, file.section(kHeader, kHeaderBytes));
   power = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
   ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes + 4]);
-  if (power > kMostPower) {
-    return file.error(fmt::format("a ceremony of 2^{}, want at most 2^{}", power, kMostPower));
+  if (power > kMaxPower) {
+    return file.error(fmt::format("a ceremony of 2^{}, want at most 2^{}", power, kMaxPower));
   }
   return {};
 }

@@ -42,7 +42,7 @@ void read_labels(const R1csLayout& layout, ConstraintSystem& system) {
 }
 
 std::size_t constraints_bytes(const ConstraintSystem& system) {
-  return system.constraint_count() * kLeastConstraintBytes +
+  return system.constraint_count() * kMinConstraintBytes +
          (system.a.terms.size() + system.b.terms.size() + system.c.terms.size()) * kR1csTermBytes;
 }
 

@@ -65,10 +65,10 @@ base::Status R1csLayout::find_sections() {
         fmt::format("header has {} wires, want at most {} in a file of this size without labels",
                     wire_count, max_wires));
   }
-  if (constraint_count > constraints.size() / kLeastConstraintBytes) {
+  if (constraint_count > constraints.size() / kMinConstraintBytes) {
     return file.error(fmt::format(
         "section 2 has {} bytes, want at least {} for {} constraints", constraints.size(),
-        std::uint64_t{constraint_count} * kLeastConstraintBytes, constraint_count));
+        std::uint64_t{constraint_count} * kMinConstraintBytes, constraint_count));
   }
   if (constraints.size() / kR1csTermBytes > UINT32_MAX) {
     return file.error("section 2 has more than 2^32 coefficients");

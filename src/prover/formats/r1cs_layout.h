@@ -14,7 +14,7 @@ inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCust
 
 inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
 inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Limbs);  // wire, coefficient
-inline constexpr std::size_t kLeastConstraintBytes = 3 * 4;              // three rows without terms
+inline constexpr std::size_t kMinConstraintBytes = 3 * 4;                // three rows without terms
 
 inline constexpr const char* kHeaderOneWireShort =
     "its header counts one wire too few, as circom 2.0.0 to 2.0.4 write it with --O0. For a setup, "

@@ -130,8 +130,8 @@ void run_loop(std::size_t count, const std::function<void(std::size_t)>& task) {
   if (loop.failure) std::rethrow_exception(loop.failure);
 }
 
-void run_with(std::size_t most_threads, const std::function<void()>& work) {
-  const Within within({context.loop, most_threads == 0 ? size() : std::min(most_threads, size())});
+void run_with(std::size_t max_threads, const std::function<void()>& work) {
+  const Within within({context.loop, max_threads == 0 ? size() : std::min(max_threads, size())});
   work();
 }
 

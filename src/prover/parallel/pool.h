@@ -14,7 +14,7 @@ namespace zkp::prover::parallel::pool {
 void run_loop(std::size_t count, const std::function<void(std::size_t)>& task);
 
 // Runs `work`, whose loops use at most this many threads. 0: one for each core.
-void run_with(std::size_t most_threads, const std::function<void()>& work);
+void run_with(std::size_t max_threads, const std::function<void()>& work);
 
 // How many threads can work on a loop of the calling thread.
 std::size_t thread_count();

@@ -12,8 +12,8 @@ struct Scaling {
 
   // Without waiting for memory and locks, the speed-up on this many cores is between these bounds
   // (Graham 1969; Cormen, Leiserson, Rivest, Stein, "Introduction to Algorithms", chapter 26).
-  [[nodiscard]] double least_speedup(double cores) const { return work / (work / cores + span); }
-  [[nodiscard]] double most_speedup(double cores) const {
+  [[nodiscard]] double min_speedup(double cores) const { return work / (work / cores + span); }
+  [[nodiscard]] double max_speedup(double cores) const {
     return work < cores * span ? work / span : cores;
   }
 };

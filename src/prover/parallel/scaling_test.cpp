@@ -32,9 +32,9 @@ TEST(MeasureScaling, AddsTheLongestTaskOfEachLoop) {
 
 TEST(Scaling, BoundsTheSpeedup) {
   const Scaling scaling{.work = 12, .span = 0.5};
-  EXPECT_DOUBLE_EQ(scaling.least_speedup(8), 6);  // 12 / (1.5 + 0.5)
-  EXPECT_DOUBLE_EQ(scaling.most_speedup(8), 8);
-  EXPECT_DOUBLE_EQ(scaling.most_speedup(64), 24);
+  EXPECT_DOUBLE_EQ(scaling.min_speedup(8), 6);  // 12 / (1.5 + 0.5)
+  EXPECT_DOUBLE_EQ(scaling.max_speedup(8), 8);
+  EXPECT_DOUBLE_EQ(scaling.max_speedup(64), 24);
 }
 
 TEST(Loops, RunEveryTaskOnce) {

@@ -40,7 +40,7 @@ thread_local unsigned asides = 0;
 Aside::Aside() { ++asides; }
 Aside::~Aside() { --asides; }
 
-Threads::Threads(unsigned most) {
+Threads::Threads(unsigned max) {
   const std::scoped_lock lock(cores().mutex);
   shares_cores_ = cores().total != 0 && asides == 0;
   if (shares_cores_) cores().allow(cores().total);
@@ -48,7 +48,7 @@ Threads::Threads(unsigned most) {
   std::size_t count =
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
   if (!shares_cores_) count = std::min<std::size_t>(count, base::usable_resources().cores);
-  if (most != 0) count = std::min<std::size_t>(count, most);
+  if (max != 0) count = std::min<std::size_t>(count, max);
   arena_.initialize(static_cast<int>(count));
   if (!shares_cores_) return;
   ++cores().users;

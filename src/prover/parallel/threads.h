@@ -11,7 +11,7 @@ namespace zkp::prover::parallel {
 class Threads {
  public:
   // At most this many, including the calling one. 0: one for each core.
-  explicit Threads(unsigned most);
+  explicit Threads(unsigned max);
   ~Threads();
   Threads(const Threads&) = delete;
   Threads& operator=(const Threads&) = delete;
@@ -28,9 +28,9 @@ class Threads {
 
 // Runs `work` on up to this many threads.
 template <class Work>
-auto run_on(unsigned most_threads, const Work& work) -> decltype(work()) {
+auto run_on(unsigned max_threads, const Work& work) -> decltype(work()) {
   std::optional<decltype(work())> result;
-  Threads(most_threads).run([&] { result.emplace(work()); });
+  Threads(max_threads).run([&] { result.emplace(work()); });
   return *std::move(result);
 }
 

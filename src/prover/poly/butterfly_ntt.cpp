@@ -13,8 +13,8 @@ using backend::FieldKernels;
 
 constexpr std::size_t kLeafLog = 11;  // 64 KiB of values, which fit into the L2 cache
 constexpr std::size_t kLeaf = std::size_t{1} << kLeafLog;
-constexpr std::size_t kMostRows = 32;
-constexpr std::size_t kStrip = 16;  // columns; kMostRows * kStrip values fit into the L1 cache
+constexpr std::size_t kMaxRows = 32;
+constexpr std::size_t kStrip = 16;  // columns; kMaxRows * kStrip values fit into the L1 cache
 
 // layered_powers(), computed with the backend.
 std::vector<Fr> twiddle_table(std::size_t size, const Fr& root, const FieldKernels<Fr>& kernels) {
@@ -44,7 +44,7 @@ struct Butterflies {
   // Decimation in frequency (Gentleman, Sande 1966): natural to bit-reversed order.
   void dif(Fr* values, std::size_t size) const {
     if (size <= kLeaf) return dif_leaf(values, size);
-    const std::size_t rows = std::min(size / kLeaf, kMostRows);
+    const std::size_t rows = std::min(size / kLeaf, kMaxRows);
     const std::size_t width = size / rows;
     for_each(width / kStrip, [&](std::size_t i) {
       dif_strip(values + i * kStrip, twiddles + i * kStrip, rows, width);
@@ -64,7 +64,7 @@ struct Butterflies {
       if (offset == 0) values[0] = -values[0];
       return dit_leaf(values, size);
     }
-    const std::size_t rows = std::min(size / kLeaf, kMostRows);
+    const std::size_t rows = std::min(size / kLeaf, kMaxRows);
     const std::size_t width = size / rows;
     for_each(width / kStrip, [&](std::size_t i) {
       dif_strip(values + i * kStrip, twiddles + i * kStrip, rows, width);
@@ -152,7 +152,7 @@ class ButterflyNtt final : public Ntt {
   ButterflyNtt(std::size_t log, const FieldKernels<Fr>& kernels)
       : kernels_(kernels),
         twiddles_(twiddle_table(std::size_t{1} << log, root_of_order(log), kernels)) {
-    if (log == Domain::kMostLog) return;
+    if (log == Domain::kMaxLog) return;
     const std::size_t size = std::size_t{1} << log;
     const std::size_t low = std::min(size, kLeaf);
     const std::size_t high = size / low;

@@ -27,7 +27,7 @@ struct Domain::Tables {
 };
 
 Domain::Domain(std::size_t log_size, const backend::Kernels& kernels) {
-  ZKP_ASSERT(log_size <= kMostLog);
+  ZKP_ASSERT(log_size <= kMaxLog);
   const std::size_t size = std::size_t{1} << log_size;
   tables_ = std::make_unique<const Tables>(Tables{.kernels = &kernels.fr,
                                                   .log = log_size,
@@ -62,7 +62,7 @@ base::Status Domain::inverse(std::span<Fr> values, std::stop_token stop) const {
 }
 
 base::Status Domain::to_odd_coset(std::span<Fr> values, std::stop_token stop) const {
-  ZKP_ASSERT(values.size() == size() && tables_->log < kMostLog);
+  ZKP_ASSERT(values.size() == size() && tables_->log < kMaxLog);
   tables_->ntt->to_odd_coset(values, stop);
   return finished(stop);
 }

@@ -18,9 +18,9 @@ using field::Fr;
 // w is a power of 5^((r-1)/2^28), as in snarkjs.
 class Domain {
  public:
-  static constexpr std::size_t kMostLog = 28;
+  static constexpr std::size_t kMaxLog = 28;
 
-  // REQUIRES: log_size <= kMostLog. Takes the memory of about 2^log_size field elements, and with
+  // REQUIRES: log_size <= kMaxLog. Takes the memory of about 2^log_size field elements, and with
   // vectors less than half of that from 2^19 on.
   Domain(std::size_t log_size, const backend::Kernels& kernels);
   ~Domain();
@@ -38,7 +38,7 @@ class Domain {
 
   // Replaces a polynomial's values at w^i by its values at s * w^i, where s^2 = w. On this coset
   // Groth16 divides by the vanishing polynomial.
-  // Threads and errors as above. REQUIRES: log_size < kMostLog.
+  // Threads and errors as above. REQUIRES: log_size < kMaxLog.
   base::Status to_odd_coset(std::span<Fr> values, std::stop_token stop = {}) const;
 
   // Replaces the values of a polynomial p at w^i by those of X p'(X). Threads and errors as above.

@@ -21,9 +21,9 @@ static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Limbs) == size
 
 #if defined(__wasm__)
 // For fewer values, an engine needs more time to compile NttKernel than that saves in several proofs.
-constexpr std::size_t kLeastLog = 15;
+constexpr std::size_t kMinLog = 15;
 #else
-constexpr std::size_t kLeastLog = 6;  // 8 rows and 8 columns
+constexpr std::size_t kMinLog = 6;  // 8 rows and 8 columns
 #endif
 constexpr std::align_val_t kAlignment{64};
 
@@ -110,7 +110,7 @@ class LaneNtt final : public Ntt {
     const Fr root = root_of_order(longest);
     dif_ = twiddles(kernel, bit_reversed_powers(power_of_two(longest) / 2, root, Fr::one()));
     dit_ = twiddles(kernel, layered_powers(power_of_two(longest), root.inverse()));
-    const Fr shift = root_of_order(std::min(log + 1, Domain::kMostLog)).inverse();
+    const Fr shift = root_of_order(std::min(log + 1, Domain::kMaxLog)).inverse();
     coset_ =
         twiddles(kernel, bit_reversed_powers(plan_.columns, shift.power(plan_.rows), Fr::one()));
     degree_ = twiddles(kernel, bit_reversed_multiples(plan_.columns, -Fr::from_u64(plan_.rows)));
@@ -209,7 +209,7 @@ class LaneNtt final : public Ntt {
 }  // namespace
 
 std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels& kernels) {
-  if (kernels.ntt == nullptr || log_size < kLeastLog) return make_butterfly_ntt(log_size, kernels);
+  if (kernels.ntt == nullptr || log_size < kMinLog) return make_butterfly_ntt(log_size, kernels);
   return make_lane_ntt(log_size, log_size / 2, kernels);
 }
 

@@ -21,7 +21,7 @@ class Ntt {
   // The forward NTT by decimation in frequency: input in natural order, output in bit-reversed
   // order.
   virtual void dif(std::span<Fr> values, const std::stop_token& stop) const = 0;
-  // As Domain::to_odd_coset. REQUIRES: log_size < Domain::kMostLog.
+  // As Domain::to_odd_coset. REQUIRES: log_size < Domain::kMaxLog.
   virtual void to_odd_coset(std::span<Fr> values, const std::stop_token& stop) const = 0;
   // As Domain::to_derivative.
   virtual void to_derivative(std::span<Fr> values, const std::stop_token& stop) const = 0;

@@ -6,7 +6,7 @@
 
 // The transforms of Domain for polynomials whose coefficients are points of G1 or G2. Natural order.
 // Threads, errors and preconditions: see curve/scale.h.
-// REQUIRES: the number n of points is a power of two, at most 2^Domain::kMostLog.
+// REQUIRES: the number n of points is a power of two, at most 2^Domain::kMaxLog.
 namespace zkp::prover::poly {
 
 // points[i] = the sum of w^(i k) * points[k]. Reports n / 2 * log2(n) butterflies, each of which

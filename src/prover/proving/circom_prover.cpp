@@ -30,7 +30,7 @@ using statement::Shape;
 using statement::Statement;
 
 // Disk space for unrolled programs: about 100 bytes for each wire of a circuit.
-constexpr std::uint64_t kMostProgramBytes = std::uint64_t{2} << 30;
+constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
 // With Poseidon, the constraint system, the key and the files of both take about this much.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
 
@@ -154,7 +154,7 @@ void CircomProver::save_when_confirmed(const Program& program) const {
     const base::Status saved = witness::save_steps(options_.programs_folder, digest, *steps);
     if (!saved.ok())
       base::log_warning("An unrolled program is not kept: {}", saved.error().message);
-    witness::trim_steps(options_.programs_folder, kMostProgramBytes);
+    witness::trim_steps(options_.programs_folder, kMaxProgramBytes);
   });
 }
 

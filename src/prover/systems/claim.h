@@ -21,12 +21,11 @@ struct Claim {
 template <class Proof, class ReadProof>
 base::Result<Claim<Proof>> read_claim(const statement::Proof& texts, std::size_t public_count,
                                       const ReadProof& read_proof) {
-  constexpr std::size_t kMostProofBytes = 16 << 10;
-  constexpr std::size_t kMostSignalBytes = 96;  // 77 digits, and what JSON puts around them
-  const std::size_t most_signals =
-      std::max<std::size_t>(statement::kMostPublicSignals, public_count);
-  if (texts.proof_json.size() > kMostProofBytes ||
-      texts.public_signals_json.size() > most_signals * kMostSignalBytes) {
+  constexpr std::size_t kMaxProofBytes = 16 << 10;
+  constexpr std::size_t kMaxSignalBytes = 96;  // 77 digits, and what JSON puts around them
+  const std::size_t max_signals = std::max<std::size_t>(statement::kMaxPublicSignals, public_count);
+  if (texts.proof_json.size() > kMaxProofBytes ||
+      texts.public_signals_json.size() > max_signals * kMaxSignalBytes) {
     return base::Error{base::ErrorCode::invalid_argument, "it is larger than any proof"}.with(
         base::Reason::malformed, base::Subject::proof);
   }

@@ -7,7 +7,7 @@ namespace zkp::prover::team {
 namespace {
 
 // A smaller share would hardly pay for its messages and its buckets.
-constexpr double kLeastShareCost = 10'000;
+constexpr double kMinShareCost = 10'000;
 
 }  // namespace
 
@@ -21,16 +21,16 @@ std::vector<Share> share_out(const Terms& terms, double level, std::span<double>
   for (std::size_t begin = 0; begin < terms.count();) {
     const auto load = std::ranges::min_element(loads);
     const double before = terms.cost_of_first(begin);
-    const double most = before + std::max(level - *load, kLeastShareCost);
+    const double max = before + std::max(level - *load, kMinShareCost);
     std::size_t end = terms.count();
-    if (most + kLeastShareCost < terms.cost()) {
+    if (max + kMinShareCost < terms.cost()) {
       end = *std::ranges::partition_point(std::views::iota(begin + 1, end), [&](std::size_t count) {
-        return terms.cost_of_first(count) < most;
+        return terms.cost_of_first(count) < max;
       });
     }
     *load += terms.cost_of_first(end) - before;
     const auto helper = static_cast<std::size_t>(load - loads.begin());
-    for (std::size_t left = (end - begin - 1) / kMostShareTerms + 1; left > 0; --left) {
+    for (std::size_t left = (end - begin - 1) / kMaxShareTerms + 1; left > 0; --left) {
       shares.push_back({helper, begin, begin + (end - begin) / left});
       begin = shares.back().end;
     }

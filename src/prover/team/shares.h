@@ -24,7 +24,7 @@ struct Share {
 };
 
 // A helper needs about 400 bytes for each term of a share.
-inline constexpr std::size_t kMostShareTerms = std::size_t{1} << 18;
+inline constexpr std::size_t kMaxShareTerms = std::size_t{1} << 18;
 
 // Fills the helper with the lowest load up to `level`, then the next one, and so on, and adds to their
 // loads. This makes few cuts, which matters: each half of an MSM takes 54 % of its time.

@@ -156,7 +156,7 @@ TEST_F(TeamWithTables, RefusesMessagesThatDoNotFit) {
 TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
   base::SeededRandom random(3);
   for (int i = 0; i < 2000; ++i) {
-    const auto up_to = [&random](std::uint64_t most) { return random.next_u64() % (most + 1); };
+    const auto up_to = [&random](std::uint64_t max) { return random.next_u64() % (max + 1); };
     const Terms terms{.long_count = up_to(std::uint64_t{1} << up_to(22)),
                       .unit_count = up_to(std::uint64_t{1} << up_to(22)),
                       .long_cost = static_cast<double>(1 + up_to(60))};
@@ -166,7 +166,7 @@ TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
     for (const Share& share : share_out(terms, level, loads)) {
       ASSERT_EQ(share.begin, covered);
       ASSERT_GT(share.end, share.begin);
-      ASSERT_LE(share.end - share.begin, kMostShareTerms);
+      ASSERT_LE(share.end - share.begin, kMaxShareTerms);
       covered = share.end;
     }
     ASSERT_EQ(covered, terms.count());

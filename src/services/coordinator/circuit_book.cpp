@@ -5,7 +5,7 @@
 namespace zkp::services::coordinator {
 namespace {
 
-constexpr std::size_t kMostKept = 1024;
+constexpr std::size_t kMaxKept = 1024;
 
 }  // namespace
 
@@ -40,7 +40,7 @@ base::Result<ReadyCircuit> CircuitBook::find(const statement::CircuitId& id) {
                                    verifier.error().message)};
   }
   const std::lock_guard lock(mutex_);
-  if (verifiers_.size() >= kMostKept) verifiers_.erase(verifiers_.begin());
+  if (verifiers_.size() >= kMaxKept) verifiers_.erase(verifiers_.begin());
   const auto& kept = verifiers_[circuit.key_digest] = *std::move(verifier);
   return ReadyCircuit{std::move(circuit), kept};
 }

@@ -104,7 +104,7 @@ v1::ClusterDescription write_description(const ClusterState& state) {
 }
 
 consensus::WorkerRecord write_record(const scheduler::WorkerRecord& record) {
-  std::string reason = record.reason.substr(0, consensus::kMostReasonBytes);
+  std::string reason = record.reason.substr(0, consensus::kMaxReasonBytes);
   return {
       .draining = record.draining, .quarantined = record.quarantined, .reason = std::move(reason)};
 }

@@ -28,8 +28,8 @@ using base::ErrorCode;
 using network::task::Term;
 using network::task::WorkerId;
 
-constexpr std::size_t kMostQueuedEvents = 100'000;
-constexpr std::size_t kMostProposals = 256;  // at a time
+constexpr std::size_t kMaxQueuedEvents = 100'000;
+constexpr std::size_t kMaxProposals = 256;  // at a time
 
 template <class... Lambdas>
 struct Overloaded : Lambdas... {
@@ -100,7 +100,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   // --- from other threads ---------------------------------------------------------------------
 
   void on_event(const std::shared_ptr<rpc::Session>& session, v1::WorkerEvent event) override {
-    if (queued_events_.fetch_add(1) >= kMostQueuedEvents) {
+    if (queued_events_.fetch_add(1) >= kMaxQueuedEvents) {
       queued_events_.fetch_sub(1);
       session->close();
       return;
@@ -306,7 +306,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   void keep_records() {
     if (!scheduler_ || proposals_ > 0 || changes_ > 0) return;
     auto changes = changes_of(*ports_.consensus.agreement(), scheduler_->worker_records());
-    changes.resize(std::min(changes.size(), kMostProposals));
+    changes.resize(std::min(changes.size(), kMaxProposals));
     proposals_ = changes.size();
     for (consensus::Command& change : changes) {
       ports_.consensus.propose(std::move(change), [this](const base::Status& status) {

@@ -15,25 +15,25 @@ using network::task::WorkerId;
 using statement::CircuitId;
 namespace scheduler = network::scheduler;
 
-constexpr std::size_t kMostNameBytes = 128;
-constexpr std::uint32_t kMostSlots = 1024;
-constexpr int kMostListed = 4096, kMostProofSystems = 64;
-constexpr std::size_t kMostMessageBytes = 500;
+constexpr std::size_t kMaxNameBytes = 128;
+constexpr std::uint32_t kMaxSlots = 1024;
+constexpr int kMaxListed = 4096, kMaxProofSystems = 64;
+constexpr std::size_t kMaxMessageBytes = 500;
 
 Error wrong(std::string_view what) {
   return {ErrorCode::invalid_argument, fmt::format("a worker's message: {}", what)};
 }
 
 bool is_name(std::string_view text) {
-  return !text.empty() && text.size() <= kMostNameBytes &&
+  return !text.empty() && text.size() <= kMaxNameBytes &&
          std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
 }
 
 // The text, shortened to at most so many bytes, without splitting a UTF-8 character.
-std::string cut(std::string text, std::size_t most) {
-  if (text.size() <= most) return text;
-  while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xc0) == 0x80) --most;
-  text.resize(most);
+std::string cut(std::string text, std::size_t max) {
+  if (text.size() <= max) return text;
+  while (max > 0 && (static_cast<unsigned char>(text[max]) & 0xc0) == 0x80) --max;
+  text.resize(max);
   return text;
 }
 
@@ -46,7 +46,7 @@ Result<scheduler::AttemptRef> read_ref(const v1::AttemptRef& ref) {
 
 template <class Field>
 Result<std::vector<scheduler::AttemptRef>> read_refs(const Field& field) {
-  if (field.size() > kMostListed) return wrong("it lists too many attempts");
+  if (field.size() > kMaxListed) return wrong("it lists too many attempts");
   std::vector<scheduler::AttemptRef> refs;
   for (const v1::AttemptRef& ref : field) {
     ZKP_TRY(refs.emplace_back(), read_ref(ref));
@@ -56,7 +56,7 @@ Result<std::vector<scheduler::AttemptRef>> read_refs(const Field& field) {
 
 template <class Field>
 Result<std::vector<CircuitId>> read_circuits(const Field& field) {
-  if (field.size() > kMostListed) return wrong("it lists too many circuits");
+  if (field.size() > kMaxListed) return wrong("it lists too many circuits");
   std::vector<CircuitId> circuits;
   for (const std::string& circuit : field) {
     ZKP_TRY(circuits.emplace_back(), CircuitId::parse(circuit));
@@ -65,7 +65,7 @@ Result<std::vector<CircuitId>> read_circuits(const Field& field) {
 }
 
 Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartbeat& heartbeat) {
-  if (heartbeat.progress_size() > kMostListed) return wrong("it lists too many attempts");
+  if (heartbeat.progress_size() > kMaxListed) return wrong("it lists too many attempts");
   scheduler::Heartbeat event{.worker = worker};
   for (const v1::Heartbeat::Progress& progress : heartbeat.progress()) {
     ZKP_TRY(const auto ref, read_ref(progress.ref()));
@@ -90,24 +90,23 @@ Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed)
       scheduler::AttemptFailed{worker,
                                ref,
                                {code.ok() ? *code : network::task::FailureCode::internal,
-                                cut(std::move(*failed.mutable_message()), kMostMessageBytes)}});
+                                cut(std::move(*failed.mutable_message()), kMaxMessageBytes)}});
 }
 
 }  // namespace
 
 Result<scheduler::WorkerJoined> read_hello(const v1::Hello& hello) {
   if (!is_name(hello.worker_id())) return wrong("its id must be 1 to 128 printable characters");
-  if (hello.slots() == 0 || hello.slots() > kMostSlots)
-    return wrong("it must have 1 to 1024 slots");
-  if (hello.loaded_keys_size() > kMostListed) return wrong("it lists too many keys");
-  if (hello.proof_systems_size() > kMostProofSystems ||
+  if (hello.slots() == 0 || hello.slots() > kMaxSlots) return wrong("it must have 1 to 1024 slots");
+  if (hello.loaded_keys_size() > kMaxListed) return wrong("it lists too many keys");
+  if (hello.proof_systems_size() > kMaxProofSystems ||
       !std::ranges::all_of(hello.proof_systems(), is_name)) {
     return wrong("want the names of at most 64 proof systems");
   }
   scheduler::WorkerJoined event{
       .worker = {hello.worker_id()},
-      .version = cut(hello.version(), kMostNameBytes),
-      .kernels = cut(hello.kernels(), kMostNameBytes),
+      .version = cut(hello.version(), kMaxNameBytes),
+      .kernels = cut(hello.kernels(), kMaxNameBytes),
       .slots = hello.slots(),
       .memory_bytes = hello.memory_bytes(),
       .proof_systems = statement::announced_systems(hello.proof_systems()),
@@ -156,7 +155,7 @@ Result<scheduler::Event> read_event(const WorkerId& worker, v1::WorkerEvent even
     case v1::WorkerEvent::kSetupFailed: {
       ZKP_TRY(CircuitId circuit, CircuitId::parse(event.setup_failed().circuit_id()));
       return scheduler::Event(scheduler::SetupFailed{
-          worker, std::move(circuit), cut(event.setup_failed().message(), kMostMessageBytes)});
+          worker, std::move(circuit), cut(event.setup_failed().message(), kMaxMessageBytes)});
     }
     default:
       return wrong("unknown, or a second Hello");

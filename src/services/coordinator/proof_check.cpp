@@ -17,11 +17,11 @@ ProofOpinion unusable(std::string reason) { return {Verdict::unusable, std::move
 // Whether the receipt has the form of a JWS, and contains no more than a certificate, the proof and its
 // public signals. Only clients check the signature. A worker without a key for receipts sends none.
 bool has_good_receipt(const statement::Proof& proof) {
-  constexpr std::size_t kMostOtherBytes = 8 << 10;
+  constexpr std::size_t kMaxOtherBytes = 8 << 10;
   const std::string_view text = proof.receipt;
   return text.empty() ||
          (text.size() <=
-              kMostOtherBytes + 2 * (proof.proof_json.size() + proof.public_signals_json.size()) &&
+              kMaxOtherBytes + 2 * (proof.proof_json.size() + proof.public_signals_json.size()) &&
           std::ranges::count(text, '.') == 2 && std::ranges::all_of(text, [](char c) {
             return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                    c == '-' || c == '_' || c == '.';

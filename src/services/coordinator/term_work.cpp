@@ -15,10 +15,10 @@ namespace {
 namespace scheduler = network::scheduler;
 using network::task::Term;
 
-constexpr base::Duration kFirstRetry{100}, kMostRetry{2000};
-constexpr std::size_t kMostInBatch = 256;
+constexpr base::Duration kFirstRetry{100}, kMaxRetry{2000};
+constexpr std::size_t kMaxInBatch = 256;
 // Larger inputs and proofs get calls of their own, so that they delay no others.
-constexpr std::uint64_t kMostBatchedBytes = 64 << 10;
+constexpr std::uint64_t kMaxBatchedBytes = 64 << 10;
 // Nobody waits for progress, and each heartbeat of each worker reports some.
 constexpr base::Duration kProgressWaits{100};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
@@ -54,7 +54,7 @@ struct Step {
   std::vector<Job> take_batch() {
     std::vector<Job> batch;
     std::set<network::task::TaskId> tasks;
-    for (auto job = waiting.begin(); job != waiting.end() && batch.size() < kMostInBatch;) {
+    for (auto job = waiting.begin(); job != waiting.end() && batch.size() < kMaxInBatch;) {
       if (tasks.insert(job->ref.task).second) {
         batch.push_back(std::move(*job));
         job = waiting.erase(job);
@@ -119,14 +119,14 @@ class BatchedWork final : public TermWork {
     ++ports_.retries;
     base::log_warning(fields, "The store did not answer; retry in {} ms: {}: {}", pause.count(),
                       what, error.message);
-    ports_.loop.after(pause, in_term([again, pause] { again(std::min(2 * pause, kMostRetry)); }));
+    ports_.loop.after(pause, in_term([again, pause] { again(std::min(2 * pause, kMaxRetry)); }));
   }
 
   // --- steps ------------------------------------------------------------------------------------
 
   template <class Job, class Result>
   void add(Step<Job, Result>& step, std::type_identity_t<Job> job) {
-    if (bytes_of(job) > kMostBatchedBytes) return run_alone(step, std::move(job), kFirstRetry);
+    if (bytes_of(job) > kMaxBatchedBytes) return run_alone(step, std::move(job), kFirstRetry);
     step.waiting.push_back(std::move(job));
     begin_batch(step);
   }

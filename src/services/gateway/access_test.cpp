@@ -293,7 +293,7 @@ TEST_F(AccessTest, ARevokedKeyStopsWorking) {
 }
 
 TEST_F(AccessTest, AKeyHasARateLimit) {
-  const std::string limited = issue("shop", Role::read, {.most_requests_per_second = 1});
+  const std::string limited = issue("shop", Role::read, {.max_requests_per_second = 1});
   TestReply reply;
   for (int i = 0; i < 100 && reply.status != 429; ++i) {
     reply = send(limited, "GET", "/api/v1/proof");
@@ -304,12 +304,12 @@ TEST_F(AccessTest, AKeyHasARateLimit) {
 }
 
 TEST_F(AccessTest, AKeyHasAQuotaOfWaitingTasks) {
-  const std::string key = issue("shop", Role::submit, {.most_pending_tasks = 1});
+  const std::string key = issue("shop", Role::submit, {.max_pending_tasks = 1});
   const std::string task = submit_with(key);
   const auto refused = send(key, "POST", "/api/v1/proof", kAddition);
   EXPECT_EQ(refused.status, 429U);
   EXPECT_EQ(refused.header("Retry-After"), "1");
-  submit_with(issue("mint", Role::submit, {.most_pending_tasks = 1}));
+  submit_with(issue("mint", Role::submit, {.max_pending_tasks = 1}));
   EXPECT_EQ(send(key, "DELETE", "/api/v1/proof/" + task).status, 200U);
   submit_with(key);
 }
@@ -324,11 +324,11 @@ TEST_F(AccessTest, EachTaskOfABatchCountsForTheLimitsOfKeyAndToken) {
   };
   const json task = json::parse(kAddition);
   const std::vector<json> many(200, task);
-  EXPECT_EQ(batch(issue("a", Role::submit, {.most_pending_tasks = 3}), many)["accepted"], 3);
+  EXPECT_EQ(batch(issue("a", Role::submit, {.max_pending_tasks = 3}), many)["accepted"], 3);
   const std::string key = issue("shop", Role::submit);
   const auto start = std::chrono::steady_clock::now();
   for (const json& answer :
-       {batch(issue("b", Role::submit, {.most_requests_per_second = 5}), many),
+       {batch(issue("b", Role::submit, {.max_requests_per_second = 5}), many),
         batch(issue_token(key, {{"most_requests_per_second", 5}}), many, {{"Origin", kShop}})}) {
     // The limit admits five more for each second that has passed.
     const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - start;
@@ -346,7 +346,7 @@ TEST_F(AccessTest, EachTaskOfABatchCountsForTheLimitsOfKeyAndToken) {
 }
 
 TEST_F(AccessTest, TasksThatABatchRepeatsDoNotUseUpTheRate) {
-  const std::string key = issue("shop", Role::submit, {.most_requests_per_second = 20});
+  const std::string key = issue("shop", Role::submit, {.max_requests_per_second = 20});
   const std::string body = json{{"tasks", std::vector<json>(15, json::parse(kAddition))}}.dump();
   for (int i = 0; i < 4; ++i) {
     EXPECT_EQ(

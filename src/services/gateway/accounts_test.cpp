@@ -125,13 +125,13 @@ TEST_F(AccountsTest, ABatchHasOneToAThousandTasks) {
 }
 
 TEST_F(AccountsTest, ARepeatedBatchMakesNoSecondTask) {
-  options_.most_pending = 2;
+  options_.max_pending = 2;
   start();
   const json tasks = {sum_of(1, 1), sum_of(1, 1), sum_of(3, 3)};
   const auto first = send_all(tasks, "k");
   ASSERT_THAT(statuses_of(first), ElementsAre(202, 202, 429));
   EXPECT_EQ(first.header("Retry-After"), "1");
-  options_.most_pending = 100;
+  options_.max_pending = 100;
   start();
   const auto second = send_all(tasks, "k");
   ASSERT_THAT(statuses_of(second), ElementsAre(202, 202, 202));
@@ -161,8 +161,8 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
 }
 
 TEST_F(AccountsTest, ABatchReservesMemoryForItsTasks) {
-  options_.most_body_bytes = options_.most_witness_bytes = 4096;
-  options_.most_memory_bytes = 1 << 20;
+  options_.max_body_bytes = options_.max_witness_bytes = 4096;
+  options_.max_memory_bytes = 1 << 20;
   start();
   EXPECT_EQ(send_all(std::vector<json>(10, 0)).status, 200U);
   EXPECT_EQ(send_all(std::vector<json>(1000, 0)).status, 413U);

@@ -115,8 +115,8 @@ TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
 }
 
 TEST_F(ApiKeyTest, ANewKeyHasNoHigherLimits) {
-  const std::string limited = issue(
-      "shop", {.role = Role::admin, .most_requests_per_second = 900, .most_pending_tasks = 20});
+  const std::string limited =
+      issue("shop", {.role = Role::admin, .max_requests_per_second = 900, .max_pending_tasks = 20});
   const json same = send(limited, "POST", kKeys, new_key_).json();
   EXPECT_EQ(same["requests_per_second"], 900);
   EXPECT_EQ(same["most_pending"], 20);

@@ -62,21 +62,21 @@ void add_counts(const network::store::Counts& counts, status::Metrics& metrics) 
 base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options) {
   constexpr std::uint64_t kUsualMib = 384;
   const std::uint64_t largest =
-      std::max(options.most_body_bytes * kMemoryPerJsonByte,
-               std::min<std::uint64_t>(options.most_witness_bytes, kMostHeldWitnessBytes) *
+      std::max(options.max_body_bytes * kMemoryPerJsonByte,
+               std::min<std::uint64_t>(options.max_witness_bytes, kMaxHeldWitnessBytes) *
                    kMemoryPerWitnessByte);
-  const std::uint64_t least_mib = (largest / 7 * 8 >> 20) + 1;  // see http::Budget
-  if (options.most_memory_bytes == 0) return std::max(kUsualMib, least_mib) << 20;
-  if (options.most_memory_bytes / 8 * 7 >= largest) return options.most_memory_bytes;
+  const std::uint64_t min_mib = (largest / 7 * 8 >> 20) + 1;  // see http::Budget
+  if (options.max_memory_bytes == 0) return std::max(kUsualMib, min_mib) << 20;
+  if (options.max_memory_bytes / 8 * 7 >= largest) return options.max_memory_bytes;
   return Error{ErrorCode::invalid_argument,
                fmt::format("memory for requests: want at least {} MiB, for the largest body or "
                            "witness",
-                           least_mib)};
+                           min_mib)};
 }
 
-std::size_t most_small_witness_bytes(const Gateway::Options& options, const Gateway::Ports& ports) {
-  if (options.most_small_witness_bytes != 0) return options.most_small_witness_bytes;
-  return ports.artifacts.is_object_storage() ? 1 << 20 : kMostHeldWitnessBytes;
+std::size_t max_small_witness_bytes(const Gateway::Options& options, const Gateway::Ports& ports) {
+  if (options.max_small_witness_bytes != 0) return options.max_small_witness_bytes;
+  return ports.artifacts.is_object_storage() ? 1 << 20 : kMaxHeldWitnessBytes;
 }
 
 class HttpGateway final : public Gateway {
@@ -84,7 +84,7 @@ class HttpGateway final : public Gateway {
   HttpGateway(const Options& options, const Ports& ports)
       : options_(options),
         ports_(ports),
-        lanes_({options.store_threads, RegistrationHandler::kMostUploads,
+        lanes_({options.store_threads, RegistrationHandler::kMaxUploads,
                 ports.artifacts.is_object_storage()}),
         probe_pool_(2),
         access_(options.access, {ports.store, ports.fingerprints, ports.clock}),
@@ -92,36 +92,35 @@ class HttpGateway final : public Gateway {
         keys_(ports.store, ports.random),
         watch_(ports.store),
         wait_reasons_(ports.store, ports.cluster, ports.clock),
-        submissions_({options.most_pending, options.most_project_bytes},
+        submissions_({options.max_pending, options.max_project_bytes},
                      {ports.store, ports.proofs, ports.seal, ports.clock, ports.random}),
         directory_(ports.store, ports.proofs),
-        uploads_({options.upload_part_bytes, options.most_witness_bytes, options.most_circuit_bytes,
-                  options.most_project_bytes},
+        uploads_({options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
+                  options.max_project_bytes},
                  {ports.store, ports.artifacts, ports.proofs, ports.seal, ports.fingerprints,
                   ports.random}),
         upload_requests_(
             {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), lanes_}),
-        witnesses_({options.most_witness_bytes, most_small_witness_bytes(options, ports)},
+        witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, ports)},
                    {ports.store, ports.proofs, directory_, ports.fingerprints, submissions_,
                     uploads_, lanes_}),
         registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_, pins_},
-                  {options.max_project_versions, options.most_project_bytes}),
-        proofs_(
-            {options.most_body_bytes, options.reread, options.heartbeat, options.longest_stream},
-            {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock, submissions_,
-             witnesses_, lanes_, watch_, access_, wait_reasons_}),
+                  {options.max_project_versions, options.max_project_bytes}),
+        proofs_({options.max_body_bytes, options.reread, options.heartbeat, options.longest_stream},
+                {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock,
+                 submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
         batches_({ports.store, ports.proofs, directory_, ports.fingerprints, submissions_},
                  options.max_batch_time),
         circuits_(directory_, ports.store, ports.proofs, options.compatibility),
         file_sizes_(ports.artifacts),
         deletions_({ports.store, ports.artifacts, directory_, file_sizes_, pins_}),
-        usage_({ports.store, file_sizes_, ports.clock}, options.most_project_bytes),
-        cluster_({options.most_pending, options.version,
+        usage_({ports.store, file_sizes_, ports.clock}, options.max_project_bytes),
+        cluster_({options.max_pending, options.version,
                   options.certificate ? options.certificate->certificate : "",
                   !options.pools.empty(), options.is_open},
                  {ports.store, ports.cluster, submissions_, ports.clock}),
         statistics_(options.reuse_statistics, ports.store, ports.clock),
-        registrations_({options.upload_folder, options.most_body_bytes, options.most_circuit_bytes,
+        registrations_({options.upload_folder, options.max_body_bytes, options.max_circuit_bytes,
                         options.compatibility},
                        {access_, directory_, registry_, uploads_, lanes_}) {}
 
@@ -142,8 +141,8 @@ class HttpGateway final : public Gateway {
         .listen_socket = options_.listen_socket,
         .certificate = options_.certificate,
         .sites = std::move(sites),
-        .most_body_bytes = std::min(options_.most_body_bytes, kMaxSettingsBytes),
-        .most_memory_bytes = memory_bytes,
+        .max_body_bytes = std::min(options_.max_body_bytes, kMaxSettingsBytes),
+        .max_memory_bytes = memory_bytes,
         .idle_timeout = options_.idle_timeout,
         .idle_grace = options_.idle_grace};
     options.admit = [this](http::Request& request, const http::Router::Route& route) {
@@ -189,7 +188,7 @@ class HttpGateway final : public Gateway {
   using JsonCall = std::function<Reply(const Request&, std::string_view, http::BodySource&)>;
   void add_json(http::Router& router, const char* pattern, JsonCall call) {
     router.add_streamed(
-        "POST", pattern, options_.most_body_bytes,
+        "POST", pattern, options_.max_body_bytes,
         [this, call = std::move(call)](const Request& request, http::BodySource& body) {
           return with_json(call, request, body);
         });
@@ -197,11 +196,11 @@ class HttpGateway final : public Gateway {
   http::Task<Reply> with_json(const JsonCall& call, const Request& request,
                               http::BodySource& body) {
     if (!has_json_body(request)) co_return unsupported_media_type(request);
-    const std::size_t most_bytes = caller_of(request).most_bytes(options_.most_body_bytes);
-    auto whole = co_await http::read_whole(body, most_bytes);
+    const std::size_t max_bytes = caller_of(request).max_bytes(options_.max_body_bytes);
+    auto whole = co_await http::read_whole(body, max_bytes);
     if (!whole.ok()) co_return whole.error();
     co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> Reply {
-      ZKP_CHECK(make_plain(*whole, {files::Kind::json, most_bytes}, body));
+      ZKP_CHECK(make_plain(*whole, {files::Kind::json, max_bytes}, body));
       return call(request, base::as_text(whole->reveal()), body);
     });
   }
@@ -214,11 +213,11 @@ class HttpGateway final : public Gateway {
       return [this, member](const Request& request) { return (circuits_.*member)(request); };
     };
     router.add_streamed("POST", "/api/v1/proof",
-                        options_.most_body_bytes + options_.most_witness_bytes,
+                        options_.max_body_bytes + options_.max_witness_bytes,
                         [this](const Request& request, http::BodySource& body) {
                           return proofs_.accept(request, body);
                         });
-    router.add_streamed("PUT", "/api/v1/circuits/{type}", options_.most_circuit_bytes,
+    router.add_streamed("PUT", "/api/v1/circuits/{type}", options_.max_circuit_bytes,
                         [this](const Request& request, http::BodySource& body) {
                           return registrations_.put(request, body);
                         });

@@ -44,19 +44,19 @@ class Gateway {
     std::vector<std::string> cors_origins;
     std::string version;
     Compatibility compatibility = Compatibility::release_2;
-    std::size_t most_pending = 10'000;  // pending tasks; further submissions get status 429
-    std::uint64_t most_body_bytes = 5 << 20;
-    std::uint64_t most_witness_bytes = 513 << 20;  // of a .wtns file: enough for 2^24 wires
+    std::size_t max_pending = 10'000;  // pending tasks; further submissions get status 429
+    std::uint64_t max_body_bytes = 5 << 20;
+    std::uint64_t max_witness_bytes = 513 << 20;  // of a .wtns file: enough for 2^24 wires
     // A larger witness is stored in parts. 0: 1 MiB with object storage, and else 32 MiB, which workers of
     // release 2 can read.
-    std::size_t most_small_witness_bytes = 0;
+    std::size_t max_small_witness_bytes = 0;
     std::size_t upload_part_bytes = 4 << 20;
     std::chrono::milliseconds sweep{5'000};  // how often uploads that have ended are deleted
     // For all concurrent requests. 0: 384 MiB, or what the largest request needs if that is more.
-    std::uint64_t most_memory_bytes = 0;
-    std::uint64_t most_circuit_bytes = std::uint64_t{16} << 30;   // of all files of a registration
-    std::uint64_t most_project_bytes = std::uint64_t{256} << 30;  // of all files of a project
-    std::uint64_t max_project_versions = 20'000;                  // of all circuits of a project
+    std::uint64_t max_memory_bytes = 0;
+    std::uint64_t max_circuit_bytes = std::uint64_t{16} << 30;   // of all files of a registration
+    std::uint64_t max_project_bytes = std::uint64_t{256} << 30;  // of all files of a project
+    std::uint64_t max_project_versions = 20'000;                 // of all circuits of a project
     // After so much processor time, the remaining tasks of a batch get status 429.
     std::chrono::milliseconds max_batch_time{5'000};
     std::filesystem::path upload_folder = "/tmp";  // for the files of a registration

@@ -64,7 +64,7 @@ TEST_F(RegistrationTest, ReportsAFullDisk) {
 
 TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   const std::string other_wasm = wasm_ + std::string("\0\x02\x01x", 4);
-  options_.most_project_bytes = r1cs_.size() + zkey_.size() + wasm_.size() + other_wasm.size() - 1;
+  options_.max_project_bytes = r1cs_.size() + zkey_.size() + wasm_.size() + other_wasm.size() - 1;
   start();
   EXPECT_EQ(put("/api/v1/circuits/product", files()).status, 201U);
   EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // needs no more storage
@@ -81,8 +81,8 @@ TEST_F(RegistrationTest, CompressedFilesAreTheSameCircuit) {
 }
 
 TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
-  options_.most_circuit_bytes = 100'000;
-  options_.most_body_bytes = options_.most_witness_bytes = 50'000;
+  options_.max_circuit_bytes = 100'000;
+  options_.max_body_bytes = options_.max_witness_bytes = 50'000;
   start();
   const auto padded = [](const std::string& content) {
     return files::piped_through("gzip", content + std::string(60'000, ' '));
@@ -261,7 +261,7 @@ TEST_F(RegistrationTest, RejectsDamagedFiles) {
 // The proofs would not fit into the network's messages.
 TEST_F(RegistrationTest, RejectsTooManyPublicSignals) {
   prover::circuit::ConstraintSystem system;
-  system.public_input_count = statement::kMostPublicSignals + 1;
+  system.public_input_count = statement::kMaxPublicSignals + 1;
   system.wire_count = system.label_count = system.public_input_count + 1;
   const prover::field::Fr one = prover::field::Fr::one();
   for (const auto& [matrix, wire] :
@@ -411,7 +411,7 @@ TEST_F(RegistrationTest, RejectsInvalidNames) {
 }
 
 TEST_F(RegistrationTest, SucceedsWithAFullQueue) {
-  options_.most_pending = 0;
+  options_.max_pending = 0;
   start();
   auto parts = files();
   parts.push_back({"input", R"({"a": "3"})"});

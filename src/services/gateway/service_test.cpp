@@ -45,7 +45,7 @@ TEST_F(ServiceTest, RejectsRequestsOfOtherWebsites) {
 }
 
 TEST_F(ServiceTest, NeedsMemoryForTheLargestRequest) {
-  options_.most_memory_bytes = 10 * options_.most_body_bytes;
+  options_.max_memory_bytes = 10 * options_.max_body_bytes;
   const auto refused = Gateway::start(
       options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *proofs_, clock_, random_});
   ASSERT_FALSE(refused.ok());

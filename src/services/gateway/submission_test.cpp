@@ -199,7 +199,7 @@ TEST_F(SubmissionTest, RejectsABodyOverTheLimit) {
 }
 
 TEST_F(SubmissionTest, ReportsAFullQueue) {
-  options_.most_pending = 2;
+  options_.max_pending = 2;
   start();
   submit(kAddition);
   submit(kAddition);

@@ -25,7 +25,7 @@ class PartsTest : public GatewayTest {
     options_.access = {.needs_api_keys = true, .reread_keys = std::chrono::milliseconds(10)};
     options_.cors_origins = {kOrigin};
     options_.upload_part_bytes = kPart;
-    options_.most_small_witness_bytes = 300;
+    options_.max_small_witness_bytes = 300;
     options_.sweep = std::chrono::milliseconds(2);
   }
   void SetUp() override {
@@ -225,8 +225,8 @@ TEST_F(PartsTest, BelongsToItsProjectRoleAndVisitor) {
 }
 
 TEST_F(PartsTest, HasLimitsAndAQuota) {
-  options_.most_witness_bytes = 701;
-  options_.most_project_bytes = 1400;
+  options_.max_witness_bytes = 701;
+  options_.max_project_bytes = 1400;
   start();
   EXPECT_EQ(begin("witness", witness_of(702)).status, 413U);
   EXPECT_EQ(post_parts({task_, {"witness", witness_of(702)}}).status, 413U);
@@ -265,7 +265,7 @@ TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   EXPECT_THAT(post_parts({task_, {"witness", cut}}).body,
               HasSubstr("has 261 values, the circuit 5 wires"));
   EXPECT_EQ(post_parts({task_, {"witness", witness_}, {"more", "x"}}).status, 422U);
-  options_.most_pending = 0;
+  options_.max_pending = 0;
   start();
   EXPECT_EQ(post_parts({task_, {"witness", witness_}}).status, 429U);
   EXPECT_TRUE(nothing_is_left());

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view kPartsFormat = "zkpseal\3";
 constexpr std::size_t kReferenceBytes = kPartsFormat.size() + 16;
-constexpr std::uint64_t kMostPartedBytes = std::uint64_t{8} << 30;  // twice the largest witness
+constexpr std::uint64_t kMaxPartedBytes = std::uint64_t{8} << 30;  // twice the largest witness
 
 }  // namespace
 
@@ -27,7 +27,7 @@ std::optional<network::task::Parts> read_parts_reference(base::ByteView sealed) 
   }
   const network::task::Parts parts{base::load_le<std::uint64_t>(&sealed[kPartsFormat.size()]),
                                    base::load_le<std::uint64_t>(&sealed[kPartsFormat.size() + 8])};
-  if (parts.size_bytes == 0 || parts.size_bytes > kMostPartedBytes || parts.part_bytes == 0) {
+  if (parts.size_bytes == 0 || parts.size_bytes > kMaxPartedBytes || parts.part_bytes == 0) {
     return std::nullopt;
   }
   return parts;

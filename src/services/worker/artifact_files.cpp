@@ -206,7 +206,7 @@ void ArtifactFiles::trim() {
   }
   std::ranges::sort(files, {}, &File::used);
   for (const File& file : files) {
-    if (sum <= options_.most_bytes) return;
+    if (sum <= options_.max_bytes) return;
     path whole = file.place;
     if (whole.extension() == kPart) whole.replace_extension();
     if (in_get_.contains(whole)) continue;

@@ -27,7 +27,7 @@ class ArtifactFiles {
   using Fetch = worker::Fetch;
   struct Options {
     std::filesystem::path folder;
-    std::uint64_t most_bytes;
+    std::uint64_t max_bytes;
   };
   // Makes the folder.
   static base::Result<std::unique_ptr<ArtifactFiles>> open(Options options, Fetch fetch);

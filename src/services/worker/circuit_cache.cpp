@@ -8,11 +8,11 @@
 namespace zkp::services::worker {
 namespace {
 
-constexpr std::uint64_t kMostProgramBytes = 256 << 20;
+constexpr std::uint64_t kMaxProgramBytes = 256 << 20;
 
 // A key in memory is a mapped file. It keeps its disk space, even if ArtifactFiles removes the file.
 std::uint64_t key_bytes(const CircuitCache::Options& options) {
-  return std::min(options.most_key_memory_bytes, options.most_disk_bytes / 2);
+  return std::min(options.max_key_memory_bytes, options.max_disk_bytes / 2);
 }
 
 }  // namespace
@@ -21,9 +21,9 @@ base::Result<std::unique_ptr<CircuitCache>> CircuitCache::open(Options options,
                                                                const prover::Prover& prover,
                                                                ArtifactFiles::Fetch fetch) {
   ZKP_TRY(auto files,
-          ArtifactFiles::open({.folder = options.folder,
-                               .most_bytes = options.most_disk_bytes - key_bytes(options)},
-                              std::move(fetch)));
+          ArtifactFiles::open(
+              {.folder = options.folder, .max_bytes = options.max_disk_bytes - key_bytes(options)},
+              std::move(fetch)));
   return std::unique_ptr<CircuitCache>(new CircuitCache(options, prover, std::move(files)));
 }
 
@@ -33,7 +33,7 @@ CircuitCache::CircuitCache(const Options& options, const prover::Prover& prover,
       files_(std::move(files)),
       keys_(key_bytes(options), std::bind_front(&CircuitCache::load, this, prover::FileKind::key),
             [this](const std::string& id) { preparer_.drop(id); }),
-      programs_(kMostProgramBytes,
+      programs_(kMaxProgramBytes,
                 std::bind_front(&CircuitCache::load, this, prover::FileKind::program)),
       preparer_(options.preparing, key_bytes(options),
                 {.prover = prover, .files = *files_, .on_key_grown = [this] { keys_.trim(); }}) {}

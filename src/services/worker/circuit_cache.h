@@ -19,7 +19,7 @@ class CircuitCache {
   struct Options {
     std::filesystem::path folder;
     // Keys in memory need disk space too, and get at most half of it.
-    std::uint64_t most_disk_bytes, most_key_memory_bytes;
+    std::uint64_t max_disk_bytes, max_key_memory_bytes;
     KeyPreparer::Options preparing = {};
   };
   // REQUIRES: the prover outlives the cache.

@@ -30,11 +30,11 @@ class CircuitCacheTest : public testing::Test {
       digests.push_back(put(*artifacts, made->key));
     }
   }
-  std::unique_ptr<CircuitCache> open(std::uint64_t most_memory, std::uint64_t most_disk) {
+  std::unique_ptr<CircuitCache> open(std::uint64_t max_memory, std::uint64_t max_disk) {
     return std::move(CircuitCache::open(
                          {.folder = folder.path(),
-                          .most_disk_bytes = most_disk,
-                          .most_key_memory_bytes = most_memory},
+                          .max_disk_bytes = max_disk,
+                          .max_key_memory_bytes = max_memory},
                          test_prover(),
                          [this](const std::string& digest, std::uint64_t offset,
                                 const ArtifactFiles::Sink& sink,
@@ -134,9 +134,9 @@ TEST_F(CircuitCacheTest, KeysInMemoryAndFilesShareTheDiskLimit) {
   const auto size_of = [&](const std::string& digest) {
     return artifacts->read(digest, 0, 1 << 20).value().size();
   };
-  const std::uint64_t most_disk = 2 * size_of(digests[2]);
-  ASSERT_GT(size_of(digests[0]) + size_of(digests[1]) + size_of(digests[2]), most_disk);
-  const auto cache = open(1 << 28, most_disk);
+  const std::uint64_t max_disk = 2 * size_of(digests[2]);
+  ASSERT_GT(size_of(digests[0]) + size_of(digests[1]) + size_of(digests[2]), max_disk);
+  const auto cache = open(1 << 28, max_disk);
   for (const std::string& digest : digests) {
     ASSERT_TRUE(cache->get(FileKind::key, digest, {}).ok());
     std::set<std::string> on_disk;
@@ -144,7 +144,7 @@ TEST_F(CircuitCacheTest, KeysInMemoryAndFilesShareTheDiskLimit) {
     for (const auto& [name, content] : base::files_in(folder.path())) on_disk.insert(name);
     std::uint64_t sum = 0;
     for (const std::string& name : on_disk) sum += size_of("sha256:" + name);
-    EXPECT_LE(sum, most_disk);
+    EXPECT_LE(sum, max_disk);
   }
 }
 

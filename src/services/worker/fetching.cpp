@@ -11,7 +11,7 @@ namespace zkp::services::worker {
 namespace {
 
 constexpr std::chrono::milliseconds kFetchAgain{200};
-constexpr int kMostStorageFailures = 3;
+constexpr int kMaxStorageFailures = 3;
 constexpr std::chrono::seconds kPatienceWithStorage{15};
 
 }  // namespace
@@ -33,7 +33,7 @@ base::Status fetch_patiently(const Fetch& fetch, const std::string& name, std::u
     if (fetched.ok() || fetched.error().code != base::ErrorCode::unavailable) return fetched;
     if (network::s3::is_storage_error(fetched.error())) {
       const bool is_late = steady_clock::now() - progressed_at > kPatienceWithStorage;
-      if (++failures == kMostStorageFailures || is_late) return fetched;
+      if (++failures == kMaxStorageFailures || is_late) return fetched;
     }
     base::log_info("Fetching {} from byte {}, after: {}", name, offset, fetched.error().message);
     base::pause(kFetchAgain * (1 << failures), stop);

@@ -53,7 +53,7 @@ void FileCache::drop_excess() {
   std::uint64_t sum = 0;
   for (auto kept = entries_.begin(); kept != entries_.end(); ++kept) {
     sum += kept->file->memory_bytes();
-    if (kept != entries_.begin() && sum > most_bytes_) {
+    if (kept != entries_.begin() && sum > max_bytes_) {
       if (on_drop_) std::for_each(kept, entries_.end(), [&](auto& old) { on_drop_(old.id); });
       entries_.erase(kept, entries_.end());
       break;

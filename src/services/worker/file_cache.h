@@ -25,8 +25,8 @@ class FileCache {
   // Is told of each file that the cache drops. Must not call the cache.
   using OnDrop = std::function<void(const std::string& id)>;
 
-  FileCache(std::uint64_t most_bytes, Load load, OnDrop on_drop = {})
-      : most_bytes_(most_bytes), load_(std::move(load)), on_drop_(std::move(on_drop)) {}
+  FileCache(std::uint64_t max_bytes, Load load, OnDrop on_drop = {})
+      : max_bytes_(max_bytes), load_(std::move(load)), on_drop_(std::move(on_drop)) {}
 
   // Blocks while the file is being loaded. Errors: cancelled, and those of Load.
   base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop);
@@ -47,7 +47,7 @@ class FileCache {
   prover::LoadedFileRef find(const std::string& id);
   void drop_excess();
 
-  const std::uint64_t most_bytes_;
+  const std::uint64_t max_bytes_;
   const Load load_;
   const OnDrop on_drop_;
   mutable std::mutex mutex_;

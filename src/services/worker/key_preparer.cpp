@@ -61,7 +61,7 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
 
 base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
   ZKP_TRY(base::MappedFile cache, ports_.files.find_own(name_of(key, basis)));
-  if (key.file->memory_bytes() + cache.bytes().size() > most_key_bytes_) {
+  if (key.file->memory_bytes() + cache.bytes().size() > max_key_bytes_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "it does not fit into the memory for keys"};
   }
@@ -110,7 +110,7 @@ void KeyPreparer::discard_refuted(Key& key) {
 
 void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
                       const std::stop_token& shutdown) {
-  const std::uint64_t room = most_key_bytes_ - std::min(most_key_bytes_, key.file->memory_bytes());
+  const std::uint64_t room = max_key_bytes_ - std::min(max_key_bytes_, key.file->memory_bytes());
   const Running running{&key, std::min(room, options_.memory_bytes / 2), {}};
   const std::stop_callback on_shutdown(shutdown,
                                        [stop = running.stop]() mutable { stop.request_stop(); });

@@ -31,10 +31,10 @@ class KeyPreparer {
     ArtifactFiles& files;
     std::function<void()> on_key_grown;
   };
-  // A key may have `most_key_bytes` together with its cache, or with its preparation.
+  // A key may have `max_key_bytes` together with its cache, or with its preparation.
   // REQUIRES: what the ports refer to outlives this.
-  KeyPreparer(const Options& options, std::uint64_t most_key_bytes, Ports ports)
-      : options_(options), most_key_bytes_(most_key_bytes), ports_(std::move(ports)) {}
+  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Ports ports)
+      : options_(options), max_key_bytes_(max_key_bytes), ports_(std::move(ports)) {}
 
   // Where the constraints of a task's circuit are. Both can be missing.
   struct Constraints {
@@ -95,7 +95,7 @@ class KeyPreparer {
   void stop_if_memory_is_short();
 
   const Options options_;
-  const std::uint64_t most_key_bytes_;
+  const std::uint64_t max_key_bytes_;
   const Ports ports_;
 
   mutable std::mutex mutex_;

@@ -145,8 +145,8 @@ class KeyPreparerTest : public testing::Test {
   base::TemporaryFolder folder;
   CircuitCache::Options options{
       .folder = folder.path(),
-      .most_disk_bytes = 1 << 20,
-      .most_key_memory_bytes = 2 * kKeyBytes,
+      .max_disk_bytes = 1 << 20,
+      .max_key_memory_bytes = 2 * kKeyBytes,
       .preparing = {.after_proofs = kProofs, .pausing_computations = 2, .memory_bytes = 10'000}};
   TextProver prover;
   std::unique_ptr<CircuitCache> cache;
@@ -213,7 +213,7 @@ TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
 }
 
 TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
-  options.most_key_memory_bytes = 10 * kKeyBytes;
+  options.max_key_memory_bytes = 10 * kKeyBytes;
   restart();
   prove("a", kProofs, r1cs);
   finish();
@@ -235,7 +235,7 @@ TEST_F(KeyPreparerTest, OnlyDigestsBecomeNamesOfFiles) {
 }
 
 TEST_F(KeyPreparerTest, DoesWithoutConstraintsThatAreForeignOrMissing) {
-  options.most_key_memory_bytes = 10 * kKeyBytes;
+  options.max_key_memory_bytes = 10 * kKeyBytes;
   restart();
   for (const auto& [key, file] : {std::pair("a", "foreign"), std::pair("b", "missing")}) {
     for (unsigned i = 0; i < 3 * kProofs; ++i) {
@@ -301,7 +301,7 @@ TEST_F(KeyPreparerTest, ShutdownStopsAPreparation) {
 }
 
 TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
-  options.most_key_memory_bytes = 2 * kKeyBytes - 1;
+  options.max_key_memory_bytes = 2 * kKeyBytes - 1;
   restart();
   begin_endless_preparation();
   const std::weak_ptr key = cache->get(prover::FileKind::key, digest_of("a"), {}).value();
@@ -313,7 +313,7 @@ TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
 
 TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
   begin_endless_preparation();
-  EXPECT_EQ(prover.memory_bytes, options.most_key_memory_bytes - kKeyBytes);
+  EXPECT_EQ(prover.memory_bytes, options.max_key_memory_bytes - kKeyBytes);
   const std::uint64_t left = options.preparing.memory_bytes - prover.memory_bytes;
   {
     const KeyPreparer::Computation fitting(cache->preparer(), left);
@@ -332,7 +332,7 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
 }
 
 TEST_F(KeyPreparerTest, LeavesAKeyThatFillsTheMemory) {
-  options.most_key_memory_bytes = kKeyBytes;
+  options.max_key_memory_bytes = kKeyBytes;
   restart();
   prove("a", kProofs);
   finish();
@@ -349,7 +349,7 @@ TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheMemoryForKeys) {
 }
 
 TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheDiskLimit) {
-  options.most_disk_bytes = 4 * kKeyBytes;
+  options.max_disk_bytes = 4 * kKeyBytes;
   restart();
   const std::filesystem::path old = cache_file("b");
   ASSERT_TRUE(base::write_file(old, base::Bytes(2 * kKeyBytes - 1)).ok());

@@ -84,8 +84,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         .memory_bytes = options_.memory_bytes};
     ZKP_TRY(circuits_,
             CircuitCache::open({.folder = options_.data_dir / "artifacts",
-                                .most_disk_bytes = options_.key_disk_bytes,
-                                .most_key_memory_bytes = options_.key_memory_bytes,
+                                .max_disk_bytes = options_.key_disk_bytes,
+                                .max_key_memory_bytes = options_.key_memory_bytes,
                                 .preparing = preparing},
                                prover_,
                                [this](const std::string& digest, std::uint64_t offset,

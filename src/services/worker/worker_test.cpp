@@ -67,8 +67,8 @@ class UnreachableArtifacts final : public network::store::ArtifactStore {
     return files_.size_bytes(digest);
   }
   base::Result<base::Bytes> read(const std::string& digest, std::uint64_t offset,
-                                 std::size_t most) override {
-    return files_.read(digest, offset, most);
+                                 std::size_t max) override {
+    return files_.read(digest, offset, max);
   }
 
  private:

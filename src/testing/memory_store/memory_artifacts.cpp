@@ -74,10 +74,10 @@ class MemoryArtifacts final : public ArtifactStore {
   }
 
   base::Result<base::Bytes> read(const std::string& digest, std::uint64_t offset,
-                                 std::size_t most) override {
+                                 std::size_t max) override {
     ZKP_TRY(const auto file, find(digest));
     const base::ByteView rest = base::ByteView(*file).subspan(std::min(offset, file->size()));
-    const base::ByteView piece = rest.first(std::min(most, rest.size()));
+    const base::ByteView piece = rest.first(std::min(max, rest.size()));
     return base::Bytes(piece.begin(), piece.end());
   }
 

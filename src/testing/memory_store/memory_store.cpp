@@ -31,13 +31,13 @@ class MemoryStore final : public Store {
   explicit MemoryStore(const MemoryOptions& options)
       : clock_(options.clock), notifier_(options.notifications) {}
 
-  base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
+  base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
     const Write write(*this);
-    return submit_locked(submission, most_pending, {});
+    return submit_locked(submission, max_pending, {});
   }
 
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
-                                                                std::size_t most_pending) override {
+                                                                std::size_t max_pending) override {
     const Write write(*this);
     std::vector<base::Result<Submitted>> results;
     base::Status allowed;
@@ -46,7 +46,7 @@ class MemoryStore final : public Store {
                                   more_bytes, batch.max_input_bytes);
     }
     for (const Submission& submission : batch.submissions) {
-      results.push_back(submit_locked(submission, most_pending, allowed));
+      results.push_back(submit_locked(submission, max_pending, allowed));
     }
     return results;
   }
@@ -155,7 +155,7 @@ class MemoryStore final : public Store {
     for (const Task* task : due) {
       if (++taken[queue_of(*task)] > limit) continue;
       const Circuit& circuit = circuits_.at(task->statement.circuit);
-      const auto needed = task::least_memory_bytes(circuit.memory_bytes, task->memory_floor_bytes);
+      const auto needed = task::min_memory_bytes(circuit.memory_bytes, task->memory_floor_bytes);
       if (abilities && !task::can_run(*abilities, circuit.proof_system, needed)) continue;
       const auto set = allowances_.find(task->project);
       heads.push_back({*task, circuit.ready, circuit.key_digest, circuit.memory_bytes,
@@ -644,7 +644,7 @@ class MemoryStore final : public Store {
   }
 
   // `allowed` says whether the inputs of the batch fit.
-  base::Result<Submitted> submit_locked(const Submission& submission, std::size_t most_pending,
+  base::Result<Submitted> submit_locked(const Submission& submission, std::size_t max_pending,
                                         const base::Status& allowed) {
     if (!submission.idempotency_key.empty()) {
       const auto earlier = keys_.find({submission.project, submission.idempotency_key});
@@ -657,7 +657,7 @@ class MemoryStore final : public Store {
     }
     if (submission.has_upload) ZKP_CHECK(uploads_.find(submission.id));
     ZKP_CHECK(check_room({counts_locked().pending, pending_of(submission.project)},
-                         {most_pending, submission.most_pending_of_project}));
+                         {max_pending, submission.max_pending_of_project}));
     ZKP_CHECK(allowed);
     want_circuit(submission);
 

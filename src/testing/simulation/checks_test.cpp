@@ -108,13 +108,13 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   bool could = false;
   const auto heads = store_->queue_heads(1, store_time_.now()).value();
   for (const task::QueuedTask& head : heads) {
-    const std::uint64_t limit = head.allowance.most_slots, most = worker.traits().memory_bytes;
-    if (!head.has_key || head.memory_bytes > most) continue;
+    const std::uint64_t limit = head.allowance.max_slots, max = worker.traits().memory_bytes;
+    if (!head.has_key || head.memory_bytes > max) continue;
     if (!worker.traits().proof_systems.contains(head.proof_system)) continue;
     if (limit != 0 && slots_of[head.task.project] >= limit) continue;
     if (slots > 0 && head.task.losses >= task::kLossesBeforeIsolation) return false;
     const std::uint64_t for_inputs = slots > 0 ? task::memory_for_inputs(head.task) : 0;
-    if (bytes + head.memory_bytes + for_inputs > most)
+    if (bytes + head.memory_bytes + for_inputs > max)
       return false;  // it may keep its memory for this one
     could = true;
   }

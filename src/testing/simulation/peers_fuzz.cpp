@@ -27,7 +27,7 @@ namespace {
 namespace rpc = network::rpc;
 namespace task = network::task;
 
-constexpr std::size_t kMostSeconds = 30;
+constexpr std::size_t kMaxSeconds = 30;
 
 struct Connected final : rpc::Session {
   void send(v1::Instruction /*instruction*/) override {}
@@ -68,7 +68,7 @@ class Network {
     } else if (step >= 'A' && step <= 'C') {
       disconnect(workers_[static_cast<std::size_t>(step - 'A')]);
     } else if (step == 't') {
-      schedule_.run_for(std::min(message.size(), kMostSeconds) * 1s);
+      schedule_.run_for(std::min(message.size(), kMaxSeconds) * 1s);
     } else {
       request(step, message);
     }

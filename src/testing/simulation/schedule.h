@@ -45,8 +45,8 @@ class Schedule {
   std::size_t draw(std::size_t bound) {
     return static_cast<std::size_t>(random_.next_u64() % bound);
   }
-  microseconds draw(microseconds least, microseconds most) {
-    return least + microseconds(draw(static_cast<std::size_t>((most - least).count()) + 1));
+  microseconds draw(microseconds min, microseconds max) {
+    return min + microseconds(draw(static_cast<std::size_t>((max - min).count()) + 1));
   }
   bool chance(double probability) {
     return static_cast<double>(random_.next_u64() >> 11U) * 0x1p-53 < probability;

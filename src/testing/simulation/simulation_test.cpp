@@ -16,7 +16,7 @@
 namespace zkp::services::simulation {
 namespace {
 
-constexpr std::size_t kMostTasks = 40;
+constexpr std::size_t kMaxTasks = 40;
 // The large worker holds one large task, and the small ones none.
 constexpr std::uint64_t kSmallTask = 100, kSmallWorker = 1'000, kLargeTask = 3'000,
                         kLargeWorker = 4'000;
@@ -72,9 +72,8 @@ Simulation::Simulation(std::uint64_t seed)
     workers_.emplace_back(surroundings_, fmt::format("worker-{}", i), traits).start();
   }
   for (const char* project : kProjects) {
-    const task::Allowance allowance{
-        .weight = 1 + schedule_.draw(4),
-        .most_slots = schedule_.chance(0.7) ? 0 : 1 + schedule_.draw(3)};
+    const task::Allowance allowance{.weight = 1 + schedule_.draw(4),
+                                    .max_slots = schedule_.chance(0.7) ? 0 : 1 + schedule_.draw(3)};
     (void)store_->set_allowance({project}, allowance, {}, store_time_.now());
   }
 }
@@ -167,7 +166,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
   if (!calm_ && schedule_.chance(0.1)) submission.now += 1h;  // a gateway's clock is wrong
   schedule_.note("submit {} of {} for {}", submission.id.to_string(), name.project.value,
                  name.name);
-  if (store_->submit(submission, kMostTasks).ok()) promises_.accepted.insert(submission.id);
+  if (store_->submit(submission, kMaxTasks).ok()) promises_.accepted.insert(submission.id);
   return submission.id;
 }
 
@@ -340,8 +339,8 @@ std::uint64_t read_variable(const char* name, std::uint64_t otherwise) {
   return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
 }
 
-std::string last_lines(const std::string& text, std::size_t most) {
-  const std::size_t start = text.size() > most ? text.find('\n', text.size() - most) + 1 : 0;
+std::string last_lines(const std::string& text, std::size_t max) {
+  const std::size_t start = text.size() > max ? text.find('\n', text.size() - max) + 1 : 0;
   return text.substr(start);
 }
 

@@ -45,7 +45,7 @@ inline void compare_backlogs(benchmark::State& state,
                  .project = project,
                  .statement = {circuit},
                  .sealed_inputs = base::Bytes(200),
-                 .most_pending_of_project = 500'000,
+                 .max_pending_of_project = 500'000,
                  .now = now},
                 1'000'000)
         .ok();

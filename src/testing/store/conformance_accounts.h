@@ -64,14 +64,14 @@ TEST_P(StoreConformance, ABatchStoresWhatSingleSubmissionsStore) {
 }
 
 TEST_P(StoreConformance, ARepeatedBatchAddsOnlyTheTasksThatWereRefused) {
-  const auto send = [&](std::size_t most_pending, std::uint64_t quota) {
+  const auto send = [&](std::size_t max_pending, std::uint64_t quota) {
     Batch batch;
     for (const char* key : {"a", "b", "c", "d"}) {
       Submission& next = batch.submissions.emplace_back(submission());
       next.idempotency_key = next.request_digest = key;
-      next.most_pending_of_project = quota;
+      next.max_pending_of_project = quota;
     }
-    return ok(store_->submit_all(batch, most_pending));
+    return ok(store_->submit_all(batch, max_pending));
   };
   const char* const full = "the queue is full";
   const char* const quota = "the project's quota is used up";
@@ -107,21 +107,21 @@ TEST_P(StoreConformance, ABatchGetsTheRoomThatSingleSubmissionsWouldGet) {
   std::uint64_t of_all = 0;
   for (int round = 0; round < 40; ++round) {
     const std::string project = "p" + std::to_string(below(4));
-    const std::size_t most_pending = 1 + below(60);
+    const std::size_t max_pending = 1 + below(60);
     const std::uint64_t quota = below(2) * below(20);
     Batch batch;
     std::vector<std::string> wanted;
     for (std::uint64_t left = 1 + below(8); left > 0; --left) {
       Submission& next = batch.submissions.emplace_back(submission());
       next.project = {project};
-      next.most_pending_of_project = quota;
-      const base::Status room = check_room({of_all, pending[project]}, {most_pending, quota});
+      next.max_pending_of_project = quota;
+      const base::Status room = check_room({of_all, pending[project]}, {max_pending, quota});
       wanted.push_back(room.ok() ? "new" : words_of({room.error()}).front());
       if (!room.ok()) continue;
       ++of_all;
       ++pending[project];
     }
-    ASSERT_EQ(words_of(ok(store_->submit_all(batch, most_pending))), wanted) << round;
+    ASSERT_EQ(words_of(ok(store_->submit_all(batch, max_pending))), wanted) << round;
   }
   EXPECT_EQ(ok(store_->counts()).pending, of_all);
 }
@@ -333,7 +333,7 @@ TEST_P(StoreConformance, TheBacklogHasTheSecondsOfUnfinishedTasksByMemory) {
   complete(ids[0], 1);
   release(ids[1], 1, {.not_before = now_ + days(1), .memory_floor_bytes = 2000});
   EXPECT_THAT(ok(store_->backlog()), ElementsAre(is(0, 1, 0.1), is(900, 2, 5),
-                                                 is(task::least_memory_bytes(900, 2000), 1, 2.5)));
+                                                 is(task::min_memory_bytes(900, 2000), 1, 2.5)));
 }
 
 }  // namespace zkp::network::store::accounts_conformance

@@ -48,8 +48,8 @@ class ArtifactConformance : public testing::TestWithParam<ArtifactDriver> {
     while (clock.now() <= time + 10ms) std::this_thread::yield();
     return time;
   }
-  std::string read(const std::string& digest, std::uint64_t offset, std::size_t most) {
-    return base::to_string(artifacts_->read(digest, offset, most).value());
+  std::string read(const std::string& digest, std::uint64_t offset, std::size_t max) {
+    return base::to_string(artifacts_->read(digest, offset, max).value());
   }
 
   std::filesystem::path folder_;

@@ -94,8 +94,8 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     ApiKey key;
     key.project = {project};
     key.role = Role::submit;
-    key.most_requests_per_second = 20;
-    key.most_pending_tasks = 500;
+    key.max_requests_per_second = 20;
+    key.max_pending_tasks = 500;
     key.label = "Ann's laptop";
     key.created_at = now_;
     issue_api_key(key, random_);

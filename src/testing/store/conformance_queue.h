@@ -119,7 +119,7 @@ TEST_P(StoreConformance, AQuotaCountsThePendingTasksOfItsProject) {
   const auto with_quota = [&](const char* project) {
     Submission wanted = submission();
     wanted.project = {project};
-    wanted.most_pending_of_project = 2;
+    wanted.max_pending_of_project = 2;
     return wanted;
   };
   Submission first = with_quota("shop");

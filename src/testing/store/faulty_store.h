@@ -38,12 +38,12 @@ class FaultyStore : public Store {
     ahead_ = ahead;
   }
 
-  base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
-    return call("submit", [&] { return store_.submit(submission, most_pending); });
+  base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
+    return call("submit", [&] { return store_.submit(submission, max_pending); });
   }
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
-                                                                std::size_t most_pending) override {
-    return call("submit_all", [&] { return store_.submit_all(batch, most_pending); });
+                                                                std::size_t max_pending) override {
+    return call("submit_all", [&] { return store_.submit_all(batch, max_pending); });
   }
   base::Result<Standing> standing(const ProjectId& project,
                                   const std::vector<std::string>& keys) override {

@@ -15,8 +15,8 @@ namespace zkp::network::store {
 // The probabilities of faults, from 0 to 1.
 struct FaultRates {
   double not_sent = 0, answer_lost = 0;
-  double delayed = 0;  // by up to most_delay
-  base::Duration most_delay{10};
+  double delayed = 0;  // by up to max_delay
+  base::Duration max_delay{10};
   std::set<std::string, std::less<>> spared = {};  // calls that never fail
 };
 
@@ -36,7 +36,7 @@ inline FaultyStore::Rule random_faults(FaultRates rates, std::uint64_t seed) {
       const std::lock_guard lock(dice->mutex);
       fault = dice->roll();
       if (dice->roll() < rates.delayed) {
-        delay = std::chrono::duration_cast<base::Duration>(dice->roll() * rates.most_delay);
+        delay = std::chrono::duration_cast<base::Duration>(dice->roll() * rates.max_delay);
       }
     }
     std::this_thread::sleep_for(delay);

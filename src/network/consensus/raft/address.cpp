@@ -22,22 +22,22 @@ bool is_plain(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c <= '~'; });
 }
 
-base::Status check_field(std::string_view what, std::string_view text, std::size_t most) {
-  if (text.size() <= most && is_plain(text)) return {};
+base::Status check_field(std::string_view what, std::string_view text, std::size_t max) {
+  if (text.size() <= max && is_plain(text)) return {};
   return Error{
       ErrorCode::invalid_argument,
       fmt::format("a coordinator's {}: want at most {} printable characters without spaces", what,
-                  most)};
+                  max)};
 }
 
 base::Status check_member(const Member& member) {
   if (member.id.empty()) {
     return Error{ErrorCode::invalid_argument, "a coordinator's id is empty"};
   }
-  ZKP_CHECK(check_field("id", member.id, kMostIdBytes));
-  ZKP_CHECK(check_field("Raft address", member.raft_address, kMostAddressBytes));
-  ZKP_CHECK(check_field("address for workers", member.worker_address, kMostAddressBytes));
-  ZKP_CHECK(check_field("HTTP address", member.http_address, kMostAddressBytes));
+  ZKP_CHECK(check_field("id", member.id, kMaxIdBytes));
+  ZKP_CHECK(check_field("Raft address", member.raft_address, kMaxAddressBytes));
+  ZKP_CHECK(check_field("address for workers", member.worker_address, kMaxAddressBytes));
+  ZKP_CHECK(check_field("HTTP address", member.http_address, kMaxAddressBytes));
   ZKP_CHECK(parse_host_port(member.raft_address));
   return {};
 }
@@ -50,7 +50,7 @@ base::Result<HostPort> parse_host_port(std::string_view text) {
                  fmt::format("address '{}': want host:port or [IPv6 address]:port", text)};
   };
   const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || text.size() > kMostAddressBytes) return wrong();
+  if (colon == std::string_view::npos || text.size() > kMaxAddressBytes) return wrong();
   std::string_view host = text.substr(0, colon);
   const std::string_view port = text.substr(colon + 1);
   if (host.size() > 2 && host.front() == '[' && host.back() == ']') {

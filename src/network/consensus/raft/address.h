@@ -9,8 +9,8 @@
 
 namespace zkp::network::consensus::raft {
 
-constexpr std::size_t kMostIdBytes = 64;
-constexpr std::size_t kMostAddressBytes = 300;  // of one host:port
+constexpr std::size_t kMaxIdBytes = 64;
+constexpr std::size_t kMaxAddressBytes = 300;  // of one host:port
 
 struct HostPort {
   std::string host;  // without brackets

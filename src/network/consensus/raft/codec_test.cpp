@@ -37,12 +37,12 @@ TEST(Address, RefusesWhatIsNoMembers) {
     EXPECT_FALSE(decode_address(text).ok()) << text;
   }
   Member member = kMember;
-  member.id = std::string(kMostIdBytes + 1, 'i');
+  member.id = std::string(kMaxIdBytes + 1, 'i');
   EXPECT_EQ(encode_address(member).error().code, ErrorCode::invalid_argument);
   member.id = "with space";
   EXPECT_FALSE(encode_address(member).ok());
   member = kMember;
-  member.http_address = std::string(kMostAddressBytes + 1, 'h');
+  member.http_address = std::string(kMaxAddressBytes + 1, 'h');
   EXPECT_FALSE(encode_address(member).ok());
 }
 
@@ -70,7 +70,7 @@ TEST(Records, CommandsComeBackAsTheyWent) {
   const WorkerRecord record{
       .draining = true, .quarantined = true, .reason = std::string("not \xff UTF-8\0", 13)};
   for (const Command& command : {Command{"worker-1", record}, Command{"worker-2", WorkerRecord{}},
-                                 Command{std::string(kMostWorkerIdBytes, 'w'), std::nullopt}}) {
+                                 Command{std::string(kMaxWorkerIdBytes, 'w'), std::nullopt}}) {
     const base::Bytes bytes = encode_command(command);
     EXPECT_EQ(bytes.size() % 8, 0U);
     const auto back = decode_command(bytes);
@@ -144,7 +144,7 @@ TEST(Hello, RefusesSizesBeforeReadingThem) {
     base::store_le(header.data() + 4, size);
     EXPECT_FALSE(decode_hello_header(header).ok()) << size;
   }
-  EXPECT_FALSE(decode_hello(base::Bytes(kMostHelloBytes + 1)).ok());
+  EXPECT_FALSE(decode_hello(base::Bytes(kMaxHelloBytes + 1)).ok());
 }
 
 TEST(Options, MustMakeSense) {

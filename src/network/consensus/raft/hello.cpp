@@ -26,7 +26,7 @@ base::Bytes encode_hello(const Hello& hello) {
   message.set_wanted_id(hello.wanted_id);
   message.set_address(*std::move(address));
   const std::string payload = message.SerializeAsString();
-  ZKP_ASSERT(payload.size() <= kMostHelloBytes);
+  ZKP_ASSERT(payload.size() <= kMaxHelloBytes);
   base::Bytes bytes = base::to_bytes(kMagic);
   bytes.resize(kHelloHeaderBytes);
   base::store_le(bytes.data() + kMagic.size(), static_cast<std::uint32_t>(payload.size()));
@@ -44,16 +44,16 @@ base::Result<std::size_t> decode_hello_header(base::ByteView header) {
     return Error{ErrorCode::invalid_argument, "hello: the peer is not a coordinator"};
   }
   const std::size_t size = base::load_le<std::uint32_t>(header.data() + kMagic.size());
-  if (size == 0 || size > kMostHelloBytes) {
+  if (size == 0 || size > kMaxHelloBytes) {
     return Error{ErrorCode::too_large,
-                 fmt::format("hello: {} bytes, expected 1 to {}", size, kMostHelloBytes)};
+                 fmt::format("hello: {} bytes, expected 1 to {}", size, kMaxHelloBytes)};
   }
   return size;
 }
 
 base::Result<Hello> decode_hello(base::ByteView payload) {
   v1::ClusterHello message;
-  if (payload.size() > kMostHelloBytes ||
+  if (payload.size() > kMaxHelloBytes ||
       !message.ParseFromArray(payload.data(), static_cast<int>(payload.size()))) {
     return Error{ErrorCode::invalid_argument, "hello: the peer is not a coordinator"};
   }

@@ -16,7 +16,7 @@ struct Hello {
   Member speaker;         // the sender
 };
 constexpr std::size_t kHelloHeaderBytes = 8;
-constexpr std::size_t kMostHelloBytes = 4096;  // of the payload
+constexpr std::size_t kMaxHelloBytes = 4096;  // of the payload
 
 // REQUIRES: encode_address() accepts the speaker.
 base::Bytes encode_hello(const Hello& hello);

@@ -82,9 +82,9 @@ void LoopIo::replace_functions() {
     self.closing_since_ = uv_now(&self.loop_);
     self.close_log_if_idle();
   };
-  random = [](raft_io*, int least, int end) {
+  random = [](raft_io*, int min, int end) {
     base::SystemRandom system;
-    return least + static_cast<int>(system.next_u64() % static_cast<unsigned>(end - least));
+    return min + static_cast<int>(system.next_u64() % static_cast<unsigned>(end - min));
   };
 }
 

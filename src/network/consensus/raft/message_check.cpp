@@ -28,19 +28,19 @@ constexpr std::size_t kPreambleBytes = 16;
 constexpr std::size_t kEntriesAt = 40, kEntryBytes = 16;
 constexpr std::size_t kMembersAt = 40;
 
-constexpr std::size_t kMostHeaderBytes = 64UL * 1024;
-constexpr std::size_t kMostPayloadBytes = 64UL * 1024 * 1024;
+constexpr std::size_t kMaxHeaderBytes = 64UL * 1024;
+constexpr std::size_t kMaxPayloadBytes = 64UL * 1024 * 1024;
 
 // The least size of the header for each type. C-Raft reads so much without looking.
-constexpr std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> kLeastHeaderBytes = [] {
-  std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> least{};
-  least[RAFT_APPEND_ENTRIES] = kEntriesAt;
-  least[RAFT_APPEND_ENTRIES_RESULT] = 32;
-  least[RAFT_REQUEST_VOTE] = 40;
-  least[RAFT_REQUEST_VOTE_RESULT] = 24;
-  least[RAFT_INSTALL_SNAPSHOT] = kMembersAt + 8;
-  least[RAFT_TIMEOUT_NOW] = 24;
-  return least;
+constexpr std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> kMinHeaderBytes = [] {
+  std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> min{};
+  min[RAFT_APPEND_ENTRIES] = kEntriesAt;
+  min[RAFT_APPEND_ENTRIES_RESULT] = 32;
+  min[RAFT_REQUEST_VOTE] = 40;
+  min[RAFT_REQUEST_VOTE_RESULT] = 24;
+  min[RAFT_INSTALL_SNAPSHOT] = kMembersAt + 8;
+  min[RAFT_TIMEOUT_NOW] = 24;
+  return min;
 }();
 
 Error malformed(std::string what) {
@@ -96,12 +96,12 @@ base::Result<std::size_t> size_of_snapshot(ByteView header) {
 }
 
 base::Result<std::size_t> size_of_payload(std::uint8_t type, ByteView header) {
-  if (type >= kLeastHeaderBytes.size() || kLeastHeaderBytes[type] == 0) {
+  if (type >= kMinHeaderBytes.size() || kMinHeaderBytes[type] == 0) {
     return malformed(fmt::format("unknown type {}", type));
   }
-  if (header.size() < kLeastHeaderBytes[type]) {
+  if (header.size() < kMinHeaderBytes[type]) {
     return malformed(fmt::format("a header of {} bytes, expected at least {}", header.size(),
-                                 kLeastHeaderBytes[type]));
+                                 kMinHeaderBytes[type]));
   }
   if (type == RAFT_APPEND_ENTRIES) return size_of_entries(header);
   if (type == RAFT_INSTALL_SNAPSHOT) return size_of_snapshot(header);
@@ -117,16 +117,16 @@ ByteView header_of(ByteView message) {
 base::Result<std::size_t> size_of_first(ByteView bytes) {
   if (bytes.size() < kPreambleBytes) return kPreambleBytes;
   const std::uint64_t header_bytes = number_at(bytes, 8);
-  if (header_bytes > kMostHeaderBytes) {
+  if (header_bytes > kMaxHeaderBytes) {
     return malformed(
-        fmt::format("a header of {} bytes, expected at most {}", header_bytes, kMostHeaderBytes));
+        fmt::format("a header of {} bytes, expected at most {}", header_bytes, kMaxHeaderBytes));
   }
   const std::size_t payload_at = kPreambleBytes + header_bytes;
   if (bytes.size() < payload_at) return payload_at;
   ZKP_TRY(const std::size_t payload_bytes, size_of_payload(bytes.front(), header_of(bytes)));
-  if (payload_bytes > kMostPayloadBytes) {
-    return malformed(fmt::format("a payload of {} bytes, expected at most {}", payload_bytes,
-                                 kMostPayloadBytes));
+  if (payload_bytes > kMaxPayloadBytes) {
+    return malformed(
+        fmt::format("a payload of {} bytes, expected at most {}", payload_bytes, kMaxPayloadBytes));
   }
   return payload_at + payload_bytes;
 }

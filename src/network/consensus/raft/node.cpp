@@ -18,7 +18,7 @@ using base::ErrorCode;
 
 // Below this many kilobytes of prepared log files, C-Raft's leader refuses entries. Its own
 // default.
-constexpr unsigned short kLeastCapacity = 4096;
+constexpr unsigned short kMinCapacity = 4096;
 
 std::string own_address(const Member& self) {
   auto address = encode_address(self);
@@ -153,17 +153,17 @@ void Node::replace_io_functions() {
         },
         [](raft_io* from, raft_message* message) { node_of(from).receive(*message); });
   };
-  // Starts in options_.least_term. This is safe: the node has not voted in it. A node without a log
+  // Starts in options_.min_term. This is safe: the node has not voted in it. A node without a log
   // waits for a leader and takes its term.
   io_.load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot,
                 raft_index* first_index, raft_entry** entries, size_t* count) {
     Node& node = node_of(io);
-    const raft_term least = node.options_.least_term;
+    const raft_term min = node.options_.min_term;
     const int failure = node.original_.load(io, term, vote, snapshot, first_index, entries, count);
     const bool is_empty = failure != 0 || (*snapshot == nullptr && *count == 0);
     node.joining_ = node.joining_ || is_empty;
-    if (!is_empty && *term < least && io->set_term(io, least) == 0) {
-      *term = least;
+    if (!is_empty && *term < min && io->set_term(io, min) == 0) {
+      *term = min;
       *vote = 0;
     }
     return failure;
@@ -221,9 +221,7 @@ void Node::receive(raft_message& message) {
 // Returns whether C-Raft gets this message. A joining node has forgotten the terms that it has seen, so
 // the store's last term tells it which leaders are outdated.
 bool Node::admit(const raft_message& message) {
-  const auto is_outdated = [this](raft_term term) {
-    return joining_ && term < options_.least_term;
-  };
+  const auto is_outdated = [this](raft_term term) { return joining_ && term < options_.min_term; };
   switch (message.type) {
     case RAFT_REQUEST_VOTE:
     case RAFT_TIMEOUT_NOW:
@@ -453,9 +451,9 @@ void Node::update() {
 // leaders are applied too.
 void Node::confirm_leadership() {
   if (phase_ != Phase::open) return;
-  has_had_space_ = has_had_space_ || io_.capacity >= kLeastCapacity;
+  has_had_space_ = has_had_space_ || io_.capacity >= kMinCapacity;
   // A new leader's first entries must not fail with "no space": C-Raft does not handle that.
-  raft_set_capacity_threshold(&raft_, is_leading() && has_had_space_ ? kLeastCapacity : 0);
+  raft_set_capacity_threshold(&raft_, is_leading() && has_had_space_ ? kMinCapacity : 0);
   const raft_term term = raft_current_term(&raft_);
   if (raft_.state != RAFT_LEADER || asked_term_ == term || barrier_pending_) return;
   barrier_.data = this;

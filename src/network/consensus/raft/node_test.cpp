@@ -100,11 +100,11 @@ TEST(Node, RefusesRequestsOnFollowers) {
 TEST(Node, LeadsInALaterTermThanTheLeastOne) {
   Simulation cluster(3);
   std::uint64_t reached = 0;
-  for (const std::uint64_t least : {57U, 5U, 1000U}) {
-    for (int node = 1; node <= 3; ++node) cluster.options(node).least_term = least;
+  for (const std::uint64_t min : {57U, 5U, 1000U}) {
+    for (int node = 1; node <= 3; ++node) cluster.options(node).min_term = min;
     cluster.start_all();
     const std::uint64_t term = cluster.state(cluster.leader()).term;
-    EXPECT_GT(term, std::max(least, reached));
+    EXPECT_GT(term, std::max(min, reached));
     reached = term;
     cluster.kill_all();
   }
@@ -422,7 +422,7 @@ TEST(Node, WithoutALogItIgnoresALeaderThatTheStoreHasLeftBehind) {
   Simulation cluster(3);
   cluster.start(1);
   cluster.start(2);
-  cluster.options(3).least_term = cluster.state(cluster.leader()).term + 1;
+  cluster.options(3).min_term = cluster.state(cluster.leader()).term + 1;
   cluster.options(3).bootstrap_members.clear();
   cluster.start(3);
   cluster.put("worker-1", kAsked);

@@ -24,8 +24,8 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kMostRequests = 4096;
-constexpr std::size_t kMostClusterIdBytes = 64;
+constexpr std::size_t kMaxRequests = 4096;
+constexpr std::size_t kMaxClusterIdBytes = 64;
 
 Error wrong(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
 
@@ -62,10 +62,10 @@ base::Status check_bootstrap_members(const Raft::Options& options) {
 base::Status check_options(const Raft::Options& options) {
   ZKP_CHECK(raft::encode_address(options.self));
   const std::string& cluster = options.cluster_id;
-  if (cluster.empty() || cluster.size() > kMostClusterIdBytes ||
+  if (cluster.empty() || cluster.size() > kMaxClusterIdBytes ||
       cluster.find_first_of(" \n") != std::string::npos) {
     return wrong(
-        fmt::format("cluster id: expected 1 to {} characters without spaces", kMostClusterIdBytes));
+        fmt::format("cluster id: expected 1 to {} characters without spaces", kMaxClusterIdBytes));
   }
   if (options.data_dir.empty()) return wrong("Raft's data folder is not set");
   if (options.heartbeat.count() < 1 || options.heartbeat >= options.election) {
@@ -148,7 +148,7 @@ class Raft::Thread {
     if (!running_) {
       return Error{ErrorCode::failed_precondition, "this coordinator is not running"};
     }
-    if (unanswered_ >= kMostRequests) {
+    if (unanswered_ >= kMaxRequests) {
       return Error{ErrorCode::resource_exhausted,
                    "too many requests to the cluster are in progress"};
     }

@@ -32,7 +32,7 @@ class Raft final : public Consensus {
     std::vector<Member> peers;
     // The last term that the store has seen, perhaps of an earlier cluster. The store rejects
     // leaders of lower terms, so the node starts at least in this one.
-    std::uint64_t least_term = 0;
+    std::uint64_t min_term = 0;
     // Followers start an election after one to two times this period without a heartbeat.
     std::chrono::milliseconds election{500};
     std::chrono::milliseconds heartbeat{100};

@@ -15,7 +15,7 @@ namespace zkp::network::consensus::raft {
 namespace {
 
 constexpr std::uint64_t kLongestWaitMs = 60'000;
-constexpr std::uint64_t kMostDiskMs = 10, kMostNetworkMs = 20;
+constexpr std::uint64_t kMaxDiskMs = 10, kMaxNetworkMs = 20;
 
 base::Bytes copy(const raft_buffer& buffer) {
   const auto* const data = static_cast<const std::uint8_t*>(buffer.base);
@@ -159,9 +159,8 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
   capacity = 16 * 1024;
   init = [](raft_io*, raft_id, const char*) { return 0; };
   time = [](raft_io* io) { return static_cast<raft_time>(of(io).simulation_.now_ms_); };
-  random = [](raft_io* io, int least, int end) {
-    return least +
-           static_cast<int>(of(io).simulation_.random(static_cast<std::uint64_t>(end - least)));
+  random = [](raft_io* io, int min, int end) {
+    return min + static_cast<int>(of(io).simulation_.random(static_cast<std::uint64_t>(end - min)));
   };
   load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot,
             raft_index* first_index, raft_entry** entries, std::size_t* count) {
@@ -295,7 +294,7 @@ void SimulatedIo::enqueue(Write write) {
 }
 
 void SimulatedIo::perform_next() {
-  const Simulation::Duration delay(1 + simulation_.random(kMostDiskMs));
+  const Simulation::Duration delay(1 + simulation_.random(kMaxDiskMs));
   simulation_.at(delay, node_, [this](Simulation::Process&) {
     const Write write = std::move(writes_.front());
     writes_.pop_front();
@@ -448,7 +447,7 @@ void Simulation::at(Duration delay, int node, std::function<void(Process&)> even
 
 void Simulation::deliver(int from, int to, std::function<void(Process&)> event) {
   std::uint64_t& last = last_delivery_[{from, to}];
-  last = std::max(last, now_ms_ + random(kMostNetworkMs)) + 1;
+  last = std::max(last, now_ms_ + random(kMaxNetworkMs)) + 1;
   at(Duration(last - now_ms_), to, [this, from, event = std::move(event), to](Process& receiver) {
     if (!disconnected_.contains({from, to}) && random(100) >= loss_percent_) event(receiver);
   });

@@ -10,7 +10,7 @@ using base::Error;
 using base::ErrorCode;
 
 // A peer that never reads could ask for answers without end, with KeyUpdate messages.
-constexpr std::size_t kMostOutputBytes = 256UL * 1024;
+constexpr std::size_t kMaxOutputBytes = 256UL * 1024;
 
 Error denied(std::string why) { return {ErrorCode::permission_denied, std::move(why)}; }
 
@@ -86,7 +86,7 @@ base::Result<base::Bytes> TlsSession::receive(base::ByteView bytes) {
   const int why = SSL_get_error(session_.get(), outcome);
   // A peer that has ended the session also closes the connection.
   if (why != SSL_ERROR_WANT_READ && why != SSL_ERROR_ZERO_RETURN) return failure();
-  if (BIO_ctrl_pending(SSL_get_wbio(session_.get())) > kMostOutputBytes) {
+  if (BIO_ctrl_pending(SSL_get_wbio(session_.get())) > kMaxOutputBytes) {
     return denied("the peer asks for answers, but does not read them");
   }
   return content;

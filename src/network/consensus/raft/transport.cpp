@@ -16,7 +16,7 @@ using base::ErrorCode;
 
 constexpr int kBacklog = 64;
 // The most clients with an unfinished handshake.
-constexpr std::ptrdiff_t kMostUnknownClients = 64;
+constexpr std::ptrdiff_t kMaxUnknownClients = 64;
 
 bool is_unsupported(int failure) {
   return failure == UV_EADDRNOTAVAIL || failure == UV_EAFNOSUPPORT;
@@ -104,7 +104,7 @@ void Transport::on_connection(uv_stream_t* listener) {
 // oldest client is none.
 void Transport::close_oldest_client() {
   const auto is_unknown = [](const auto& handshake) { return handshake->awaits_client(); };
-  if (std::ranges::count_if(handshakes_, is_unknown) < kMostUnknownClients) return;
+  if (std::ranges::count_if(handshakes_, is_unknown) < kMaxUnknownClients) return;
   (*std::ranges::find_if(handshakes_, is_unknown))->cancel();
 }
 

@@ -106,8 +106,8 @@ TEST(Solo, RefusesRecordsThatAreTooLong) {
   Solo solo({.node_id = "coordinator-1"});
   ASSERT_TRUE(solo.start([](const State&) {}).ok());
   const Command wrong[] = {{"", WorkerRecord{}},
-                           {std::string(kMostWorkerIdBytes + 1, 'w'), WorkerRecord{}},
-                           {"w", WorkerRecord{.reason = std::string(kMostReasonBytes + 1, 'r')}}};
+                           {std::string(kMaxWorkerIdBytes + 1, 'w'), WorkerRecord{}},
+                           {"w", WorkerRecord{.reason = std::string(kMaxReasonBytes + 1, 'r')}}};
   for (const Command& command : wrong) {
     Outcome outcome;
     solo.propose(command, outcome.done());

@@ -57,8 +57,8 @@ base::Result<ApiKey> read_api_key(const Rows& rows, int row) {
   }
   key.role = *role;
   std::ranges::copy(hash, key.secret_hash.begin());
-  key.most_requests_per_second = rows.unsigned_number(row, 4);
-  key.most_pending_tasks = rows.unsigned_number(row, 5);
+  key.max_requests_per_second = rows.unsigned_number(row, 4);
+  key.max_pending_tasks = rows.unsigned_number(row, 5);
   key.label = rows.text(row, 6);
   key.created_at = rows.time(row, 7);
   key.revoked_at = rows.optional_time(row, 8);
@@ -74,8 +74,8 @@ Call add_api_key(const ApiKey& key, const Author& author) {
       .text(key.project.value)
       .text(name_of(key.role))
       .bytes(key.secret_hash)
-      .count(key.most_requests_per_second)
-      .count(key.most_pending_tasks)
+      .count(key.max_requests_per_second)
+      .count(key.max_pending_tasks)
       .text(key.label)
       .time(key.created_at)
       .time(key.revoked_at)
@@ -115,7 +115,7 @@ base::Result<std::map<statement::ProjectId, task::Allowance>> allowances(Connect
 Call set_allowance(const statement::ProjectId& project, const task::Allowance& allowance,
                    const Author& author, base::Time now) {
   Call call{&kSetAllowance, {}, Call::Turn::alone, {}};
-  call.params.text(project.value).count(allowance.weight).count(allowance.most_slots);
+  call.params.text(project.value).count(allowance.weight).count(allowance.max_slots);
   call.params.time(now).text(author.name).text(text_of_allowance(allowance));
   return call;
 }

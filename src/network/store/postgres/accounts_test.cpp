@@ -77,7 +77,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
   struct Case {
     const char* project;
     bool has_keys;
-    std::uint64_t quota, most_pending, tasks;
+    std::uint64_t quota, max_pending, tasks;
   };
   for (const Case& c : {Case{"a", false, 0, 120, 120}, Case{"b", false, 70, kNoLimit, 70},
                         Case{"c", true, 0, kNoLimit, 50}}) {
@@ -86,7 +86,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
       for (int i = 0; i < 50; ++i) {
         Submission& next = batch.submissions.emplace_back(submission());
         next.project = {c.project};
-        next.most_pending_of_project = c.quota;
+        next.max_pending_of_project = c.quota;
         if (c.has_keys) next.idempotency_key = std::to_string(i);
       }
     }
@@ -99,7 +99,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
     threads.reserve(batches.size());
     for (const Batch& batch : batches) {
       threads.emplace_back([&, store = open()] {
-        for (const auto& result : ok(store->submit_all(batch, c.most_pending))) {
+        for (const auto& result : ok(store->submit_all(batch, c.max_pending))) {
           EXPECT_TRUE(result.ok() || !c.has_keys);
           created += result.ok() && result->created ? 1 : 0;
         }

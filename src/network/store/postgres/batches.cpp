@@ -60,7 +60,7 @@ base::Result<Submitted> result_of(const Rows& rows, int row, const Submission& s
 
 }  // namespace
 
-Call submit_all(const Batch& batch, std::size_t most_pending) {
+Call submit_all(const Batch& batch, std::size_t max_pending) {
   using enum Params::Type;
   std::vector<Params> tasks;
   tasks.reserve(batch.submissions.size());
@@ -71,8 +71,8 @@ Call submit_all(const Batch& batch, std::size_t most_pending) {
       .columns(tasks, {text, text, text, text, bytea, text, bigint, bigint, bigint, timestamptz,
                        timestamptz, text, text, text})
       .text(first.project.value)
-      .count(most_pending)
-      .count(first.most_pending_of_project)
+      .count(max_pending)
+      .count(first.max_pending_of_project)
       .flag(first.is_of_visitor)
       .count(batch.max_input_bytes);
   return call;

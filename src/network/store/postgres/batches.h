@@ -8,7 +8,7 @@
 // Store::submit_all(): the call, and its result.
 namespace zkp::network::store::postgres {
 
-Call submit_all(const Batch& batch, std::size_t most_pending);
+Call submit_all(const Batch& batch, std::size_t max_pending);
 
 struct BatchAnswer {
   std::vector<base::Result<Submitted>> results;

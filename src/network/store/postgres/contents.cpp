@@ -127,9 +127,9 @@ base::Result<Stored> Contents::find(const std::string& name) {
 }
 
 base::Result<base::Bytes> Contents::read(const Stored& stored, std::uint64_t offset,
-                                         std::size_t most) {
+                                         std::size_t max) {
   const std::uint64_t begin = std::min(offset, stored.size_bytes);
-  const std::uint64_t end = begin + std::min<std::uint64_t>(most, stored.size_bytes - begin);
+  const std::uint64_t end = begin + std::min<std::uint64_t>(max, stored.size_bytes - begin);
   if (begin == end) return base::Bytes();
   return stored.key.empty() ? read_chunks(stored, begin, end) : read_object(stored, begin, end);
 }

@@ -47,7 +47,7 @@ class Contents {
 
   base::Result<Stored> find(const std::string& name);  // not_found
   // As ArtifactStore::read(). It fails if the content is replaced meanwhile.
-  base::Result<base::Bytes> read(const Stored& stored, std::uint64_t offset, std::size_t most);
+  base::Result<base::Bytes> read(const Stored& stored, std::uint64_t offset, std::size_t max);
   // Those of the bytes from `begin` to `end`. REQUIRES: it has an object.
   base::Result<base::Bytes> block_digests(const Stored& stored, std::uint64_t begin,
                                           std::uint64_t end);

@@ -58,7 +58,7 @@ constexpr const char* kCreateVersion =
     "INSERT INTO schema_version (version) VALUES (0) ON CONFLICT DO NOTHING";
 
 constexpr Statement kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
-// The column least_known exists only if a migration has added it, and old databases have no digest.
+// The column min_known exists only if a migration has added it, and old databases have no digest.
 constexpr Statement kVersion{"version",
                              "SELECT version, coalesce((to_jsonb(s) ->> 'least_known')::bigint, "
                              "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
@@ -72,9 +72,9 @@ constexpr Statement kOtherSessions{
     "WHERE datname = current_database() AND application_name = 'zkp'"};
 
 struct Schema {
-  std::size_t version = 0;      // the number of migrations that were applied
-  std::size_t least_known = 0;  // the number of migrations that a program must know to use it
-  std::string digest;           // of the texts of the migrations
+  std::size_t version = 0;    // the number of migrations that were applied
+  std::size_t min_known = 0;  // the number of migrations that a program must know to use it
+  std::string digest;         // of the texts of the migrations
 
   [[nodiscard]] bool is_format_1() const { return version == kFormat1Version && digest.empty(); }
 };
@@ -102,11 +102,11 @@ base::Status refuse_incompatible(const Schema& schema) {
   if (is_comparable && !schema.is_format_1() && schema.digest != digest_of_first(schema.version)) {
     return other_migrations(schema.version);
   }
-  if (schema.least_known <= migrations().size()) return {};
+  if (schema.min_known <= migrations().size()) return {};
   return Error{ErrorCode::failed_precondition,
                fmt::format("database: the schema has version {} and requires a program for version "
                            "{} or later, this one is for version {}; use a newer program",
-                           schema.version, schema.least_known, migrations().size())};
+                           schema.version, schema.min_known, migrations().size())};
 }
 
 base::Status convert_format_1(Connection& connection) {

@@ -14,7 +14,7 @@
 // During an upgrade, programs of two consecutive versions share a database. A migration can
 // therefore only add: a table, a column with a default, an index, or a new version of a function
 // that accepts the old calls. A later migration can remove what programs no longer use. It sets
-// schema_version.least_known to the number of migrations that these programs know. Programs that
+// schema_version.min_known to the number of migrations that these programs know. Programs that
 // know fewer migrations then reject the database. So far, only converted databases have that column.
 //
 // A migration may alter only the tables that kLockTables in migrations.cpp names.

@@ -15,7 +15,7 @@ using task::Status;
 
 constexpr std::chrono::milliseconds kInterval{10}, kProgressWaits{100};
 constexpr std::chrono::milliseconds kFirstPause{50}, kLongestPause{1000};
-constexpr std::size_t kMostOutgoing = 16'384;
+constexpr std::size_t kMaxOutgoing = 16'384;
 constexpr std::size_t kIdLength = 36;
 
 // A NOTIFY does not wait for the disk, because a notification may be lost.
@@ -33,7 +33,7 @@ constexpr std::array<std::pair<char, Status>, 6> kStatuses = {{{'p', Status::pen
                                                                {'f', Status::failed},
                                                                {'x', Status::cancelled}}};
 // PostgreSQL accepts payloads of less than 8000 bytes.
-static_assert(kMostInPayload * (1 + kIdLength) < 8000);
+static_assert(kMaxInPayload * (1 + kIdLength) < 8000);
 
 char letter_of(const Notification& notification) {
   if (notification.kind == Notification::Kind::submitted) return kSubmitted;
@@ -58,7 +58,7 @@ std::optional<Notification> task_notification(char letter, const TaskId& id) {
 }  // namespace
 
 std::string encode_notifications(std::span<const Notification> notifications) {
-  ZKP_ASSERT(notifications.size() <= kMostInPayload);
+  ZKP_ASSERT(notifications.size() <= kMaxInPayload);
   std::string payload;
   for (const Notification& notification : notifications) {
     if (notification.kind == Notification::Kind::circuit_changed) {
@@ -109,7 +109,7 @@ void NotificationChannel::send(const std::vector<Notification>& notifications) {
   {
     const std::lock_guard lock(mutex_);
     outgoing_.insert(outgoing_.end(), notifications.begin(), notifications.end());
-    while (outgoing_.size() > kMostOutgoing) outgoing_.pop_front();
+    while (outgoing_.size() > kMaxOutgoing) outgoing_.pop_front();
     if (due >= due_) return;
     due_ = due;
   }
@@ -167,7 +167,7 @@ bool NotificationChannel::send_some(Connection& connection) {
   {
     const std::lock_guard lock(mutex_);
     const auto end =
-        outgoing_.begin() + static_cast<std::ptrdiff_t>(std::min(outgoing_.size(), kMostInPayload));
+        outgoing_.begin() + static_cast<std::ptrdiff_t>(std::min(outgoing_.size(), kMaxInPayload));
     some.assign(outgoing_.begin(), end);
     outgoing_.erase(outgoing_.begin(), end);
     if (outgoing_.empty()) due_ = Clock::time_point::max();

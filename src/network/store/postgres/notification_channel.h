@@ -15,8 +15,8 @@
 namespace zkp::network::store::postgres {
 
 // The payload of a NOTIFY, for decode_notifications().
-// REQUIRES: at most kMostInPayload notifications.
-inline constexpr std::size_t kMostInPayload = 200;
+// REQUIRES: at most kMaxInPayload notifications.
+inline constexpr std::size_t kMaxInPayload = 200;
 std::string encode_notifications(std::span<const Notification> notifications);
 // Skips unknown kinds: a newer version of the program may have sent them.
 std::vector<Notification> decode_notifications(std::string_view payload);

@@ -22,9 +22,9 @@ class NotificationLog {
           changed_.notify_all();
         })) {}
 
-  bool wait_for(const TaskId& id, Status status, std::chrono::milliseconds most) {
+  bool wait_for(const TaskId& id, Status status, std::chrono::milliseconds max) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, most, [&] {
+    return changed_.wait_for(lock, max, [&] {
       return std::ranges::any_of(notifications_, [&](const Notification& notification) {
         return notification.id == id && notification.status == status;
       });
@@ -72,8 +72,8 @@ TEST_F(NotificationChannelTest, DecodesEncodedNotifications) {
   }
   EXPECT_TRUE(std::ranges::equal(decode_notifications(encode_notifications(notifications)),
                                  notifications, same));
-  const std::vector<Notification> most(kMostInPayload, notifications.front());
-  EXPECT_EQ(decode_notifications(encode_notifications(most)).size(), kMostInPayload);
+  const std::vector<Notification> max(kMaxInPayload, notifications.front());
+  EXPECT_EQ(decode_notifications(encode_notifications(max)).size(), kMaxInPayload);
 }
 
 TEST_F(NotificationChannelTest, SkipsInvalidNotifications) {

@@ -21,7 +21,7 @@ using postgres::StorageWatch;
 using postgres::Stored;
 
 // A storage that does not answer holds no more of the callers' threads than this.
-constexpr int kMostObjectReads = 8;
+constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
 
@@ -186,10 +186,10 @@ class PostgresArtifacts final : public ArtifactStore {
   }
 
   base::Result<base::Bytes> read(const std::string& name, std::uint64_t offset,
-                                 std::size_t most) override {
+                                 std::size_t max) override {
     ZKP_TRY(Stored stored, contents_->find(name));
     while (true) {
-      auto bytes = read_stored(stored, offset, most);
+      auto bytes = read_stored(stored, offset, max);
       if (bytes.ok()) return watch_->note(name, std::move(bytes));
       const std::int64_t tried = stored.content;
       ZKP_TRY(stored, contents_->find(name));  // it may have been moved
@@ -243,11 +243,11 @@ class PostgresArtifacts final : public ArtifactStore {
 
  private:
   base::Result<base::Bytes> read_stored(const Stored& stored, std::uint64_t offset,
-                                        std::size_t most) {
-    if (stored.key.empty()) return contents_->read(stored, offset, most);
+                                        std::size_t max) {
+    if (stored.key.empty()) return contents_->read(stored, offset, max);
     base::Result<base::Bytes> bytes =
         s3::storage_error("it is too slow: too many reads wait for it");
-    if (++object_reads_ <= kMostObjectReads) bytes = contents_->read(stored, offset, most);
+    if (++object_reads_ <= kMaxObjectReads) bytes = contents_->read(stored, offset, max);
     --object_reads_;
     return bytes;
   }

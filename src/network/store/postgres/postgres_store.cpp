@@ -35,8 +35,8 @@ class PostgresStore final : public Store {
   explicit PostgresStore(const PostgresOptions& options)
       : channel_(options, notifier_), readers_(options), lockers_(options, 4), writer_(options) {}
 
-  base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
-    ZKP_TRY(const Rows rows, writer_.run(postgres::submit(submission, most_pending)));
+  base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
+    ZKP_TRY(const Rows rows, writer_.run(postgres::submit(submission, max_pending)));
     ZKP_TRY(const postgres::SubmitAnswer answer, postgres::read_submitted(rows, submission));
     if (answer.earlier) {
       ZKP_TRY(Task task, find(*answer.earlier));
@@ -50,9 +50,9 @@ class PostgresStore final : public Store {
     return Submitted{accepted_task(submission), true};
   }
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
-                                                                std::size_t most_pending) override {
+                                                                std::size_t max_pending) override {
     const postgres::Turns::Turn turn(turns_, batch.submissions.front().project.value);
-    ZKP_TRY(const Rows rows, run_apart(lockers_, postgres::submit_all(batch, most_pending)));
+    ZKP_TRY(const Rows rows, run_apart(lockers_, postgres::submit_all(batch, max_pending)));
     ZKP_TRY(postgres::BatchAnswer answer, postgres::read_batch(rows, batch));
     announce(answer.notifications);
     return std::move(answer.results);

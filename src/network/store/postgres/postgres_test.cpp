@@ -103,12 +103,12 @@ TEST_F(PostgresTest, SeveralStoresDoNotExceedTheLimitOfTheQueue) {
 }
 
 // SQL that submits a task, as another gateway does.
-std::string submit_sql(int most_pending) {
+std::string submit_sql(int max_pending) {
   return fmt::format(
       "SELECT submit_task('00000000-0000-7000-8000-000000000001', 'default', 'test', 'test/2', "
       "'signals', '', '[]', 5, 3, 0, "
       "now(), NULL, NULL, '', {}, 0)",
-      most_pending);
+      max_pending);
 }
 
 TEST_F(PostgresTest, SubmissionsNearTheLimitWaitForOthers) {
@@ -500,13 +500,13 @@ TEST_F(PostgresArtifactsTest, ReadsAcrossChunks) {
     const std::string whole = content(size);
     const std::string digest = put(*artifacts_, whole);
     EXPECT_EQ(ok(artifacts_->size_bytes(digest)), size);
-    for (const auto& [offset, most] : {std::pair<std::size_t, std::size_t>{0, size},
-                                       {0, size + 1},
-                                       {kChunk - 2, 4},
-                                       {size - 1, 2},
-                                       {1, kChunk}}) {
-      EXPECT_TRUE(base::to_string(ok(artifacts_->read(digest, offset, most))) ==
-                  whole.substr(offset, most))
+    for (const auto& [offset, max] : {std::pair<std::size_t, std::size_t>{0, size},
+                                      {0, size + 1},
+                                      {kChunk - 2, 4},
+                                      {size - 1, 2},
+                                      {1, kChunk}}) {
+      EXPECT_TRUE(base::to_string(ok(artifacts_->read(digest, offset, max))) ==
+                  whole.substr(offset, max))
           << size << " from " << offset;
     }
   }

@@ -63,7 +63,7 @@ Call one_task(const Statement& statement, const Step& step) {
 
 constexpr Statement kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
 
-Call submit(const Submission& submission, std::size_t most_pending) {
+Call submit(const Submission& submission, std::size_t max_pending) {
   const task::Options& options = submission.options;
   std::optional<Time> deadline_at;
   if (options.deadline) deadline_at = submission.now + *options.deadline;
@@ -82,8 +82,8 @@ Call submit(const Submission& submission, std::size_t most_pending) {
       .time(deadline_at)
       .text_or_null(submission.idempotency_key)
       .text(submission.request_digest)
-      .count(most_pending)
-      .count(submission.most_pending_of_project)
+      .count(max_pending)
+      .count(submission.max_pending_of_project)
       .text(submission.trace.to_string())
       .flag(submission.is_of_visitor)
       .flag(submission.has_upload);

@@ -12,7 +12,7 @@ namespace zkp::network::store::postgres {
 // To be sent after the commit.
 using Notifications = std::vector<Notification>;
 
-Call submit(const Submission& submission, std::size_t most_pending);
+Call submit(const Submission& submission, std::size_t max_pending);
 // The result of submit(). If `earlier` is set, nothing was submitted, because that task has the
 // same idempotency key and request.
 struct SubmitAnswer {

@@ -14,8 +14,8 @@ constexpr std::int64_t kEpochMs = 946'684'800'000;
 constexpr std::int64_t kMicroseconds = 1000;
 // Times are clamped to these Unix milliseconds: they fit into 64 bits as microseconds, and are
 // within PostgreSQL's range (4713 BC to 294276 AD).
-constexpr std::int64_t kMostMs = 9'000'000'000'000'000;
-constexpr std::int64_t kLeastMs = -200'000'000'000'000;
+constexpr std::int64_t kMaxMs = 9'000'000'000'000'000;
+constexpr std::int64_t kMinMs = -200'000'000'000'000;
 
 // Big-endian, as in PostgreSQL's binary format.
 std::string encode(std::uint64_t number) {
@@ -33,8 +33,8 @@ std::uint64_t decode(base::ByteView bytes) {
 }
 
 std::int64_t as_bigint(std::uint64_t number) {
-  constexpr auto kMost = static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max());
-  return static_cast<std::int64_t>(std::min(number, kMost));
+  constexpr auto kMax = static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max());
+  return static_cast<std::int64_t>(std::min(number, kMax));
 }
 
 template <class Items, class Format>
@@ -73,7 +73,7 @@ Params& Params::number(std::int64_t number) {
 Params& Params::count(std::uint64_t number) { return this->number(as_bigint(number)); }
 
 Params& Params::time(base::Time time) {
-  const std::int64_t unix_ms = std::clamp(base::to_unix_ms(time), kLeastMs, kMostMs);
+  const std::int64_t unix_ms = std::clamp(base::to_unix_ms(time), kMinMs, kMaxMs);
   return number((unix_ms - kEpochMs) * kMicroseconds);
 }
 

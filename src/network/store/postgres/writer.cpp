@@ -11,10 +11,10 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kMostWaiting = 4096;
-constexpr std::size_t kMostInBatch = 256;  // see enter_queue in api/sql/postgres
-constexpr std::size_t kMostBytesInBatch = 8 << 20;
-constexpr int kMostTries = 3;
+constexpr std::size_t kMaxWaiting = 4096;
+constexpr std::size_t kMaxInBatch = 256;  // see enter_queue in api/sql/postgres
+constexpr std::size_t kMaxBytesInBatch = 8 << 20;
+constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
 // Each transaction ends with these two.
@@ -38,7 +38,7 @@ base::Result<Rows> run_apart(Pool& pool, const Call& call) {
     for (int tries = 1;; ++tries) {
       Connection::Outcome outcome = connection.transact(steps, deadline);
       if (!outcome.error) return std::move(outcome.rows.front());
-      if (!outcome.may_retry || tries == kMostTries) return *std::move(outcome.error);
+      if (!outcome.may_retry || tries == kMaxTries) return *std::move(outcome.error);
     }
   });
 }
@@ -55,7 +55,7 @@ base::Result<Rows> Writer::run(Call call) {
   std::future<base::Result<Rows>> done;
   {
     const std::lock_guard lock(mutex_);
-    if (queue_.size() >= kMostWaiting) {
+    if (queue_.size() >= kMaxWaiting) {
       return Error{ErrorCode::resource_exhausted, "database: too many writes are waiting"};
     }
     queue_.push_back(
@@ -121,7 +121,7 @@ Writer::Batch Writer::next_batch() {
   {
     const std::lock_guard lock(mutex_);
     std::size_t size_bytes = 0;
-    while (!queue_.empty() && batch.size() < kMostInBatch && size_bytes < kMostBytesInBatch) {
+    while (!queue_.empty() && batch.size() < kMaxInBatch && size_bytes < kMaxBytesInBatch) {
       const bool alone = queue_.front().call.turn == Call::Turn::alone;
       if (alone && !batch.empty()) break;
       Job job = std::move(queue_.front());
@@ -162,7 +162,7 @@ void Writer::execute(Batch batch) {
       return;
     }
     Job& refused = batch[*outcome.failed_step];
-    if (outcome.may_retry && ++refused.tries < kMostTries) continue;
+    if (outcome.may_retry && ++refused.tries < kMaxTries) continue;
     refused.done.set_value(*std::move(outcome.error));
     batch.erase(batch.begin() + static_cast<std::ptrdiff_t>(*outcome.failed_step));
   }

@@ -23,8 +23,8 @@ base::Result<ApiKey> read_api_key(const Query& row) {
   }
   key.role = *role;
   std::ranges::copy(hash, key.secret_hash.begin());
-  key.most_requests_per_second = row.count(4);
-  key.most_pending_tasks = row.count(5);
+  key.max_requests_per_second = row.count(4);
+  key.max_pending_tasks = row.count(5);
   key.label = row.text(6);
   key.created_at = row.time(7);
   key.revoked_at = row.optional_time(8);
@@ -41,8 +41,8 @@ base::Status add_api_key(Connection& connection, const ApiKey& key, const Author
                 .bind(key.project.value)
                 .bind(name_of(key.role))
                 .bind(base::ByteView(key.secret_hash))
-                .bind(key.most_requests_per_second)
-                .bind(key.most_pending_tasks)
+                .bind(key.max_requests_per_second)
+                .bind(key.max_pending_tasks)
                 .bind(key.label)
                 .bind(key.created_at)
                 .bind(key.revoked_at)
@@ -101,7 +101,7 @@ base::Status set_allowance(Connection& connection, const statement::ProjectId& p
   Query query(connection,
               "INSERT INTO allowances VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE "
               "SET weight = ?2, most_slots = ?3 WHERE (weight, most_slots) <> (?2, ?3)");
-  ZKP_CHECK(query.bind(project.value).bind(allowance.weight).bind(allowance.most_slots).run());
+  ZKP_CHECK(query.bind(project.value).bind(allowance.weight).bind(allowance.max_slots).run());
   if (!connection.changed()) return {};
   return log_change(connection, {now, author, project, text_of_allowance(allowance)});
 }

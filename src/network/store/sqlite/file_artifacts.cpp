@@ -133,10 +133,10 @@ class FileArtifacts final : public ArtifactStore {
   }
 
   base::Result<base::Bytes> read(const std::string& digest, std::uint64_t offset,
-                                 std::size_t most) override {
+                                 std::size_t max) override {
     ZKP_TRY(const base::File file, open(digest));
     const std::uint64_t rest = file.size_bytes() - std::min(offset, file.size_bytes());
-    base::Bytes piece(std::min<std::uint64_t>(most, rest));
+    base::Bytes piece(std::min<std::uint64_t>(max, rest));
     ZKP_TRY(const std::size_t size, file.read(offset, piece));
     if (size == piece.size()) return piece;
     return Error{ErrorCode::data_loss, digest + ": the file became shorter"};

@@ -36,8 +36,8 @@ constexpr int kTaskColumns = 30;  // their number, which is the index of the nex
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
 
 std::int64_t row_limit(std::size_t limit) {
-  constexpr auto kMost = static_cast<std::size_t>(std::numeric_limits<std::int64_t>::max());
-  return static_cast<std::int64_t>(std::min(limit, kMost));
+  constexpr auto kMax = static_cast<std::size_t>(std::numeric_limits<std::int64_t>::max());
+  return static_cast<std::int64_t>(std::min(limit, kMax));
 }
 
 base::Result<Task> task_of(const Query& row) {
@@ -243,7 +243,7 @@ base::Result<std::vector<task::QueuedTask>> queue_heads(
       ZKP_TRY(const bool there, next.bind(project).bind(circuit).bind(floor).next());
       if (!there) break;
       std::tie(project, circuit, floor) = std::tuple(next.text(0), next.text(1), next.number(2));
-      const std::uint64_t needed = task::least_memory_bytes(next.count(4), next.count(2));
+      const std::uint64_t needed = task::min_memory_bytes(next.count(4), next.count(2));
       if (abilities && !task::can_run(*abilities, next.text(3), needed)) continue;
     }
     Query first(connection, "SELECT " TASK_COLUMNS

@@ -40,7 +40,7 @@ class Readers {
   }
 
  private:
-  static constexpr std::size_t kMostKept = 8;
+  static constexpr std::size_t kMaxKept = 8;
 
   base::Result<std::unique_ptr<Connection>> take() {
     {
@@ -55,7 +55,7 @@ class Readers {
   }
   void give_back(std::unique_ptr<Connection> connection) {
     const std::lock_guard lock(mutex_);
-    if (idle_.size() < kMostKept) idle_.push_back(std::move(connection));
+    if (idle_.size() < kMaxKept) idle_.push_back(std::move(connection));
   }
 
   std::filesystem::path file_;
@@ -72,15 +72,15 @@ class SqliteStore final : public Store {
         writer_(std::move(connection),
                 [this](const Notifications& notifications) { notifier_.post(notifications); }) {}
 
-  base::Result<Submitted> submit(const Submission& submission, std::size_t most_pending) override {
+  base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
     return writer_.write([&](Connection& connection, Notifications& notifications) {
-      return sqlite::submit(connection, notifications, submission, most_pending);
+      return sqlite::submit(connection, notifications, submission, max_pending);
     });
   }
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
-                                                                std::size_t most_pending) override {
+                                                                std::size_t max_pending) override {
     return writer_.write([&](Connection& connection, Notifications& notifications) {
-      return sqlite::submit_all(connection, notifications, batch, most_pending);
+      return sqlite::submit_all(connection, notifications, batch, max_pending);
     });
   }
   base::Result<Standing> standing(const ProjectId& project,

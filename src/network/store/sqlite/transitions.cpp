@@ -212,7 +212,7 @@ base::Result<Outcome> is_assigned(Connection& connection, const Step& step,
 
 // Changes nothing if it refuses the task. `allowed` says whether the inputs of its batch fit.
 base::Result<Submitted> submit_one(Connection& connection, Notifications& notifications,
-                                   const Submission& submission, std::size_t most_pending,
+                                   const Submission& submission, std::size_t max_pending,
                                    const base::Status& allowed) {
   if (!submission.idempotency_key.empty()) {
     ZKP_TRY(auto earlier, find_earlier(connection, submission.project, submission.idempotency_key));
@@ -227,7 +227,7 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
   }
   if (submission.has_upload) ZKP_CHECK(find_upload(connection, submission.id));
   ZKP_TRY(const Standing before, standing(connection, submission.project, {}));
-  ZKP_CHECK(check_room(before.pending, {most_pending, submission.most_pending_of_project}));
+  ZKP_CHECK(check_room(before.pending, {max_pending, submission.max_pending_of_project}));
   ZKP_CHECK(allowed);
   ZKP_CHECK(want_circuit(connection, notifications, submission));
   ZKP_CHECK(insert_task(connection, submission));
@@ -238,14 +238,14 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
 }  // namespace
 
 base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
-                               const Submission& submission, std::size_t most_pending) {
-  return submit_one(connection, notifications, submission, most_pending, {});
+                               const Submission& submission, std::size_t max_pending) {
+  return submit_one(connection, notifications, submission, max_pending, {});
 }
 
 base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
                                                               Notifications& notifications,
                                                               const Batch& batch,
-                                                              std::size_t most_pending) {
+                                                              std::size_t max_pending) {
   std::vector<base::Result<Submitted>> results;
   base::Status allowed;
   if (const std::uint64_t more_bytes = batch.large_input_bytes(); more_bytes > 0) {
@@ -254,7 +254,7 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connec
   }
   for (const Submission& submission : batch.submissions) {
     const auto& result = results.emplace_back(
-        submit_one(connection, notifications, submission, most_pending, allowed));
+        submit_one(connection, notifications, submission, max_pending, allowed));
     if (result.ok()) continue;
     const ErrorCode code = result.error().code;
     const bool is_refusal = code == ErrorCode::conflict || code == ErrorCode::resource_exhausted;

@@ -11,11 +11,11 @@
 namespace zkp::network::store::sqlite {
 
 base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
-                               const Submission& submission, std::size_t most_pending);
+                               const Submission& submission, std::size_t max_pending);
 base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
                                                               Notifications& notifications,
                                                               const Batch& batch,
-                                                              std::size_t most_pending);
+                                                              std::size_t max_pending);
 base::Result<task::Task> cancel(Connection& connection, Notifications& notifications,
                                 const TaskId& id, base::Time now);
 

@@ -6,8 +6,8 @@
 namespace zkp::network::store::sqlite {
 namespace {
 
-constexpr std::size_t kMostWaiting = 4096;
-constexpr std::size_t kMostInBatch = 512;
+constexpr std::size_t kMaxWaiting = 4096;
+constexpr std::size_t kMaxInBatch = 512;
 
 }  // namespace
 
@@ -22,7 +22,7 @@ base::Status Writer::run(Operation operation) {
   std::future<base::Status> done;
   {
     const std::lock_guard lock(mutex_);
-    if (queue_.size() >= kMostWaiting) {
+    if (queue_.size() >= kMaxWaiting) {
       return base::Error{base::ErrorCode::resource_exhausted,
                          "database: too many writes are waiting"};
     }
@@ -46,7 +46,7 @@ void Writer::serve(const std::stop_token& stop) {
   }
 }
 
-// Waits for jobs, and removes up to kMostInBatch from the queue. Empty if the writer stops. Empties
+// Waits for jobs, and removes up to kMaxInBatch from the queue. Empty if the writer stops. Empties
 // the log when there has been no job for `idle_`.
 std::deque<Writer::Job> Writer::next_batch(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
@@ -61,7 +61,7 @@ std::deque<Writer::Job> Writer::next_batch(const std::stop_token& stop) {
     }
   }
   const auto end =
-      queue_.begin() + static_cast<std::ptrdiff_t>(std::min(queue_.size(), kMostInBatch));
+      queue_.begin() + static_cast<std::ptrdiff_t>(std::min(queue_.size(), kMaxInBatch));
   std::deque<Job> batch(std::move_iterator(queue_.begin()), std::move_iterator(end));
   queue_.erase(queue_.begin(), end);
   return batch;

@@ -10,7 +10,7 @@
 namespace zkp::prover::ceremony::powers {
 
 // Writes the first file of a ceremony, whose points are all generators.
-// REQUIRES: 1 <= power <= kMostPower.
+// REQUIRES: 1 <= power <= kMaxPower.
 base::Status write_new(std::uint32_t power, const base::Append& out, const Job& job);
 
 // Writes the part of a prepared file that circuits of up to 2^power constraints need. Does not look

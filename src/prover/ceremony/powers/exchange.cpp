@@ -71,7 +71,7 @@ std::uint64_t response_bytes(std::uint32_t power) {
 // What a file of the wrong size is instead.
 std::string guess_kind(base::ByteView file) {
   if (base::as_text(file).starts_with(formats::kPtauFile.magic)) return "it is a .ptau";
-  for (std::uint32_t power = 1; power <= kMostPower; ++power) {
+  for (std::uint32_t power = 1; power <= kMaxPower; ++power) {
     for (const auto& [kind, size] : {std::pair("challenge", challenge_bytes(power)),
                                      std::pair("response", response_bytes(power))}) {
       if (file.size() == size) return fmt::format("that is a {} of power {}", kind, power);
@@ -123,14 +123,14 @@ base::Result<std::vector<AffinePoint<Params>>> decode(base::ByteView bytes, Form
 }
 
 base::Result<Challenge> Challenge::parse(base::ByteView file) {
-  for (std::uint32_t power = 1; power <= kMostPower; ++power) {
+  for (std::uint32_t power = 1; power <= kMaxPower; ++power) {
     if (file.size() != challenge_bytes(power)) continue;
     return Challenge{power, first_hash_of(file), file.subspan(kHashBytes)};
   }
   return fault_in(
       base::Subject::challenge, base::Reason::wrong_file,
       fmt::format("file has {} bytes, want 384 * 2^power + 128 for a power of 1 to {}: {}",
-                  file.size(), kMostPower, guess_kind(file)));
+                  file.size(), kMaxPower, guess_kind(file)));
 }
 
 base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power, const Job& job) {

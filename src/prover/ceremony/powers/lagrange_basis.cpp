@@ -166,7 +166,7 @@ class BasisMaker::Transform {
     constexpr std::size_t kPointsPerThread = 1 << 13, kRunBytes = 4096;
     const std::size_t enough =
         std::max(kPointsPerThread * parallel::thread_count() / length, kRunBytes / sizeof(Point));
-    return std::clamp<std::size_t>(maker_.pieces_.most_bytes / (length * sizeof(Point)), 1, enough);
+    return std::clamp<std::size_t>(maker_.pieces_.max_bytes / (length * sizeof(Point)), 1, enough);
   }
 
   // The pieces of a pass that have a line which is not finished.

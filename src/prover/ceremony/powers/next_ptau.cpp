@@ -60,7 +60,7 @@ void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
 // This hash begins with that of the response, so the points must be read again.
 base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces& pieces) const {
   ZKP_TRY(const base::MappedFile written, out_.map());
-  const PieceReader reader(written.bytes(), {pieces.most_bytes, true}, job);
+  const PieceReader reader(written.bytes(), {pieces.max_bytes, true}, job);
   ProgressMeter meter(job.progress, static_cast<double>(powers_bytes(history_.power)));
   Transcript hash;
   hash.add(made_.response);

@@ -17,7 +17,7 @@ TEST(Preparation, MakesTheFileOfSnarkjs) {
 
 TEST(Preparation, IsValidAlsoWhenTruncated) {
   const Bytes prepared = Workplace().prepare(with_beacon(new_ptau(4)).value()).value();
-  EXPECT_EQ(verdict_on(prepared, {.most_bytes = 1000}), "valid");
+  EXPECT_EQ(verdict_on(prepared, {.max_bytes = 1000}), "valid");
   const auto layout = formats::PtauLayout::parse_prepared(prepared).value();
   Bytes smaller;
   ASSERT_TRUE(truncate(prepared, layout, 2, append_to(smaller), fast_job(), kTinyPieces).ok());

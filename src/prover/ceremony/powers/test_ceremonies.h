@@ -13,7 +13,7 @@
 namespace zkp::prover::ceremony::powers {
 
 // Three points of G1 or one of G2, so that no section is a whole number of pieces.
-inline constexpr Pieces kTinyPieces = {.most_bytes = 3 * sizeof(G1Affine)};
+inline constexpr Pieces kTinyPieces = {.max_bytes = 3 * sizeof(G1Affine)};
 
 inline const Job& fast_job() {
   static base::SystemRandom random;

@@ -37,7 +37,7 @@ using statement::Shape;
 std::span<const CatalogueEntry> catalogue();
 const CatalogueEntry* find_entry(std::string_view name);
 
-inline constexpr std::size_t kMostLeaves = 1024;
+inline constexpr std::size_t kMaxLeaves = 1024;
 
 // Returns the shape that these inputs need. Checks everything except whether the statement is true:
 // the number of inputs, their names, and the range of each number.

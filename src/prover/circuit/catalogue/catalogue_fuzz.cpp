@@ -10,8 +10,7 @@
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kMostConstraints =
-    2000;  // larger systems are not checked, to keep runs short
+constexpr std::size_t kMaxConstraints = 2000;  // larger systems are not checked, to keep runs short
 
 class Source {
  public:
@@ -99,7 +98,7 @@ void check(std::string_view circuit_type, const Inputs& inputs) {
   }
   const base::Result<ConstraintSystem> system = build(*shape);
   ZKP_ASSERT(system.ok() && system->wire_count == witness->size());
-  if (system->constraint_count() <= kMostConstraints) {
+  if (system->constraint_count() <= kMaxConstraints) {
     ZKP_ASSERT(check_satisfied(*system, *witness).ok());
   }
   std::vector<Fr> signals;

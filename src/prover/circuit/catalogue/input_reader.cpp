@@ -128,11 +128,11 @@ std::uint64_t InputReader::integer(std::string_view name) {
   return 0;
 }
 
-base::SecretVector<Fr> InputReader::elements(std::string_view name, std::size_t most) {
+base::SecretVector<Fr> InputReader::elements(std::string_view name, std::size_t max) {
   const Given& input = given(name);
-  if (input.values.size() > most) {
+  if (input.values.size() > max) {
     errors_.add(input.pointer,
-                fmt::format("{} has {} values, want at most {}", name, input.values.size(), most));
+                fmt::format("{} has {} values, want at most {}", name, input.values.size(), max));
     return {};
   }
   base::SecretVector<Fr> result(input.values.size());

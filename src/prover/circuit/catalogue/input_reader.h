@@ -32,8 +32,8 @@ class InputReader {
   std::optional<Fr> optional_element(std::string_view name);
   // A number below 2^64.
   std::uint64_t integer(std::string_view name);
-  // A list of at most `most` field elements. Empty if the input is missing.
-  base::SecretVector<Fr> elements(std::string_view name, std::size_t most);
+  // A list of at most `max` field elements. Empty if the input is missing.
+  base::SecretVector<Fr> elements(std::string_view name, std::size_t max);
 
   // Adds an error for this input.
   void note(std::string_view name, std::string detail);

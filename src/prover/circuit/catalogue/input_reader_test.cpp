@@ -140,7 +140,7 @@ TEST(Inputs, ErrorsContainNoPrivateValues) {
 
 TEST(Inputs, LimitsTheNumberOfErrors) {
   const Inputs inputs = positional(Texts(1024, kModulus), {});
-  EXPECT_EQ(shape_of("test", inputs).error().details.size(), base::InputErrors::kMostDetails);
+  EXPECT_EQ(shape_of("test", inputs).error().details.size(), base::InputErrors::kMaxDetails);
 }
 
 TEST(ElementText, ReadsNumbers) {

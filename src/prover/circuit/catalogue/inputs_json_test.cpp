@@ -108,7 +108,7 @@ TEST(ReadInputs, WantsOneOfTheForms) {
 TEST(ReadInputs, KeepsItsAnswerShort) {
   std::string body = R"({"public_inputs": [null)";
   for (int i = 0; i < 1000; ++i) body += ",null";
-  EXPECT_EQ(error_of(body + "]}").details.size(), base::InputErrors::kMostDetails);
+  EXPECT_EQ(error_of(body + "]}").details.size(), base::InputErrors::kMaxDetails);
 }
 
 TEST(ReadInputs, NeverQuotesAnInput) {

@@ -8,7 +8,7 @@
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kMostDepth = 64;  // the index of a leaf has 64 bits
+constexpr std::size_t kMaxDepth = 64;  // the index of a leaf has 64 bits
 
 constexpr std::array kSignals = {std::string_view("root")};
 constexpr std::array kFields = {
@@ -25,7 +25,7 @@ constexpr std::array kFields = {
                "power of two (at least 2)"},
 };
 
-bool has_shape(Sizes sizes) { return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMostDepth; }
+bool has_shape(Sizes sizes) { return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMaxDepth; }
 
 base::SecretVector<Fr> values_of(const Fr& leaf, std::uint64_t index,
                                  std::span<const Fr> siblings) {
@@ -39,11 +39,11 @@ base::SecretVector<Fr> values_of(const Fr& leaf, std::uint64_t index,
 void read_path(InputReader& reader, Request& request) {
   const Fr leaf = reader.element("leaf");
   const std::uint64_t index = reader.integer("leaf_index");
-  const base::SecretVector<Fr> siblings = reader.elements("siblings", kMostDepth);
+  const base::SecretVector<Fr> siblings = reader.elements("siblings", kMaxDepth);
   const std::size_t depth = siblings.size();
   if (depth == 0) {
     reader.note("siblings", "want 1 to 64 siblings");
-  } else if (depth < kMostDepth && index >> depth != 0) {
+  } else if (depth < kMaxDepth && index >> depth != 0) {
     reader.note("leaf_index",
                 fmt::format("want a number below 2^{0}, because there are {0} siblings", depth));
   } else {
@@ -54,7 +54,7 @@ void read_path(InputReader& reader, Request& request) {
 
 void read_leaves(InputReader& reader, Request& request) {
   const std::uint64_t index = reader.integer("leaf_index");
-  const base::SecretVector<Fr> leaves = reader.elements("leaves", kMostLeaves);
+  const base::SecretVector<Fr> leaves = reader.elements("leaves", kMaxLeaves);
   if (reader.has("leaf") || reader.has("siblings")) {
     reader.note("leaves", "want either leaves, or leaf and siblings, got both");
   }

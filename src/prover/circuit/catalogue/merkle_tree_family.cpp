@@ -16,12 +16,12 @@ constexpr std::array kFields = {
 bool has_shape(Sizes sizes) {
   if (sizes.size() != 2) return false;
   const std::uint64_t leaves = std::uint64_t{sizes[0]} + sizes[1];
-  return leaves >= 1 && leaves <= kMostLeaves;
+  return leaves >= 1 && leaves <= kMaxLeaves;
 }
 
 Request read(InputReader& reader) {
-  const base::SecretVector<Fr> shown = reader.elements("public_leaves", kMostLeaves);
-  const base::SecretVector<Fr> hidden = reader.elements("hidden_leaves", kMostLeaves);
+  const base::SecretVector<Fr> shown = reader.elements("public_leaves", kMaxLeaves);
+  const base::SecretVector<Fr> hidden = reader.elements("hidden_leaves", kMaxLeaves);
   Request request{.sizes = {static_cast<std::uint32_t>(shown.size()),
                             static_cast<std::uint32_t>(hidden.size())},
                   .values = concatenate({shown.reveal(), hidden.reveal()}),

@@ -9,7 +9,7 @@
 namespace zkp::prover::circuit {
 namespace {
 
-using State = std::array<Fr, kMostPoseidonInputs + 1>;
+using State = std::array<Fr, kMaxPoseidonInputs + 1>;
 
 struct Powers {
   Fr x, x2, x4, x5;

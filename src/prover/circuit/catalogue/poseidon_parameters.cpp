@@ -103,10 +103,10 @@ const PoseidonParameters& cached_parameters() {
 }  // namespace
 
 const PoseidonParameters& poseidon_parameters(std::size_t input_count) {
-  ZKP_ASSERT(input_count >= 1 && input_count <= kMostPoseidonInputs);
+  ZKP_ASSERT(input_count >= 1 && input_count <= kMaxPoseidonInputs);
   static constexpr auto kCached = []<std::size_t... i>(std::index_sequence<i...>) {
     return std::array{&cached_parameters<i + 1>...};
-  }(std::make_index_sequence<kMostPoseidonInputs>());
+  }(std::make_index_sequence<kMaxPoseidonInputs>());
   return kCached[input_count - 1]();
 }
 

@@ -13,10 +13,10 @@
 // Zero-Knowledge Proof Systems", USENIX Security 2021.
 namespace zkp::prover::circuit {
 
-inline constexpr std::size_t kMostPoseidonInputs = 16;
+inline constexpr std::size_t kMaxPoseidonInputs = 16;
 inline constexpr std::size_t kPoseidonFullRounds = 8;
 // For states of 2, 3, ..., 17 elements. Source: poseidon.circom of circomlib.
-inline constexpr std::array<std::size_t, kMostPoseidonInputs> kPoseidonPartialRounds = {
+inline constexpr std::array<std::size_t, kMaxPoseidonInputs> kPoseidonPartialRounds = {
     56, 57, 56, 60, 60, 63, 64, 63, 60, 66, 60, 65, 70, 60, 64, 68};
 
 // The parameters for one width t. Each round adds its constants to the state, applies the S-box to

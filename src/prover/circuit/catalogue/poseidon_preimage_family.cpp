@@ -13,13 +13,13 @@ constexpr std::array kFields = {
 };
 
 bool has_shape(Sizes sizes) {
-  return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMostPoseidonInputs;
+  return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMaxPoseidonInputs;
 }
 
 Request read(InputReader& reader) {
   Request request;
   request.output = reader.optional_element("digest");
-  request.values = reader.elements("preimage", kMostPoseidonInputs);
+  request.values = reader.elements("preimage", kMaxPoseidonInputs);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
   if (request.values.empty()) reader.note("preimage", "want 1 to 16 values");
   return request;

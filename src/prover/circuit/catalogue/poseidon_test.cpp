@@ -76,7 +76,7 @@ Witness witness_for(std::span<const Fr> values, bool pad) {
 }
 
 TEST(PoseidonCircuit, TakesThreeConstraintsForEverySbox) {
-  for (std::size_t count = 1; count <= kMostPoseidonInputs; ++count) {
+  for (std::size_t count = 1; count <= kMaxPoseidonInputs; ++count) {
     const ConstraintSystem system = system_for(count, false);
     EXPECT_EQ(system.constraint_count(), poseidon_constraint_count(count));
     EXPECT_EQ(system.wire_count, 1 + count + poseidon_constraint_count(count));
@@ -86,7 +86,7 @@ TEST(PoseidonCircuit, TakesThreeConstraintsForEverySbox) {
 }
 
 TEST(PoseidonCircuit, EqualsPoseidonHash) {
-  for (std::size_t count = 1; count <= kMostPoseidonInputs; ++count) {
+  for (std::size_t count = 1; count <= kMaxPoseidonInputs; ++count) {
     for (const bool pad : {false, true}) {
       if (pad && count == 1) continue;
       const ConstraintSystem system = system_for(count, pad);

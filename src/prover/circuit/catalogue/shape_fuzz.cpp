@@ -13,7 +13,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (!shape.ok()) return 0;
   ZKP_ASSERT(shape->id() == id);
   for (const std::uint32_t number : shape->sizes) {
-    if (number > 4 && number <= kMostLeaves) return 0;
+    if (number > 4 && number <= kMaxLeaves) return 0;
   }
   const auto system = build(*shape);
   ZKP_ASSERT(system.ok() || system.error().code != zkp::base::ErrorCode::internal);

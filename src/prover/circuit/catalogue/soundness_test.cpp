@@ -168,20 +168,20 @@ bool range_can_be_proved(const Range& range) {
 TEST(Soundness, ARangeIncludesItsBounds) {
   const Fr zero = Fr::zero();
   const Fr one = Fr::one();
-  const Fr most = Fr::from_u64(~std::uint64_t{0});
-  const Fr over = most + one;
+  const Fr max = Fr::from_u64(~std::uint64_t{0});
+  const Fr over = max + one;
   const Fr low = Fr::from_u64(5);
   const Fr high = Fr::from_u64(9);
-  for (const Range& range : {Range{low, high, low}, Range{low, high, high}, Range{low, low, low},
-                             Range{zero, most, zero}, Range{zero, most, most},
-                             Range{most, most, most}, Range{zero, zero, zero}}) {
+  for (const Range& range :
+       {Range{low, high, low}, Range{low, high, high}, Range{low, low, low}, Range{zero, max, zero},
+        Range{zero, max, max}, Range{max, max, max}, Range{zero, zero, zero}}) {
     EXPECT_TRUE(range_can_be_proved(range));
   }
   for (const Range& range :
        {Range{low, high, low - one}, Range{low, high, high + one}, Range{high, low, low},
-        Range{zero, most, over}, Range{zero, over, over}, Range{zero, over, most},
+        Range{zero, max, over}, Range{zero, over, over}, Range{zero, over, max},
         Range{over, over, over}, Range{-low, high, low}, Range{-one, zero, zero},
-        Range{zero, -one, zero}, Range{zero, most, -one}, Range{zero, high, -one}}) {
+        Range{zero, -one, zero}, Range{zero, max, -one}, Range{zero, high, -one}}) {
     EXPECT_FALSE(range_can_be_proved(range));
   }
 }

@@ -10,13 +10,11 @@ constexpr std::array kFields = {
     InputField{"x", false, true, false, "1 to 1024 field elements, whose squares are computed"},
 };
 
-bool has_shape(Sizes sizes) {
-  return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMostLeaves;
-}
+bool has_shape(Sizes sizes) { return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMaxLeaves; }
 
 Request read(InputReader& reader) {
   Request request;
-  request.values = reader.elements("x", kMostLeaves);
+  request.values = reader.elements("x", kMaxLeaves);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
   if (request.values.empty()) reader.note("x", "want at least one value");
   return request;

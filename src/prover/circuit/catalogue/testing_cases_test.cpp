@@ -84,9 +84,9 @@ void add_ranges(std::vector<Case>& cases) {
        named({one("min", "42"), one("max", "42"), one("value", "42"), one("salt", "7")}),
        "range_proof",
        {kCommitment, "42", "42"}});
-  const char* most = "18446744073709551615";
-  for (const char* value : {"0", "1", most}) {
-    cases.push_back({"range_proof", positional({"0", most}, {value, "a salt"}), "range_proof"});
+  const char* max = "18446744073709551615";
+  for (const char* value : {"0", "1", max}) {
+    cases.push_back({"range_proof", positional({"0", max}, {value, "a salt"}), "range_proof"});
   }
 }
 

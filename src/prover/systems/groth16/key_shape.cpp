@@ -86,11 +86,11 @@ base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
   const std::uint64_t last_row = constraint_count + public_count;
   const auto log = std::max(1U, static_cast<std::uint32_t>(std::bit_width(last_row)));
   // The odd coset is part of the domain of twice the size.
-  if (log >= poly::Domain::kMostLog) {
+  if (log >= poly::Domain::kMaxLog) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("constraint system: {} constraints and {} public signals, want fewer "
                              "than 2^{} together",
-                             constraint_count, public_count, poly::Domain::kMostLog - 1)};
+                             constraint_count, public_count, poly::Domain::kMaxLog - 1)};
   }
   return log;
 }

@@ -25,7 +25,7 @@ int main(int argc, char** argv) {
   const std::string_view text = argc == 3 || unprepared ? argv[1] : "";
   std::uint32_t power = 0;
   std::from_chars(text.data(), text.data() + text.size(), power);
-  if (power == 0 || power >= zkp::prover::poly::Domain::kMostLog) {
+  if (power == 0 || power >= zkp::prover::poly::Domain::kMaxLog) {
     fmt::print(stderr, "usage: {} POWER FILE.ptau [--unprepared], with a power from 1 to 27\n",
                argv[0]);
     return 2;

@@ -40,7 +40,7 @@ base::Result<std::optional<PreparedSum<Params>>> read_sum(base::ArrayReader& in,
   const auto exist = [value_count](const std::vector<std::uint32_t>& numbers) {
     return std::ranges::all_of(numbers, [&](std::uint32_t number) { return number < value_count; });
   };
-  const bool has_table = bits >= curve::kLeastTableBits && bits <= curve::kMostTableBits;
+  const bool has_table = bits >= curve::kMinTableBits && bits <= curve::kMaxTableBits;
   const bool table_fits =
       sum.table_numbers.empty() ||
       (has_table && sum.table.points.size() ==
@@ -56,7 +56,7 @@ base::Result<std::optional<PreparedSum<Params>>> read_sum(base::ArrayReader& in,
 }  // namespace
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
-  out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.most_long_products});
+  out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products});
   out.add(std::move(prepared.linear_check));
   write_sum(std::move(prepared.a), out);
   write_sum(std::move(prepared.b), out);
@@ -70,7 +70,7 @@ base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const Proving
   }
   PreparedKey prepared;
   prepared.quotient = static_cast<Quotient>(head[0]);
-  prepared.most_long_products = head[1];
+  prepared.max_long_products = head[1];
   prepared.linear_check = in.view<Fr>();
   const ValueNumbers numbers(key);
   ZKP_TRY(prepared.a, read_sum<curve::G1Params>(in, key.wire_count));

@@ -42,7 +42,7 @@ struct PreparedKey {
   std::optional<PreparedSum<curve::G2Params>> b;
   Quotient quotient = Quotient::coset;  // of c
   // For `domain`: with more values of a b that are not small, the key's own points are faster.
-  std::uint64_t most_long_products = 0;
+  std::uint64_t max_long_products = 0;
   // For `folded`: c holds only for witnesses that are orthogonal to this, as all valid ones are.
   // Empty, or one value for each wire.
   std::span<const Fr> linear_check;
@@ -59,7 +59,7 @@ struct NewPreparedKey {
   std::optional<NewSum<curve::G1Params>> a, c;
   std::optional<NewSum<curve::G2Params>> b;
   Quotient quotient = Quotient::coset;
-  std::uint64_t most_long_products = 0;
+  std::uint64_t max_long_products = 0;
   std::vector<Fr> linear_check;
 };
 

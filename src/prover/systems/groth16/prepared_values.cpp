@@ -50,7 +50,7 @@ bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
     case Quotient::coset:
       return true;
     case Quotient::domain:
-      return count_long(rows.products.reveal()) <= prepared.most_long_products;
+      return count_long(rows.products.reveal()) <= prepared.max_long_products;
     case Quotient::folded:
       return kind == Values::witness && is_orthogonal(prepared.linear_check, values, kernels);
   }

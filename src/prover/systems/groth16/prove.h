@@ -64,6 +64,6 @@ base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system);
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads);
 // For a prediction for workers with an unknown number of threads. Further ones take 6 MiB each with 2^16
 // wires, 40 MiB with 2^22, and at most 150 MiB.
-inline constexpr std::size_t kUsualMostThreads = 16;
+inline constexpr std::size_t kUsualMaxThreads = 16;
 
 }  // namespace zkp::prover::groth16

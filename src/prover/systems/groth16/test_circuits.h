@@ -60,10 +60,10 @@ inline circuit::ConstraintSystem without_private_wires() {
   return system;
 }
 
-// Random constraints, each of which defines one new wire. Rows have 0 to most_terms terms. Wires
+// Random constraints, each of which defines one new wire. Rows have 0 to max_terms terms. Wires
 // may occur twice in a row, or in no row at all.
 inline Instance random_instance(std::uint64_t seed, std::uint32_t constraint_count,
-                                std::uint32_t public_count, std::uint32_t most_terms = 4) {
+                                std::uint32_t public_count, std::uint32_t max_terms = 4) {
   base::SeededRandom random(seed);
   const std::uint32_t given = 1 + public_count + 3;
   std::vector<Fr> values{Fr::one()};
@@ -77,7 +77,7 @@ inline Instance random_instance(std::uint64_t seed, std::uint32_t constraint_cou
     return Fr::random(random);
   };
   const auto row = [&] {
-    std::vector<circuit::Term> terms(random.next_u64() % (most_terms + 1));
+    std::vector<circuit::Term> terms(random.next_u64() % (max_terms + 1));
     for (circuit::Term& term : terms) {
       term = {static_cast<std::uint32_t>(random.next_u64() % values.size()), coefficient()};
     }

@@ -8,7 +8,7 @@ namespace {
 // Replaces numerators[i] by the product of numerators[j] / denominators[j] for all j < i.
 void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
                        const backend::Kernels& kernels) {
-  constexpr std::size_t kChunk = 16 * Rows::kMost;
+  constexpr std::size_t kChunk = 16 * Rows::kMax;
   Polynomial totals(numerators.size() / kChunk + 1);
   parallel::for_chunks(numerators.size(), kChunk, [&](std::size_t begin, std::size_t end) {
     Polynomial scratch(end - begin);

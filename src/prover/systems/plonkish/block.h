@@ -19,7 +19,7 @@ using Elements = base::UnalignedSpan<Fr>;
 
 // Consecutive indices of arrays.
 struct Rows {
-  static constexpr std::size_t kMost = 64;
+  static constexpr std::size_t kMax = 64;
 
   const backend::FieldKernels<Fr>& kernels;
   std::size_t first, count;
@@ -28,7 +28,7 @@ struct Rows {
 // Calls use(rows) for all of [0, count), on the threads of the calling tbb arena.
 template <class Use>
 void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use) {
-  parallel::for_chunks(count, Rows::kMost, [&](std::size_t begin, std::size_t end) {
+  parallel::for_chunks(count, Rows::kMax, [&](std::size_t begin, std::size_t end) {
     use(Rows{kernels.fr, begin, end - begin});
   });
 }
@@ -90,7 +90,7 @@ class Block {
 
   const Rows& rows_;
   union {  // so that constructors do not clear it
-    Fr values_[Rows::kMost];
+    Fr values_[Rows::kMax];
   };
 };
 
@@ -98,15 +98,15 @@ class Block {
 class Powers {
  public:
   Powers(const Fr& ratio, std::size_t count, const Fr& first = Fr::one())
-      : fine_(sequence(first, ratio, Rows::kMost)),
-        coarse_(sequence(Fr::one(), ratio.power(Rows::kMost), count / Rows::kMost + 1)) {}
+      : fine_(sequence(first, ratio, Rows::kMax)),
+        coarse_(sequence(Fr::one(), ratio.power(Rows::kMax), count / Rows::kMax + 1)) {}
 
   [[nodiscard]] Fr operator[](std::size_t i) const {
-    return fine_[i % Rows::kMost] * coarse_[i / Rows::kMost];
+    return fine_[i % Rows::kMax] * coarse_[i / Rows::kMax];
   }
   // REQUIRES: for_rows() has made the rows.
   [[nodiscard]] Block operator[](const Rows& rows) const {
-    return Block::scaled(rows, fine_.data(), coarse_[rows.first / Rows::kMost]);
+    return Block::scaled(rows, fine_.data(), coarse_[rows.first / Rows::kMax]);
   }
 
  private:

@@ -57,13 +57,13 @@ std::string find_difference(const Key& key, FixedValues circuit, const Forget& f
 // The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again.
 std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
   constexpr std::uint64_t kProgram = 15 << 20, kThread = 3 << 19;
-  constexpr std::uint64_t kUsualMostThreads = 16;
+  constexpr std::uint64_t kUsualMaxThreads = 16;
   const std::uint64_t elements = key.wire_count + dialect.peak_elements * key.table().size();
   const std::uint64_t g1_buffers =
       curve::msm_buffer_bytes(key.powers.size()) / 3;  // the rest is for G2
   return kProgram + key.used_bytes() + elements * sizeof(Fr) +
          curve::msm_memory_bytes<curve::G1Params>(key.powers.size()) +
-         kUsualMostThreads * (kThread + g1_buffers);
+         kUsualMaxThreads * (kThread + g1_buffers);
 }
 
 }  // namespace

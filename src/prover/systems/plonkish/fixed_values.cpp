@@ -9,10 +9,10 @@ base::Result<FixedValues> FixedValues::of(const circuit::ConstraintSystem& const
   Gates gates = gates_of(constraints, dialect.zero_terms);
   Table table{.public_count = gates.public_count};
   while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log;
-  if (table.domain_log > kMostDomainLog) {
+  if (table.domain_log > kMaxDomainLog) {
     return fault_in(base::Subject::r1cs, base::Reason::malformed,
                     fmt::format("the circuit has {} gates, {} can have 2^{}", gates.rows.size(),
-                                dialect.title, kMostDomainLog));
+                                dialect.title, kMaxDomainLog));
   }
   auto permutation = copy_permutation(gates, table.size() - dialect.blinding_rows, table.size());
   return FixedValues{std::move(gates), table, std::move(permutation)};

@@ -84,13 +84,12 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
   if (const std::string fault = key.table().find_fault(); !fault.empty()) {
     return file.error("header " + fault);
   }
-  const std::uint64_t least_gates = std::uint64_t{numbers.addition_count} + numbers.public_count;
-  if (numbers.gate_count < least_gates ||
-      numbers.gate_count + dialect.blinding_rows > numbers.rows) {
+  const std::uint64_t min_gates = std::uint64_t{numbers.addition_count} + numbers.public_count;
+  if (numbers.gate_count < min_gates || numbers.gate_count + dialect.blinding_rows > numbers.rows) {
     return file.error(fmt::format("header has {} gates, want {} to {}", numbers.gate_count,
-                                  least_gates, numbers.rows - dialect.blinding_rows));
+                                  min_gates, numbers.rows - dialect.blinding_rows));
   }
-  if (least_gates >= numbers.all_wires) {
+  if (min_gates >= numbers.all_wires) {
     return file.error(
         fmt::format("header has {} wires, want more than its {} additions and {} public signals",
                     numbers.all_wires, numbers.addition_count, numbers.public_count));

@@ -58,17 +58,17 @@ struct Instance {
   }
 };
 
-// Each constraint defines a wire. Its sums have up to `most_terms` terms: with constants, repeated
+// Each constraint defines a wire. Its sums have up to `max_terms` terms: with constants, repeated
 // wires and zeros.
 Instance random_instance(std::uint32_t public_count, std::size_t constraint_count,
-                         std::size_t most_terms, base::Random& random) {
+                         std::size_t max_terms, base::Random& random) {
   Instance made;
   auto& [constraints, values] = made;
   constraints.public_input_count = public_count;
   while (values.size() < public_count + 3) values.push_back(Fr::random(random));
-  const auto sum = [&](std::vector<Term>& terms, std::size_t most) {
+  const auto sum = [&](std::vector<Term>& terms, std::size_t max) {
     Fr value;
-    for (std::size_t i = random.next_u64() % (most + 1); i > 0; --i) {
+    for (std::size_t i = random.next_u64() % (max + 1); i > 0; --i) {
       const auto wire = static_cast<std::uint32_t>(
           random.next_u64() % 3 == 0 ? 0 : random.next_u64() % values.size());
       terms.push_back({wire, random.next_u64() % 8 == 0 ? Fr::zero() : Fr::random(random)});
@@ -78,7 +78,7 @@ Instance random_instance(std::uint32_t public_count, std::size_t constraint_coun
   };
   for (std::size_t i = 0; i < constraint_count; ++i) {
     std::vector<Term> a, b, c;
-    const Fr left = sum(a, most_terms), right = sum(b, most_terms), rest = sum(c, most_terms - 1);
+    const Fr left = sum(a, max_terms), right = sum(b, max_terms), rest = sum(c, max_terms - 1);
     c.push_back({static_cast<std::uint32_t>(values.size()), Fr::one()});
     values.push_back(left * right - rest);
     constraints.a.append_row(a);
@@ -178,9 +178,9 @@ TEST_P(BothSystems, ProvesRandomCircuitsOfAllShapes) {
   constexpr std::array<std::uint32_t, 3> kShapes[] = {{0, 0, 1}, {0, 1, 1},  {1, 5, 1},  {1, 6, 1},
                                                       {1, 7, 1}, {8, 0, 1},  {14, 2, 1}, {70, 3, 4},
                                                       {0, 9, 9}, {3, 20, 4}, {2, 30, 2}};
-  for (const auto& [public_count, constraint_count, most_terms] : kShapes) {
-    SCOPED_TRACE(fmt::format("{} {} {}", public_count, constraint_count, most_terms));
-    Instance instance = random_instance(public_count, constraint_count, most_terms, random);
+  for (const auto& [public_count, constraint_count, max_terms] : kShapes) {
+    SCOPED_TRACE(fmt::format("{} {} {}", public_count, constraint_count, max_terms));
+    Instance instance = random_instance(public_count, constraint_count, max_terms, random);
     const Bytes file = set_up(instance.constraints, ptau).value();
     const auto facts = system.check_key({formats::write_r1cs(instance.constraints), file}, job);
     ASSERT_EQ(message_of(facts), "no error");

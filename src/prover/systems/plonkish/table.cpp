@@ -12,9 +12,9 @@ namespace zkp::prover::plonkish {
 Fr Table::root() const { return poly::root_of_order(domain_log); }
 
 std::string Table::find_fault() const {
-  if (domain_log < kLeastDomainLog || domain_log > kMostDomainLog) {
-    return fmt::format("has 2^{} rows, want 2^{} to 2^{}", domain_log, kLeastDomainLog,
-                       kMostDomainLog);
+  if (domain_log < kMinDomainLog || domain_log > kMaxDomainLog) {
+    return fmt::format("has 2^{} rows, want 2^{} to 2^{}", domain_log, kMinDomainLog,
+                       kMaxDomainLog);
   }
   if (public_count > size()) {
     return fmt::format("has {} public signals, but only {} rows", public_count, size());

@@ -11,8 +11,8 @@
 // identities are templates, because provers use them for blocks, and verifiers for one point.
 namespace zkp::prover::plonkish {
 
-inline constexpr std::uint32_t kLeastDomainLog = 3;
-inline constexpr std::uint32_t kMostDomainLog = 26;  // keys have values at the 4n-th roots of unity
+inline constexpr std::uint32_t kMinDomainLog = 3;
+inline constexpr std::uint32_t kMaxDomainLog = 26;  // keys have values at the 4n-th roots of unity
 
 // What a verifier calculates itself for a point x.
 struct TableAt {
@@ -23,7 +23,7 @@ struct TableAt {
 };
 
 struct Table {
-  std::uint32_t domain_log = kLeastDomainLog;
+  std::uint32_t domain_log = kMinDomainLog;
   std::uint32_t public_count = 0;
   // The places of the three columns are named w^i, k1 w^i and k2 w^i.
   Fr k1 = Fr::from_u64(2), k2 = Fr::from_u64(3);

@@ -17,15 +17,14 @@ namespace {
 // There are 256 slots, or the next power of two if there are more names.
 // Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 constexpr std::size_t kSlotBytes = 16, kOldSlotBytes = 12;
-constexpr std::size_t kLeastSlots = 256;
+constexpr std::size_t kMinSlots = 256;
 // Far above real circuits. The network shows the signals to everybody who asks for the circuit.
-constexpr std::size_t kMostShownSignals = 1024;
+constexpr std::size_t kMaxShownSignals = 1024;
 
 std::optional<std::size_t> slot_bytes(std::size_t table_bytes) {
   for (const std::size_t bytes : {kSlotBytes, kOldSlotBytes}) {
     const std::size_t slots = table_bytes / bytes;
-    if (slots >= kLeastSlots && std::has_single_bit(slots) && table_bytes % bytes == 0)
-      return bytes;
+    if (slots >= kMinSlots && std::has_single_bit(slots) && table_bytes % bytes == 0) return bytes;
   }
   return std::nullopt;
 }
@@ -163,7 +162,7 @@ statement::InputSignals DeclaredInputs::signals() const {
       if (input.size == outer.back().value_count) return {};
       continue;
     }
-    if (outer.size() == kMostShownSignals) return {};
+    if (outer.size() == kMaxShownSignals) return {};
     outer.push_back({.name_hash = input.name_hash,
                      .value_count = input.size,
                      .name = {},

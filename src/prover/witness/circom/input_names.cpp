@@ -19,10 +19,10 @@ using statement::Dimensions;
 using statement::InputSignal;
 using statement::InputSignals;
 
-constexpr std::size_t kMostNameBytes = 1024;
-constexpr std::size_t kMostIndices = 32;  // of a line in a .sym file
+constexpr std::size_t kMaxNameBytes = 1024;
+constexpr std::size_t kMaxIndices = 32;  // of a line in a .sym file
 // An array with more dimensions is described as one list, so that descriptions stay short.
-constexpr std::size_t kMostDimensions = 8;
+constexpr std::size_t kMaxDimensions = 8;
 
 // Whether this can be the name of a signal. Another text can have the same hash.
 bool is_name(std::string_view text) {
@@ -30,7 +30,7 @@ bool is_name(std::string_view text) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
            c == '$';
   };
-  return !text.empty() && text.size() <= kMostNameBytes && std::ranges::all_of(text, is_allowed);
+  return !text.empty() && text.size() <= kMaxNameBytes && std::ranges::all_of(text, is_allowed);
 }
 
 // Finds signals by their names.
@@ -85,7 +85,7 @@ std::optional<Symbol> parse_symbol(std::string_view line) {
     const auto [stopped, error] = std::from_chars(rest.data() + 1, end, index);
     const bool is_index = rest[0] == '[' && error == std::errc{} && stopped != end &&
                           *stopped == ']' && index != UINT32_MAX;
-    if (!is_index || symbol.indices.size() == kMostIndices) return std::nullopt;
+    if (!is_index || symbol.indices.size() == kMaxIndices) return std::nullopt;
     symbol.indices.push_back(index);
     rest.remove_prefix(static_cast<std::size_t>(stopped + 1 - rest.data()));
   }
@@ -105,7 +105,7 @@ bool has_size(const Dimensions& dimensions, std::uint32_t value_count) {
 void describe(InputSignal& signal, std::string_view name, const Dimensions& dimensions) {
   signal.name = name;
   signal.dimensions =
-      dimensions.size() <= kMostDimensions ? dimensions : Dimensions{signal.value_count};
+      dimensions.size() <= kMaxDimensions ? dimensions : Dimensions{signal.value_count};
 }
 
 // What is given for a signal, or for all fields of a bus.
@@ -201,7 +201,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
 }
 
 base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals signals) {
-  sym = sym.substr(0, kMostSymbolBytes);
+  sym = sym.substr(0, kMaxSymbolBytes);
   const Directory directory(signals);
   std::uint64_t missing = 0;  // values whose lines were not found yet
   for (const InputSignal& signal : signals) missing += signal.value_count;

@@ -25,7 +25,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(
     const Inputs& inputs, std::span<const statement::InputSignal> signals, std::size_t count);
 
 // match_symbols() reads only so much of a file. The inputs are at its beginning.
-inline constexpr std::size_t kMostSymbolBytes = std::size_t{256} << 20;
+inline constexpr std::size_t kMaxSymbolBytes = std::size_t{256} << 20;
 
 // Returns the signals with the names and dimensions from circom's .sym file. invalid_argument if it
 // belongs to another circuit.

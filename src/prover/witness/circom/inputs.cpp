@@ -20,9 +20,9 @@ using field::Fr;
 using field::Limbs;
 using nlohmann::json;
 
-constexpr std::size_t kMostDepth = 32;  // nested lists and buses; circuits have far fewer
+constexpr std::size_t kMaxDepth = 32;  // nested lists and buses; circuits have far fewer
 // Of all names together. Each field repeats the name of its bus, so a short text can have long names.
-constexpr std::size_t kMostBytesOfNames = std::size_t{16} << 20;
+constexpr std::size_t kMaxBytesOfNames = std::size_t{16} << 20;
 
 constexpr const char* kReduced = "the value is outside the field, and was reduced modulo its prime";
 constexpr const char* kUnsafe =
@@ -101,8 +101,8 @@ class Reader final : public nlohmann::json_sax<json> {
     dimensions_ = {};
     input_depth_ = path_.size();
     name_bytes_ += name_->size();
-    if (name_bytes_ > kMostBytesOfNames) {
-      return stop(fmt::format("want at most {} bytes of names", kMostBytesOfNames));
+    if (name_bytes_ > kMaxBytesOfNames) {
+      return stop(fmt::format("want at most {} bytes of names", kMaxBytesOfNames));
     }
     return names_.insert(*name_).second || stop("it is given twice");
   }
@@ -135,15 +135,15 @@ class Reader final : public nlohmann::json_sax<json> {
   };
 
   bool open(Level level) {
-    if (path_.size() > kMostDepth) {
-      return stop(fmt::format("want at most {} nested lists and buses", kMostDepth));
+    if (path_.size() > kMaxDepth) {
+      return stop(fmt::format("want at most {} nested lists and buses", kMaxDepth));
     }
     path_.push_back(std::move(level));
     return true;
   }
 
   bool add_unquoted(const base::Result<field::Integer>& value) {
-    if (value.ok() && !field::less_than(value->magnitude, {field::kLeastUnsafeInteger})) {
+    if (value.ok() && !field::less_than(value->magnitude, {field::kMinUnsafeInteger})) {
       warn(kUnsafe);
     }
     return add(value);
@@ -188,10 +188,10 @@ class Reader final : public nlohmann::json_sax<json> {
   }
 
   void warn(const char* what) {
-    if (warnings_.size() < base::InputErrors::kMostDetails) warnings_.push_back({pointer(), what});
+    if (warnings_.size() < base::InputErrors::kMaxDetails) warnings_.push_back({pointer(), what});
   }
   void refuse(std::string what) {
-    const bool is_shown = errors_.count() < base::InputErrors::kMostDetails;
+    const bool is_shown = errors_.count() < base::InputErrors::kMaxDetails;
     errors_.add(is_shown ? pointer() : "", std::move(what));
   }
   // For errors after which the rest makes no sense.

@@ -16,16 +16,15 @@ namespace zkp::prover::witness {
 inline base::Error invalid_module(std::string_view what) {
   return fault_in(base::Subject::wasm, base::Reason::malformed, what);
 }
-inline base::Error module_over_limit(std::string_view what, std::uint64_t came,
-                                     std::uint64_t most) {
+inline base::Error module_over_limit(std::string_view what, std::uint64_t came, std::uint64_t max) {
   return fault_in(base::Subject::wasm, base::Reason::none,
-                  fmt::format("{} is {}, want at most {}", what, came, most),
+                  fmt::format("{} is {}, want at most {}", what, came, max),
                   base::ErrorCode::too_large);
 }
 
 // Makes a text from the file safe for an error message.
-inline std::string printable(base::ByteView bytes, std::size_t most_bytes) {
-  std::string text(base::as_text(bytes).substr(0, most_bytes));
+inline std::string printable(base::ByteView bytes, std::size_t max_bytes) {
+  std::string text(base::as_text(bytes).substr(0, max_bytes));
   std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
   return text;
 }

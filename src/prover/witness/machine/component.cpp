@@ -17,8 +17,8 @@ std::optional<T> item_of_array(base::ByteView memory, std::uint32_t address, std
 
 std::optional<Component::Entry> find_entry(base::ByteView memory, const Component& component,
                                            std::uint64_t name_hash) {
-  constexpr std::uint64_t kMostProbes = 8;  // the caller counts this as one instruction
-  for (std::uint64_t probe = 0; probe < kMostProbes; ++probe) {
+  constexpr std::uint64_t kMaxProbes = 8;  // the caller counts this as one instruction
+  for (std::uint64_t probe = 0; probe < kMaxProbes; ++probe) {
     const auto slot = item_of_array<Component::Slot>(memory, component.slots_address,
                                                      (name_hash + probe) % Component::kSlots);
     if (!slot || slot->name_hash == 0) break;

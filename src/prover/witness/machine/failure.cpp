@@ -14,9 +14,9 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::string_view kPrefix = "Error in ";
-constexpr std::size_t kMostLocationLength = 240;  // circom's limit
-constexpr std::size_t kMostLocations = 100'000;
-constexpr std::uint32_t kMostPathBytes = 1024;
+constexpr std::size_t kMaxLocationLength = 240;  // circom's limit
+constexpr std::size_t kMaxLocations = 100'000;
+constexpr std::uint32_t kMaxPathBytes = 1024;
 
 // Source: ports/wasm/errs.js in the npm package circom.
 enum Check : std::uint8_t {
@@ -38,23 +38,23 @@ AssertionLocations::AssertionLocations(base::ByteView wasm) {
   const std::string_view text = base::as_text(wasm);
   for (std::size_t at = text.find(kPrefix); at != std::string_view::npos;
        at = text.find(kPrefix, at + 1)) {
-    const std::string_view location = text.substr(at, kMostLocationLength);
+    const std::string_view location = text.substr(at, kMaxLocationLength);
     const auto end = std::ranges::find_if(location, [](char c) { return c < ' ' || c > '~'; }) -
                      location.begin();
     locations_.emplace_back(location.substr(0, static_cast<std::size_t>(end)));
-    if (locations_.size() == kMostLocations) break;
+    if (locations_.size() == kMaxLocations) break;
   }
   std::ranges::sort(locations_);
 }
 
 bool AssertionLocations::contains(std::string_view message) const {
   constexpr std::string_view kLine = " line: ";
-  constexpr std::size_t kMostDigits = 7;
+  constexpr std::size_t kMaxDigits = 7;
   // By text: this message is circom's.
   const std::size_t end = message.rfind(kLine);
   if (end == std::string_view::npos) return false;
   const std::string_view number = message.substr(end + kLine.size());
-  return !number.empty() && number.size() <= kMostDigits &&
+  return !number.empty() && number.size() <= kMaxDigits &&
          number.find_first_not_of("0123456789") == std::string_view::npos &&
          std::ranges::binary_search(
              locations_, message.substr(0, end), {},
@@ -109,7 +109,7 @@ std::optional<std::string> location_of_check(const std::array<std::uint32_t, 3>&
                                              std::span<const DataSegment> data) {
   if (arguments[0] != false_constraint && arguments[0] != false_assertion) return std::nullopt;
   const std::uint32_t address = arguments[arguments[0] == false_constraint ? 2 : 1];
-  const base::Bytes text = initial_bytes(data, address, kMostPathBytes);
+  const base::Bytes text = initial_bytes(data, address, kMaxPathBytes);
   return printable(text, base::as_text(text).find('\0'));
 }
 

@@ -25,7 +25,7 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   }
   image.data = std::move(module.data);
   image.memory_pages = module.memory_pages;
-  image.most_memory_pages = module.most_memory_pages;
+  image.max_memory_pages = module.max_memory_pages;
   image.locations = AssertionLocations(wasm);
   return image;
 }
@@ -34,9 +34,9 @@ base::Result<base::Pages> reserve_memory(const Image& image) {
   const auto bytes_of = [](std::uint32_t pages) {
     return std::max(pages, 1U) * Module::kPageBytes;
   };
-  return base::Pages::reserve({.first_bytes = bytes_of(image.memory_pages),
-                               .most_bytes = bytes_of(image.most_memory_pages)},
-                              "the circuit's program");
+  return base::Pages::reserve(
+      {.first_bytes = bytes_of(image.memory_pages), .max_bytes = bytes_of(image.max_memory_pages)},
+      "the circuit's program");
 }
 
 }  // namespace zkp::prover::witness

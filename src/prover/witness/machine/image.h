@@ -17,7 +17,7 @@ struct Image : Interface {
   Code code;
   std::vector<std::uint32_t> table;  // positions in code.functions, or Module::kNoFunction
   std::vector<DataSegment> data;
-  std::uint32_t memory_pages = 0, most_memory_pages = 0;  // of Module::kPageBytes
+  std::uint32_t memory_pages = 0, max_memory_pages = 0;  // of Module::kPageBytes
   AssertionLocations locations;
   std::vector<std::string> function_names;  // by position; empty if the program has no names
 };

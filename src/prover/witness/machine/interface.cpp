@@ -13,8 +13,8 @@ namespace zkp::prover::witness {
 namespace {
 
 constexpr std::uint32_t kElementHeadBytes = offsetof(Element, limbs);
-constexpr std::uint32_t kMostPrimeBytes = 128;
-constexpr std::uint32_t kMostTableBytes = 64 << 20;
+constexpr std::uint32_t kMaxPrimeBytes = 128;
+constexpr std::uint32_t kMaxTableBytes = 64 << 20;
 
 base::Error not_exported(std::string_view name) {
   return invalid_module(
@@ -48,7 +48,7 @@ T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) 
 
 base::Status check_prime(const Module& module, std::uint32_t address, std::uint32_t size_bytes) {
   const base::Bytes prime =
-      initial_bytes(module.data, address, std::min(size_bytes, kMostPrimeBytes));
+      initial_bytes(module.data, address, std::min(size_bytes, kMaxPrimeBytes));
   if (prime.size() == sizeof(Limbs)) {
     // A stand-in, for a circuit whose clients send witnesses, need not have a prime.
     const auto limbs = base::load_le<Limbs>(prime.data());
@@ -118,7 +118,7 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
 // Signals begin with 1, the outputs, and the inputs.
 bool begins_with_all_inputs(const Module& module, const Counter& counter, const Interface& found) {
   const std::uint64_t count = found.inputs.end_of_numbers();
-  if (!found.inputs.are_known() || count > found.witness_size || 4 * count > kMostTableBytes) {
+  if (!found.inputs.are_known() || count > found.witness_size || 4 * count > kMaxTableBytes) {
     return false;
   }
   const base::Bytes signals =
@@ -158,7 +158,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
     ZKP_TRY(found.input_count, constant_of(module, "getInputSize"));
   }
   const auto table = static_cast<std::uint32_t>(found.buffer_address + Element::kBytes);
-  if (counter && counter->address - table <= kMostTableBytes) {
+  if (counter && counter->address - table <= kMaxTableBytes) {
     const std::uint32_t size = found.input_size ? counter->address - table : kOldTableBytes;
     found.inputs =
         DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
@@ -220,7 +220,7 @@ void order_by_wires(const Module& module, const Header& header,
                     std::vector<DeclaredInput>& inputs) {
   const base::Bytes wires =
       initial_bytes(module.data, header.signals_of_wires,
-                    std::min(4 * (1 + header.output_count + header.input_count), kMostTableBytes));
+                    std::min(4 * (1 + header.output_count + header.input_count), kMaxTableBytes));
   std::ranges::sort(inputs, {}, &DeclaredInput::signal);
   // `run` counts the wires with consecutive signals, from the end.
   std::uint32_t run = 0, next = 0;
@@ -273,11 +273,11 @@ base::Result<Interface> read_interface(const Module& module, const Code& code,
   ZKP_TRY(Interface found, module.compiler == Compiler::circom_05 ? read_circom_05(module, code)
                                                                   : read_circom_2(module, code));
   // The witness is stored outside of the program's memory, so its size must be limited separately.
-  const std::uint64_t most = limits.memory_bytes / Element::kBytes;
-  if (found.witness_size == 0 || found.witness_size > most || found.input_count > most) {
+  const std::uint64_t max = limits.memory_bytes / Element::kBytes;
+  if (found.witness_size == 0 || found.witness_size > max || found.input_count > max) {
     return invalid_module(
         fmt::format("it has {} wires and {} inputs, want 1 to {} wires and at most {} inputs",
-                    found.witness_size, found.input_count, most, most));
+                    found.witness_size, found.input_count, max, max));
   }
   return found;
 }

@@ -16,15 +16,15 @@ using base::ErrorCode;
 
 // circom's programs need 21 registers for each template, and calls as deep as their templates and
 // functions are nested.
-constexpr std::size_t kMostRegisters = 1 << 22;
-constexpr std::size_t kMostCalls = 100'000;
+constexpr std::size_t kMaxRegisters = 1 << 22;
+constexpr std::size_t kMaxCalls = 100'000;
 // Limits are checked after this many instructions, which take less than 10 ms.
 constexpr std::int64_t kInstructionsBetweenChecks = 1 << 18;
 constexpr std::int64_t kPowerCost = 500;  // Fr_pow counts as this many instructions.
 
-constexpr std::size_t kMostMessages = 32;
-constexpr std::size_t kMostMessageLength = 256;
-constexpr std::size_t kMostLineLength = 65536;
+constexpr std::size_t kMaxMessages = 32;
+constexpr std::size_t kMaxMessageLength = 256;
+constexpr std::size_t kMaxLineLength = 65536;
 
 Error trap(std::string_view reason) {
   return {ErrorCode::internal, fmt::format("the circuit's program failed: {}", reason)};
@@ -51,7 +51,7 @@ Machine::Machine(const Image& image, const MachineOptions& options, base::Pages 
 base::Result<Machine> Machine::start(const Image& image, const MachineOptions& options) {
   ZKP_TRY(base::Pages memory, reserve_memory(image));
   ZKP_TRY(base::Pages registers,
-          base::Pages::reserve(kMostRegisters * sizeof(std::uint64_t), "the circuit's program"));
+          base::Pages::reserve(kMaxRegisters * sizeof(std::uint64_t), "the circuit's program"));
   return Machine(image, options, std::move(memory), std::move(registers));
 }
 
@@ -97,7 +97,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   std::uint8_t* memory = memory_.data();
   std::uint64_t* r = registers;
   const std::uint64_t* const registers_end =
-      reinterpret_cast<std::uint64_t*>(registers_.data()) + kMostRegisters;
+      reinterpret_cast<std::uint64_t*>(registers_.data()) + kMaxRegisters;
   const Instruction* next = nullptr;
 
   // Returns whether there is room for the function's registers.
@@ -107,7 +107,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     callers[depth++] = {next, r};
     r += first_register;
     const Function& callee = code.functions[entered];
-    if (depth > kMostCalls || callee.registers > registers_end - r) return false;
+    if (depth > kMaxCalls || callee.registers > registers_end - r) return false;
     r[0] = 0;
     std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
     if constexpr (kIsObserved) {
@@ -185,7 +185,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
       case Kind::memory_grow: {
         const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
         const std::uint64_t wanted = pages + address(0);
-        const bool fits = wanted <= image_->most_memory_pages;
+        const bool fits = wanted <= image_->max_memory_pages;
         if (fits) {
           memory_.grow(wanted * Module::kPageBytes);
           memory = memory_.data();
@@ -299,7 +299,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
       }
       return error_of_exception(arguments[0], messages_, image_->locations);
     case Import::print_error_message:
-      if (messages_.size() < kMostMessages) {
+      if (messages_.size() < kMaxMessages) {
         ZKP_TRY(messages_.emplace_back(), read_message(registers));
       }
       break;
@@ -335,7 +335,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
 base::Result<std::string> Machine::read_message(std::uint64_t* registers) {
   std::string text;
   if (!image_->message_character) return text;
-  while (text.size() < kMostMessageLength) {
+  while (text.size() < kMaxMessageLength) {
     ZKP_CHECK(check_limits());
     ZKP_TRY(const std::uint64_t character, run<false>(*image_->message_character, registers));
     const char c = static_cast<char>(character);
@@ -350,7 +350,7 @@ void Machine::add_to_log(std::string_view text) {
   if (text == "\n") {
     options_->log(line_);
     line_.clear();
-  } else if (line_.size() < kMostLineLength) {
+  } else if (line_.size() < kMaxLineLength) {
     if (!line_.empty()) line_ += ' ';
     line_ += text;
   }

@@ -32,7 +32,7 @@ base::Status save_steps(const std::filesystem::path& folder, const base::Sha256D
   return base::write_file(path_of(folder, program), content, base::kPrivateFileMode);
 }
 
-void trim_steps(const std::filesystem::path& folder, std::uint64_t most_bytes) {
+void trim_steps(const std::filesystem::path& folder, std::uint64_t max_bytes) {
   struct File {
     std::filesystem::file_time_type used;
     std::uint64_t bytes;
@@ -49,7 +49,7 @@ void trim_steps(const std::filesystem::path& folder, std::uint64_t most_bytes) {
     sum += bytes;
   }
   std::ranges::sort(files, {}, &File::used);
-  for (auto file = files.begin(); sum > most_bytes && file != files.end(); ++file) {
+  for (auto file = files.begin(); sum > max_bytes && file != files.end(); ++file) {
     std::filesystem::remove(file->path, error);
     sum -= file->bytes;
   }

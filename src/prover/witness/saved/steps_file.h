@@ -17,7 +17,7 @@ base::Status save_steps(const std::filesystem::path& folder, const base::Sha256D
                         const Steps& steps);
 
 // Removes the files that were not used for the longest time, until the others have at most this size.
-void trim_steps(const std::filesystem::path& folder, std::uint64_t most_bytes);
+void trim_steps(const std::filesystem::path& folder, std::uint64_t max_bytes);
 
 // not_found if there are none; data_loss if the file is damaged or of another version of this code.
 base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::path& folder,

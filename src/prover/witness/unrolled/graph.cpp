@@ -11,11 +11,11 @@ namespace {
 __extension__ using Wide = __int128;
 
 constexpr std::int64_t kSmall = std::int64_t{1} << 62;
-constexpr Range kNotSmall{.least = 1, .most = 0};
+constexpr Range kNotSmall{.min = 1, .max = 0};
 
-std::optional<Range> small(Wide least, Wide most) {
-  if (least <= -kSmall || most >= kSmall) return std::nullopt;
-  return Range{static_cast<std::int64_t>(least), static_cast<std::int64_t>(most)};
+std::optional<Range> small(Wide min, Wide max) {
+  if (min <= -kSmall || max >= kSmall) return std::nullopt;
+  return Range{static_cast<std::int64_t>(min), static_cast<std::int64_t>(max)};
 }
 
 // The number that a field element stands for, if it is small.
@@ -134,7 +134,7 @@ std::optional<Limbs> Graph::constant_of(NodeId node) const {
 
 std::optional<Range> Graph::range_of(NodeId node) const {
   const Range& range = ranges_[node];
-  if (range.least > range.most) return std::nullopt;
+  if (range.min > range.max) return std::nullopt;
   return range;
 }
 
@@ -160,7 +160,7 @@ NodeId Graph::select(NodeId condition, NodeId a, NodeId b) {
   const auto range_b = range_of(b);
   std::optional<Range> range;
   if (range_a && range_b) {
-    range = Range{std::min(range_a->least, range_b->least), std::max(range_a->most, range_b->most)};
+    range = Range{std::min(range_a->min, range_b->min), std::max(range_a->max, range_b->max)};
   }
   return intern({.kind = Node::Kind::select, .a = a, .b = b, .c = condition}, range);
 }
@@ -253,8 +253,8 @@ std::optional<NodeId> Graph::simplify_comparison(FieldOperator op, NodeId a, Nod
   const auto range_a = range_of(a);
   const auto range_b = range_of(b);
   if (!range_a || !range_b) return std::nullopt;
-  const bool below = range_a->most < range_b->least;
-  const bool above = range_a->least > range_b->most;
+  const bool below = range_a->max < range_b->min;
+  const bool above = range_a->min > range_b->max;
   switch (op) {
     case FieldOperator::equal:
     case FieldOperator::not_equal: {
@@ -268,18 +268,18 @@ std::optional<NodeId> Graph::simplify_comparison(FieldOperator op, NodeId a, Nod
     }
     case FieldOperator::less:
       if (below) return answer(true);
-      if (range_a->least >= range_b->most) return answer(false);
+      if (range_a->min >= range_b->max) return answer(false);
       break;
     case FieldOperator::greater:
       if (above) return answer(true);
-      if (range_a->most <= range_b->least) return answer(false);
+      if (range_a->max <= range_b->min) return answer(false);
       break;
     case FieldOperator::less_or_equal:
-      if (range_a->most <= range_b->least) return answer(true);
+      if (range_a->max <= range_b->min) return answer(true);
       if (above) return answer(false);
       break;
     default:
-      if (range_a->least >= range_b->most) return answer(true);
+      if (range_a->min >= range_b->max) return answer(true);
       if (below) return answer(false);
       break;
   }
@@ -287,7 +287,7 @@ std::optional<NodeId> Graph::simplify_comparison(FieldOperator op, NodeId a, Nod
 }
 
 std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b) {
-  constexpr unsigned kMostBits = 62;
+  constexpr unsigned kMaxBits = 62;
   const auto right = constant_of(b);
   switch (op) {
     case FieldOperator::integer_divide:
@@ -299,7 +299,7 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
     case FieldOperator::modulo:
       if (!right) break;
       if (const auto power = power_of_two(*right)) {
-        if (*power <= kMostBits) return bits(a, *power, 0);
+        if (*power <= kMaxBits) return bits(a, *power, 0);
         Limbs mask{};
         for (unsigned i = 0; i < *power; ++i) mask[i / 64] |= std::uint64_t{1} << (i % 64);
         return operation(FieldOperator::bit_and, a, constant(mask));
@@ -322,7 +322,7 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
       const auto mask = constant_of(fixed);
       if (!mask || (*mask)[1] != 0 || (*mask)[2] != 0 || (*mask)[3] != 0) break;
       const auto count = static_cast<unsigned>(std::countr_one((*mask)[0]));
-      if (count > kMostBits || (*mask)[0] >> count != 0) break;
+      if (count > kMaxBits || (*mask)[0] >> count != 0) break;
       const Node node = nodes_[other];
       if (node.kind == Node::Kind::operation && node.op == FieldOperator::shift_right) {
         if (const auto shift = constant_of(node.b)) {
@@ -338,14 +338,14 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
 }
 
 NodeId Graph::bits(NodeId a, unsigned count, unsigned shift) {
-  const std::int64_t most = (std::int64_t{1} << count) - 1;
+  const std::int64_t max = (std::int64_t{1} << count) - 1;
   if (count == 0) return constant(0);
   const auto range = range_of(a);
-  if (range && range->least >= 0) {
-    if (shift >= 62 || range->most >> shift == 0) return constant(0);
-    if (shift == 0 && range->most <= most) return a;
+  if (range && range->min >= 0) {
+    if (shift >= 62 || range->max >> shift == 0) return constant(0);
+    if (shift == 0 && range->max <= max) return a;
   }
-  return intern({.kind = Node::Kind::bits, .a = a, .b = count, .c = shift}, Range{0, most});
+  return intern({.kind = Node::Kind::bits, .a = a, .b = count, .c = shift}, Range{0, max});
 }
 
 std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) const {
@@ -356,58 +356,56 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
   const auto range_a = range_of(a);
   const auto range_b = range_of(b);
   const bool both = range_a && range_b;
-  const bool not_negative = both && range_a->least >= 0 && range_b->least >= 0;
+  const bool not_negative = both && range_a->min >= 0 && range_b->min >= 0;
   const auto all_ones = [](std::int64_t value) {
     return static_cast<std::int64_t>(std::bit_ceil(static_cast<std::uint64_t>(value) + 1) - 1);
   };
   switch (op) {
     case FieldOperator::add:
-      if (both)
-        return small(Wide{range_a->least} + range_b->least, Wide{range_a->most} + range_b->most);
+      if (both) return small(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
       break;
     case FieldOperator::subtract:
-      if (both)
-        return small(Wide{range_a->least} - range_b->most, Wide{range_a->most} - range_b->least);
+      if (both) return small(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
       break;
     case FieldOperator::multiply:
       if (both) {
         const std::array<Wide, 4> ends = {
-            Wide{range_a->least} * range_b->least, Wide{range_a->least} * range_b->most,
-            Wide{range_a->most} * range_b->least, Wide{range_a->most} * range_b->most};
+            Wide{range_a->min} * range_b->min, Wide{range_a->min} * range_b->max,
+            Wide{range_a->max} * range_b->min, Wide{range_a->max} * range_b->max};
         return small(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
       }
       break;
     case FieldOperator::negate:
-      if (range_a) return Range{-range_a->most, -range_a->least};
+      if (range_a) return Range{-range_a->max, -range_a->min};
       break;
     case FieldOperator::bit_or:
     case FieldOperator::bit_xor:
-      if (not_negative) return Range{0, all_ones(std::max(range_a->most, range_b->most))};
+      if (not_negative) return Range{0, all_ones(std::max(range_a->max, range_b->max))};
       break;
     case FieldOperator::bit_and:
-      if (range_a && range_a->least >= 0) return Range{0, range_a->most};
-      if (range_b && range_b->least >= 0) return Range{0, range_b->most};
+      if (range_a && range_a->min >= 0) return Range{0, range_a->max};
+      if (range_b && range_b->min >= 0) return Range{0, range_b->max};
       break;
     case FieldOperator::shift_right: {
       const auto count = constant_of(b);
       if (!count) break;
       const auto bits = static_cast<unsigned>((*count)[0]);
-      if (range_a && range_a->least >= 0) {
-        return bits >= 62 ? Range{0, 0} : Range{range_a->least >> bits, range_a->most >> bits};
+      if (range_a && range_a->min >= 0) {
+        return bits >= 62 ? Range{0, 0} : Range{range_a->min >> bits, range_a->max >> bits};
       }
       if (kFieldBits - bits <= 61) return Range{0, (std::int64_t{1} << (kFieldBits - bits)) - 1};
       break;
     }
     case FieldOperator::shift_left: {
       const auto count = constant_of(b);
-      if (!count || (*count)[0] >= 62 || !range_a || range_a->least < 0) break;
-      return small(Wide{range_a->least} << (*count)[0], Wide{range_a->most} << (*count)[0]);
+      if (!count || (*count)[0] >= 62 || !range_a || range_a->min < 0) break;
+      return small(Wide{range_a->min} << (*count)[0], Wide{range_a->max} << (*count)[0]);
     }
     case FieldOperator::integer_divide:
-      if (not_negative) return Range{0, range_a->most};
+      if (not_negative) return Range{0, range_a->max};
       break;
     case FieldOperator::modulo:
-      if (range_b && range_b->least > 0) return Range{0, range_b->most - 1};
+      if (range_b && range_b->min > 0) return Range{0, range_b->max - 1};
       break;
     default:
       break;

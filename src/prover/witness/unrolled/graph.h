@@ -33,9 +33,9 @@ struct Node {
 // The least and the largest value of a node, if they are small: |value| < 2^62. Field elements
 // above r / 2 count as negative.
 struct Range {
-  std::int64_t least = 0, most = 0;
+  std::int64_t min = 0, max = 0;
 
-  [[nodiscard]] bool is_bool() const { return least >= 0 && most <= 1; }
+  [[nodiscard]] bool is_bool() const { return min >= 0 && max <= 1; }
 };
 
 class Graph {

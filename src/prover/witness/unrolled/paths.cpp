@@ -8,11 +8,11 @@ namespace {
 
 // The largest program that we know of, the header of an email, needs 40,000 paths of at most 120
 // conditions, and 20 million steps.
-constexpr std::size_t kMostPaths = 4'000'000;
-constexpr std::uint64_t kMostParts = 20'000'000;  // of joined paths
-constexpr std::uint32_t kMostConditions = 5000;   // functions call themselves as often
-constexpr std::uint64_t kMostSteps = 10'000'000'000;
-constexpr std::size_t kMostAnswers = 10'000'000;  // of about 50 bytes
+constexpr std::size_t kMaxPaths = 4'000'000;
+constexpr std::uint64_t kMaxParts = 20'000'000;  // of joined paths
+constexpr std::uint32_t kMaxConditions = 5000;   // functions call themselves as often
+constexpr std::uint64_t kMaxSteps = 10'000'000'000;
+constexpr std::size_t kMaxAnswers = 10'000'000;  // of about 50 bytes
 constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
 
 }  // namespace
@@ -26,7 +26,7 @@ bool Paths::spend(std::uint64_t steps) const {
   steps_ += steps;
   if (steps_ >= next_check_) {
     next_check_ = steps_ + kStepsBetweenChecks;
-    exhausted_ |= steps_ > kMostSteps || implied_.size() + disjoint_.size() > kMostAnswers ||
+    exhausted_ |= steps_ > kMaxSteps || implied_.size() + disjoint_.size() > kMaxAnswers ||
                   stop_.stop_requested();
   }
   return !exhausted_;
@@ -40,7 +40,7 @@ std::pair<PathId, PathId> Paths::split(PathId path, NodeId condition) {
   }
   const auto half = static_cast<PathId>(paths_.size());
   const std::uint32_t depth = paths_[path].depth + 1;
-  exhausted_ |= depth > kMostConditions || paths_.size() > kMostPaths;
+  exhausted_ |= depth > kMaxConditions || paths_.size() > kMaxPaths;
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   return {half, half + 1};
@@ -91,7 +91,7 @@ PathId Paths::join(PathId a, PathId b) {
   std::uint32_t depth = 0;
   for (const PathId part : parts) depth = std::max(depth, paths_[part].depth);
   part_count_ += parts.size();
-  exhausted_ |= part_count_ > kMostParts || paths_.size() > kMostPaths;
+  exhausted_ |= part_count_ > kMaxParts || paths_.size() > kMaxPaths;
   const auto joined = static_cast<PathId>(paths_.size());
   paths_.push_back({.parts = std::move(parts), .depth = depth + 1});
   paths_.emplace_back();  // keeps halves at even numbers

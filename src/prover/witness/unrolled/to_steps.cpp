@@ -52,7 +52,7 @@ constexpr Uses uses_of(StepKind kind) {
 }
 
 constexpr std::uint32_t kNone = std::numeric_limits<std::uint32_t>::max();
-constexpr std::uint32_t kMostPlaces = 1 << 22;
+constexpr std::uint32_t kMaxPlaces = 1 << 22;
 // Until all places are numbered, these bits mark constants and inputs.
 constexpr std::uint32_t kConstant = 1 << 23;
 constexpr std::uint32_t kInput = 1 << 30;
@@ -105,9 +105,8 @@ class Emitter {
         finish(id, end->second);
         release(id);
       }
-      if (small_.count() > kMostPlaces || wide_.count() > kMostPlaces ||
-          steps_.small_constants.size() > kMostPlaces ||
-          steps_.wide_constants.size() > kMostPlaces) {
+      if (small_.count() > kMaxPlaces || wide_.count() > kMaxPlaces ||
+          steps_.small_constants.size() > kMaxPlaces || steps_.wide_constants.size() > kMaxPlaces) {
         return base::Error{base::ErrorCode::too_large, "it has too many values to be unrolled"};
       }
     }
@@ -178,7 +177,7 @@ class Emitter {
   [[nodiscard]] bool is_small(NodeId id) const { return graph_.range_of(id).has_value(); }
   [[nodiscard]] bool is_not_negative(NodeId id) const {
     const auto range = graph_.range_of(id);
-    return range && range->least >= 0;
+    return range && range->min >= 0;
   }
   [[nodiscard]] bool is_constant(NodeId id) const {
     return nodes_[id].kind == Node::Kind::constant;
@@ -200,7 +199,7 @@ class Emitter {
     Value& value = values_[id];
     if (value.small == kNone) {
       if (is_constant(id)) {
-        value.small = small_constant(graph_.range_of(id)->least);
+        value.small = small_constant(graph_.range_of(id)->min);
       } else {
         value.small = small_.take();
         add(StepKind::standard_to_small, value.small, {.a = standard(id)});
@@ -382,7 +381,7 @@ class Emitter {
   }
 
   void emit_shift(NodeId id, const Node& node) {
-    constexpr std::int64_t kMostSmallShift = 62;
+    constexpr std::int64_t kMaxSmallShift = 62;
     const bool left = node.op == FieldOperator::shift_left;
     const auto count = graph_.constant_of(node.b);
     if (!count) {
@@ -399,7 +398,7 @@ class Emitter {
     const auto bits = static_cast<std::int64_t>((*count)[0]);
     if (is_not_negative(node.a) && is_small(id)) {
       return produce_small(id, left ? StepKind::shift_left : StepKind::shift_right,
-                           {small(node.a), small_constant(std::min(bits, kMostSmallShift))});
+                           {small(node.a), small_constant(std::min(bits, kMaxSmallShift))});
     }
     produce_standard(id, left ? StepKind::wide_shift_left : StepKind::wide_shift_right,
                      {standard(node.a), small_constant(bits)});

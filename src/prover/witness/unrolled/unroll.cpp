@@ -14,11 +14,11 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kMostRegisters = 1 << 20;
+constexpr std::size_t kMaxRegisters = 1 << 20;
 constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
-constexpr std::uint64_t kMostMemoryBytes = std::uint64_t{1} << 30;
-constexpr std::size_t kMostVersions = 10'000'000;  // of 24 or 32 bytes
-constexpr std::uint32_t kMostAlternatives = 256;   // of a choice
+constexpr std::uint64_t kMaxMemoryBytes = std::uint64_t{1} << 30;
+constexpr std::size_t kMaxVersions = 10'000'000;  // of 24 or 32 bytes
+constexpr std::uint32_t kMaxAlternatives = 256;   // of a choice
 constexpr std::size_t kWordBytes = 4;
 
 Error not_possible(std::string_view reason) {
@@ -42,8 +42,8 @@ class Unroller {
         memory_(std::move(memory)),
         marks_(std::move(marks)),
         memory_bytes_(image.memory_pages * Module::kPageBytes),
-        registers_(kMostRegisters),
-        register_marks_(kMostRegisters) {
+        registers_(kMaxRegisters),
+        register_marks_(kMaxRegisters) {
     for (const DataSegment& segment : image.data) {
       std::ranges::copy(segment.bytes, memory_.data() + segment.address);
     }
@@ -146,8 +146,8 @@ class Unroller {
     if (limits_.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
     if (instructions_ > limits_.instructions || graph_.nodes().size() > limits_.nodes ||
         paths_.is_exhausted() ||
-        integers_.count() + elements_.count() + choices_.size() > kMostVersions ||
-        memory_bytes_ > kMostMemoryBytes) {
+        integers_.count() + elements_.count() + choices_.size() > kMaxVersions ||
+        memory_bytes_ > kMaxMemoryBytes) {
       return Error{ErrorCode::too_large, "it does too much to be unrolled"};
     }
     return {};
@@ -155,7 +155,7 @@ class Unroller {
 
   base::Status enter(std::uint32_t function, std::size_t registers, std::uint32_t return_position) {
     const Function& callee = code_.functions[function];
-    if (registers + callee.registers > kMostRegisters) {
+    if (registers + callee.registers > kMaxRegisters) {
       return Error{ErrorCode::too_large, "its calls are nested too deeply"};
     }
     const std::size_t locals = registers + 1 + callee.type.parameters;
@@ -394,10 +394,10 @@ class Unroller {
   Integer choose(PathId path, const Integer& a, const Integer& b) {
     const auto size_of = [&](const Integer& integer) {
       if (integer.kind == Integer::Kind::choice) return choices_[base::to_size(integer.value)].size;
-      return integer.kind == Integer::Kind::known ? 1 : kMostAlternatives;
+      return integer.kind == Integer::Kind::known ? 1 : kMaxAlternatives;
     };
     const std::uint32_t size = size_of(a) + size_of(b);
-    if (a == b || size > kMostAlternatives) return either(path, a, b);
+    if (a == b || size > kMaxAlternatives) return either(path, a, b);
     choices_.push_back({.path = path, .within = path_, .a = a, .b = b, .size = size});
     return {.kind = Integer::Kind::choice, .value = choices_.size() - 1};
   }
@@ -580,7 +580,7 @@ class Unroller {
   base::Status grow_memory(const Instruction& i) {
     ZKP_TRY(const std::uint32_t more, number(i, 0));
     const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
-    if (pages + more > image_.most_memory_pages) return abandon();
+    if (pages + more > image_.max_memory_pages) return abandon();
     memory_bytes_ = (pages + more) * Module::kPageBytes;
     memory_.grow(memory_bytes_);
     marks_.grow(memory_bytes_);

@@ -14,17 +14,17 @@ namespace {
 using base::ByteView;
 
 constexpr std::array<std::uint8_t, 8> kStart = {0, 'a', 's', 'm', 1, 0, 0, 0};
-constexpr std::uint32_t kMostPages = 65536;
+constexpr std::uint32_t kMaxPages = 65536;
 // circom 0.5 has its stack at the end of the memory that it gets. Only used pages take space.
 constexpr std::uint32_t kStackPages = 4096;
 // The limits of browsers (WebAssembly JavaScript Interface, "Implementation-defined Limits").
-constexpr std::uint32_t kMostTableElements = 10'000'000;  // circom 0.5 has one for each component
-constexpr std::uint32_t kMostFunctions = 1'000'000;
+constexpr std::uint32_t kMaxTableElements = 10'000'000;  // circom 0.5 has one for each component
+constexpr std::uint32_t kMaxFunctions = 1'000'000;
 // Far above circom's programs.
-constexpr std::uint32_t kMostImports = 1000;
-constexpr std::uint32_t kMostExports = 1000;
-constexpr std::uint32_t kMostTypes = 10'000;
-constexpr std::uint32_t kMostSegments = 1'000'000;  // of data
+constexpr std::uint32_t kMaxImports = 1000;
+constexpr std::uint32_t kMaxExports = 1000;
+constexpr std::uint32_t kMaxTypes = 10'000;
+constexpr std::uint32_t kMaxSegments = 1'000'000;  // of data
 
 enum Section : std::uint8_t {
   custom = 0,
@@ -61,11 +61,11 @@ constexpr auto kImports = std::to_array<ImportedFunction>({
     {"runtime.logStartComponent", Import::ignored},
     {"runtime.logFinishComponent", Import::ignored},
 });
-constexpr std::size_t kMostShownNameBytes = 64;
+constexpr std::size_t kMaxShownNameBytes = 64;
 
 struct SizeLimits {
-  std::uint32_t least;
-  std::optional<std::uint32_t> most;
+  std::uint32_t min;
+  std::optional<std::uint32_t> max;
 };
 
 // Reads the limits of a table or memory. Only the flag "has a maximum" is allowed, which excludes
@@ -73,10 +73,10 @@ struct SizeLimits {
 base::Result<SizeLimits> read_limits(WasmReader& reader, std::string_view what) {
   const std::uint8_t flags = reader.byte();
   if (flags > 1) return invalid_module(fmt::format("the {} is shared or 64-bit", what));
-  SizeLimits limits{.least = reader.u32(), .most = std::nullopt};
-  if (flags == 1) limits.most = reader.u32();
+  SizeLimits limits{.min = reader.u32(), .max = std::nullopt};
+  if (flags == 1) limits.max = reader.u32();
   if (reader.failed()) return invalid_module(fmt::format("the {} is damaged", what));
-  if (limits.most && *limits.most < limits.least) {
+  if (limits.max && *limits.max < limits.min) {
     return invalid_module(fmt::format("the {} has a maximum below its minimum", what));
   }
   return limits;
@@ -117,9 +117,8 @@ class ModuleReader {
     }
     ZKP_CHECK(check());
     if (module_.compiler == Compiler::circom_05) {
-      module_.memory_pages =
-          std::min(module_.memory_pages + kStackPages, module_.most_memory_pages);
-      module_.most_memory_pages = module_.memory_pages;
+      module_.memory_pages = std::min(module_.memory_pages + kStackPages, module_.max_memory_pages);
+      module_.max_memory_pages = module_.memory_pages;
     }
     read_names(names);
     return {};
@@ -175,7 +174,7 @@ class ModuleReader {
   base::Status read_types(WasmReader& reader) {
     constexpr std::uint8_t kFunctionType = 0x60;
     const std::uint32_t count = reader.u32();
-    if (count > kMostTypes) return module_over_limit("the number of types", count, kMostTypes);
+    if (count > kMaxTypes) return module_over_limit("the number of types", count, kMaxTypes);
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.byte() != kFunctionType) {
         return invalid_module("it has a type that is not a function type");
@@ -190,11 +189,10 @@ class ModuleReader {
 
   base::Status read_imports(WasmReader& reader) {
     const std::uint32_t count = reader.u32();
-    if (count > kMostImports)
-      return module_over_limit("the number of imports", count, kMostImports);
+    if (count > kMaxImports) return module_over_limit("the number of imports", count, kMaxImports);
     for (std::uint32_t i = 0; i < count; ++i) {
-      std::string name = printable(reader.block(), kMostShownNameBytes);
-      name += "." + printable(reader.block(), kMostShownNameBytes);
+      std::string name = printable(reader.block(), kMaxShownNameBytes);
+      name += "." + printable(reader.block(), kMaxShownNameBytes);
       const auto kind = static_cast<ExternalKind>(reader.byte());
       if (reader.failed()) break;
       if (kind == ExternalKind::memory && name == "env.memory") {
@@ -209,7 +207,7 @@ class ModuleReader {
       }
       ZKP_CHECK(add_function(reader.u32()));
       if (const FunctionType& type = module_.types[module_.type_of.back()];
-          type.parameters > kMostImportParameters || type.has_result) {
+          type.parameters > kMaxImportParameters || type.has_result) {
         return invalid_module(fmt::format("it imports {} with other parameters", name));
       }
       module_.imports.push_back(known->import);
@@ -225,8 +223,8 @@ class ModuleReader {
 
   base::Status read_functions(WasmReader& reader) {
     const std::uint32_t count = reader.u32();
-    if (count > kMostFunctions) {
-      return module_over_limit("the number of functions", count, kMostFunctions);
+    if (count > kMaxFunctions) {
+      return module_over_limit("the number of functions", count, kMaxFunctions);
     }
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       ZKP_CHECK(add_function(reader.u32()));
@@ -242,26 +240,26 @@ class ModuleReader {
       return invalid_module("want one function table");
     }
     ZKP_TRY(const SizeLimits limits, read_limits(reader, "table"));
-    if (limits.least > kMostTableElements) {
-      return module_over_limit("the table's minimum", limits.least, kMostTableElements);
+    if (limits.min > kMaxTableElements) {
+      return module_over_limit("the table's minimum", limits.min, kMaxTableElements);
     }
-    module_.table.assign(limits.least, Module::kNoFunction);
+    module_.table.assign(limits.min, Module::kNoFunction);
     return {};
   }
 
   base::Status read_memory(WasmReader& reader) {
     if (std::exchange(has_memory_, true)) return invalid_module("want one memory");
     ZKP_TRY(const SizeLimits limits, read_limits(reader, "memory"));
-    module_.most_memory_pages = static_cast<std::uint32_t>(std::min<std::uint64_t>(
-        {limits_.memory_bytes / Module::kPageBytes, kMostPages, limits.most.value_or(kMostPages)}));
+    module_.max_memory_pages = static_cast<std::uint32_t>(std::min<std::uint64_t>(
+        {limits_.memory_bytes / Module::kPageBytes, kMaxPages, limits.max.value_or(kMaxPages)}));
     // circom 0.5 asks for 2000 pages, whatever it needs.
     if (module_.compiler == Compiler::circom_05) return {};
-    return need_memory(limits.least * Module::kPageBytes);
+    return need_memory(limits.min * Module::kPageBytes);
   }
 
   base::Status need_memory(std::uint64_t bytes) {
-    const std::uint64_t most = module_.most_memory_pages * Module::kPageBytes;
-    if (bytes > most) return module_over_limit("the memory's minimum in bytes", bytes, most);
+    const std::uint64_t max = module_.max_memory_pages * Module::kPageBytes;
+    if (bytes > max) return module_over_limit("the memory's minimum in bytes", bytes, max);
     const std::uint64_t pages = (bytes + Module::kPageBytes - 1) / Module::kPageBytes;
     module_.memory_pages = std::max(module_.memory_pages, static_cast<std::uint32_t>(pages));
     return {};
@@ -269,8 +267,8 @@ class ModuleReader {
 
   base::Status read_exports(WasmReader& reader) {
     const std::uint32_t count = reader.u32();
-    if (count > kMostExports) {
-      return module_over_limit("the number of exports", count, kMostExports);
+    if (count > kMaxExports) {
+      return module_over_limit("the number of exports", count, kMaxExports);
     }
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       const ByteView name = reader.block();
@@ -316,8 +314,8 @@ class ModuleReader {
 
   base::Status read_data(WasmReader& reader) {
     const std::uint32_t count = reader.u32();
-    if (count > kMostSegments) {
-      return module_over_limit("the number of data segments", count, kMostSegments);
+    if (count > kMaxSegments) {
+      return module_over_limit("the number of data segments", count, kMaxSegments);
     }
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.u32() != 0) return invalid_module("it has another kind of data segment");

@@ -32,7 +32,7 @@ enum class Import : std::uint8_t {
   log,      // the same
   ignored,  // for debuggers
 };
-inline constexpr std::size_t kMostImportParameters = 6;
+inline constexpr std::size_t kMaxImportParameters = 6;
 
 struct FunctionType {
   std::uint32_t parameters = 0;
@@ -63,7 +63,7 @@ struct Module {
   std::vector<std::uint32_t> table;     // function indices or kNoFunction
   std::map<std::string_view, std::uint32_t> exports;  // functions only
   std::vector<DataSegment> data;
-  std::uint32_t memory_pages = 0, most_memory_pages = 0;  // of kPageBytes
+  std::uint32_t memory_pages = 0, max_memory_pages = 0;  // of kPageBytes
 
   static constexpr std::uint64_t kPageBytes = 65536;
 

@@ -13,15 +13,15 @@ namespace {
 
 // circom's functions have about 20 locals. They need a value on the operand stack for each term of a
 // sum, and a block for each `else if`.
-constexpr std::uint32_t kMostLocals = 10'000;
-constexpr std::uint32_t kMostStack = 55'000;
-static_assert(kMostLocals + kMostStack + 2 < UINT16_MAX, "each of them has a register");
-constexpr std::size_t kMostBlocks = 1'000'000;
+constexpr std::uint32_t kMaxLocals = 10'000;
+constexpr std::uint32_t kMaxStack = 55'000;
+static_assert(kMaxLocals + kMaxStack + 2 < UINT16_MAX, "each of them has a register");
+constexpr std::size_t kMaxBlocks = 1'000'000;
 // Values further down on the operand stack are in their own registers, so that the work for an
 // instruction does not grow with the stack.
-constexpr std::size_t kMostUnsettled = 64;
+constexpr std::size_t kMaxUnsettled = 64;
 // A program of 6 MB has 142,000 instructions.
-constexpr std::size_t kMostInstructions = 16'000'000;
+constexpr std::size_t kMaxInstructions = 16'000'000;
 
 enum Opcode : std::uint8_t {
   unreachable = 0x00,
@@ -97,8 +97,8 @@ class FunctionTranslator {
       locals += code_.u32();
       (void)code_.byte();  // their type
     }
-    if (locals > kMostLocals) {
-      return module_over_limit("a function's number of locals", locals, kMostLocals);
+    if (locals > kMaxLocals) {
+      return module_over_limit("a function's number of locals", locals, kMaxLocals);
     }
     locals_ = static_cast<std::uint16_t>(locals);
     Function function{
@@ -112,13 +112,13 @@ class FunctionTranslator {
       if (no_value_) {
         return invalid_module("a function takes a value from its empty operand stack");
       }
-      if (stack_.size() > kMostStack) {
+      if (stack_.size() > kMaxStack) {
         return module_over_limit("the depth of an expression, or the number of terms of a sum,",
-                                 stack_.size(), kMostStack);
+                                 stack_.size(), kMaxStack);
       }
       if (first_unsettled() > 0) settle(first_unsettled() - 1);
-      if (out_.size() > kMostInstructions) {
-        return module_over_limit("its number of instructions", out_.size(), kMostInstructions);
+      if (out_.size() > kMaxInstructions) {
+        return module_over_limit("its number of instructions", out_.size(), kMaxInstructions);
       }
     }
     if (!code_.at_end()) return invalid_module("a function has code after its end");
@@ -128,7 +128,7 @@ class FunctionTranslator {
       const std::string_view name = module_.names[index];
       function.prepares_message = name == "buildBufferMessage" || name == "buildLogMessage";
     }
-    function.registers = static_cast<std::uint16_t>(register_of(0) + most_stack_ + 1);
+    function.registers = static_cast<std::uint16_t>(register_of(0) + max_stack_ + 1);
     return function;
   }
 
@@ -147,7 +147,7 @@ class FunctionTranslator {
 
   // The register of a position on the operand stack.
   std::uint16_t register_of(std::size_t stack_position) {
-    most_stack_ = std::max(most_stack_, stack_position);
+    max_stack_ = std::max(max_stack_, stack_position);
     return static_cast<std::uint16_t>(1 + locals_ + stack_position);
   }
 
@@ -218,7 +218,7 @@ class FunctionTranslator {
     stack_[stack_position] = {own, 0};
   }
   [[nodiscard]] std::size_t first_unsettled() const {
-    return stack_.size() - std::min(stack_.size(), kMostUnsettled);
+    return stack_.size() - std::min(stack_.size(), kMaxUnsettled);
   }
   void settle_all() {
     for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) settle(i);
@@ -364,8 +364,8 @@ class FunctionTranslator {
     if (!has_result && type != kNoResult) {
       return invalid_module("it has a block of more than one result");
     }
-    if (blocks_.size() == kMostBlocks) {
-      return module_over_limit("the depth of blocks", kMostBlocks + 1, kMostBlocks);
+    if (blocks_.size() == kMaxBlocks) {
+      return module_over_limit("the depth of blocks", kMaxBlocks + 1, kMaxBlocks);
     }
     std::optional<Instruction> jump;
     if (opcode == Opcode::if_) jump = pop_jump(false);
@@ -465,7 +465,7 @@ class FunctionTranslator {
   // Optimisers make such tables from chains of conditions. This makes a chain again.
   base::Status jump_by_table() {
     const std::uint32_t count = code_.u32();
-    if (count > kMostBlocks) return module_over_limit("a table of branches", count, kMostBlocks);
+    if (count > kMaxBlocks) return module_over_limit("a table of branches", count, kMaxBlocks);
     const Value index = pop();
     const std::uint16_t kept = register_of(stack_.size() + 1);
     move(kept, index);
@@ -567,7 +567,7 @@ class FunctionTranslator {
   }
 
   base::Status call_import(Import import, const FunctionType& type) {
-    std::array<Value, kMostImportParameters> arguments{};
+    std::array<Value, kMaxImportParameters> arguments{};
     for (std::size_t i = type.parameters; i-- > 0;) arguments[i] = pop();
     if (import == Import::ignored) return {};
     emit({.kind = Kind::call_import,
@@ -630,7 +630,7 @@ class FunctionTranslator {
   std::uint16_t locals_ = 0;
   std::vector<Value> stack_;
   bool no_value_ = false;  // a value was taken from the empty stack
-  std::size_t most_stack_ = 0;
+  std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;
   std::uint32_t last_target_ = 0;  // the last position that a jump or a call can lead to
   bool dead_ = false;

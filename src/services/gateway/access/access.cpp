@@ -142,7 +142,7 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
   const auto& grant = credentials.grant;
   Caller caller{.project = key.project,
                 .role = key.role,
-                .most_pending_tasks = key.most_pending_tasks,
+                .max_pending_tasks = key.max_pending_tasks,
                 .key_id = key.id,
                 .has_session = grant && !grant->limits,
                 .sees_all_metrics = key.sees_all_metrics};
@@ -151,7 +151,7 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
     caller.rates.push_back(token_rates_.of(credentials.token, *grant, clock_.now()));
     caller.visitor = grant->limits->visitor;
     caller.circuits = grant->limits->circuits;
-    caller.most_request_bytes = grant->limits->most_request_bytes;
+    caller.max_request_bytes = grant->limits->max_request_bytes;
   }
   request.owner = key.project.value;
   request.sender = std::move(caller);
@@ -180,9 +180,9 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
   const auto forbid = [&](const std::string& detail) {
     return http::problem(403, "permission_denied", detail, request.request_id);
   };
-  const auto limit = [&](const char* what, std::uint64_t most) {
+  const auto limit = [&](const char* what, std::uint64_t max) {
     return http::problem(429, "resource_exhausted",
-                         fmt::format("this {} allows {} requests per second", what, most),
+                         fmt::format("this {} allows {} requests per second", what, max),
                          request.request_id);
   };
   if (credentials.grant && credentials.grant->limits) {
@@ -193,11 +193,11 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
     }
     if (!token_rates_.of(credentials.token, *credentials.grant, clock_.now())
              ->allows(RateLimit::Clock::now())) {
-      return limit("token", limits.most_requests_per_second);
+      return limit("token", limits.max_requests_per_second);
     }
   }
   if (!key.rate.allows(RateLimit::Clock::now())) {
-    return limit("API key", key.key.most_requests_per_second);
+    return limit("API key", key.key.max_requests_per_second);
   }
   if (key.key.role >= *operation.role) return std::nullopt;
   if (key.key.sees_all_metrics && operation.pattern == "/metrics") return std::nullopt;

@@ -17,14 +17,14 @@ namespace zkp::services::gateway {
 struct Caller {
   statement::ProjectId project;
   network::store::Role role = network::store::Role::read;
-  std::uint64_t most_pending_tasks = 0;  // of the project; 0: no quota
-  std::string key_id;                    // empty: the gateway needs no API keys
-  bool has_session = false;              // the request has a session's token instead of a key
+  std::uint64_t max_pending_tasks = 0;  // of the project; 0: no quota
+  std::string key_id;                   // empty: the gateway needs no API keys
+  bool has_session = false;             // the request has a session's token instead of a key
   bool sees_all_metrics = false;
   // The id of a visitor (tokens.h). Empty for everybody else.
   std::string visitor;
-  std::vector<std::string> circuits;   // the only ones that a visitor may use
-  std::size_t most_request_bytes = 0;  // of a visitor
+  std::vector<std::string> circuits;  // the only ones that a visitor may use
+  std::size_t max_request_bytes = 0;  // of a visitor
   // Of the key and of the token. Each has counted this request.
   std::vector<std::shared_ptr<RateLimit>> rates = {};
 
@@ -35,8 +35,8 @@ struct Caller {
   }
   // The largest body or file that the caller may send. Visitors may usually send little, because
   // everybody can get a token, and each slow request keeps its body in memory.
-  [[nodiscard]] std::size_t most_bytes(std::size_t usual) const {
-    return is_visitor() ? std::min(usual, most_request_bytes) : usual;
+  [[nodiscard]] std::size_t max_bytes(std::size_t usual) const {
+    return is_visitor() ? std::min(usual, max_request_bytes) : usual;
   }
 
   // Together, visitors get half of what their project may hold, because everybody can become one.

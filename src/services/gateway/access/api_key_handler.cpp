@@ -18,14 +18,14 @@ using network::store::ApiKey;
 using nlohmann::ordered_json;
 
 // Each gateway reads all keys every second. `zkp keys create` has no such limit.
-constexpr std::size_t kMostKeys = 1'000;
+constexpr std::size_t kMaxKeys = 1'000;
 constexpr std::uint64_t kHighestLimit = 1'000'000;
 
 // Reads an optional limit. `creators`: that of the creating key; 0: none.
 std::uint64_t read_limit(const nlohmann::json& body, const char* member, std::uint64_t creators,
                          BodyReader& reader) {
-  const auto most = static_cast<std::int64_t>(creators > 0 ? creators : kHighestLimit);
-  const auto limit = reader.number(body, "", member, 1, most);
+  const auto max = static_cast<std::int64_t>(creators > 0 ? creators : kHighestLimit);
+  const auto limit = reader.number(body, "", member, 1, max);
   return limit ? static_cast<std::uint64_t>(*limit) : creators;
 }
 
@@ -52,11 +52,11 @@ base::Result<ApiKey> read_key(std::string_view text, const ApiKey& creator) {
       reader.refuse("/label",
                     fmt::format("want a text that says who or what the key is for, with at most {} "
                                 "bytes and without control characters",
-                                network::store::kMostLabelBytes));
+                                network::store::kMaxLabelBytes));
     }
-    key.most_requests_per_second =
-        read_limit(body, "requests_per_second", creator.most_requests_per_second, reader);
-    key.most_pending_tasks = read_limit(body, "most_pending", creator.most_pending_tasks, reader);
+    key.max_requests_per_second =
+        read_limit(body, "requests_per_second", creator.max_requests_per_second, reader);
+    key.max_pending_tasks = read_limit(body, "most_pending", creator.max_pending_tasks, reader);
   }
   ZKP_CHECK(std::move(reader).status());
   return key;
@@ -66,8 +66,8 @@ base::Result<ApiKey> read_key(std::string_view text, const ApiKey& creator) {
 
 ordered_json api_key_json(const ApiKey& key) {
   ordered_json json{{"id", key.id}, {"role", name_of(key.role)}, {"label", key.label}};
-  if (key.most_requests_per_second > 0) json["requests_per_second"] = key.most_requests_per_second;
-  if (key.most_pending_tasks > 0) json["most_pending"] = key.most_pending_tasks;
+  if (key.max_requests_per_second > 0) json["requests_per_second"] = key.max_requests_per_second;
+  if (key.max_pending_tasks > 0) json["most_pending"] = key.max_pending_tasks;
   if (key.sees_all_metrics) json["all_metrics"] = true;
   json["created_at"] = base::to_rfc3339(key.created_at);
   if (key.revoked_at) json["revoked_at"] = base::to_rfc3339(*key.revoked_at);
@@ -99,7 +99,7 @@ ApiKeyHandler::Reply ApiKeyHandler::create(const Request& request) const {
   const Caller& caller = caller_of(request);
   ZKP_TRY(const auto keys, keys_to_change(caller));
   ZKP_TRY(ApiKey key, read_key(request.body, *std::ranges::find(keys, caller.key_id, &ApiKey::id)));
-  if (keys.size() >= kMostKeys) {
+  if (keys.size() >= kMaxKeys) {
     return Error{
         ErrorCode::conflict,
         fmt::format("the project has {} API keys, with the revoked ones. Only the operator "

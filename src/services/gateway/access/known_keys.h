@@ -20,7 +20,7 @@ class KnownKeys {
  public:
   struct Key {
     explicit Key(network::store::ApiKey of)
-        : key(std::move(of)), rate(key.most_requests_per_second, RateLimit::Clock::now()) {}
+        : key(std::move(of)), rate(key.max_requests_per_second, RateLimit::Clock::now()) {}
     const network::store::ApiKey key;
     RateLimit rate;
   };

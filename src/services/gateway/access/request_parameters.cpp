@@ -17,8 +17,8 @@ using network::task::TaskId;
 using std::chrono::milliseconds;
 
 constexpr milliseconds kLongestWait{60'000};
-constexpr std::size_t kUsuallyListed = 50, kMostListed = 200;
-constexpr std::size_t kMostKeyCharacters = 255;
+constexpr std::size_t kUsuallyListed = 50, kMaxListed = 200;
+constexpr std::size_t kMaxKeyCharacters = 255;
 
 template <class Number>
 std::optional<Number> number_of(std::string_view digits) {
@@ -54,8 +54,8 @@ base::Result<std::size_t> limit_of(const http::Request& request) {
   const auto text = request.query_value("limit");
   if (!text || text->empty()) return kUsuallyListed;
   const auto limit = number_of<std::size_t>(*text);
-  if (limit && *limit > 0 && *limit <= kMostListed) return *limit;
-  return Error{ErrorCode::invalid_argument, fmt::format("limit: want 1 to {}", kMostListed)};
+  if (limit && *limit > 0 && *limit <= kMaxListed) return *limit;
+  return Error{ErrorCode::invalid_argument, fmt::format("limit: want 1 to {}", kMaxListed)};
 }
 
 std::string cursor_of(const http::Request& request) {
@@ -82,14 +82,14 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
 base::Result<std::string> idempotency_key(const http::Request& request) {
   const auto key = request.header("Idempotency-Key");
   if (!key) return std::string();
-  const bool fits = !key->empty() && key->size() <= kMostKeyCharacters &&
+  const bool fits = !key->empty() && key->size() <= kMaxKeyCharacters &&
                     std::ranges::all_of(*key, [](char c) { return c > ' ' && c <= '~'; });
   const Caller& caller = caller_of(request);
   if (fits && caller.is_visitor()) return fmt::format("visitor {} {}", caller.visitor, *key);
   if (fits) return std::string(*key);
   return Error{ErrorCode::invalid_argument,
                fmt::format("Idempotency-Key: want 1 to {} visible ASCII characters without spaces",
-                           kMostKeyCharacters)};
+                           kMaxKeyCharacters)};
 }
 
 }  // namespace zkp::services::gateway

@@ -17,25 +17,25 @@ namespace http = network::http;
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::int64_t kUsualSeconds = 600, kMostSeconds = 3600;
-constexpr std::int64_t kUsualRate = 5, kMostRate = 1000;
-constexpr std::int64_t kUsualRequestKib = 256, kMostRequestKib = 1 << 20;
-constexpr std::size_t kMostCircuits = 20, kMostNameBytes = 64;
+constexpr std::int64_t kUsualSeconds = 600, kMaxSeconds = 3600;
+constexpr std::int64_t kUsualRate = 5, kMaxRate = 1000;
+constexpr std::int64_t kUsualRequestKib = 256, kMaxRequestKib = 1 << 20;
+constexpr std::size_t kMaxCircuits = 20, kMaxNameBytes = 64;
 
 std::vector<std::string> read_circuits(const nlohmann::json& body, BodyReader& reader) {
   const auto list = body.find("circuits");
   const auto is_name = [](const nlohmann::json& name) {
     return name.is_string() && !name.get_ref<const std::string&>().empty() &&
-           name.get_ref<const std::string&>().size() <= kMostNameBytes &&
+           name.get_ref<const std::string&>().size() <= kMaxNameBytes &&
            name.get_ref<const std::string&>().find_first_of("/@") == std::string::npos;
   };
-  if (list != body.end() && list->is_array() && !list->empty() && list->size() <= kMostCircuits &&
+  if (list != body.end() && list->is_array() && !list->empty() && list->size() <= kMaxCircuits &&
       std::ranges::all_of(*list, is_name)) {
     return list->get<std::vector<std::string>>();
   }
   reader.refuse("/circuits",
                 fmt::format("want a list of 1 to {} names of circuits, without versions and sizes",
-                            kMostCircuits));
+                            kMaxCircuits));
   return {};
 }
 
@@ -76,14 +76,14 @@ TokenHandler::Reply TokenHandler::issue(const http::Request& request) const {
       reader.refuse("/origin", "want one of the origins in the gateway's setting --cors-origin");
     }
     const std::int64_t rate =
-        reader.number(body, "", "most_requests_per_second", 1, kMostRate).value_or(kUsualRate);
-    limits.most_requests_per_second = static_cast<std::uint64_t>(rate);
+        reader.number(body, "", "most_requests_per_second", 1, kMaxRate).value_or(kUsualRate);
+    limits.max_requests_per_second = static_cast<std::uint64_t>(rate);
     const std::int64_t kib =
-        reader.number(body, "", "most_request_kib", 1, kMostRequestKib).value_or(kUsualRequestKib);
-    limits.most_request_bytes = static_cast<std::size_t>(kib) << 10;
+        reader.number(body, "", "most_request_kib", 1, kMaxRequestKib).value_or(kUsualRequestKib);
+    limits.max_request_bytes = static_cast<std::size_t>(kib) << 10;
     grant.end = clock_.now() +
                 std::chrono::seconds(
-                    reader.number(body, "", "duration_s", 1, kMostSeconds).value_or(kUsualSeconds));
+                    reader.number(body, "", "duration_s", 1, kMaxSeconds).value_or(kUsualSeconds));
   }
   ZKP_CHECK(std::move(reader).status());
   return json_reply(201,

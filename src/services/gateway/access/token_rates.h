@@ -29,7 +29,7 @@ class TokenRates {
   struct Used {
     Used(const Grant& grant, RateLimit::Clock::time_point now)
         : end(grant.end),
-          rate(std::make_shared<RateLimit>(grant.limits->most_requests_per_second, now)) {}
+          rate(std::make_shared<RateLimit>(grant.limits->max_requests_per_second, now)) {}
     base::Time end;
     std::shared_ptr<RateLimit> rate;
   };

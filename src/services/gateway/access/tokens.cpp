@@ -23,8 +23,8 @@ std::string Tokens::issue(const Grant& grant) const {
     claim["limits"] = {{"visitor", grant.limits->visitor},
                        {"circuits", grant.limits->circuits},
                        {"origin", grant.limits->origin},
-                       {"requests_per_second", grant.limits->most_requests_per_second},
-                       {"request_bytes", grant.limits->most_request_bytes}};
+                       {"requests_per_second", grant.limits->max_requests_per_second},
+                       {"request_bytes", grant.limits->max_request_bytes}};
   }
   const std::string text = base::to_hex(base::as_bytes(claim.dump()));
   return fmt::format("{}{}_{}", kPrefix, text, sign(text));
@@ -46,8 +46,8 @@ std::optional<Grant> Tokens::read(std::string_view token) const {
     grant.limits = VisitorLimits{.visitor = limits->at("visitor"),
                                  .circuits = limits->at("circuits"),
                                  .origin = limits->at("origin"),
-                                 .most_requests_per_second = limits->at("requests_per_second"),
-                                 .most_request_bytes = limits->at("request_bytes")};
+                                 .max_requests_per_second = limits->at("requests_per_second"),
+                                 .max_request_bytes = limits->at("request_bytes")};
   }
   if (clock_.now() >= grant.end) return std::nullopt;
   return grant;

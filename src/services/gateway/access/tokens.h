@@ -16,8 +16,8 @@ struct VisitorLimits {
   std::string visitor;                // the application's id for him, or a random one
   std::vector<std::string> circuits;  // names without sizes and versions
   std::string origin;                 // of the pages that may use the token
-  std::uint64_t most_requests_per_second = 0;
-  std::size_t most_request_bytes = 0;
+  std::uint64_t max_requests_per_second = 0;
+  std::size_t max_request_bytes = 0;
   friend bool operator==(const VisitorLimits&, const VisitorLimits&) = default;
 };
 

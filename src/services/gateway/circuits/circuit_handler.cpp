@@ -16,7 +16,7 @@ namespace http = network::http;
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMostVersions = 100;  // of a name, and keys of a family
+constexpr std::size_t kMaxVersions = 100;  // of a name, and keys of a family
 constexpr std::size_t kWholeList = std::numeric_limits<std::int32_t>::max();
 
 // The name of the family or circuit in the request.
@@ -70,8 +70,8 @@ base::Status add_failed_task(const Circuit& circuit, network::store::Store& stor
 }  // namespace
 
 base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::CircuitName& name) {
-  return store_.circuits_of(
-      name, compatibility_ == Compatibility::release_1 ? kWholeList : kMostVersions);
+  return store_.circuits_of(name,
+                            compatibility_ == Compatibility::release_1 ? kWholeList : kMaxVersions);
 }
 
 base::Result<ordered_json> CircuitHandler::family_with_circuits(const prover::Family& family) {

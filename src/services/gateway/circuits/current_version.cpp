@@ -30,8 +30,8 @@ base::Result<Change> read_change(std::string_view text) {
   Change change;
   if (reader.is_object(body, "", {"version", "force"})) {
     if (!body.contains("version")) reader.refuse("/version", "is missing");
-    constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
-    change.version = reader.number(body, "", "version", 1, kMost).value_or(0);
+    constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
+    change.version = reader.number(body, "", "version", 1, kMax).value_or(0);
     change.force = reader.flag(body, "force");
   }
   ZKP_CHECK(std::move(reader).status());

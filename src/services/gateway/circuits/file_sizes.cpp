@@ -13,14 +13,14 @@ base::Result<std::uint64_t> FileSizes::sum_of(const std::set<std::string>& diges
 }
 
 base::Result<std::uint64_t> FileSizes::size_of(const std::string& digest) {
-  constexpr std::size_t kMostKnown = 100'000;
+  constexpr std::size_t kMaxKnown = 100'000;
   {
     const std::lock_guard lock(mutex_);
     if (const auto known = known_.find(digest); known != known_.end()) return known->second;
   }
   ZKP_TRY(const std::uint64_t bytes, artifacts_.size_bytes(digest));
   const std::lock_guard lock(mutex_);
-  if (known_.size() >= kMostKnown) known_.clear();
+  if (known_.size() >= kMaxKnown) known_.clear();
   known_.emplace(digest, bytes);
   return bytes;
 }

@@ -61,9 +61,9 @@ base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
     problem = key.forgeable +
               ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
               "--allow-insecure-setup)";
-  } else if (key.public_signal_count > statement::kMostPublicSignals) {
+  } else if (key.public_signal_count > statement::kMaxPublicSignals) {
     problem = fmt::format("the circuit has {} public signals, want at most {}",
-                          key.public_signal_count, statement::kMostPublicSignals);
+                          key.public_signal_count, statement::kMaxPublicSignals);
   }
   if (problem.empty()) return {};
   return below("/zkey", {.code = ErrorCode::invalid_argument,

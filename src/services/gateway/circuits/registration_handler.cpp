@@ -56,7 +56,7 @@ std::uint64_t bytes_of_files(const CircuitUpload& upload) {
 }
 
 constexpr std::string_view kUploadSuffix = "_upload";
-constexpr std::size_t kMostIdBytes = 64;
+constexpr std::size_t kMaxIdBytes = 64;
 
 // "zkey" for the part zkey_upload.
 std::string kind_in(const std::string& name) {
@@ -64,10 +64,10 @@ std::string kind_in(const std::string& name) {
 }
 
 base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::string_view bytes,
-                            std::size_t most_bytes, http::MultipartReader& parts) {
-  if (bytes.size() > most_bytes - example.size()) {
+                            std::size_t max_bytes, http::MultipartReader& parts) {
+  if (bytes.size() > max_bytes - example.size()) {
     return below("/input", {ErrorCode::too_large,
-                            fmt::format("the example is larger than {} bytes", most_bytes)});
+                            fmt::format("the example is larger than {} bytes", max_bytes)});
   }
   ZKP_CHECK(parts.keep(bytes.size()));
   example.append(base::as_bytes(bytes));
@@ -176,9 +176,9 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
           return append(upload, kind_of(name), **file, data->bytes);
         });
       } else if (name == "input") {
-        status = append_example(*upload.example, data->bytes, options_.most_example_bytes, parts);
-      } else if (std::string& id = ids[kind_in(name)]; id.size() < kMostIdBytes) {
-        id += data->bytes.substr(0, kMostIdBytes);
+        status = append_example(*upload.example, data->bytes, options_.max_example_bytes, parts);
+      } else if (std::string& id = ids[kind_in(name)]; id.size() < kMaxIdBytes) {
+        id += data->bytes.substr(0, kMaxIdBytes);
       }
     }
     if (!status.ok()) co_return status;
@@ -212,10 +212,10 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
     total_bytes += found->parts.size_bytes;
     upload.uploads.push_back(*std::move(found));
   }
-  if (total_bytes > options_.most_circuit_bytes) {
+  if (total_bytes > options_.max_circuit_bytes) {
     return Error{ErrorCode::too_large,
                  fmt::format("the files have {} bytes together, want at most {}", total_bytes,
-                             options_.most_circuit_bytes)};
+                             options_.max_circuit_bytes)};
   }
   for (const Uploads::Upload& sent : upload.uploads) {
     ZKP_CHECK(begin_file(sent.kind, upload));
@@ -264,12 +264,12 @@ base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource
     std::optional<TemporaryFile>& file = upload.*part.file;
     if (!file) continue;
     total_bytes -= file->size_bytes();
-    const files::Wanted wanted{part.kind, options_.most_circuit_bytes - total_bytes};
+    const files::Wanted wanted{part.kind, options_.max_circuit_bytes - total_bytes};
     ZKP_CHECK(in_part(part.name, unpack_file(upload, file, wanted, window)));
     total_bytes += file->size_bytes();
   }
   if (!upload.example) return {};
-  const files::Wanted wanted{files::Kind::json, options_.most_example_bytes};
+  const files::Wanted wanted{files::Kind::json, options_.max_example_bytes};
   return in_part("input", make_plain(*upload.example, wanted, body));
 }
 

@@ -21,12 +21,12 @@ namespace zkp::services::gateway {
 // they arrive. In place of a file, a part such as zkey_upload can name an upload. Thread-safe.
 class RegistrationHandler {
  public:
-  static constexpr std::size_t kMostUploads = 8;
+  static constexpr std::size_t kMaxUploads = 8;
 
   struct Options {
     std::filesystem::path upload_folder;
-    std::size_t most_example_bytes;
-    std::uint64_t most_circuit_bytes;  // of all files together, unpacked
+    std::size_t max_example_bytes;
+    std::uint64_t max_circuit_bytes;  // of all files together, unpacked
     Compatibility compatibility;
   };
   // REQUIRES: all of these objects outlive the handler.
@@ -70,7 +70,7 @@ class RegistrationHandler {
 
   const Options options_;
   const Ports ports_;
-  Permits uploads_{{.all = kMostUploads, .of_owner = 2}};  // of each project
+  Permits uploads_{{.all = kMaxUploads, .of_owner = 2}};  // of each project
   std::stop_source stop_;
 };
 

@@ -26,7 +26,7 @@ using nlohmann::ordered_json;
 using std::chrono::days;
 
 constexpr days kUsualPeriod{30}, kLongestPeriod{366};
-constexpr std::size_t kMostSeries = 500;  // of each metric, and of each status
+constexpr std::size_t kMaxSeries = 500;  // of each metric, and of each status
 constexpr std::size_t kDateLength = 10;
 
 std::string date_text(Day day) { return base::to_rfc3339(day).substr(0, kDateLength); }
@@ -170,7 +170,7 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
 
   ordered_json body{{"project", filter.project.value}, {"from", date_text(filter.first)},
                     {"to", date_text(filter.last)},    {"complete", page.is_complete},
-                    {"stored_bytes", stored_bytes},    {"most_stored_bytes", most_project_bytes_},
+                    {"stored_bytes", stored_bytes},    {"most_stored_bytes", max_project_bytes_},
                     {"total", usage_json(total)},      {"usage", ordered_json::array()}};
   if (rows.size() > limit) {
     rows.erase(std::prev(rows.end()));
@@ -186,7 +186,7 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
 
 base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>& only,
                                        status::Metrics& metrics) const {
-  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMostSeries, only));
+  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMaxSeries, only));
   add_totals(totals, metrics);
 
   ZKP_TRY(const auto holdings, ports_.store.holdings(only, base::Time::max()));
@@ -200,7 +200,7 @@ base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>
     largest.emplace_back(bytes, project);
   }
   std::ranges::sort(largest, std::greater());
-  largest.resize(std::min(largest.size(), kMostSeries));
+  largest.resize(std::min(largest.size(), kMaxSeries));
   metrics.add("zkp_usage_stored_bytes", "Files of the project's circuits, each counted once",
               status::Metrics::Type::Gauge);
   for (const auto& [bytes, project] : largest) metrics.value(bytes, {{"project", project}});

@@ -16,8 +16,8 @@ class UsageHandler {
     FileSizes& sizes;
     const base::Clock& clock;
   };
-  UsageHandler(const Ports& ports, std::uint64_t most_project_bytes)
-      : ports_(ports), most_project_bytes_(most_project_bytes) {}
+  UsageHandler(const Ports& ports, std::uint64_t max_project_bytes)
+      : ports_(ports), max_project_bytes_(max_project_bytes) {}
 
   // GET /api/v1/usage, for the caller's project.
   [[nodiscard]] base::Result<network::http::Response> get(
@@ -28,7 +28,7 @@ class UsageHandler {
 
  private:
   const Ports ports_;
-  const std::uint64_t most_project_bytes_;
+  const std::uint64_t max_project_bytes_;
 };
 
 }  // namespace zkp::services::gateway

@@ -13,7 +13,7 @@ namespace {
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMostCircuits = 1000;
+constexpr std::size_t kMaxCircuits = 1000;
 
 ordered_json coordinators_json(const ClusterState& cluster) {
   ordered_json json = ordered_json::array();
@@ -106,7 +106,7 @@ ClusterHandler::Reply ClusterHandler::read(const statement::ProjectId& project) 
 }
 
 base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId& project) {
-  NetworkState state{.most_pending = options_.most_pending,
+  NetworkState state{.max_pending = options_.max_pending,
                      .has_pools = options_.has_pools,
                      .is_open = options_.is_open,
                      .store_problem = ports_.submissions.store_problem(),
@@ -128,7 +128,7 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   for (const auto& head : heads) {
     std::uint64_t& wanted = state.wanted_memory_bytes[head.proof_system];
     wanted = std::max(
-        wanted, network::task::least_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
+        wanted, network::task::min_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
   // This may write, so it can fail while the rest can be read.
   const auto restored_at = ports_.store.restored_at();
@@ -136,7 +136,7 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
   // A version that was replaced is no problem.
   ZKP_TRY(state.failed_circuits,
-          ports_.store.registered_circuits({.project = project, .name = ""}, kMostCircuits));
+          ports_.store.registered_circuits({.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits,
                 [](const Circuit& circuit) { return circuit.failure.empty(); });
   return state;

@@ -26,7 +26,7 @@ class ClusterHandler {
  public:
   using Reply = base::Result<network::http::Response>;
   struct Options {
-    std::size_t most_pending;
+    std::size_t max_pending;
     std::string version;
     std::filesystem::path https_certificate;  // empty if there is none
     bool has_pools;

@@ -16,7 +16,7 @@ constexpr base::Duration kUnsettled = 30s;
 // The length of the intervals that the store reads depends on how long its last call took. The maximum
 // keeps a call from taking too long when a busy time follows a quiet one.
 constexpr auto kQuick = 100ms, kSlow = 300ms;
-constexpr base::Duration kLeastRead = 1s, kMostRead = 5min;
+constexpr base::Duration kMinRead = 1s, kMaxRead = 5min;
 
 ordered_json percentile_of(const Durations& durations, unsigned percent) {
   const auto value = network::store::percentile(durations, percent);
@@ -30,9 +30,9 @@ base::Status History::read(base::Time from, std::optional<base::Time> until, Ste
   const auto activity = store_.activity(project_, {from, until, step_});
   const auto took = std::chrono::steady_clock::now() - asked_at;
   if (!activity.ok() || took > kSlow) {
-    most_read_ = std::max(most_read_ / 2, kLeastRead);
+    max_read_ = std::max(max_read_ / 2, kMinRead);
   } else if (took < kQuick) {
-    most_read_ = std::min(most_read_ * 2, kMostRead);
+    max_read_ = std::min(max_read_ * 2, kMaxRead);
   }
   if (!activity.ok()) return activity.error();
   steps[step_of(from)].add(*activity);
@@ -55,7 +55,7 @@ base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) 
       break;
     }
     const base::Time end =
-        std::min({settled, settled_ + most_read_, start_of(step_of(settled_) + 1)});
+        std::min({settled, settled_ + max_read_, start_of(step_of(settled_) + 1)});
     ZKP_CHECK(read(settled_, end, past_));
     settled_ = end;
   }
@@ -71,7 +71,7 @@ base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) 
 
   while (from_ > first && std::chrono::steady_clock::now() < give_up_at) {
     const base::Time start =
-        std::max(from_ - most_read_, start_of(step_of(from_ - base::Duration(1))));
+        std::max(from_ - max_read_, start_of(step_of(from_ - base::Duration(1))));
     ZKP_CHECK(read(start, from_, past_));
     from_ = start;
   }

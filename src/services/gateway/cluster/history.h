@@ -37,7 +37,7 @@ class History {
     return time.time_since_epoch() / step_;
   }
   [[nodiscard]] base::Time start_of(std::int64_t step) const { return base::Time(step * step_); }
-  // Adapts most_read_ to the time that the store takes. REQUIRES: the interval is within one step.
+  // Adapts max_read_ to the time that the store takes. REQUIRES: the interval is within one step.
   base::Status read(base::Time from, std::optional<base::Time> until, Steps& steps);
 
   network::store::Store& store_;
@@ -46,7 +46,7 @@ class History {
   Steps past_;    // everything from `from_` to `settled_`
   Steps latest_;  // everything since `settled_`
   base::Time from_{}, settled_{}, now_{};
-  base::Duration most_read_ = std::chrono::seconds(15);  // in one call of the store
+  base::Duration max_read_ = std::chrono::seconds(15);  // in one call of the store
 };
 
 }  // namespace zkp::services::gateway

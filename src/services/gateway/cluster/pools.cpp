@@ -8,14 +8,14 @@
 namespace zkp::services::gateway {
 namespace {
 
-constexpr std::size_t kMostPools = 32, kLongestPoolName = 63;
-constexpr std::uint64_t kMostPoolMib = 1 << 30;
+constexpr std::size_t kMaxPools = 32, kLongestPoolName = 63;
+constexpr std::uint64_t kMaxPoolMib = 1 << 30;
 // To make the key of the largest built-in circuit.
 constexpr std::uint64_t kSetupBytes = 512 << 20;
 // Workers cannot share a task. So a long one asks for one slot, and not for one for each of its minutes.
-constexpr double kMostSecondsOfTask = 60;
+constexpr double kMaxSecondsOfTask = 60;
 // Autoscalers round, and then the shortest tasks would wake no pool.
-constexpr double kLeastDemandSeconds = 1;
+constexpr double kMinDemandSeconds = 1;
 
 struct PoolWork {
   std::uint64_t tasks = 0;
@@ -48,9 +48,9 @@ base::Result<Pools::Pool> Pools::parse_pool(std::string_view text) {
   }
   std::uint64_t mib = 0;
   const char* const end = digits.data() + digits.size();
-  if (std::from_chars(digits.data(), end, mib).ptr != end || mib == 0 || mib > kMostPoolMib) {
-    return wrong_pools(fmt::format("want 1 to {} MiB for {}, without a unit, got '{}'",
-                                   kMostPoolMib, name, digits));
+  if (std::from_chars(digits.data(), end, mib).ptr != end || mib == 0 || mib > kMaxPoolMib) {
+    return wrong_pools(fmt::format("want 1 to {} MiB for {}, without a unit, got '{}'", kMaxPoolMib,
+                                   name, digits));
   }
   return Pool{std::string(name), mib << 20};
 }
@@ -67,8 +67,8 @@ base::Result<Pools> Pools::parse(std::string_view text) {
       return wrong_pools(fmt::format("{} and {} have the same memory, so one would get no work",
                                      other.name, pool.name));
     }
-    if (parsed.pools_.size() == kMostPools) {
-      return wrong_pools(fmt::format("want at most {}", kMostPools));
+    if (parsed.pools_.size() == kMaxPools) {
+      return wrong_pools(fmt::format("want at most {}", kMaxPools));
     }
     parsed.pools_.push_back(std::move(pool));
     begin = end + 1;
@@ -95,7 +95,7 @@ void Pools::add_metrics(std::span<const network::store::Backlog> backlog,
     sum.tasks += same.tasks;
     sum.seconds += same.slot_seconds;
     sum.demand_seconds +=
-        std::min(same.slot_seconds, static_cast<double>(same.tasks) * kMostSecondsOfTask);
+        std::min(same.slot_seconds, static_cast<double>(same.tasks) * kMaxSecondsOfTask);
     largest_bytes = std::max(largest_bytes, same.memory_bytes);
   }
 
@@ -113,7 +113,7 @@ void Pools::add_metrics(std::span<const network::store::Backlog> backlog,
       [&](std::size_t i) { return work[i].seconds; });
   add("zkp_pool_demand_seconds",
       "For autoscalers: the pool's work, with at most a minute for each task", [&](std::size_t i) {
-        return work[i].tasks == 0 ? 0 : std::max(work[i].demand_seconds, kLeastDemandSeconds);
+        return work[i].tasks == 0 ? 0 : std::max(work[i].demand_seconds, kMinDemandSeconds);
       });
   metrics.add("zkp_tasks_without_pool", "Unfinished tasks that need more memory than any pool has",
               status::Metrics::Type::Gauge);

@@ -67,7 +67,7 @@ TEST(Pools, ATaskWakesTheSmallestThatCanRunIt) {
 }
 
 TEST(Pools, ATaskThatRanOutOfMemoryWakesTheNext) {
-  EXPECT_EQ(woken_by(network::task::least_memory_bytes(kMebibyte, 4096 * kMebibyte)), "large");
+  EXPECT_EQ(woken_by(network::task::min_memory_bytes(kMebibyte, 4096 * kMebibyte)), "large");
 }
 
 TEST(Pools, ACircuitWithoutAKeyWakesOneThatCanMakeIt) {

@@ -17,7 +17,7 @@ using network::store::Circuit;
 using statement::ProjectId;
 using statement::Shape;
 
-constexpr std::size_t kMostCharacters = 48;
+constexpr std::size_t kMaxCharacters = 48;
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_allowed_in_name(char c) {
@@ -93,12 +93,12 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
 }
 
 std::string CircuitDirectory::similar_name(const ProjectId& project, std::string_view name) const {
-  constexpr std::size_t kMostCompared = 200;
+  constexpr std::size_t kMaxCompared = 200;
   std::vector<std::string> names;
   for (const prover::Family& family : proofs_.families()) {
     names.emplace_back(family.entry.name);
   }
-  const auto registered = store_.registered_circuits({project, ""}, kMostCompared);
+  const auto registered = store_.registered_circuits({project, ""}, kMaxCompared);
   if (registered.ok()) {
     for (const Circuit& circuit : *registered) names.push_back(circuit.id.name().name);
   }
@@ -137,13 +137,13 @@ Result<Circuit> CircuitDirectory::find_for_proofs(const ProjectId& project,
 }
 
 base::Status CircuitDirectory::check_new_name(std::string_view name) const {
-  const bool fits = !name.empty() && name.size() <= kMostCharacters && is_letter(name.front()) &&
+  const bool fits = !name.empty() && name.size() <= kMaxCharacters && is_letter(name.front()) &&
                     std::ranges::all_of(name, is_allowed_in_name);
   if (!fits) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("the name of a circuit must have 1 to {} letters, digits, '_', '-' or "
                              "'.', and begin with a letter",
-                             kMostCharacters)};
+                             kMaxCharacters)};
   }
   if (find_family(name) == nullptr) return {};
   return Error{ErrorCode::invalid_argument,

@@ -17,7 +17,7 @@ using Severity = Problem::Severity;
 using Problems = std::vector<Problem>;
 using Worker = ClusterState::Worker;
 
-constexpr base::Duration kMostClockDifference = std::chrono::seconds(2);
+constexpr base::Duration kMaxClockDifference = std::chrono::seconds(2);
 
 // A suspect worker has been silent for a few seconds only.
 bool may_take_tasks(const Worker& worker) {
@@ -165,19 +165,19 @@ void check_store(const NetworkState& state, Problems& problems) {
 
 // One problem for each cause, because a thousand workers can have the same.
 void check_storage(const ClusterState& cluster, Problems& problems) {
-  constexpr std::size_t kMostNamed = 5;
+  constexpr std::size_t kMaxNamed = 5;
   std::vector<std::string> causes;
   std::map<std::string, std::set<std::string>> programs;
   for (const auto& problem : cluster.storage_problems) {
     if (!programs.contains(problem.message)) causes.push_back(problem.message);
     programs[problem.message].insert(problem.program);
   }
-  causes.resize(std::min(causes.size(), kMostNamed));
+  causes.resize(std::min(causes.size(), kMaxNamed));
   for (const std::string& cause : causes) {
     std::vector<std::string> who(programs[cause].begin(), programs[cause].end());
-    if (const std::size_t all = who.size(); all > kMostNamed) {
-      who.resize(kMostNamed);
-      who.push_back(fmt::format("{} others", all - kMostNamed));
+    if (const std::size_t all = who.size(); all > kMaxNamed) {
+      who.resize(kMaxNamed);
+      who.push_back(fmt::format("{} others", all - kMaxNamed));
     }
     problems.push_back(
         {"storage_unable", Severity::error,
@@ -189,12 +189,12 @@ void check_storage(const ClusterState& cluster, Problems& problems) {
 
 void check_queue(const NetworkState& state, Problems& problems) {
   const std::size_t pending = state.tasks.pending;
-  if (state.most_pending == 0 || 10 * pending < 9 * state.most_pending) return;
-  const bool is_full = pending >= state.most_pending;
+  if (state.max_pending == 0 || 10 * pending < 9 * state.max_pending) return;
+  const bool is_full = pending >= state.max_pending;
   problems.push_back(
       {"queue_full", is_full ? Severity::error : Severity::warning,
        fmt::format("The queue is {}: {} of at most {} tasks are waiting.{}",
-                   is_full ? "full" : "almost full", pending, state.most_pending,
+                   is_full ? "full" : "almost full", pending, state.max_pending,
                    is_full ? " New tasks are refused with status 429." : ""),
        "Start more workers. To let more tasks wait, raise --most-pending of the gateways."});
 }
@@ -291,8 +291,8 @@ void check_versions(const NetworkState& state, Problems& problems) {
 
 // Whether all others agree that this gateway's clock is wrong.
 bool is_own_clock_wrong(const std::vector<NetworkState::OtherClock>& clocks) {
-  const auto is_ahead = [](const auto& clock) { return clock.ahead > kMostClockDifference; };
-  const auto is_behind = [](const auto& clock) { return clock.ahead < -kMostClockDifference; };
+  const auto is_ahead = [](const auto& clock) { return clock.ahead > kMaxClockDifference; };
+  const auto is_behind = [](const auto& clock) { return clock.ahead < -kMaxClockDifference; };
   return clocks.size() > 2 &&
          (std::ranges::all_of(clocks, is_ahead) || std::ranges::all_of(clocks, is_behind));
 }
@@ -308,7 +308,7 @@ void check_clocks(const NetworkState& state, Problems& problems) {
     return;
   }
   for (const auto& clock : state.clocks) {
-    if (std::chrono::abs(clock.ahead) <= kMostClockDifference) continue;
+    if (std::chrono::abs(clock.ahead) <= kMaxClockDifference) continue;
     problems.push_back(
         {"clock_differs", Severity::warning,
          fmt::format("The clock of {} is {:.0f} s {} this gateway's.", clock.owner,

@@ -27,10 +27,10 @@ const char* name_of(Problem::Severity severity);
 struct NetworkState {
   ClusterState cluster;
   network::store::Counts tasks;
-  std::size_t most_pending = 0;  // the limit of the queue
-  bool has_pools = false;        // workers start when there are tasks
-  bool is_open = false;          // other machines can use this gateway without an API key
-  std::string store_problem;     // why the last task could not be stored; empty if it could
+  std::size_t max_pending = 0;  // the limit of the queue
+  bool has_pools = false;       // workers start when there are tasks
+  bool is_open = false;         // other machines can use this gateway without an API key
+  std::string store_problem;    // why the last task could not be stored; empty if it could
   // For each proof system with pending tasks: what the largest of them needs.
   std::map<std::string, std::uint64_t> wanted_memory_bytes;
   std::optional<base::Time> restored_at;                 // see Store

@@ -30,7 +30,7 @@ class ProblemsTest : public testing::Test {
     }
     state_.cluster.workers[1].memory_bytes = 16 * kGib;
     state_.tasks.pending = 89;
-    state_.most_pending = 100;
+    state_.max_pending = 100;
     state_.now = kNow;
     state_.version = "0.2.0";
   }

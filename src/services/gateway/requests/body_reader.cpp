@@ -23,7 +23,7 @@ bool BodyReader::is_object(const json& value, const std::string& pointer,
 }
 
 std::string BodyReader::name(const json& object, const char* member) {
-  constexpr std::size_t kMostCharacters = 71;  // of a key's digest
+  constexpr std::size_t kMaxCharacters = 71;  // of a key's digest
   const std::string pointer = std::string("/") + member;
   const auto found = object.find(member);
   if (found == object.end()) {
@@ -31,8 +31,8 @@ std::string BodyReader::name(const json& object, const char* member) {
   } else if (!found->is_string()) {
     refuse(pointer, fmt::format("want a text, got {}", found->type_name()));
   } else if (found->get_ref<const std::string&>().empty() ||
-             found->get_ref<const std::string&>().size() > kMostCharacters) {
-    refuse(pointer, fmt::format("want 1 to {} characters", kMostCharacters));
+             found->get_ref<const std::string&>().size() > kMaxCharacters) {
+    refuse(pointer, fmt::format("want 1 to {} characters", kMaxCharacters));
   } else {
     return found->get<std::string>();
   }
@@ -40,16 +40,16 @@ std::string BodyReader::name(const json& object, const char* member) {
 }
 
 std::optional<std::int64_t> BodyReader::number(const json& object, const std::string& pointer,
-                                               const char* member, std::int64_t least,
-                                               std::int64_t most) {
+                                               const char* member, std::int64_t min,
+                                               std::int64_t max) {
   const auto found = object.find(member);
   if (found == object.end()) return std::nullopt;
   // parse_json() returns whole numbers beyond 64 bits as `binary`, so they are rejected here.
   const bool fits = found->is_number_unsigned()
-                        ? found->get<std::uint64_t>() <= static_cast<std::uint64_t>(most)
-                        : found->is_number_integer() && found->get<std::int64_t>() <= most;
-  if (fits && found->get<std::int64_t>() >= least) return found->get<std::int64_t>();
-  refuse(pointer + "/" + member, fmt::format("want a whole number from {} to {}", least, most));
+                        ? found->get<std::uint64_t>() <= static_cast<std::uint64_t>(max)
+                        : found->is_number_integer() && found->get<std::int64_t>() <= max;
+  if (fits && found->get<std::int64_t>() >= min) return found->get<std::int64_t>();
+  refuse(pointer + "/" + member, fmt::format("want a whole number from {} to {}", min, max));
   return std::nullopt;
 }
 

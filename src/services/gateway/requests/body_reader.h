@@ -23,7 +23,7 @@ class BodyReader {
   std::string name(const nlohmann::json& object, const char* member);
   // An optional integer in [least, most]. nullopt if it is missing or wrong.
   std::optional<std::int64_t> number(const nlohmann::json& object, const std::string& pointer,
-                                     const char* member, std::int64_t least, std::int64_t most);
+                                     const char* member, std::int64_t min, std::int64_t max);
   // An optional boolean. False if it is missing or wrong.
   bool flag(const nlohmann::json& object, const char* member);
   // Adds an error.

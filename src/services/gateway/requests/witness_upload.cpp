@@ -13,7 +13,7 @@ using base::ErrorCode;
 
 struct Part {
   base::GrowingSecret<std::uint8_t>* bytes = nullptr;
-  std::size_t most_bytes = 0;
+  std::size_t max_bytes = 0;
   std::size_t memory_per_byte = 1;
   std::string pointer;
   std::size_t received_bytes = 0, reserved_bytes = 0;
@@ -21,9 +21,9 @@ struct Part {
 
 base::Status append_to(Part& part, std::string_view bytes, http::MultipartReader& parts) {
   part.received_bytes += bytes.size();
-  if (part.received_bytes > part.most_bytes) {
+  if (part.received_bytes > part.max_bytes) {
     return below(part.pointer,
-                 {ErrorCode::too_large, fmt::format("want at most {} bytes", part.most_bytes)});
+                 {ErrorCode::too_large, fmt::format("want at most {} bytes", part.max_bytes)});
   }
   const std::size_t held_bytes = part.bytes->size() + bytes.size();
   if (held_bytes > part.reserved_bytes) {
@@ -65,12 +65,12 @@ http::Task<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& p
     base::Status status = append_to(part, data->bytes, parts);
     if (status.ok() && part.bytes == &upload.witness) status = co_await drain(upload);
     if (!status.ok()) co_return status.error();
-    if (upload.witness.size() > kMostHeldWitnessBytes) {
+    if (upload.witness.size() > kMaxHeldWitnessBytes) {
       co_return below(part.pointer,
                       {ErrorCode::too_large,
                        fmt::format("above {} bytes, want a .wtns file without compression, or a "
                                    "share, after the part task",
-                                   kMostHeldWitnessBytes)});
+                                   kMaxHeldWitnessBytes)});
     }
   }
   if (upload.task.size() > 0 && upload.witness.size() > 0) co_return upload;

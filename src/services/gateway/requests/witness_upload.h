@@ -23,7 +23,7 @@ struct WitnessUploadLimits {
 // to the database.
 inline constexpr std::size_t kMemoryPerWitnessByte = 5;
 // The most that a gateway holds of one witness.
-inline constexpr std::size_t kMostHeldWitnessBytes = 32 << 20;
+inline constexpr std::size_t kMaxHeldWitnessBytes = 32 << 20;
 
 // Is called whenever the witness has grown, and may take its beginning away, but not its last byte.
 using DrainWitness = std::function<network::http::Task<base::Status>(WitnessUpload& upload)>;

@@ -34,9 +34,9 @@ base::Status check_batch(const json& body) {
   if (reader.is_object(body, "", {"tasks"})) {
     const auto tasks = body.find("tasks");
     const std::size_t count = tasks != body.end() && tasks->is_array() ? tasks->size() : 0;
-    if (count == 0 || count > BatchHandler::kMostTasks) {
+    if (count == 0 || count > BatchHandler::kMaxTasks) {
       reader.refuse("/tasks", fmt::format("want a list of 1 to {} tasks, got {}",
-                                          BatchHandler::kMostTasks, count));
+                                          BatchHandler::kMaxTasks, count));
     }
   }
   return std::move(reader).status();

@@ -14,7 +14,7 @@ namespace zkp::services::gateway {
 // Handles POST /api/v1/proofs: many tasks, each with its own result. Thread-safe.
 class BatchHandler {
  public:
-  static constexpr std::size_t kMostTasks = 1000;
+  static constexpr std::size_t kMaxTasks = 1000;
 
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {

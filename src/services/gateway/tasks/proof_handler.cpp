@@ -70,7 +70,7 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
 http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_json(const Request& request,
                                                                            http::BodySource& body) {
   const Caller& caller = caller_of(request);
-  auto whole = co_await http::read_whole(body, caller.most_bytes(options_.most_body_bytes));
+  auto whole = co_await http::read_whole(body, caller.max_bytes(options_.max_body_bytes));
   if (!whole.ok()) co_return whole.error();
   co_return co_await ports_.lanes.run(lane_for(whole->reveal(), files::Kind::json), request.owner,
                                       [&] { return submit_text(request, *whole, body); });
@@ -80,8 +80,7 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
                                                                http::WholeBody& text,
                                                                http::BodySource& body) {
   const Caller& caller = caller_of(request);
-  ZKP_CHECK(
-      make_plain(text, {files::Kind::json, caller.most_bytes(options_.most_body_bytes)}, body));
+  ZKP_CHECK(make_plain(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
   std::optional<Submissions::Earlier> earlier;
   if (text.size() > kMaxCheapBodyBytes) {
     ZKP_TRY(earlier, ports_.submissions.admit(request));

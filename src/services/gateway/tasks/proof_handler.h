@@ -22,7 +22,7 @@ namespace zkp::services::gateway {
 class ProofHandler {
  public:
   struct Options {
-    std::size_t most_body_bytes = 5 << 20;
+    std::size_t max_body_bytes = 5 << 20;
     std::chrono::milliseconds reread{2'000};            // see Gateway::Options
     std::chrono::milliseconds heartbeat{15'000};        // see Gateway::Options
     std::chrono::milliseconds longest_stream{300'000};  // see Gateway::Options

@@ -28,8 +28,8 @@ network::task::Options read_options(BodyReader& reader, const json& body) {
   const std::string place = "/options";
   if (!reader.is_object(*found, place, {"priority", "deadline_s", "max_attempts"})) return options;
   const auto priority =
-      reader.number(*found, place, "priority", Options::kLeastPriority, Options::kMostPriority);
-  const auto attempts = reader.number(*found, place, "max_attempts", 1, Options::kMostAttempts);
+      reader.number(*found, place, "priority", Options::kMinPriority, Options::kMaxPriority);
+  const auto attempts = reader.number(*found, place, "max_attempts", 1, Options::kMaxAttempts);
   const auto deadline = reader.number(*found, place, "deadline_s", 1, kLongestDeadlineSeconds);
   if (priority) options.priority = static_cast<int>(*priority);
   if (attempts) options.max_attempts = static_cast<int>(*attempts);

@@ -73,11 +73,11 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
 base::Result<network::store::Submitted> Submissions::store_one(
     const Caller& caller, network::store::Submission submission) {
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
-    return ports_.store.submit(submission, options_.most_pending);
+    return ports_.store.submit(submission, options_.max_pending);
   }
-  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.most_project_bytes)};
+  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.max_project_bytes)};
   batch.submissions.push_back(std::move(submission));
-  ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.most_pending));
+  ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.max_pending));
   return std::move(results.front());
 }
 
@@ -96,11 +96,11 @@ base::Result<network::task::Task> Submissions::submit_once(const Request& reques
 
 base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::submit_all(
     const Caller& caller, const base::Trace& trace, const std::vector<Item>& items) {
-  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.most_project_bytes)};
+  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.max_project_bytes)};
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  ZKP_TRY(auto results, noted(ports_.store.submit_all(batch, options_.most_pending)));
+  ZKP_TRY(auto results, noted(ports_.store.submit_all(batch, options_.max_pending)));
   std::set<statement::CircuitId> named;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (!results[i].ok()) continue;
@@ -134,7 +134,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .options = request.options,
                                     .idempotency_key = std::move(idempotency.key),
                                     .request_digest = std::move(idempotency.request_digest),
-                                    .most_pending_of_project = caller.most_pending_tasks,
+                                    .max_pending_of_project = caller.max_pending_tasks,
                                     .now = now,
                                     .is_of_visitor = caller.is_visitor(),
                                     .has_upload = request.upload.has_value()};

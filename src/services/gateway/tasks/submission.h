@@ -20,9 +20,9 @@ namespace zkp::services::gateway {
 class Submissions {
  public:
   struct Options {
-    std::size_t most_pending;
+    std::size_t max_pending;
     // This limits the large inputs of a project's unfinished tasks, and also its built-in keys.
-    std::uint64_t most_project_bytes;
+    std::uint64_t max_project_bytes;
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {
@@ -70,10 +70,10 @@ class Submissions {
   // See BuiltInQuota.
   base::Status charge(const Caller& caller, const ProofRequest& request) {
     return built_in_quota_.charge(caller.project, request.statement.circuit,
-                                  caller.part_of(options_.most_project_bytes));
+                                  caller.part_of(options_.max_project_bytes));
   }
   [[nodiscard]] network::store::PendingLimits limits_of(const Caller& caller) const {
-    return {options_.most_pending, caller.most_pending_tasks};
+    return {options_.max_pending, caller.max_pending_tasks};
   }
 
   // Why the store could not take the last task, in a text for clients. Empty if it could, or if the

@@ -66,9 +66,9 @@ TaskWatch::Watcher::~Watcher() {
   }
 }
 
-asio::awaitable<void> TaskWatch::Watcher::wait(std::chrono::milliseconds at_most) {
+asio::awaitable<void> TaskWatch::Watcher::wait(std::chrono::milliseconds max_wait) {
   if (!signal_->raised && !watch_.closed()) {
-    signal_->timer.expires_after(at_most);
+    signal_->timer.expires_after(max_wait);
     co_await signal_->timer.async_wait(asio::as_tuple(asio::use_awaitable));
   }
   signal_->raised = false;

@@ -33,8 +33,8 @@ class TaskWatch {
     Watcher(const Watcher&) = delete;
     Watcher& operator=(const Watcher&) = delete;
 
-    // Returns when a notification has arrived since the last wait, or after `at_most`.
-    boost::asio::awaitable<void> wait(std::chrono::milliseconds at_most);
+    // Returns when a notification has arrived since the last wait, or after `max_wait`.
+    boost::asio::awaitable<void> wait(std::chrono::milliseconds max_wait);
 
    private:
     TaskWatch& watch_;

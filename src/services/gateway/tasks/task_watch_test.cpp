@@ -26,14 +26,14 @@ class TaskWatchTest : public testing::Test {
 
   // Creates a watcher for `id`, calls `meanwhile`, and returns how long the wait then takes.
   template <class Function>
-  std::chrono::milliseconds waited(const TaskId& id, std::chrono::milliseconds at_most,
+  std::chrono::milliseconds waited(const TaskId& id, std::chrono::milliseconds max_wait,
                                    Function meanwhile,
                                    TaskWatch::For what = TaskWatch::For::any_change) {
     asio::io_context io;
     const auto watcher = watch_.watch(id, what, io.get_executor());
     meanwhile();
     const auto began = std::chrono::steady_clock::now();
-    asio::co_spawn(io, watcher->wait(at_most), asio::detached);
+    asio::co_spawn(io, watcher->wait(max_wait), asio::detached);
     io.run();
     return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() -
                                                                  began);

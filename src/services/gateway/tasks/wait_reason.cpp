@@ -49,16 +49,16 @@ std::optional<WaitReason> WaitReasons::find(
                       fmt::format("the proof needs a worker that knows {}; none does at present",
                                   circuit->proof_system)};
   }
-  const std::uint64_t most = largest->memory_bytes;
-  const std::uint64_t least =
-      network::task::least_memory_bytes(circuit->memory_bytes, task.memory_floor_bytes);
-  if (least > most) {
+  const std::uint64_t max = largest->memory_bytes;
+  const std::uint64_t min =
+      network::task::min_memory_bytes(circuit->memory_bytes, task.memory_floor_bytes);
+  if (min > max) {
     return WaitReason{
         "needs_more_memory",
         fmt::format("the proof needs a worker with {}{} of memory; the largest has {}",
-                    least > circuit->memory_bytes ? "more than " : "",
+                    min > circuit->memory_bytes ? "more than " : "",
                     size_text(std::max(circuit->memory_bytes, task.memory_floor_bytes)),
-                    size_text(most))};
+                    size_text(max))};
   }
   if (was_declined) {
     return WaitReason{
@@ -70,12 +70,12 @@ std::optional<WaitReason> WaitReasons::find(
     return WaitReason{"retry", "the next attempt begins at " + base::to_rfc3339(task.not_before)};
   }
   const auto allowance = known->allowances.find(task.project);
-  if (allowance == known->allowances.end() || allowance->second.most_slots == 0) {
+  if (allowance == known->allowances.end() || allowance->second.max_slots == 0) {
     return WaitReason{"queued", "it waits for its turn"};
   }
   return WaitReason{"queued",
                     fmt::format("it waits for its turn. The project's limit of slots is {}",
-                                allowance->second.most_slots)};
+                                allowance->second.max_slots)};
 }
 
 }  // namespace zkp::services::gateway

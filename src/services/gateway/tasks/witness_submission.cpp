@@ -13,7 +13,7 @@ using base::Error;
 using base::ErrorCode;
 using statement::InputKind;
 
-constexpr std::size_t kMostTaskBytes = 64 << 10;  // of a task whose inputs are in a witness
+constexpr std::size_t kMaxTaskBytes = 64 << 10;  // of a task whose inputs are in a witness
 
 // A share is encrypted, so it can begin like any file.
 bool is_plain(const WitnessUpload& upload) {
@@ -22,7 +22,7 @@ bool is_plain(const WitnessUpload& upload) {
 }
 
 base::Status unpack_task(WitnessUpload& upload, http::BodySource& body) {
-  const base::Status plain = make_plain(upload.task, {files::Kind::json, kMostTaskBytes}, body);
+  const base::Status plain = make_plain(upload.task, {files::Kind::json, kMaxTaskBytes}, body);
   return plain.ok() ? plain : below("/task", plain.error());
 }
 
@@ -50,8 +50,7 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
   Arrival arrival{request, body, circuits, {ports_.uploads, circuits}, *std::move(earlier)};
   const DrainWitness to_stream = [&](WitnessUpload& upload) { return drain(arrival, upload); };
   auto upload = co_await receive_witness(
-      parts, {.task = kMostTaskBytes, .witness = caller.most_bytes(options_.most_bytes)},
-      to_stream);
+      parts, {.task = kMaxTaskBytes, .witness = caller.max_bytes(options_.max_bytes)}, to_stream);
 
   if (!arrival.stream.has_begun()) {
     if (!upload.ok()) co_return upload.error();
@@ -61,7 +60,7 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
     const Lane lane = is_quick ? Lane::quick : Lane::heavy;
     auto small = co_await ports_.lanes.run(lane, request.owner, [&]() -> std::optional<Submitted> {
       if (const base::Status plain = unpack(arrival, *upload); !plain.ok()) return plain.error();
-      if (upload->witness.size() > options_.most_small_bytes) return std::nullopt;
+      if (upload->witness.size() > options_.max_small_bytes) return std::nullopt;
       return submit_small(arrival, *upload);
     });
     if (small) co_return *std::move(small);
@@ -78,7 +77,7 @@ http::Task<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUplo
   WitnessStream& stream = arrival.stream;
   const std::size_t held_bytes = upload.witness.size();
   const bool is_due = stream.has_begun() ? held_bytes > ports_.uploads.part_bytes()
-                                         : held_bytes > options_.most_small_bytes &&
+                                         : held_bytes > options_.max_small_bytes &&
                                                upload.task.size() > 0 && is_plain(upload);
   if (!is_due) co_return base::Status();
   co_return co_await ports_.lanes.run(Lane::transfer, arrival.request.owner, [&]() -> base::Status {
@@ -100,13 +99,12 @@ base::Status WitnessSubmissions::begin_stream(Arrival& arrival, const WitnessUpl
 base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload) const {
   ZKP_CHECK(unpack_task(upload, arrival.body));
   if (upload.kind == InputKind::share) return {};
-  const std::size_t most_bytes = arrival.circuits.caller.most_bytes(options_.most_bytes);
-  base::Status plain =
-      make_plain(upload.witness, {files::Kind::wtns, std::min(most_bytes, kMostHeldWitnessBytes)},
-                 arrival.body);
+  const std::size_t max_bytes = arrival.circuits.caller.max_bytes(options_.max_bytes);
+  base::Status plain = make_plain(
+      upload.witness, {files::Kind::wtns, std::min(max_bytes, kMaxHeldWitnessBytes)}, arrival.body);
   if (plain.ok()) return plain;
   Error error = std::move(plain).error();
-  if (error.code == ErrorCode::too_large && most_bytes > kMostHeldWitnessBytes) {
+  if (error.code == ErrorCode::too_large && max_bytes > kMaxHeldWitnessBytes) {
     error.message += "; send a larger witness without compression";
   }
   return below("/witness", std::move(error));

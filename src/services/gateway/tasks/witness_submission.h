@@ -15,8 +15,8 @@ namespace zkp::services::gateway {
 class WitnessSubmissions {
  public:
   struct Options {
-    std::size_t most_bytes;
-    std::size_t most_small_bytes;  // at most kMostHeldWitnessBytes
+    std::size_t max_bytes;
+    std::size_t max_small_bytes;  // at most kMaxHeldWitnessBytes
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {

@@ -118,15 +118,15 @@ http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
   });
   if (!upload.ok()) co_return upload.error();
   // A visitor's part is small, because his file is.
-  const std::uint64_t most_bytes = upload->parts.bytes_of(0);
+  const std::uint64_t max_bytes = upload->parts.bytes_of(0);
   base::GrowingSecret<std::uint8_t> part;
   while (true) {
     const auto piece = co_await body.next();
     if (!piece.ok()) co_return piece.error();
     if (piece->empty()) break;
-    if (piece->size() > most_bytes - part.size()) {
+    if (piece->size() > max_bytes - part.size()) {
       co_return Error{ErrorCode::too_large,
-                      fmt::format("want a part of at most {} bytes", most_bytes)};
+                      fmt::format("want a part of at most {} bytes", max_bytes)};
     }
     const base::Status kept = body.keep(piece->size() * kMemoryPerPartByte);
     if (!kept.ok()) co_return kept.error();

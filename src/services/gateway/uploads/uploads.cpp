@@ -16,7 +16,7 @@ using base::Error;
 using base::ErrorCode;
 using network::store::Upload;
 
-constexpr std::size_t kMostOpenOfProject = 1000, kMostOpenOfVisitor = 4;
+constexpr std::size_t kMaxOpenOfProject = 1000, kMaxOpenOfVisitor = 4;
 
 // After the last part. An upload without a fingerprint is one request, and cannot be continued.
 base::Duration lifetime_of(const Upload& upload) {
@@ -57,12 +57,11 @@ std::string Uploads::fingerprint_of(const Upload& upload, const std::string& dig
 }
 
 base::Status Uploads::check_size(const Caller& caller, const File& file) const {
-  const std::uint64_t most_bytes = is_input(file.kind)
-                                       ? caller.most_bytes(options_.most_witness_bytes)
-                                       : options_.most_circuit_bytes;
-  if (file.size_bytes > most_bytes) {
+  const std::uint64_t max_bytes = is_input(file.kind) ? caller.max_bytes(options_.max_witness_bytes)
+                                                      : options_.max_circuit_bytes;
+  if (file.size_bytes > max_bytes) {
     return Error{ErrorCode::too_large, fmt::format("want a {} of at most {} bytes, got {}",
-                                                   file.kind, most_bytes, file.size_bytes)};
+                                                   file.kind, max_bytes, file.size_bytes)};
   }
   if (!file.circuit) return {};
   const base::Status fits = check_witness_size(*file.circuit, file.kind, file.size_bytes);
@@ -86,9 +85,9 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
   upload.expires_at = now + lifetime_of(upload);
 
   const network::store::UploadLimits limits{
-      .max_open = caller.part_of(kMostOpenOfProject),
-      .max_of_visitor = caller.is_visitor() ? kMostOpenOfVisitor : network::store::kNoLimit,
-      .max_bytes = caller.part_of(options_.most_project_bytes)};
+      .max_open = caller.part_of(kMaxOpenOfProject),
+      .max_of_visitor = caller.is_visitor() ? kMaxOpenOfVisitor : network::store::kNoLimit,
+      .max_bytes = caller.part_of(options_.max_project_bytes)};
   ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
   if (id == upload.id) return Begun{std::move(upload)};
   // The client will not send the parts again that seem to exist.
@@ -159,7 +158,7 @@ base::Status Uploads::put_streamed(const Caller& caller, Upload& upload, base::B
                                    bool is_last) {
   const std::size_t number = upload.parts.count();
   upload.parts.size_bytes += part.size();
-  ZKP_CHECK(prolong(upload, caller.part_of(options_.most_project_bytes)));
+  ZKP_CHECK(prolong(upload, caller.part_of(options_.max_project_bytes)));
   return store_part(upload, {number, is_last}, part,
                     is_last ? upload.parts.size_bytes : UINT64_MAX);
 }

@@ -25,8 +25,8 @@ class Uploads {
 
   struct Options {
     std::size_t part_bytes;
-    std::uint64_t most_witness_bytes, most_circuit_bytes;  // of one upload
-    std::uint64_t most_project_bytes;                      // of all uploads of a project
+    std::uint64_t max_witness_bytes, max_circuit_bytes;  // of one upload
+    std::uint64_t max_project_bytes;                     // of all uploads of a project
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {

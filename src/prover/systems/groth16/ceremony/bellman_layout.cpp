@@ -79,9 +79,9 @@ base::Result<KeyContributions> take_bellman_contributions(BellmanReader& file) {
   KeyContributions read;
   ZKP_CHECK(file.take_hash(read.circuit_hash, "the circuit hash"));
   ZKP_TRY(const std::uint32_t count, file.take_length("the contributions"));
-  if (count > BellmanLayout::kMostContributions) {
+  if (count > BellmanLayout::kMaxContributions) {
     return invalid_parameters(fmt::format("file has {} contributions, want at most {}", count,
-                                          BellmanLayout::kMostContributions));
+                                          BellmanLayout::kMaxContributions));
   }
   for (std::uint32_t i = 0; i < count; ++i) {
     const std::string name = fmt::format("a part of contribution {}", i + 1);

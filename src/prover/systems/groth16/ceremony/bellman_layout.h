@@ -15,7 +15,7 @@ namespace zkp::prover::ceremony {
 // The parts of such a file. Holds views into its bytes. Errors are invalid_argument, and begin with
 // "mpcparams: ".
 struct BellmanLayout {
-  static constexpr std::uint32_t kMostContributions = 30'000;  // as many as a .zkey holds
+  static constexpr std::uint32_t kMaxContributions = 30'000;  // as many as a .zkey holds
 
   // Checks the sizes of the lists, and the points of delta and of the contributions.
   static base::Result<BellmanLayout> parse(base::ByteView bytes);

@@ -27,14 +27,14 @@ template <class Params>
 class StrausSums {
  public:
   using Affine = curve::AffinePoint<Params>;
-  static constexpr std::size_t kMostProducts = 2048;
+  static constexpr std::size_t kMaxProducts = 2048;
 
   StrausSums(curve::AffineAdder<Params>& adder, curve::BucketAdder<Params>& buckets)
       : adder_(adder), buckets_(buckets) {}
 
-  [[nodiscard]] bool is_full() const { return tables_.size() == kMostProducts; }
+  [[nodiscard]] bool is_full() const { return tables_.size() == kMaxProducts; }
 
-  // REQUIRES: !is_full(); sum < kMostProducts, and not less than in the call before; 0 < factor < r.
+  // REQUIRES: !is_full(); sum < kMaxProducts, and not less than in the call before; 0 < factor < r.
   void add(std::uint32_t sum, const field::Limbs& factor, const Affine& point) {
     const bool is_short = factor[3] == 0 && factor[2] == 0 && factor[1] >> 63 == 0;
     const curve::HalfScalars halves =

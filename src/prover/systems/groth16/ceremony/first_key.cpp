@@ -267,10 +267,10 @@ class FirstKeyWriter {
     const std::uint32_t count = list.end_wire - list.first_wire;
     ZKP_CHECK(file_.begin_section(list.section, std::uint64_t{count} * sizeof(Point)));
     hash_.add_u32(count);
-    const std::size_t most = pieces_.sums_bytes / sizeof(Point);
+    const std::size_t max = pieces_.sums_bytes / sizeof(Point);
     for (WireList part = list; part.first_wire < list.end_wire; part.first_wire = part.end_wire) {
       part.end_wire =
-          static_cast<std::uint32_t>(std::min<std::size_t>(list.end_wire, part.first_wire + most));
+          static_cast<std::uint32_t>(std::min<std::size_t>(list.end_wire, part.first_wire + max));
       ZKP_TRY(const std::vector<Point> points, sums_of<Params>(part));
       ZKP_CHECK(file_.write(formats::bytes_of(std::span(points))));
       hash_.add_points(std::span(points));
@@ -295,9 +295,9 @@ class FirstKeyWriter {
       unreported += work_of_term;
     };
     const auto end_row = [&](std::uint32_t row) {
-      constexpr double kMostReports = 200;
+      constexpr double kMaxReports = 200;
       for (Trail& trail : trails) trail.reach(row * sizeof(Point));
-      if (unreported * kMostReports < lists_work_ && row + 1 < row_count()) return;
+      if (unreported * kMaxReports < lists_work_ && row + 1 < row_count()) return;
       meter_.add(kListsShare * std::exchange(unreported, 0) / lists_work_, list.name);
     };
     ZKP_CHECK(for_each_term(add, end_row));
@@ -325,15 +325,15 @@ class FirstKeyWriter {
 }  // namespace
 
 SetupPieces SetupPieces::within(std::uint64_t memory_bytes) {
-  ZKP_ASSERT(memory_bytes >= kLeastMemoryBytes);
+  ZKP_ASSERT(memory_bytes >= kMinMemoryBytes);
   // The program itself, the pages of the files that are being read, and what malloc keeps.
   constexpr std::uint64_t kOtherBytes = std::uint64_t{32} << 20;
   // With more, the terms of a column meet hardly more often, and the caches are too small.
-  constexpr std::size_t kMostTerms = std::size_t{1} << 15;
+  constexpr std::size_t kMaxTerms = std::size_t{1} << 15;
   const std::size_t half =
       base::to_size(std::min<std::uint64_t>(memory_bytes - kOtherBytes, SIZE_MAX) / 2);
   const std::size_t terms =
-      std::min(kMostTerms, (half - SumTasks::kFixedBytes) / SumTasks::kTermBytes);
+      std::min(kMaxTerms, (half - SumTasks::kFixedBytes) / SumTasks::kTermBytes);
   const std::size_t task_bytes = SumTasks::kFixedBytes + terms * SumTasks::kTermBytes;
   return {
       .sums_bytes = half,

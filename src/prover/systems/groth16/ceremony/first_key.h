@@ -12,11 +12,11 @@ namespace zkp::prover::groth16 {
 
 // The size of the pieces that a setup works in. The key does not depend on it.
 struct SetupPieces {
-  static constexpr std::uint64_t kLeastMemoryBytes = std::uint64_t{48} << 20;
+  static constexpr std::uint64_t kMinMemoryBytes = std::uint64_t{48} << 20;
   static constexpr std::uint64_t kUsualMemoryBytes = std::uint64_t{1} << 30;
 
   // Pieces with which a program such as zkp stays within this memory, on the threads of the calling
-  // tbb arena. REQUIRES: memory_bytes >= kLeastMemoryBytes.
+  // tbb arena. REQUIRES: memory_bytes >= kMinMemoryBytes.
   static SetupPieces within(std::uint64_t memory_bytes);
 
   std::size_t sums_bytes;  // for points of the key. If a list is longer, the rows are read again.

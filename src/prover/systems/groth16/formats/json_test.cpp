@@ -157,7 +157,7 @@ TEST(Json, NamesSeveralPlacesButNotAll) {
   ASSERT_FALSE(signals.ok());
   EXPECT_EQ(signals.error().message,
             "public signals: /0: want an integer, got boolean (the first of 100 errors)");
-  EXPECT_EQ(signals.error().details.size(), base::InputErrors::kMostDetails);
+  EXPECT_EQ(signals.error().details.size(), base::InputErrors::kMaxDetails);
 }
 
 TEST(Json, RefusesASignalAtTheModulus) {

@@ -13,7 +13,7 @@ using field::Fq;
 using field::Fr;
 
 // Enough for about 30,000 contributions. A loaded key keeps them in memory.
-constexpr std::size_t kMostContributionsBytes = 16 << 20;
+constexpr std::size_t kMaxContributionsBytes = 16 << 20;
 // delta after the contribution, the public key (2 points of G1, 1 of G2), the transcript, type u32.
 // The size of the parameters (u32) follows.
 constexpr std::size_t kContributionBytes =
@@ -43,9 +43,9 @@ base::Status ZkeyLayout::parse_header() {
     return file.error(fmt::format("header has {} wires, want more than its {} public signals",
                                   wire_count, public_count));
   }
-  if (!std::has_single_bit(domain_size) || domain_size >> kMostDomainLog > 1) {
+  if (!std::has_single_bit(domain_size) || domain_size >> kMaxDomainLog > 1) {
     return file.error(fmt::format("header has a domain of {}, want a power of two, at most 2^{}",
-                                  domain_size, kMostDomainLog));
+                                  domain_size, kMaxDomainLog));
   }
   domain_log = static_cast<std::uint32_t>(std::countr_zero(domain_size));
   return {};
@@ -121,9 +121,9 @@ base::Status ZkeyLayout::check_contributions() const {
     return file.error(fmt::format("section 10 has {} bytes, want at least {}", contributions.size(),
                                   kCircuitHashBytes + 4));
   }
-  if (contributions.size() > kMostContributionsBytes) {
+  if (contributions.size() > kMaxContributionsBytes) {
     return file.error(fmt::format("section 10 has {} bytes, want at most {}", contributions.size(),
-                                  kMostContributionsBytes));
+                                  kMaxContributionsBytes));
   }
   const std::uint32_t count = contribution_count();
   base::ByteView rest = contributions.subspan(kCircuitHashBytes + 4);

@@ -22,7 +22,7 @@ inline constexpr std::size_t kCircuitHashBytes = 64;  // BLAKE2b-512; section 10
 inline constexpr std::size_t kZkeyTermBytes = 3 * 4 + 32;
 // The prover evaluates on a coset, which needs a root of unity of twice the domain size. Fr has
 // them up to order 2^28.
-inline constexpr std::uint32_t kMostDomainLog = 27;
+inline constexpr std::uint32_t kMaxDomainLog = 27;
 
 // An entry of section 4. `coefficient` points into the file.
 struct ZkeyTerm {

@@ -7,7 +7,7 @@ namespace zkp::prover::groth16 {
 namespace {
 
 // A round takes up to a millisecond, however small it is. Poseidon needs about 130.
-constexpr std::size_t kMostRounds = 4096;
+constexpr std::size_t kMaxRounds = 4096;
 
 // Each round solves rows for a wire that no other remaining row has. So no row changes, and the
 // point of a wire is complete when it is passed on.
@@ -28,7 +28,7 @@ class Peeling {
   Elimination run() && {
     std::vector<std::uint32_t> candidates(uses_.size());
     std::iota(candidates.begin(), candidates.end(), 0);
-    while (!candidates.empty() && result_.rounds.size() < kMostRounds) {
+    while (!candidates.empty() && result_.rounds.size() < kMaxRounds) {
       candidates = run_round(candidates);
     }
     return std::move(result_);

@@ -76,7 +76,7 @@ bool fits(const Plan& plan, const Census& census, std::uint64_t memory_bytes) {
     sizes.all += census.wire_count * sizeof(Fr);
     work += census.c->term_count * sizeof(curve::Multiple);
   }
-  return sizes.tables <= kMostTableBytes && sizes.all + std::max(sizes.all, work) <= memory_bytes;
+  return sizes.tables <= kMaxTableBytes && sizes.all + std::max(sizes.all, work) <= memory_bytes;
 }
 
 std::array<std::size_t, 2> choices_of_bits(const Points& points) {
@@ -107,7 +107,7 @@ Plan choose_plan(const Census& census, std::uint64_t memory_bytes) {
   }
   if (best.quotient == Quotient::domain) {
     const double gain = std::max(0.0, cost_of_c(none, census) - cost_of_c(best, census));
-    best.most_long_products = census.products.long_count + std::uint64_t(gain / kLongProduct);
+    best.max_long_products = census.products.long_count + std::uint64_t(gain / kLongProduct);
   }
   return best;
 }

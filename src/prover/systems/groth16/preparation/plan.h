@@ -33,13 +33,13 @@ struct Census {
 struct Plan {
   Quotient quotient = Quotient::coset;
   std::size_t a_bits = 0, b_bits = 0, c_bits = 0;
-  std::uint64_t most_long_products = ~std::uint64_t{0};  // see PreparedKey
+  std::uint64_t max_long_products = ~std::uint64_t{0};  // see PreparedKey
 
   friend bool operator==(const Plan&, const Plan&) = default;
 };
 
 // All tables of a key together. Larger ones gain little, and cost much memory.
-inline constexpr std::uint64_t kMostTableBytes = std::uint64_t{256} << 20;
+inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{256} << 20;
 
 // The plan for the fastest proofs that allocates at most so much, including a copy of its result.
 Plan choose_plan(const Census& census, std::uint64_t memory_bytes);

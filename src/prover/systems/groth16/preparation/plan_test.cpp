@@ -31,8 +31,8 @@ TEST(Plan, UsesAllStepsForASmallKeyWithLinearConstraints) {
   census.c.reset();
   const Plan plan = choose_plan(census, kPlenty);
   EXPECT_EQ(plan.quotient, Quotient::domain);
-  EXPECT_GT(plan.most_long_products, census.products.long_count);
-  EXPECT_LT(choose_plan(census, 5 * kMiB).most_long_products, census.domain_size);  // no tables
+  EXPECT_GT(plan.max_long_products, census.products.long_count);
+  EXPECT_LT(choose_plan(census, 5 * kMiB).max_long_products, census.domain_size);  // no tables
 }
 
 TEST(Plan, KeepsTheCosetIfAllRowsCount) {

@@ -101,7 +101,7 @@ class Preparer {
                                [&](std::size_t count) { meter.add(double(count), "preparation"); }};
     NewPreparedKey prepared;
     prepared.quotient = plan.quotient;
-    prepared.most_long_products = plan.most_long_products;
+    prepared.max_long_products = plan.max_long_products;
     if (plan.c_bits != 0 || plan.quotient != Quotient::coset) {
       ZKP_TRY(auto builder, points_of_c(plan, options));
       ZKP_TRY(prepared.c, std::move(builder).finish(options));

@@ -125,12 +125,12 @@ TEST_F(PreparedChain, ProvesNothingForAnyWrongWire) {
 
 TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
   const Structure structure = structure_of(key(), nullptr).value();
-  for (const std::uint32_t most : {3 * kRounds - 1, 3 * kRounds}) {
-    const Plan plan{.quotient = Quotient::domain, .most_long_products = most};
+  for (const std::uint32_t max : {3 * kRounds - 1, 3 * kRounds}) {
+    const Plan plan{.quotient = Quotient::domain, .max_long_products = max};
     const Stored stored(prepare(key(), nullptr, structure, plan, job).value(), key());
     ProveTimings timings;
     unblinded(key(), chain().witness, &stored.prepared, kernels(), &timings);
-    EXPECT_EQ(timings.msm_h > 0, most < 3 * kRounds);
+    EXPECT_EQ(timings.msm_h > 0, max < 3 * kRounds);
   }
 }
 

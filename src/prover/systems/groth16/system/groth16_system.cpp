@@ -35,7 +35,7 @@ class Groth16System final : public ProofSystem {
                     .wire_count = facts.sizes.wire_count,
                     .public_count = facts.verifying.public_count(),
                     .constraint_count = facts.constraint_count,
-                    .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMostThreads)};
+                    .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMaxThreads)};
   }
 
   base::Result<std::string> verification_key_json(base::ByteView zkey) const override {
