@@ -167,7 +167,7 @@ class Calculator {
     add(name + ".multiples",
         [](P a, List<Fr> k) { return multiply_fixed_base(a, k, kernels()).value(); });
     add(name + ".msm", [](List<P> points, List<Fr> k) {
-      List<field::Limbs> scalars;
+      List<field::Uint256> scalars;
       for (const Fr& scalar : k) scalars.push_back(scalar.to_standard());
       return msm(points, scalars, kernels()).value().to_affine();
     });

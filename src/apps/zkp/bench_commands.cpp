@@ -99,7 +99,7 @@ base::Status bench_msm_of(const Affine& generator, const BenchOptions& options,
   const auto factors = random_elements<Fr>(count, environment.random);
   ZKP_TRY(const auto points, prover::curve::multiply_fixed_base(
                                  generator, factors, environment.kernels, environment.stop));
-  std::vector<field::Limbs> scalars;
+  std::vector<field::Uint256> scalars;
   for (std::size_t i = 0; i < count; ++i) {
     scalars.push_back(Fr::random(environment.random).to_standard());
   }

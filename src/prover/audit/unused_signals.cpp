@@ -29,7 +29,7 @@ base::Result<Uses> uses_in_r1cs(base::ByteView r1cs) {
   formats::R1csRows rows(layout);
   for (std::uint64_t i = 0; i < std::uint64_t{3} * layout.constraint_count; ++i) {
     ZKP_CHECK(rows.next([&](const formats::R1csTerm& term) {
-      if (term.coefficient != field::Limbs{}) uses.add(term.wire);
+      if (term.coefficient != field::Uint256{}) uses.add(term.wire);
     }));
   }
   return uses;

@@ -15,7 +15,7 @@ namespace {
 using base::ErrorCode;
 using field::Fq;
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 using testing::HasSubstr;
 
 constexpr std::size_t kMaxCount = 41;  // more than the 32 elements that are interleaved
@@ -25,7 +25,7 @@ template <class Field>
 std::vector<Field> values_for(std::size_t count, std::uint64_t seed) {
   std::vector<Field> edges = {Field::zero(), Field::one(), -Field::one(), Field{{1, 0, 0, 0}},
                               Field{Field::kRSquared}};
-  const Limbs top = (-Field{{1, 0, 0, 0}}).limb;  // with the limbs of p - 1
+  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // with the limbs of p - 1
   edges.push_back(Field{top});
   edges.push_back(Field{{~0ULL, 0, 0, 0}});
   edges.push_back(Field{{~0ULL, ~0ULL, 0, 0}});
@@ -207,7 +207,7 @@ void EveryBackend::check_extreme_limbs() {
 }
 
 TEST(OtherFactor, GivesTheWantedProduct) {
-  const Limbs wanted = {~0ULL, 0, ~0ULL, 0x0123456789abcdef};
+  const Uint256 wanted = {~0ULL, 0, ~0ULL, 0x0123456789abcdef};
   const Fq a = odd_one(Fq{Fq::kRSquared});
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[2], wanted[2]);
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[0], wanted[0]);

@@ -20,8 +20,8 @@ Field with_extreme_limbs(unsigned pattern, std::size_t shift) {
 }
 
 // a * b mod 2^256
-inline field::Limbs lower_half(const field::Limbs& a, const field::Limbs& b) {
-  field::Limbs product{};
+inline field::Uint256 lower_half(const field::Uint256& a, const field::Uint256& b) {
+  field::Uint256 product{};
   for (std::size_t i = 0; i < 4; ++i) {
     std::uint64_t carry = 0;
     for (std::size_t j = 0; i + j < 4; ++j) {
@@ -34,11 +34,11 @@ inline field::Limbs lower_half(const field::Limbs& a, const field::Limbs& b) {
 // The element b for which the integer a * b has the lower 252 bits of `product`. A reduction starts
 // with these bits. REQUIRES: a is odd.
 template <class Field>
-Field other_factor(const Field& a, const field::Limbs& product) {
-  field::Limbs inverse = {1, 0, 0, 0};  // of a, mod 2^256, by Newton's iteration
+Field other_factor(const Field& a, const field::Uint256& product) {
+  field::Uint256 inverse = {1, 0, 0, 0};  // of a, mod 2^256, by Newton's iteration
   for (int i = 0; i < 8; ++i) {
-    field::Limbs two_minus_product = {2, 0, 0, 0};
-    const field::Limbs identity = lower_half(a.limb, inverse);
+    field::Uint256 two_minus_product = {2, 0, 0, 0};
+    const field::Uint256 identity = lower_half(a.limb, inverse);
     std::uint64_t borrow = 0;
     for (std::size_t j = 0; j < 4; ++j) {
       two_minus_product[j] = field::subtract_borrow(two_minus_product[j], identity[j], borrow);

@@ -11,7 +11,7 @@ namespace {
 
 using curve::Fq;
 using curve::Fq2;
-using field::Limbs;
+using field::Uint256;
 
 using Block = std::array<std::uint32_t, 16>;
 
@@ -31,7 +31,7 @@ void quarter_round(Block& block, std::size_t a, std::size_t b, std::size_t c, st
 template <class Field>
 Field draw_element(ChaCha& generator) {
   constexpr std::uint64_t kTopBits = (std::uint64_t{1} << 62) - 1;  // the primes have 254 bits
-  Limbs limbs;
+  Uint256 limbs;
   do {
     for (std::uint64_t& limb : limbs) limb = generator.next_u64();
     limbs[3] &= kTopBits;
@@ -105,8 +105,8 @@ field::Fr ChaCha::draw_scalar() { return draw_element<field::Fr>(*this); }
 curve::G1Affine ChaCha::draw_g1() { return draw_curve_point<curve::G1Params>(*this); }
 
 curve::G2Affine ChaCha::draw_g2() {
-  constexpr Limbs kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
-                               0x30644e72e131a029};  // 2 q - r
+  constexpr Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
+                                 0x30644e72e131a029};  // 2 q - r
   const auto point = draw_curve_point<curve::G2Params>(*this);
   return curve::G2::from_affine(point).times(kCofactor).to_affine();
 }

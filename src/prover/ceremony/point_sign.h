@@ -10,8 +10,8 @@ namespace zkp::prover::ceremony {
 
 // True if value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
 inline bool is_negative(const field::Fq& value) {
-  constexpr field::Limbs kHalf = [] {
-    field::Limbs half{};
+  constexpr field::Uint256 kHalf = [] {
+    field::Uint256 half{};
     for (std::size_t i = 0; i < 4; ++i) {
       half[i] = field::Fq::kModulus[i] >> 1 | (i < 3 ? field::Fq::kModulus[i + 1] << 63 : 0);
     }

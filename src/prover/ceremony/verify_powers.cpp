@@ -23,7 +23,7 @@ namespace {
 using curve::AffinePoint;
 using curve::Fr;
 using curve::JacobianPoint;
-using field::Limbs;
+using field::Uint256;
 using formats::PtauLayout;
 
 // first, first * ratio, first * ratio^2 ...
@@ -135,7 +135,7 @@ class Verifier {
   template <class Params>
   base::Status add_products(JacobianPoint<Params>& sum, std::span<const AffinePoint<Params>> points,
                             const std::vector<Fr>& factors, const char* stage) {
-    std::vector<Limbs> scalars(factors.size());
+    std::vector<Uint256> scalars(factors.size());
     std::ranges::transform(factors, scalars.begin(), &Fr::to_standard);
     ZKP_TRY(const JacobianPoint<Params> more,
             curve::msm(points, scalars, options_.kernels, {.stop = options_.stop}));

@@ -46,14 +46,14 @@ base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem
                              system.wire_count)}
         .with(base::Reason::mismatch, base::Subject::wtns);
   }
-  if (witness.reveal()[0] != field::Limbs{1, 0, 0, 0}) {
+  if (witness.reveal()[0] != field::Uint256{1, 0, 0, 0}) {
     return Error{ErrorCode::invalid_argument, "witness: value 0 is not 1"}.with(
         base::Reason::malformed, base::Subject::wtns);
   }
 
   base::SecretVector<Fr> values(witness.size());
   for (std::size_t i = 0; i < witness.size(); ++i) {
-    const field::Limbs& value = witness.reveal()[i];
+    const field::Uint256& value = witness.reveal()[i];
     if (!field::less_than(value, Fr::kModulus)) {
       return Error{ErrorCode::invalid_argument,
                    fmt::format("witness: value {} is not below the field's modulus", i)}

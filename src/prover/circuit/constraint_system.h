@@ -56,7 +56,7 @@ struct ConstraintSystem {
 
 // The values of all wires as integers below r, in standard form like in
 // a .wtns file. The first is 1.
-using Witness = base::SecretVector<field::Limbs>;
+using Witness = base::SecretVector<field::Uint256>;
 
 // Checks every constraint. failed_precondition with the number of the first violated one, but no
 // values. invalid_argument if the sizes differ or wire 0 is not 1.

@@ -9,17 +9,17 @@ namespace {
 
 // The second coordinates of a reduced basis of the lattice of all (a, b) with a + b * lambda = 0
 // mod r, by the extended Euclidean algorithm for r and lambda: (_, -kLong) and (_, kShort).
-constexpr field::Limbs kLong = {0x8211bbeb7d4f1128, 0x6f4d8248eeb859fc, 0, 0};
-constexpr field::Limbs kShort = {0x89d3256894d213e3, 0, 0, 0};
+constexpr field::Uint256 kLong = {0x8211bbeb7d4f1128, 0x6f4d8248eeb859fc, 0, 0};
+constexpr field::Uint256 kShort = {0x89d3256894d213e3, 0, 0, 0};
 // 2^256 kShort / r and 2^256 kLong / r, rounded down.
-constexpr field::Limbs kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
-constexpr field::Limbs kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
+constexpr field::Uint256 kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
+constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
 
 // A reduced basis (by LLL) of the lattice of all (a, b, c, d) of split_in_four() for the scalar 0.
 // Entries are mod 2^128. (1, 0, 0, 0) is the sum of share / 2^256 times each vector.
 struct BasisVector {
   std::array<field::Wide, 4> entries;
-  field::Limbs share;
+  field::Uint256 share;
 };
 constexpr field::Wide kX = kBnParameter;
 constexpr BasisVector kBasisOfFour[] = {
@@ -30,10 +30,10 @@ constexpr BasisVector kBasisOfFour[] = {
     {{2 * kX + 1, kX + 1, -kX, kX},
      {0xc170977dcef3cd3f, 0x55b4ca7ba3e5577d, 0x9e80318ab0d92b95, 0}}};
 
-field::Wide low_bits(const field::Limbs& value) { return field::Wide{value[1]} << 64 | value[0]; }
+field::Wide low_bits(const field::Uint256& value) { return field::Wide{value[1]} << 64 | value[0]; }
 
 // a * b / 2^256, rounded to the nearest integer.
-field::Limbs upper_half(const field::Limbs& a, const field::Limbs& b) {
+field::Uint256 upper_half(const field::Uint256& a, const field::Uint256& b) {
   std::uint64_t product[8] = {0, 0, 0, std::uint64_t{1} << 63};
   for (std::size_t i = 0; i < 4; ++i) {
     std::uint64_t carry = 0;
@@ -55,7 +55,7 @@ HalfScalar half_of(const Fr& value) {
 
 // Subtracts from (scalar, 0) a close vector of the lattice. The difference is short.
 HalfScalars split(const Fr& scalar) {
-  const field::Limbs standard = scalar.to_standard();
+  const field::Uint256 standard = scalar.to_standard();
   const Fr of_long = Fr::from_standard(upper_half(standard, kShortOverR));
   const Fr of_short = Fr::from_standard(upper_half(standard, kLongOverR));
   const Fr second = of_long * Fr::from_standard(kLong) - of_short * Fr::from_standard(kShort);
@@ -64,7 +64,7 @@ HalfScalars split(const Fr& scalar) {
 
 // The same in four dimensions. The parts are short, so their low 128 bits are enough.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
-  const field::Limbs standard = scalar.to_standard();
+  const field::Uint256 standard = scalar.to_standard();
   std::array<field::Wide, 4> rest = {low_bits(standard), 0, 0, 0};
   for (const BasisVector& vector : kBasisOfFour) {
     const field::Wide times = low_bits(upper_half(standard, vector.share));

@@ -58,7 +58,7 @@ template <class Params>
 void multiply_chunk(std::span<const AffinePoint<Params>> table, const Windows& windows,
                     std::span<const Fr> scalars, std::span<AffinePoint<Params>> out,
                     AffineAdder<Params>& adder) {
-  base::SecretVector<field::Limbs> recoded(scalars.size());
+  base::SecretVector<field::Uint256> recoded(scalars.size());
   base::SecretVector<std::uint8_t> negative(scalars.size());
   for (std::size_t i = 0; i < scalars.size(); ++i) {
     const SignedScalar scalar = signed_of(scalars[i].to_standard());

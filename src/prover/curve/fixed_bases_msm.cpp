@@ -12,7 +12,7 @@ static_assert(kRows * kColumns >= 254);
 constexpr std::size_t kSets = std::size_t{1} << kRows;
 constexpr std::size_t kMaxPoints = 64;
 
-std::size_t rows_of_column(const field::Limbs& scalar, std::size_t column) {
+std::size_t rows_of_column(const field::Uint256& scalar, std::size_t column) {
   std::size_t rows = 0;
   for (std::size_t t = 0; t < kRows; ++t) {
     const std::size_t bit = t * kColumns + column;
@@ -44,7 +44,7 @@ FixedBasesMsm::FixedBasesMsm(std::span<const G1Affine> points)
 
 G1 FixedBasesMsm::operator()(std::span<const Fr> scalars) const {
   ZKP_ASSERT(scalars.size() == points_.size());
-  std::vector<field::Limbs> bits;
+  std::vector<field::Uint256> bits;
   bits.reserve(scalars.size());
   for (const Fr& scalar : scalars) bits.push_back(scalar.to_standard());
   if (tables_.empty()) return *msm(points_, bits, backend::portable_kernels());

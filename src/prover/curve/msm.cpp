@@ -23,7 +23,7 @@ constexpr std::size_t kFewPoints = 64;
 // Double and add, with doublings that all points share (Straus 1964).
 template <class Params>
 JacobianPoint<Params> straus(base::UnalignedSpan<AffinePoint<Params>> points,
-                             std::span<const field::Limbs> scalars) {
+                             std::span<const field::Uint256> scalars) {
   base::SecretVector<SignedScalar> signed_scalars(scalars.size());
   const std::span<SignedScalar> multiples = signed_scalars.reveal_mutable();
   std::ranges::transform(scalars, multiples.begin(), signed_of);
@@ -49,7 +49,7 @@ class Msm {
   using Affine = AffinePoint<Params>;
   using Point = JacobianPoint<Params>;
 
-  Msm(base::UnalignedSpan<Affine> points, std::span<const field::Limbs> scalars,
+  Msm(base::UnalignedSpan<Affine> points, std::span<const field::Uint256> scalars,
       MsmBuffers& buffers, const MsmOptions& options)
       : points_(points),
         scalars_(
@@ -153,7 +153,7 @@ class Msm {
 
 template <class Params>
 base::Result<JacobianPoint<Params>> run_msm(base::UnalignedSpan<AffinePoint<Params>> points,
-                                            std::span<const field::Limbs> scalars,
+                                            std::span<const field::Uint256> scalars,
                                             const backend::Kernels& kernels,
                                             const MsmOptions& options) {
   ZKP_ASSERT(points.size() == scalars.size());
@@ -168,19 +168,19 @@ base::Result<JacobianPoint<Params>> run_msm(base::UnalignedSpan<AffinePoint<Para
 
 }  // namespace
 
-base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Limbs> scalars,
+base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options) {
   return run_msm<G1Params>(points, scalars, kernels, options);
 }
 
-base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Limbs> scalars,
+base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options) {
   return run_msm<G2Params>(points, scalars, kernels, options);
 }
 
 double msm_cost(std::size_t count) { return count == 0 ? 0 : MsmScalars::cost_for(count).total; }
 
-MsmPlan plan_msm(std::span<const field::Limbs> scalars, std::size_t window_bits) {
+MsmPlan plan_msm(std::span<const field::Uint256> scalars, std::size_t window_bits) {
   const MsmScalars planned(scalars, [](std::size_t) { return false; }, window_bits);
   return {planned.windows().bits, planned.cost().additions, planned.cost().total};
 }

@@ -28,9 +28,9 @@ struct MsmOptions {
 // Runs on the threads of the calling tbb arena. Error: `cancelled`, less than 100 ms after a stop
 // request.
 // REQUIRES: points.size() == scalars.size().
-base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Limbs> scalars,
+base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options = {});
-base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Limbs> scalars,
+base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options = {});
 
 // True if all points are in G2; wrong with a probability of at most 2^-130. Much faster than
@@ -46,7 +46,7 @@ struct MsmPlan {
   double additions;  // of points
   double cost;       // the whole time, in additions
 };
-MsmPlan plan_msm(std::span<const field::Limbs> scalars, std::size_t window_bits = 0);
+MsmPlan plan_msm(std::span<const field::Uint256> scalars, std::size_t window_bits = 0);
 // The cost for this many random scalars.
 double msm_cost(std::size_t count);
 

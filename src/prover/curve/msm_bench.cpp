@@ -6,7 +6,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-using field::Limbs;
+using field::Uint256;
 
 const backend::Kernels& kernels() {
   static const backend::Kernels& kChosen =
@@ -25,12 +25,12 @@ std::vector<Affine> points_of(const Affine& base, std::size_t count) {
   return multiply_fixed_base(base, scalars, kernels()).value();
 }
 
-std::vector<Limbs> scalars_of(std::size_t count, bool mostly_bits) {
+std::vector<Uint256> scalars_of(std::size_t count, bool mostly_bits) {
   base::SeededRandom random(2);
-  std::vector<Limbs> scalars(count);
-  for (Limbs& scalar : scalars) {
+  std::vector<Uint256> scalars(count);
+  for (Uint256& scalar : scalars) {
     const bool full = !mostly_bits || random.next_u64() % 16 == 0;
-    scalar = full ? Fr::random(random).to_standard() : Limbs{random.next_u64() % 2, 0, 0, 0};
+    scalar = full ? Fr::random(random).to_standard() : Uint256{random.next_u64() % 2, 0, 0, 0};
   }
   return scalars;
 }
@@ -40,7 +40,7 @@ template <class Affine>
 void msm_of(benchmark::State& state, const Affine& base) {
   const auto count = std::size_t{1} << state.range(0);
   const std::vector<Affine> points = points_of(base, count);
-  const std::vector<Limbs> scalars = scalars_of(count, state.range(2) != 0);
+  const std::vector<Uint256> scalars = scalars_of(count, state.range(2) != 0);
   tbb::task_arena arena(static_cast<int>(state.range(1)));
   for (auto _ : state) {
     arena.execute([&] { benchmark::DoNotOptimize(msm(points, scalars, kernels()).value()); });

@@ -20,8 +20,8 @@ const std::vector<G1Affine>& multiples() {
 }
 
 // The number modulo r. 2^256 is less than 6 r.
-field::Limbs scalar_of(std::span<const std::uint8_t> bytes) {
-  field::Limbs value{};
+field::Uint256 scalar_of(std::span<const std::uint8_t> bytes) {
+  field::Uint256 value{};
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     value[i / 8] |= std::uint64_t{bytes[i]} << (8 * (i % 8));
   }
@@ -31,14 +31,14 @@ field::Limbs scalar_of(std::span<const std::uint8_t> bytes) {
 
 void check(std::span<const std::uint8_t> data) {
   std::vector<G1Affine> points;
-  std::vector<field::Limbs> scalars;
+  std::vector<field::Uint256> scalars;
   Fr logarithm = Fr::zero();  // of the result
   while (!data.empty() && points.size() < kMaxTerms) {
     const std::size_t multiple = data[0] % kMultiples;
     const bool negative = data[0] >= 128;
     data = data.subspan(1);
     const std::size_t size = std::min<std::size_t>(data.size(), 32);
-    const field::Limbs scalar = scalar_of(data.first(size));
+    const field::Uint256 scalar = scalar_of(data.first(size));
     data = data.subspan(size);
     points.push_back(negative ? -multiples()[multiple] : multiples()[multiple]);
     scalars.push_back(scalar);

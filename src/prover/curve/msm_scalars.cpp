@@ -13,16 +13,16 @@ namespace zkp::prover::curve {
 namespace {
 
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 
-Limbs minus(const Limbs& a, const Limbs& b) {
-  Limbs difference{};
+Uint256 minus(const Uint256& a, const Uint256& b) {
+  Uint256 difference{};
   std::uint64_t borrow = 0;
   for (std::size_t i = 0; i < 4; ++i) difference[i] = field::subtract_borrow(a[i], b[i], borrow);
   return difference;
 }
 
-std::size_t bits_of(const Limbs& value) {
+std::size_t bits_of(const Uint256& value) {
   for (std::size_t i = 4; i-- > 0;) {
     if (value[i] != 0) return 64 * i + static_cast<std::size_t>(std::bit_width(value[i]));
   }
@@ -89,8 +89,8 @@ Windows windows_of(std::size_t bits, std::size_t scalar_bits) {
   return windows;
 }
 
-Limbs recode(const Limbs& magnitude, const Windows& windows) {
-  Limbs sum{};
+Uint256 recode(const Uint256& magnitude, const Windows& windows) {
+  Uint256 sum{};
   std::uint64_t carry = 0;
   for (std::size_t i = 0; i < 4; ++i) {
     sum[i] = field::add_carry(magnitude[i], windows.offset[i], carry);
@@ -98,10 +98,10 @@ Limbs recode(const Limbs& magnitude, const Windows& windows) {
   return sum;
 }
 
-SignedScalar signed_of(const Limbs& scalar) {
+SignedScalar signed_of(const Uint256& scalar) {
   if (scalar[3] == 0) return {scalar, bits_of(scalar), false};  // most wires of many circuits
   ZKP_ASSERT(field::less_than(scalar, Fr::kModulus));
-  Limbs magnitude = minus(Fr::kModulus, scalar);
+  Uint256 magnitude = minus(Fr::kModulus, scalar);
   const bool negative = field::less_than(magnitude, scalar);
   // Without a branch, which would be mispredicted half of the time.
   const std::uint64_t keep = std::uint64_t{0} - static_cast<std::uint64_t>(negative);
@@ -109,8 +109,8 @@ SignedScalar signed_of(const Limbs& scalar) {
   return {magnitude, bits_of(magnitude), negative};
 }
 
-MsmScalars::MsmScalars(std::span<const Limbs> scalars, const std::function<bool(std::size_t)>& skip,
-                       std::size_t window_bits)
+MsmScalars::MsmScalars(std::span<const Uint256> scalars,
+                       const std::function<bool(std::size_t)>& skip, std::size_t window_bits)
     : scalars_(scalars) {
   ZKP_ASSERT(scalars.size() < kNegative);
   base::SecretVector<Length> lengths(scalars.size());
@@ -171,14 +171,14 @@ void MsmScalars::begin_chunk(std::size_t first_term, std::size_t count) {
   const std::span<const Entry> terms = terms_.reveal().subspan(first_term, chunk_long_count_);
   std::int32_t* const digits = digits_.reveal_mutable().data();
   parallel::for_chunks(terms.size(), kRecodedAtOnce, [&](std::size_t begin, std::size_t end) {
-    base::SecretVector<Limbs> recoded(end - begin);
-    Limbs* next = recoded.reveal_mutable().data();
+    base::SecretVector<Uint256> recoded(end - begin);
+    Uint256* next = recoded.reveal_mutable().data();
     for (const Entry term : terms.subspan(begin, end - begin)) {
       *next++ = recode(signed_of(scalars_[term & ~kNegative]).magnitude, windows_);
     }
     for (std::size_t window = 0; window < windows_.count; ++window) {
       std::int32_t* digit = digits + window * terms.size() + begin;
-      for (const Limbs& scalar : recoded.reveal()) *digit++ = digit_of(scalar, windows_, window);
+      for (const Uint256& scalar : recoded.reveal()) *digit++ = digit_of(scalar, windows_, window);
     }
   });
 }

@@ -20,7 +20,7 @@ inline constexpr Entry kNegative = 0x8000'0000;
 // Window i has the digits of weight 2^(i * bits), which are between -2^(bits-1) and 2^(bits-1).
 struct Windows {
   std::size_t bits = 0, count = 0;
-  field::Limbs offset{};  // 2^(bits-1) in every window but the last
+  field::Uint256 offset{};  // 2^(bits-1) in every window but the last
   [[nodiscard]] std::size_t buckets() const { return std::size_t{1} << (bits - 1); }
 };
 
@@ -30,10 +30,10 @@ Windows windows_of(std::size_t bits, std::size_t scalar_bits);
 // magnitude + windows.offset, from which digit_of() reads signed digits without a carry between
 // windows.
 // REQUIRES: magnitude < 2^(bits * count - 1).
-field::Limbs recode(const field::Limbs& magnitude, const Windows& windows);
+field::Uint256 recode(const field::Uint256& magnitude, const Windows& windows);
 
 // The signed digit of one window. `recoded` is a result of recode().
-inline std::int32_t digit_of(const field::Limbs& recoded, const Windows& windows,
+inline std::int32_t digit_of(const field::Uint256& recoded, const Windows& windows,
                              std::size_t window) {
   const std::size_t position = window * windows.bits;
   const std::size_t byte = std::min(position / 8, sizeof recoded - sizeof(std::uint64_t));
@@ -49,11 +49,11 @@ inline std::int32_t digit_of(const field::Limbs& recoded, const Windows& windows
 // the length of the magnitude.
 // REQUIRES: scalar < r.
 struct SignedScalar {
-  field::Limbs magnitude;
+  field::Uint256 magnitude;
   std::size_t bits;
   bool negative;
 };
-SignedScalar signed_of(const field::Limbs& scalar);
+SignedScalar signed_of(const field::Uint256& scalar);
 
 // The additions to buckets, sorted by bucket, with buffers that are reused. The bucket for the digit
 // b >= 1 in window i of the part has the number n = i * buckets() + b - 1, and the entries from
@@ -83,7 +83,7 @@ class MsmScalars {
   // Leaves out the scalars that are 0 and those with skip(i), which any thread may call. window_bits
   // is between 2 and kMaxWindowBits, or 0 for the cheapest width. REQUIRES: `scalars` outlives this
   // object.
-  MsmScalars(std::span<const field::Limbs> scalars, const std::function<bool(std::size_t)>& skip,
+  MsmScalars(std::span<const field::Uint256> scalars, const std::function<bool(std::size_t)>& skip,
              std::size_t window_bits = 0);
 
   // The cheapest windows for this many scalars of kMaxScalarBits.
@@ -108,7 +108,7 @@ class MsmScalars {
  private:
   void choose_windows(std::size_t window_bits);
 
-  std::span<const field::Limbs> scalars_;
+  std::span<const field::Uint256> scalars_;
   base::SecretVector<Entry> terms_;
   std::size_t long_count_ = 0, unit_count_ = 0;  // unit: 1 or -1
   std::size_t chunk_long_count_ = 0, chunk_unit_count_ = 0;

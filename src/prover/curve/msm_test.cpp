@@ -9,15 +9,15 @@
 namespace zkp::prover::curve::msm_test {
 namespace {
 
-using field::Limbs;
+using field::Uint256;
 
 // All tests run in G1 and G2, and with every backend.
 template <class Params>
 struct Case {
   std::vector<AffinePoint<Params>> points;
-  std::vector<Limbs> scalars;
+  std::vector<Uint256> scalars;
 
-  void add(const AffinePoint<Params>& point, const Limbs& scalar) {
+  void add(const AffinePoint<Params>& point, const Uint256& scalar) {
     points.push_back(point);
     scalars.push_back(scalar);
   }
@@ -54,10 +54,12 @@ std::vector<AffinePoint<Params>> random_points(std::size_t count, std::uint64_t 
   return multiply_fixed_base(generator<Params>(), scalars, backend::portable_kernels()).value();
 }
 
-Limbs minus_small(std::uint64_t value) { return (Fr::zero() - Fr::from_u64(value)).to_standard(); }
+Uint256 minus_small(std::uint64_t value) {
+  return (Fr::zero() - Fr::from_u64(value)).to_standard();
+}
 
 // Extreme scalars for the digits, the windows and the sign.
-Limbs edge_scalar(std::uint64_t choice, base::Random& random) {
+Uint256 edge_scalar(std::uint64_t choice, base::Random& random) {
   switch (choice % 10) {
     case 0:
       return {};
@@ -114,7 +116,7 @@ std::pair<Case<Params>, JacobianPoint<Params>> adversarial_sum(std::size_t count
   Fr logarithm = Fr::zero();
   for (std::size_t i = 0; i < count; ++i) {
     const std::size_t multiple = random.next_u64() % points.size();
-    const Limbs scalar = edge_scalar(random.next_u64(), random);
+    const Uint256 scalar = edge_scalar(random.next_u64(), random);
     sum.add(points[multiple], scalar);
     const Fr factor = multiple < 16 ? Fr::from_u64(multiple) : -Fr::from_u64(multiple - 15);
     logarithm += factor * Fr::from_standard(scalar);
@@ -145,7 +147,7 @@ TYPED_TEST(MsmTest, AgreesWithNaiveOnRandomInputsOfEveryClassOfSize) {
   for (const std::size_t bits : {1U, 2U, 8U, 33U, 64U, 65U, 128U, 200U, 253U}) {
     Case<TypeParam> sum;
     for (const auto& point : random_points<TypeParam>(100, bits)) {
-      Limbs scalar = Fr::random(random).to_standard();
+      Uint256 scalar = Fr::random(random).to_standard();
       for (std::size_t i = bits; i < 256; ++i) {
         scalar[i / 64] &= ~(std::uint64_t{1} << (i % 64));
       }
@@ -176,7 +178,7 @@ TYPED_TEST(MsmTest, OfManyPointsIsExact) {
 TYPED_TEST(MsmTest, OfOneLongBucketIsExact) {
   using Point = JacobianPoint<TypeParam>;
   const Point unit = Point::from_affine(generator<TypeParam>());
-  for (const Limbs& scalar : {Limbs{1, 0, 0, 0}, Limbs{77, 0, 0, 0}, minus_small(1)}) {
+  for (const Uint256& scalar : {Uint256{1, 0, 0, 0}, Uint256{77, 0, 0, 0}, minus_small(1)}) {
     Case<TypeParam> same;
     Case<TypeParam> opposite;
     for (std::size_t i = 0; i < 20000; ++i) {
@@ -195,7 +197,7 @@ TYPED_TEST(MsmTest, ReadsPointsAtAnyAddressInChunks) {
   const std::size_t count = (std::size_t{20} << 20) / sizeof(Affine);
   base::SeededRandom random(5);
   base::Bytes bytes(1 + count * sizeof(Affine));
-  std::vector<Limbs> scalars;
+  std::vector<Uint256> scalars;
   Fr want = Fr::zero();
   for (std::size_t i = 0; i < count; ++i) {
     const std::size_t multiple = random.next_u64() % 16;
@@ -317,7 +319,7 @@ AffinePoint<Params> sum_for_known_answer() {
 TEST(Msm, ReportsProgressOfLargeOnes) {
   constexpr std::size_t kCount = 140'000;
   const std::vector<G1Affine> points(kCount, g1_generator());
-  const std::vector<Limbs> scalars(kCount, Limbs{3, 0, 0, 0});
+  const std::vector<Uint256> scalars(kCount, Uint256{3, 0, 0, 0});
   std::size_t added = 0;
   const auto sum = msm(points, scalars, backend::portable_kernels(),
                        {.progress = [&](std::size_t count) { added += count; }});
@@ -330,7 +332,7 @@ TEST(Msm, ReportsProgressOfLargeOnes) {
 TEST(Msm, ReadsNoFurtherPointsAfterAStop) {
   constexpr std::size_t kCount = 400'000;  // in four chunks
   const std::vector<G1Affine> points(kCount, g1_generator());
-  const std::vector<Limbs> scalars(kCount, Limbs{3, 0, 0, 0});
+  const std::vector<Uint256> scalars(kCount, Uint256{3, 0, 0, 0});
   std::stop_source stop;
   int chunks = 0;
   const auto stop_after_first_chunk = [&](std::size_t) {

@@ -32,7 +32,7 @@ Fq12 pairing(const G1Affine& p, const G2Affine& q) {
   return pairing_product({&pair, 1});
 }
 
-Fq12 power(const Fq12& base, const field::Limbs& exponent) {
+Fq12 power(const Fq12& base, const field::Uint256& exponent) {
   Fq12 result = Fq12::one();
   for (std::size_t i = 256; i-- > 0;) {
     result = squared(result);
@@ -49,10 +49,10 @@ Fq12 random_fq12(std::uint64_t seed) {
 }
 
 // The cofactor 2 q - r of the twist; and the same without its least prime factor.
-constexpr field::Limbs kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
-                                    0x30644e72e131a029};
-constexpr field::Limbs kCofactorBy10069 = {0x6c3cd334915f1659, 0x207142f7671af448,
-                                           0x9e28bcf65b5681da, 0x00013af7a58fce69};
+constexpr field::Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
+                                      0x30644e72e131a029};
+constexpr field::Uint256 kCofactorBy10069 = {0x6c3cd334915f1659, 0x207142f7671af448,
+                                             0x9e28bcf65b5681da, 0x00013af7a58fce69};
 
 G2Affine of_order_10069() {
   base::SeededRandom random(1);

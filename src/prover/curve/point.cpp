@@ -78,7 +78,7 @@ JacobianPoint<Params> JacobianPoint<Params>::plus(const Affine& other) const {
 }
 
 template <class Params>
-JacobianPoint<Params> JacobianPoint<Params>::times(const field::Limbs& scalar) const {
+JacobianPoint<Params> JacobianPoint<Params>::times(const field::Uint256& scalar) const {
   std::size_t bits = 256;
   while (bits > 0 && !field::bit_of(scalar, bits - 1)) --bits;
   JacobianPoint result = infinity();

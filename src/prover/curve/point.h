@@ -67,7 +67,7 @@ struct JacobianPoint {
 
   [[nodiscard]] JacobianPoint plus(const JacobianPoint& other) const;  // add-2007-bl
   [[nodiscard]] JacobianPoint plus(const Affine& other) const;         // mixed, madd-2007-bl
-  [[nodiscard]] JacobianPoint times(const field::Limbs& scalar) const;
+  [[nodiscard]] JacobianPoint times(const field::Uint256& scalar) const;
   [[nodiscard]] bool equals(const JacobianPoint& other) const;
 };
 

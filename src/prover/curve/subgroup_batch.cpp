@@ -12,11 +12,11 @@ base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Rando
   constexpr std::size_t kRounds = 10;
   constexpr std::uint16_t kMaxWeight = (1 << 13) - 1;
   std::vector<std::uint16_t> bits(points.size());
-  std::vector<field::Limbs> weights(points.size());
+  std::vector<field::Uint256> weights(points.size());
   for (std::size_t round = 0; round < kRounds; ++round) {
     random.fill({reinterpret_cast<std::uint8_t*>(bits.data()), bits.size() * sizeof(bits[0])});
     std::ranges::transform(bits, weights.begin(), [](std::uint16_t value) {
-      return field::Limbs{value & std::uint64_t{kMaxWeight}, 0, 0, 0};
+      return field::Uint256{value & std::uint64_t{kMaxWeight}, 0, 0, 0};
     });
     ZKP_TRY(const G2 sum, msm(points, weights, kernels, {.stop = stop}));
     if (!is_in_subgroup(sum.to_affine())) return false;

@@ -8,8 +8,8 @@ namespace {
 
 // A point of the order 10069, the least prime factor of the cofactor.
 G2Affine point_of_least_order(base::Random& random) {
-  constexpr field::Limbs kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
-                                  0x13af7a58fce69};  // (2 q - r) / 10069
+  constexpr field::Uint256 kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
+                                    0x13af7a58fce69};  // (2 q - r) / 10069
   while (true) {
     const G2 cleared = G2::from_affine(curve_point(random)).times(Fr::kModulus).times(kRest);
     if (!cleared.is_infinity()) return cleared.to_affine();

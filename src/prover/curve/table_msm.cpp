@@ -9,7 +9,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-using field::Limbs;
+using field::Uint256;
 
 // As cost_of() in msm_scalars.cpp. An addition costs more, because its points are not in the cache.
 double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_bits) {
@@ -25,7 +25,8 @@ double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_
 // are indices into the table.
 class DigitSorter {
  public:
-  DigitSorter(std::span<const Limbs> scalars, std::span<const Entry> terms, const Windows& windows)
+  DigitSorter(std::span<const Uint256> scalars, std::span<const Entry> terms,
+              const Windows& windows)
       : scalars_(scalars),
         terms_(terms),
         windows_(windows),
@@ -74,7 +75,7 @@ class DigitSorter {
       const std::size_t end = terms_.size() * (slice + 1) / slices_;
       for (std::size_t i = terms_.size() * slice / slices_; i < end; ++i) {
         Entry entry = terms_[i];
-        const Limbs& recoded = recoded_.reveal()[i];
+        const Uint256& recoded = recoded_.reveal()[i];
         for (std::size_t window = 0; window < windows.count; ++window, entry += columns) {
           const std::int32_t digit = digit_of(recoded, windows, window);
           if (digit == 0) continue;
@@ -84,11 +85,11 @@ class DigitSorter {
     });
   }
 
-  const std::span<const Limbs> scalars_;
+  const std::span<const Uint256> scalars_;
   const std::span<const Entry> terms_;
   const Windows windows_;
   const std::size_t slices_;
-  base::SecretVector<Limbs> recoded_;
+  base::SecretVector<Uint256> recoded_;
   base::SecretVector<std::uint32_t> places_;  // counts, and then where the next entry goes
 };
 
@@ -167,7 +168,7 @@ base::Status extend_to_table(std::vector<AffinePoint<Params>>& points, std::size
 
 template <class Params>
 base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
-                                              std::span<const Limbs> scalars,
+                                              std::span<const Uint256> scalars,
                                               const backend::Kernels& kernels,
                                               const MsmOptions& options) {
   const Windows windows = windows_of(table.window_bits, kMaxScalarBits);
@@ -194,9 +195,9 @@ base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
 
 template base::Status extend_to_table(std::vector<G1Affine>&, std::size_t, const ScaleOptions&);
 template base::Status extend_to_table(std::vector<G2Affine>&, std::size_t, const ScaleOptions&);
-template base::Result<G1> table_msm(const PointTable<G1Params>&, std::span<const Limbs>,
+template base::Result<G1> table_msm(const PointTable<G1Params>&, std::span<const Uint256>,
                                     const backend::Kernels&, const MsmOptions&);
-template base::Result<G2> table_msm(const PointTable<G2Params>&, std::span<const Limbs>,
+template base::Result<G2> table_msm(const PointTable<G2Params>&, std::span<const Uint256>,
                                     const backend::Kernels&, const MsmOptions&);
 
 }  // namespace zkp::prover::curve

@@ -34,7 +34,7 @@ base::Status extend_to_table(std::vector<AffinePoint<Params>>& points, std::size
 // options.window_bits. REQUIRES: the table has fewer than 2^31 points, and a column for each scalar.
 template <class Params>
 base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
-                                              std::span<const field::Limbs> scalars,
+                                              std::span<const field::Uint256> scalars,
                                               const backend::Kernels& kernels,
                                               const MsmOptions& options = {});
 

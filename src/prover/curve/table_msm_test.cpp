@@ -26,7 +26,7 @@ struct KnownTable {
 
   void expect_sum(const std::function<Fr(std::size_t)>& scalar_of,
                   const backend::Kernels& kernels) const {
-    std::vector<field::Limbs> scalars;
+    std::vector<field::Uint256> scalars;
     Fr log;
     for (std::size_t i = 0; i < logs.size(); ++i) {
       const Fr scalar = scalar_of(i);

@@ -29,7 +29,7 @@ std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& gen
 inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
   std::vector<G1Affine> points = points_that_meet(g1_generator());
   for (std::size_t bit = 0; bit < 254; ++bit) {  // limbs of all zeros and all ones, as stored
-    field::Limbs limbs{};
+    field::Uint256 limbs{};
     limbs[bit / 64] = std::uint64_t{1} << (bit % 64);
     points.push_back(point_at_or_after(Fq{field::reduce_once(limbs, Fq::kModulus)}));
     points.push_back(point_at_or_after(-points.back().x));

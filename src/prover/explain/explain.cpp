@@ -96,7 +96,7 @@ class Values {
   }
 
  private:
-  void set(Label label, const field::Limbs& value) {
+  void set(Label label, const field::Uint256& value) {
     values_.reveal_mutable()[label] = Fr::from_standard(value);
     has_value_[label] = true;
   }

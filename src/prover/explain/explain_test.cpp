@@ -187,7 +187,7 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
               testing::UnorderedElementsAre("main.a[0][0] = 2", "main.a[2][1] = 6", "main.b = 7"));
 }
 
-Fr number(std::uint64_t value) { return Fr::from_standard(field::Limbs{value}); }
+Fr number(std::uint64_t value) { return Fr::from_standard(field::Uint256{value}); }
 
 TEST(Text, ShowsFractionsAndCountsTerms) {
   BrokenConstraint constraint;

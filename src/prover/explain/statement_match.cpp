@@ -23,8 +23,8 @@ std::optional<std::uint64_t> number_of(std::string_view token) {
 
 // Returns an arbitrary value for a wire. Different equations are most unlikely to agree on these.
 Fr sample_of(std::uint32_t wire) {
-  Fr value = Fr::from_standard(field::Limbs{wire});
-  for (int i = 0; i < 8; ++i) value = value * value * value + Fr::from_standard(field::Limbs{7});
+  Fr value = Fr::from_standard(field::Uint256{wire});
+  for (int i = 0; i < 8; ++i) value = value * value * value + Fr::from_standard(field::Uint256{7});
   return value;
 }
 
@@ -107,7 +107,7 @@ class Equation {
       return value;
     }
     const std::string_view word = next();
-    if (const auto number = number_of(word)) return Fr::from_standard(field::Limbs{*number});
+    if (const auto number = number_of(word)) return Fr::from_standard(field::Uint256{*number});
     return signal(word);
   }
 

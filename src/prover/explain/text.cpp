@@ -21,7 +21,7 @@ bool is_negative(const Fr& value) {
 
 // A value just below r is mostly the result of a subtraction, so it is shown as negative.
 std::string value_text(const Fr& value) {
-  const field::Limbs negated = (-value).to_standard();
+  const field::Uint256 negated = (-value).to_standard();
   const bool is_near_r = is_negative(value) && negated[2] == 0 && negated[3] == 0;
   return is_near_r ? "-" + (-value).to_decimal() : value.to_decimal();
 }
@@ -42,7 +42,7 @@ Factor factor_of(const Fr& coefficient) {
     Fr denominator = power;
     for (int odd = 1; odd <= kMaxOdd; odd += 2, denominator += power + power) {
       const Fr numerator = coefficient * denominator;
-      const field::Limbs limbs = magnitude(numerator).to_standard();
+      const field::Uint256 limbs = magnitude(numerator).to_standard();
       if (limbs[2] != 0 || limbs[3] != 0) continue;
       return {is_negative(numerator),
               magnitude(numerator).to_decimal() +

@@ -496,8 +496,8 @@ class Tracer final : public witness::Observer {
   }
 
   void save_values(base::ByteView memory) {
-    trace_.values = base::SecretVector<field::Limbs>(signals_.count);
-    const std::span<field::Limbs> values = trace_.values.reveal_mutable();
+    trace_.values = base::SecretVector<field::Uint256>(signals_.count);
+    const std::span<field::Uint256> values = trace_.values.reveal_mutable();
     values[0] = {1};
     for (Label label = 1; label < signals_.count; ++label) {
       if (!trace_.is_assigned(label)) continue;

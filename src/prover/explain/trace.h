@@ -38,7 +38,7 @@ struct Trace {
   // The vectors are indexed by labels. These two have the state at the stop, if there is one. A signal
   // that is not assigned has the origin kNone, unless the program has read its initial 0.
   std::vector<Origins::Id> signal_origins;
-  base::SecretVector<field::Limbs> values;
+  base::SecretVector<field::Uint256> values;
   // A signal's original is the first signal of which it is a plain copy, or else itself.
   std::vector<Label> originals;
 

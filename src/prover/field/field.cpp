@@ -17,7 +17,7 @@ constexpr std::size_t kMaxDecimalDigits = 78;  // 2^256 - 1 has as many
 template <class Params>
 base::Result<PrimeField<Params>> PrimeField<Params>::from_bytes(
     std::span<const std::uint8_t, kBytes> bytes) {
-  Limbs value;
+  Uint256 value;
   for (std::size_t i = 0; i < 4; ++i) {
     value[i] = base::load_le<std::uint64_t>(bytes.data() + 8 * i);
   }
@@ -30,7 +30,7 @@ base::Result<PrimeField<Params>> PrimeField<Params>::from_bytes(
 
 template <class Params>
 void PrimeField<Params>::to_bytes(std::span<std::uint8_t, kBytes> out) const {
-  const Limbs value = to_standard();
+  const Uint256 value = to_standard();
   for (std::size_t i = 0; i < 4; ++i) base::store_le(out.data() + 8 * i, value[i]);
 }
 
@@ -45,7 +45,7 @@ base::Result<PrimeField<Params>> PrimeField<Params>::from_decimal(std::string_vi
     return Error{ErrorCode::invalid_argument,
                  fmt::format("{}: want a number without leading zeros", Params::kName)};
   }
-  Limbs value{};
+  Uint256 value{};
   for (const char c : text) {
     std::uint64_t carry = static_cast<std::uint64_t>(c - '0');
     for (std::uint64_t& word : value) word = multiply_add(0, word, 10, carry);
@@ -64,7 +64,7 @@ base::Result<PrimeField<Params>> PrimeField<Params>::from_decimal(std::string_vi
 template <class Params>
 std::string PrimeField<Params>::to_decimal() const {
   constexpr std::uint64_t kChunk = 10'000'000'000'000'000'000U;  // 10^19, the largest in a limb
-  Limbs value = to_standard();
+  Uint256 value = to_standard();
   std::string text;
   do {
     std::uint64_t remainder = 0;
@@ -73,7 +73,7 @@ std::string PrimeField<Params>::to_decimal() const {
       value[i] = static_cast<std::uint64_t>(dividend / kChunk);
       remainder = static_cast<std::uint64_t>(dividend % kChunk);
     }
-    const bool last = value == Limbs{};
+    const bool last = value == Uint256{};
     text.insert(0, last ? fmt::format("{}", remainder) : fmt::format("{:019}", remainder));
     if (last) return text;
   } while (true);

@@ -23,16 +23,16 @@ namespace zkp::prover::field {
 
 struct FrParams {
   static constexpr const char* kName = "Fr";
-  static constexpr Limbs kModulus = {0x43e1f593f0000001, 0x2833e84879b97091, 0xb85045b68181585d,
-                                     0x30644e72e131a029};
+  static constexpr Uint256 kModulus = {0x43e1f593f0000001, 0x2833e84879b97091, 0xb85045b68181585d,
+                                       0x30644e72e131a029};
   static constexpr std::uint64_t kGenerator = 5;  // of the multiplicative group
   static constexpr std::size_t kTwoAdicity = 28;  // 2^28 divides r - 1
 };
 
 struct FqParams {
   static constexpr const char* kName = "Fq";
-  static constexpr Limbs kModulus = {0x3c208c16d87cfd47, 0x97816a916871ca8d, 0xb85045b68181585d,
-                                     0x30644e72e131a029};
+  static constexpr Uint256 kModulus = {0x3c208c16d87cfd47, 0x97816a916871ca8d, 0xb85045b68181585d,
+                                       0x30644e72e131a029};
   static constexpr std::uint64_t kGenerator = 3;
   static constexpr std::size_t kTwoAdicity = 1;
 };
@@ -43,14 +43,14 @@ struct FqParams {
 // Invariant: the stored integer is less than p, so equal elements have equal limbs.
 template <class Params>
 struct PrimeField {
-  Limbs limb{};
+  Uint256 limb{};
 
   static constexpr std::size_t kBytes = 32;
-  static constexpr Limbs kModulus = Params::kModulus;
+  static constexpr Uint256 kModulus = Params::kModulus;
   static constexpr std::uint64_t kInverse = negated_inverse(kModulus[0]);
 
-  static constexpr Limbs kR = power_of_two(256, kModulus);
-  static constexpr Limbs kRSquared = power_of_two(512, kModulus);
+  static constexpr Uint256 kR = power_of_two(256, kModulus);
+  static constexpr Uint256 kRSquared = power_of_two(512, kModulus);
 
   static constexpr PrimeField zero() { return {}; }
   static constexpr PrimeField one() { return PrimeField{kR}; }
@@ -59,11 +59,11 @@ struct PrimeField {
   }
 
   // From standard form, that is the integer itself. REQUIRES: value < p.
-  static constexpr PrimeField from_standard(const Limbs& value) {
+  static constexpr PrimeField from_standard(const Uint256& value) {
     return PrimeField{montgomery_multiply(value, kRSquared)};
   }
   // The integer itself, less than p.
-  [[nodiscard]] constexpr Limbs to_standard() const {
+  [[nodiscard]] constexpr Uint256 to_standard() const {
     return montgomery_multiply(limb, {1, 0, 0, 0});
   }
 
@@ -88,14 +88,14 @@ struct PrimeField {
   friend constexpr bool operator==(const PrimeField&, const PrimeField&) = default;
 
   friend constexpr PrimeField operator+(const PrimeField& a, const PrimeField& b) {
-    Limbs sum{};
+    Uint256 sum{};
     std::uint64_t carry = 0;
 #pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) sum[i] = add_carry(a.limb[i], b.limb[i], carry);
     return PrimeField{reduce_once(sum, kModulus)};  // p < 2^254: no carry leaves limb 3
   }
   friend constexpr PrimeField operator-(const PrimeField& a, const PrimeField& b) {
-    Limbs difference{};
+    Uint256 difference{};
     std::uint64_t borrow = 0;
 #pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) {
@@ -125,7 +125,7 @@ struct PrimeField {
   [[nodiscard, gnu::always_inline]] constexpr PrimeField squared() const { return *this * *this; }
 
   // Square and multiply, from the top bit. Variable time.
-  [[nodiscard]] constexpr PrimeField power(const Limbs& exponent) const {
+  [[nodiscard]] constexpr PrimeField power(const Uint256& exponent) const {
     std::size_t bits = 256;
     while (bits > 0 && !bit_of(exponent, bits - 1)) --bits;
     PrimeField result = one();
@@ -136,7 +136,7 @@ struct PrimeField {
     return result;
   }
   [[nodiscard]] constexpr PrimeField power(std::uint64_t exponent) const {
-    return power(Limbs{exponent, 0, 0, 0});
+    return power(Uint256{exponent, 0, 0, 0});
   }
 
   // 1 / *this, and 0 for 0.
@@ -148,12 +148,12 @@ struct PrimeField {
   // is less than 2^62, so the extra word of CIOS is always zero and left out (Botrel, gnark 2020).
   // The result is less than p.
   // REQUIRES: a < p. b is any 256-bit number.
-  [[gnu::always_inline]] static constexpr Limbs montgomery_multiply(const Limbs& a,
-                                                                    const Limbs& b) {
+  [[gnu::always_inline]] static constexpr Uint256 montgomery_multiply(const Uint256& a,
+                                                                      const Uint256& b) {
 #if defined(__wasm__)
     if (!std::is_constant_evaluated()) return short_limbs::montgomery_multiply<Params>(a, b);
 #endif
-    Limbs t{};
+    Uint256 t{};
 #pragma GCC unroll 4
     for (std::size_t i = 0; i < 4; ++i) {
       const auto [row, row_top] = multiply_by_limb(a, b[i]);

@@ -37,11 +37,11 @@ std::vector<Field> edge_values() {
                                Field{Field::kR},
                                Field::from_standard(Field::kR),
                                Field::from_standard(Field::kRSquared)};
-  Limbs half = Field::kModulus;  // (p - 1) / 2
+  Uint256 half = Field::kModulus;  // (p - 1) / 2
   for (std::size_t i = 0; i < 4; ++i) half[i] = half[i] >> 1 | (i < 3 ? half[i + 1] << 63 : 0);
   values.push_back(Field::from_standard(half));
   for (std::size_t i = 0; i < 256; ++i) {
-    Limbs power{};
+    Uint256 power{};
     power[i / 64] = std::uint64_t{1} << (i % 64);
     if (!less_than(power, Field::kModulus)) continue;
     values.push_back(Field::from_standard(power));
@@ -138,12 +138,12 @@ TYPED_TEST(BothFields, ConstantEvaluationGivesTheSame) {
 TYPED_TEST(BothFields, ProductTakesAnySecondFactor) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("unreduced factor", [] {
-    Limbs any;
+    Uint256 any;
     for (std::uint64_t& word : any) {
       word = *rc::gen::element(~std::uint64_t{0}, *rc::gen::arbitrary<std::uint64_t>());
     }
     const Field value = arbitrary<Field>();
-    Limbs reduced = any;
+    Uint256 reduced = any;
     while (!less_than(reduced, Field::kModulus)) reduced = reduce_once(reduced, Field::kModulus);
     RC_ASSERT(Field::montgomery_multiply(value.limb, any) ==
               Field::montgomery_multiply(value.limb, reduced));
@@ -151,7 +151,7 @@ TYPED_TEST(BothFields, ProductTakesAnySecondFactor) {
 }
 
 template <class Params>
-void expect_same_with_short_limbs(const PrimeField<Params>& a, const Limbs& b) {
+void expect_same_with_short_limbs(const PrimeField<Params>& a, const Uint256& b) {
   EXPECT_EQ(short_limbs::montgomery_multiply<Params>(a.limb, b),
             PrimeField<Params>::montgomery_multiply(a.limb, b));
 }
@@ -185,7 +185,7 @@ TYPED_TEST(BothFields, PowerAndInverse) {
 // this^(p-2)
 template <class Field>
 Field inverse_by_fermat(const Field& value) {
-  Limbs exponent = Field::kModulus;
+  Uint256 exponent = Field::kModulus;
   exponent[0] -= 2;
   return value.power(exponent);
 }
@@ -351,8 +351,8 @@ TEST(Fr, KnownBytesOfFfjavascript) {
                                 0x41, 0x03, 0xb1, 0x32, 0x68, 0x1d, 0x9c, 0xbd, 0xba, 0x02};
   EXPECT_EQ(bytes_of(*Fr::from_decimal(kA)), expected);
   // The limbs are what ffjavascript holds in memory: Montgomery form with R = 2^256.
-  EXPECT_EQ(Fr::from_decimal(kA)->limb,
-            (Limbs{0xdc3b61dc873b7908, 0x23fd29494ded6640, 0x3ff24f0d28db89b, 0x225e95dee2562832}));
+  EXPECT_EQ(Fr::from_decimal(kA)->limb, (Uint256{0xdc3b61dc873b7908, 0x23fd29494ded6640,
+                                                 0x3ff24f0d28db89b, 0x225e95dee2562832}));
 }
 
 }  // namespace

@@ -25,8 +25,8 @@ Fq4 squared(const Fq4& a) {
 }
 
 std::array<Fq2, 6> frobenius_factors() {
-  constexpr Limbs kExponent = [] {  // (q - 1) / 6; 6 divides q - 1
-    Limbs quotient = Fq::kModulus;
+  constexpr Uint256 kExponent = [] {  // (q - 1) / 6; 6 divides q - 1
+    Uint256 quotient = Fq::kModulus;
     Wide remainder = 0;
     for (std::size_t i = quotient.size(); i-- > 0;) {
       const Wide dividend = remainder << 64 | quotient[i];

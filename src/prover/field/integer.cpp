@@ -39,8 +39,8 @@ std::uint64_t digit_of(char c) {
   return 16;
 }
 
-Limbs magnitude_of(std::string_view digits, std::uint64_t radix) {
-  Limbs number{};
+Uint256 magnitude_of(std::string_view digits, std::uint64_t radix) {
+  Uint256 number{};
   for (const char c : digits) {
     std::uint64_t carry = digit_of(c);
     for (std::uint64_t& limb : number) limb = multiply_add(0, limb, radix, carry);
@@ -50,7 +50,7 @@ Limbs magnitude_of(std::string_view digits, std::uint64_t radix) {
 }
 
 // `number` stays in standard form: its product with a factor in Montgomery form is in standard form.
-Limbs residue_of(std::string_view digits, std::uint64_t radix) {
+Uint256 residue_of(std::string_view digits, std::uint64_t radix) {
   const Fr factor = Fr::from_u64(radix);
   Fr number;
   for (const char c : digits) number = number * factor + Fr{{digit_of(c), 0, 0, 0}};
@@ -85,7 +85,7 @@ const char* describe_text(std::string_view text) {
 std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t radix) {
   const auto is_digit = [&](char c) { return digit_of(c) < radix; };
   if (digits.empty() || !std::ranges::all_of(digits, is_digit)) return std::nullopt;
-  const Limbs magnitude = magnitude_of(digits, radix);
+  const Uint256 magnitude = magnitude_of(digits, radix);
   return Integer{magnitude,
                  less_than(magnitude, Fr::kModulus) ? magnitude : residue_of(digits, radix)};
 }
@@ -97,7 +97,7 @@ base::Result<Integer> integer_of_text(std::string_view text) {
   const bool has_sign = text.starts_with('-') || text.starts_with('+');
   auto integer = integer_of_digits(text.substr(radix != 10 ? 2 : std::size_t{has_sign}), radix);
   if (!integer) return not_an_integer(describe_text(text));
-  if (text.starts_with('-') && integer->magnitude != Limbs{}) {
+  if (text.starts_with('-') && integer->magnitude != Uint256{}) {
     integer->is_negative = true;
     integer->residue = (-Fr{integer->residue}).limb;  // the same in both forms
   }

@@ -12,11 +12,11 @@ namespace zkp::prover::field {
 
 // An integer of any size.
 struct Integer {
-  Limbs magnitude{};  // 2^256 - 1 for all larger ones
-  Limbs residue{};    // the integer mod r, in standard form
+  Uint256 magnitude{};  // 2^256 - 1 for all larger ones
+  Uint256 residue{};    // the integer mod r, in standard form
   bool is_negative = false;
 
-  [[nodiscard]] bool is_below(const Limbs& modulus) const {
+  [[nodiscard]] bool is_below(const Uint256& modulus) const {
     return !is_negative && less_than(magnitude, modulus);
   }
 };

@@ -19,7 +19,7 @@ struct SignedLimbs {
 
   static constexpr std::int64_t kMask = (std::int64_t{1} << 62) - 1;
 
-  static constexpr SignedLimbs from(const Limbs& value) {
+  static constexpr SignedLimbs from(const Uint256& value) {
     SignedLimbs result;
     std::uint64_t below = 0;
     for (std::size_t i = 0; i < 4; ++i) {
@@ -30,8 +30,8 @@ struct SignedLimbs {
     return result;
   }
   // REQUIRES: 0 <= *this < 2^256.
-  [[nodiscard]] constexpr Limbs to_limbs() const {
-    Limbs result{};
+  [[nodiscard]] constexpr Uint256 to_limbs() const {
+    Uint256 result{};
     for (std::size_t i = 0; i < 4; ++i) {
       result[i] = static_cast<std::uint64_t>(limb[i]) >> (2 * i) |
                   static_cast<std::uint64_t>(limb[i + 1]) << (62 - 2 * i);
@@ -158,8 +158,8 @@ constexpr void halve_62_times(Ends ends, Combination& for_a, Combination& for_b)
 // Each round shortens a and b by 62 bits in total, or by about 56 after a wrong comparison, since
 // both numbers have then lost almost all bits of their high ends. So ten rounds are enough, and |u|
 // and |v| stay below 6 * modulus.
-constexpr Limbs divide_modulo(const Limbs& dividend, const Limbs& divisor, const Limbs& modulus,
-                              std::uint64_t negated_inverse) {
+constexpr Uint256 divide_modulo(const Uint256& dividend, const Uint256& divisor,
+                                const Uint256& modulus, std::uint64_t negated_inverse) {
   const SignedLimbs p = SignedLimbs::from(modulus);
   SignedLimbs a = SignedLimbs::from(divisor);
   SignedLimbs b = p;

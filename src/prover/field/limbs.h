@@ -8,7 +8,7 @@
 namespace zkp::prover::field {
 
 // An unsigned integer of 256 bits: four 64-bit limbs, least significant first.
-using Limbs = std::array<std::uint64_t, 4>;
+using Uint256 = std::array<std::uint64_t, 4>;
 
 __extension__ using Wide = unsigned __int128;
 
@@ -42,10 +42,10 @@ constexpr std::uint64_t multiply_add(std::uint64_t sum, std::uint64_t a, std::ui
 
 // The five limbs of a * factor.
 struct Row {
-  Limbs limb;
+  Uint256 limb;
   std::uint64_t top;
 };
-[[gnu::always_inline]] constexpr Row multiply_by_limb(const Limbs& a, std::uint64_t factor) {
+[[gnu::always_inline]] constexpr Row multiply_by_limb(const Uint256& a, std::uint64_t factor) {
   Row row{};
   std::uint64_t carry = 0;
   std::uint64_t high = 0;
@@ -58,7 +58,7 @@ struct Row {
   return row;
 }
 
-constexpr bool less_than(const Limbs& a, const Limbs& b) {
+constexpr bool less_than(const Uint256& a, const Uint256& b) {
   std::uint64_t borrow = 0;
 #pragma GCC unroll 4
   for (std::size_t i = 0; i < 4; ++i) subtract_borrow(a[i], b[i], borrow);
@@ -66,8 +66,8 @@ constexpr bool less_than(const Limbs& a, const Limbs& b) {
 }
 
 // value - modulus if value >= modulus, else value.
-[[gnu::always_inline]] constexpr Limbs reduce_once(const Limbs& value, const Limbs& modulus) {
-  Limbs reduced = value;
+[[gnu::always_inline]] constexpr Uint256 reduce_once(const Uint256& value, const Uint256& modulus) {
+  Uint256 reduced = value;
   // Assembly, because compilers turn this into branches, which are mispredicted half of the time, or
   // on ARM64 into twice as many instructions.
 #if defined(__x86_64__)
@@ -124,8 +124,8 @@ constexpr std::uint64_t negated_inverse(std::uint64_t odd) {
 }
 
 // 2^exponent mod modulus. REQUIRES: modulus < 2^255.
-constexpr Limbs power_of_two(std::size_t exponent, const Limbs& modulus) {
-  Limbs value{1, 0, 0, 0};
+constexpr Uint256 power_of_two(std::size_t exponent, const Uint256& modulus) {
+  Uint256 value{1, 0, 0, 0};
   for (std::size_t i = 0; i < exponent; ++i) {
     std::uint64_t carry = 0;
     for (std::uint64_t& word : value) word = add_carry(word, word, carry);
@@ -135,7 +135,7 @@ constexpr Limbs power_of_two(std::size_t exponent, const Limbs& modulus) {
 }
 
 // The bit of weight 2^index. REQUIRES: index < 256.
-constexpr bool bit_of(const Limbs& value, std::size_t index) {
+constexpr bool bit_of(const Uint256& value, std::size_t index) {
   return ((value[index / 64] >> (index % 64)) & 1) != 0;
 }
 

@@ -12,7 +12,7 @@ using Short = std::array<std::uint64_t, kCount>;
 
 // value * 2^Shift
 template <std::size_t Shift = 0>
-[[gnu::always_inline]] constexpr Short split(const Limbs& value) {
+[[gnu::always_inline]] constexpr Short split(const Uint256& value) {
   Short limbs = {value[0] << Shift & kMask};
 #pragma GCC unroll 8
   for (std::size_t i = 1; i < kCount; ++i) {
@@ -25,8 +25,8 @@ template <std::size_t Shift = 0>
 }
 
 // REQUIRES: the number is less than 2^256.
-[[gnu::always_inline]] constexpr Limbs join(const Short& limbs) {
-  Limbs value{};
+[[gnu::always_inline]] constexpr Uint256 join(const Short& limbs) {
+  Uint256 value{};
 #pragma GCC unroll 9
   for (std::size_t i = 0; i < kCount; ++i) {
     const std::size_t word = i * kBits / 64, bit = i * kBits % 64;
@@ -39,7 +39,7 @@ template <std::size_t Shift = 0>
 // As PrimeField::montgomery_multiply(): a * (32 b) / 2^261. The empty assembly statements keep the
 // order of the sums. The compiler's own needs more registers than there are, and 1.5 times as long.
 template <class Params>
-[[gnu::noinline]] Limbs montgomery_multiply(const Limbs& a, const Limbs& b) {
+[[gnu::noinline]] Uint256 montgomery_multiply(const Uint256& a, const Uint256& b) {
   constexpr Short kModulus = split(Params::kModulus);
   constexpr std::uint64_t kInverse = negated_inverse(Params::kModulus[0]) & kMask;
   const Short x = split(a);

@@ -4,8 +4,8 @@ namespace zkp::prover::field {
 
 // q mod 4 = 3, so the root is value^((q + 1) / 4).
 std::optional<Fq> square_root(const Fq& value) {
-  constexpr Limbs kExponent = [] {
-    Limbs exponent = Fq::kModulus;
+  constexpr Uint256 kExponent = [] {
+    Uint256 exponent = Fq::kModulus;
     ++exponent[0];
     for (std::size_t i = 0; i < 4; ++i) {
       exponent[i] = exponent[i] >> 2 | (i < 3 ? exponent[i + 1] << 62 : 0);

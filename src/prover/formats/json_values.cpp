@@ -202,7 +202,7 @@ ordered_json json_of(const G2Affine& point) {
 
 std::string text_of(const ordered_json& document) { return document.dump(1); }
 
-std::string hex_word(const field::Limbs& number) {
+std::string hex_word(const field::Uint256& number) {
   return fmt::format("0x{:016x}{:016x}{:016x}{:016x}", number[3], number[2], number[1], number[0]);
 }
 

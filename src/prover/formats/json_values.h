@@ -68,6 +68,6 @@ nlohmann::ordered_json json_of(const curve::G2Affine& point);
 std::string text_of(const nlohmann::ordered_json& document);
 
 // A word of Solidity's calldata: 0x and 64 hexadecimal digits.
-std::string hex_word(const field::Limbs& number);
+std::string hex_word(const field::Uint256& number);
 
 }  // namespace zkp::prover::formats

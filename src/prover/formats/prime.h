@@ -13,14 +13,14 @@ namespace zkp::prover::formats {
 inline constexpr std::size_t kPrimeBytes = 4 + 32;
 
 // Reads a 256-bit number. REQUIRES: 32 bytes at `from`.
-inline field::Limbs load_limbs(const std::uint8_t* from) {
-  field::Limbs limbs;
+inline field::Uint256 load_limbs(const std::uint8_t* from) {
+  field::Uint256 limbs;
   std::memcpy(limbs.data(), from, sizeof(limbs));
   return limbs;
 }
 
 // The bytes of a 256-bit number in a file.
-inline base::ByteView bytes_of(const field::Limbs& limbs) {
+inline base::ByteView bytes_of(const field::Uint256& limbs) {
   return {reinterpret_cast<const std::uint8_t*>(limbs.data()), sizeof(limbs)};
 }
 

@@ -68,7 +68,7 @@ class GateSection {
 
 base::Status write_custom_gates(GateSection section, JsonStream& json) {
   const auto write_parameter = [&]() -> base::Status {
-    ZKP_TRY(const auto value, section.take_number<field::Limbs>());
+    ZKP_TRY(const auto value, section.take_number<field::Uint256>());
     if (!field::less_than(value, field::Fr::kModulus)) {
       return section.error("has a parameter not below the prime");
     }

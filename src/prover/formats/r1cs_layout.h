@@ -13,8 +13,8 @@ inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCust
 }  // namespace r1cs_section
 
 inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
-inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Limbs);  // wire, coefficient
-inline constexpr std::size_t kMinConstraintBytes = 3 * 4;                // three rows without terms
+inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Uint256);  // wire, coefficient
+inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // three rows without terms
 
 inline constexpr const char* kHeaderOneWireShort =
     "its header counts one wire too few, as circom 2.0.0 to 2.0.4 write it with --O0. For a setup, "
@@ -47,8 +47,8 @@ struct R1csLayout {
 };
 
 struct R1csTerm {
-  std::uint32_t wire;        // below the number of wires
-  field::Limbs coefficient;  // standard form, below r
+  std::uint32_t wire;          // below the number of wires
+  field::Uint256 coefficient;  // standard form, below r
 };
 
 // Iterates over the rows of section 2. Each constraint has three: A, B and C.

@@ -9,7 +9,7 @@ namespace zkp::prover::formats {
 namespace {
 
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 
 constexpr std::uint32_t kWtnsHeader = 1, kValues = 2;
 constexpr std::size_t kWtnsHeaderBytes = kPrimeBytes + 4;
@@ -20,12 +20,13 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced
   ZKP_TRY(const Container file, Container::parse(bytes, kWtnsFile));
   ZKP_TRY(const base::ByteView header, header_section<Fr>(file, kWtnsHeader, kWtnsHeaderBytes));
   const auto count = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
-  ZKP_TRY(const base::ByteView values, file.section(kValues, std::uint64_t{count} * sizeof(Limbs)));
+  ZKP_TRY(const base::ByteView values,
+          file.section(kValues, std::uint64_t{count} * sizeof(Uint256)));
 
   circuit::Witness witness(count);
-  const std::span<Limbs> out = witness.reveal_mutable();
+  const std::span<Uint256> out = witness.reveal_mutable();
   for (std::size_t i = 0; i < count; ++i) {
-    out[i] = load_limbs(&values[i * sizeof(Limbs)]);
+    out[i] = load_limbs(&values[i * sizeof(Uint256)]);
     if (!field::less_than(out[i], Fr::kModulus)) {
       out[i] = Fr::montgomery_multiply(Fr::kR, out[i]);
       if (was_reduced != nullptr) *was_reduced = true;
@@ -35,14 +36,14 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced
 }
 
 base::SecretBytes write_wtns(const circuit::Witness& witness) {
-  const std::array sizes = {kWtnsHeaderBytes, witness.size() * sizeof(Limbs)};
+  const std::array sizes = {kWtnsHeaderBytes, witness.size() * sizeof(Uint256)};
   base::SecretBytes bytes(ContainerWriter::file_size(sizes));
   ContainerWriter writer(bytes.reveal_mutable(), kWtnsFile, sizes.size());
   writer.begin_section(kWtnsHeader, sizes[0]);
   write_prime<Fr>(writer);
   writer.write_u32(static_cast<std::uint32_t>(witness.size()));
   writer.begin_section(kValues, sizes[1]);
-  for (const Limbs& value : witness.reveal()) writer.write(bytes_of(value));
+  for (const Uint256& value : witness.reveal()) writer.write(bytes_of(value));
   return bytes;
 }
 

@@ -65,7 +65,7 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
   ZKP_TRY(auto sections, sections_in(beginning, file_bytes));
   const BegunSection header = sections[1], values = sections[2];
   const std::size_t kept_bytes =
-      base::to_size(std::min<std::uint64_t>(count * sizeof(field::Limbs), values.size_bytes));
+      base::to_size(std::min<std::uint64_t>(count * sizeof(field::Uint256), values.size_bytes));
   if (header.known.size() < std::max<std::uint64_t>(header.size_bytes, 4) ||
       values.size_bytes == 0 || values.known.size() < kept_bytes) {
     return wtns_error(fmt::format(
@@ -77,16 +77,16 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
   ContainerWriter writer(shorter.reveal_mutable(), kWtnsFile, sizes.size());
   writer.begin_section(1, sizes[0]);
   writer.write(header.known.first(sizes[0] - 4));  // it ends with the number of values
-  writer.write_u32(static_cast<std::uint32_t>(kept_bytes / sizeof(field::Limbs)));
+  writer.write_u32(static_cast<std::uint32_t>(kept_bytes / sizeof(field::Uint256)));
   writer.begin_section(2, kept_bytes);
   writer.write(values.known.first(kept_bytes));
   ZKP_TRY(auto first, read_wtns(shorter.reveal()));
 
   const std::uint64_t all_bytes =
       std::uint64_t{base::load_le<std::uint32_t>(&header.known[kPrimeBytes])} *
-      sizeof(field::Limbs);
+      sizeof(field::Uint256);
   if (values.size_bytes == all_bytes)
-    return FirstValues{std::move(first), all_bytes / sizeof(field::Limbs)};
+    return FirstValues{std::move(first), all_bytes / sizeof(field::Uint256)};
   return wtns_error(fmt::format("section 2 has {} bytes, want {}", values.size_bytes, all_bytes));
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 using base::Bytes;
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 
 constexpr std::size_t kValues = 12 + 12 + 40 + 12;  // offset of the first value
 
@@ -26,8 +26,8 @@ TEST(Wtns, ReadsWhatSnarkjsWrote) {
   ASSERT_TRUE(witness.ok()) << witness.error().message;
   // 1, z = (5 * 7) * 5 + 3, x, y, the product
   EXPECT_THAT(witness->reveal(),
-              testing::ElementsAre(Limbs{1, 0, 0, 0}, Limbs{178, 0, 0, 0}, Limbs{5, 0, 0, 0},
-                                   Limbs{7, 0, 0, 0}, Limbs{35, 0, 0, 0}));
+              testing::ElementsAre(Uint256{1, 0, 0, 0}, Uint256{178, 0, 0, 0}, Uint256{5, 0, 0, 0},
+                                   Uint256{7, 0, 0, 0}, Uint256{35, 0, 0, 0}));
 }
 
 TEST(Wtns, WritesTheSameBytesAsSnarkjs) {
@@ -41,7 +41,7 @@ TEST(Wtns, ReadsAnyWitnessAsWritten) {
   EXPECT_TRUE(rc::check([](std::uint64_t seed) {
     base::SeededRandom random(seed);
     circuit::Witness witness(*rc::gen::inRange<std::size_t>(0, 20));
-    for (Limbs& value : witness.reveal_mutable()) value = Fr::random(random).to_standard();
+    for (Uint256& value : witness.reveal_mutable()) value = Fr::random(random).to_standard();
     const auto back = read_wtns(write_wtns(witness).reveal());
     RC_ASSERT(back.ok());
     RC_ASSERT(std::ranges::equal(back->reveal(), witness.reveal()));
@@ -53,12 +53,12 @@ TEST(Wtns, ReducesValuesLikeSnarkjs) {
   bool was_reduced = false;
   ASSERT_TRUE(read_wtns(file, &was_reduced).ok());
   EXPECT_FALSE(was_reduced);
-  std::memcpy(&file[kValues + 2 * sizeof(Limbs)], Fr::kModulus.data(), sizeof(Limbs));
-  file[kValues + 2 * sizeof(Limbs)] += 5;
-  std::memset(&file[kValues + 3 * sizeof(Limbs)], 0xff, sizeof(Limbs));
+  std::memcpy(&file[kValues + 2 * sizeof(Uint256)], Fr::kModulus.data(), sizeof(Uint256));
+  file[kValues + 2 * sizeof(Uint256)] += 5;
+  std::memset(&file[kValues + 3 * sizeof(Uint256)], 0xff, sizeof(Uint256));
   const auto witness = read_wtns(file, &was_reduced).value();
   EXPECT_TRUE(was_reduced);
-  EXPECT_EQ(witness.reveal()[2], (Limbs{5, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[2], (Uint256{5, 0, 0, 0}));
   EXPECT_EQ(witness.reveal()[3], (Fr::from_u64(2).power(256) - Fr::one()).to_standard());
 }
 

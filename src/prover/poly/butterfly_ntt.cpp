@@ -188,8 +188,8 @@ class ButterflyNtt final : public Ntt {
   }
 
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
-                         std::span<field::Limbs> out) const override {
-    constexpr Fr kOne{field::Limbs{1, 0, 0, 0}};  // multiplying by it gives standard form
+                         std::span<field::Uint256> out) const override {
+    constexpr Fr kOne{field::Uint256{1, 0, 0, 0}};  // multiplying by it gives standard form
     kernels_.multiply(a.data(), a.data(), b.data(), a.size());
     kernels_.subtract(a.data(), a.data(), c.data(), a.size());
     kernels_.scale(a.data(), a.data(), &kOne, a.size());

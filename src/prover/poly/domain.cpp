@@ -74,7 +74,7 @@ base::Status Domain::to_derivative(std::span<Fr> values, std::stop_token stop) c
 }
 
 void Domain::multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
-                               std::span<field::Limbs> out) const {
+                               std::span<field::Uint256> out) const {
   ZKP_ASSERT(a.size() == b.size() && a.size() == c.size() && a.size() == out.size());
   tables_->ntt->multiply_subtract(a, b, c, out);
 }

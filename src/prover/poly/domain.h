@@ -47,7 +47,7 @@ class Domain {
   // out[i] = a[i] * b[i] - c[i], in standard form. Overwrites `a`. Runs on the calling thread.
   // REQUIRES: all spans have the same length, which is size() or a multiple of 8.
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
-                         std::span<field::Limbs> out) const;
+                         std::span<field::Uint256> out) const;
 
   // The values L_i(tau) of the domain's Lagrange polynomials.
   [[nodiscard]] std::vector<Fr> lagrange_at(const Fr& tau) const;

@@ -33,7 +33,7 @@ void multiply_subtract(benchmark::State& state, const backend::Kernels* kernels)
   std::vector<Fr> a = values_of(domain.size());
   const std::vector<Fr> b = a;
   const std::vector<Fr> c = a;
-  std::vector<field::Limbs> out(domain.size());
+  std::vector<field::Uint256> out(domain.size());
   for (auto _ : state) domain.multiply_subtract(a, b, c, out);
 }
 

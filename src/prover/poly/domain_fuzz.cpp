@@ -43,7 +43,7 @@ std::vector<Fr> transformed(std::vector<Fr> values, const Transform& transform) 
 // What the transforms give.
 struct Results {
   std::vector<Fr> transform, coset, derivative;
-  std::vector<field::Limbs> quotient;
+  std::vector<field::Uint256> quotient;
 
   Results(const Ntt& ntt, const std::vector<Fr>& values, const std::vector<Fr>& subtrahend)
       : transform(transformed(values, [&](std::vector<Fr>& x) { ntt.dif(x, {}); })),

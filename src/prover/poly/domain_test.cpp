@@ -231,7 +231,7 @@ TEST_P(EverySmallSize, MultiplySubtractInStandardForm) {
     for (const std::vector<Fr>& b : inputs) {
       for (const std::vector<Fr>& c : inputs) {
         std::vector<Fr> overwritten = a;
-        std::vector<field::Limbs> result(size_);
+        std::vector<field::Uint256> result(size_);
         domain().multiply_subtract(overwritten, b, c, result);
         for (std::size_t i = 0; i < size_; ++i) {
           ASSERT_EQ(result[i], (a[i] * b[i] - c[i]).to_standard()) << i;
@@ -307,16 +307,16 @@ TEST(Domain, TransformsAreThoseOfFfjavascript) {
 TEST_P(EveryLargeSize, KeepsTheRoundingMode) {
   const auto results = [&] {
     std::vector<Fr> values = coefficients_;
-    std::vector<field::Limbs> out(size_);
+    std::vector<field::Uint256> out(size_);
     EXPECT_TRUE(domain().to_odd_coset(values));
     domain().multiply_subtract(values, coefficients_, coefficients_, out);
     return out;
   };
-  const std::vector<field::Limbs> expected = results();
+  const std::vector<field::Uint256> expected = results();
   const unsigned before = _mm_getcsr();
   const unsigned mode = _MM_MASK_MASK | _MM_ROUND_UP;
   _mm_setcsr(mode);
-  const std::vector<field::Limbs> found = results();
+  const std::vector<field::Uint256> found = results();
   const unsigned after = _mm_getcsr();
   _mm_setcsr(before);
   EXPECT_EQ(after, mode);

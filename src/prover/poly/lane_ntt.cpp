@@ -17,7 +17,7 @@ using backend::NttKernel;
 using backend::NttPlan;
 using backend::Twiddle;
 
-static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Limbs) == sizeof(ElementWords));
+static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Uint256) == sizeof(ElementWords));
 
 #if defined(__wasm__)
 // For fewer values, an engine needs more time to compile NttKernel than that saves in several proofs.
@@ -143,7 +143,7 @@ class LaneNtt final : public Ntt {
   }
 
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
-                         std::span<field::Limbs> out) const override {
+                         std::span<field::Uint256> out) const override {
     ZKP_ASSERT(a.size() % kNttLanes == 0);
     kernel_.multiply_subtract(words_of(a), words_of(b), words_of(c), a.size(),
                               reinterpret_cast<ElementWords*>(out.data()));

@@ -27,7 +27,7 @@ class Ntt {
   virtual void to_derivative(std::span<Fr> values, const std::stop_token& stop) const = 0;
   // As Domain::multiply_subtract.
   virtual void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
-                                 std::span<field::Limbs> out) const = 0;
+                                 std::span<field::Uint256> out) const = 0;
 };
 
 // The fastest implementation of this backend for this size.

@@ -9,7 +9,7 @@ namespace zkp::prover::poly {
 namespace {
 
 using field::FrParams;
-using field::Limbs;
+using field::Uint256;
 
 // Only Clang has this built in.
 std::uint64_t reversed_word(std::uint64_t word) {
@@ -49,7 +49,7 @@ struct Tiles {
 }  // namespace
 
 Fr root_of_order(std::size_t log) {
-  Limbs exponent = FrParams::kModulus;
+  Uint256 exponent = FrParams::kModulus;
   exponent[0] -= 1;
   for (std::size_t i = 0; i < FrParams::kTwoAdicity; ++i) {
     for (std::size_t j = 0; j < 4; ++j) {

@@ -6,7 +6,7 @@
 namespace zkp::prover::team {
 namespace {
 
-using field::Limbs;
+using field::Uint256;
 
 base::Error unexpected_request() {
   return {base::ErrorCode::internal, "a helper has got a request that is not its leader's"};
@@ -35,12 +35,13 @@ base::Result<curve::JacobianPoint<Params>> Helper::sum_of(base::ByteView request
   using Affine = curve::AffinePoint<Params>;
   const auto head = base::load_le<RequestHead>(request.data());
   const base::ByteView body = request.subspan(sizeof head);
-  if (head.term_count > body.size() / sizeof(Limbs)) return unexpected_request();
-  const base::ByteView of_scalars = body.last(head.term_count * sizeof(Limbs));
+  if (head.term_count > body.size() / sizeof(Uint256)) return unexpected_request();
+  const base::ByteView of_scalars = body.last(head.term_count * sizeof(Uint256));
   const base::ByteView of_points = body.first(body.size() - of_scalars.size());
   if (of_points.size() % sizeof(Affine) != 0) return unexpected_request();
   const auto points = base::UnalignedSpan<Affine>::of_bytes(of_points);
-  const base::SecretVector<Limbs> scalars(base::UnalignedSpan<Limbs>::of_bytes(of_scalars).copy());
+  const base::SecretVector<Uint256> scalars(
+      base::UnalignedSpan<Uint256>::of_bytes(of_scalars).copy());
 
   if (head.window_bits == 0) {
     if (points.size() != scalars.size()) return unexpected_request();

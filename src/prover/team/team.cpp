@@ -10,7 +10,7 @@
 namespace zkp::prover::team {
 namespace {
 
-using field::Limbs;
+using field::Uint256;
 
 // Of an addition, measured.
 template <class Params>
@@ -32,7 +32,7 @@ class Team::Sum {
   [[nodiscard]] bool is_table() const { return window_bits != 0; }
 
   base::ByteView points;
-  std::span<const Limbs> scalars;
+  std::span<const Uint256> scalars;
   std::size_t window_bits = 0;
   std::optional<curve::MsmScalars> chosen;  // without a table: the terms that add something
   Terms terms;
@@ -51,7 +51,7 @@ class Team::SumIn final : public Sum {
     constexpr std::size_t kPointBytes = sizeof(curve::AffinePoint<Params>);
     const std::size_t count = piece.end - piece.begin;
     const std::size_t rows = !with_points ? 0 : is_table() ? curve::table_rows(window_bits) : 1;
-    base::SecretBytes bytes(sizeof(RequestHead) + count * (rows * kPointBytes + sizeof(Limbs)));
+    base::SecretBytes bytes(sizeof(RequestHead) + count * (rows * kPointBytes + sizeof(Uint256)));
     std::uint8_t* next = bytes.reveal_mutable().data();
     const auto write = [&next](const void* from, std::size_t size_bytes) {
       std::memcpy(next, from, size_bytes);
@@ -71,7 +71,7 @@ class Team::SumIn final : public Sum {
       }
     }
     for (std::size_t term = piece.begin; term < piece.end; ++term) {
-      write(&scalars[index_of(term)], sizeof(Limbs));
+      write(&scalars[index_of(term)], sizeof(Uint256));
     }
     return bytes;
   }
@@ -99,7 +99,7 @@ Team::~Team() = default;
 template <class Params>
 void Team::add(curve::JacobianPoint<Params>& total,
                base::UnalignedSpan<curve::AffinePoint<Params>> points,
-               std::span<const Limbs> scalars, OnFinished on_finished) {
+               std::span<const Uint256> scalars, OnFinished on_finished) {
   ZKP_ASSERT(points.size() == scalars.size());
   Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
   sum.points = points.bytes();
@@ -117,7 +117,7 @@ void Team::add(curve::JacobianPoint<Params>& total,
 
 template <class Params>
 void Team::add(curve::JacobianPoint<Params>& total, const curve::PointTable<Params>& table,
-               std::span<const Limbs> scalars, OnFinished on_finished) {
+               std::span<const Uint256> scalars, OnFinished on_finished) {
   const std::size_t rows = curve::table_rows(table.window_bits);
   ZKP_ASSERT(table.points.size() == rows * scalars.size());
   Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
@@ -227,13 +227,13 @@ void Team::abandon() {
   std::ranges::fill(table_loads_, 0);
 }
 
-template void Team::add(curve::G1&, base::UnalignedSpan<curve::G1Affine>, std::span<const Limbs>,
+template void Team::add(curve::G1&, base::UnalignedSpan<curve::G1Affine>, std::span<const Uint256>,
                         OnFinished);
-template void Team::add(curve::G2&, base::UnalignedSpan<curve::G2Affine>, std::span<const Limbs>,
+template void Team::add(curve::G2&, base::UnalignedSpan<curve::G2Affine>, std::span<const Uint256>,
                         OnFinished);
 template void Team::add(curve::G1&, const curve::PointTable<curve::G1Params>&,
-                        std::span<const Limbs>, OnFinished);
+                        std::span<const Uint256>, OnFinished);
 template void Team::add(curve::G2&, const curve::PointTable<curve::G2Params>&,
-                        std::span<const Limbs>, OnFinished);
+                        std::span<const Uint256>, OnFinished);
 
 }  // namespace zkp::prover::team

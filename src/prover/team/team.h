@@ -36,10 +36,10 @@ class Team {
   template <class Params>
   void add(curve::JacobianPoint<Params>& total,
            base::UnalignedSpan<curve::AffinePoint<Params>> points,
-           std::span<const field::Limbs> scalars, OnFinished on_finished);
+           std::span<const field::Uint256> scalars, OnFinished on_finished);
   template <class Params>
   void add(curve::JacobianPoint<Params>& total, const curve::PointTable<Params>& table,
-           std::span<const field::Limbs> scalars, OnFinished on_finished);
+           std::span<const field::Uint256> scalars, OnFinished on_finished);
 
   // Helpers keep their parts of tables for as long as the tables have the same owner.
   void use_tables_of(const std::shared_ptr<const void>& owner);

@@ -15,7 +15,7 @@ using curve::G1Params;
 using curve::G2;
 using curve::G2Params;
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 
 const backend::Kernels& kernels() { return **backend::choose_kernels(); }
 
@@ -29,7 +29,7 @@ struct Points {
     for (Fr& value : logarithms) value = random.next_u64() % 9 == 0 ? Fr{} : Fr::random(random);
     points = curve::multiply_fixed_base(generator, logarithms, kernels()).value();
   }
-  [[nodiscard]] curve::JacobianPoint<Params> times(const std::vector<Limbs>& scalars) const {
+  [[nodiscard]] curve::JacobianPoint<Params> times(const std::vector<Uint256>& scalars) const {
     Fr sum;
     for (std::size_t i = 0; i < scalars.size(); ++i) {
       sum += logarithms[i] * Fr::from_standard(scalars[i]);
@@ -48,9 +48,9 @@ struct Points {
 };
 
 // Like a witness: zeros, ones, small negative numbers, and long ones.
-std::vector<Limbs> mixed_scalars(std::size_t count, base::Random& random) {
-  std::vector<Limbs> scalars(count);
-  for (Limbs& scalar : scalars) {
+std::vector<Uint256> mixed_scalars(std::size_t count, base::Random& random) {
+  std::vector<Uint256> scalars(count);
+  for (Uint256& scalar : scalars) {
     const Fr values[] = {Fr{}, Fr::one(), -Fr::from_u64(5), Fr::random(random), Fr::random(random)};
     scalar = values[random.next_u64() % std::size(values)].to_standard();
   }

@@ -21,7 +21,7 @@ base::Status check_inputs(const Inputs& inputs) {
   std::vector<std::string_view> names;
   for (const Input& input : inputs) {
     names.push_back(input.name);
-    for (const Limbs& value : input.values.reveal()) {
+    for (const Uint256& value : input.values.reveal()) {
       ZKP_ASSERT(field::less_than(value, Fr::kModulus));
     }
   }
@@ -41,7 +41,7 @@ base::Status set_input_by_name(Machine& machine, const Image& image, const Input
     ZKP_CHECK(check_size(input, size));
   }
   std::uint32_t index = 0;
-  for (const Limbs& value : input.values.reveal()) {
+  for (const Uint256& value : input.values.reveal()) {
     ZKP_CHECK(machine.write(image.buffer_address, value));
     ZKP_CHECK(machine.call(image.set_input, {high, low, index}));
     ++index;
@@ -52,7 +52,7 @@ base::Status set_input_by_name(Machine& machine, const Image& image, const Input
 // REQUIRES: the input is declared.
 base::Status set_input_by_number(Machine& machine, const Image& image, const Input& input) {
   std::uint32_t signal = image.inputs.find(hash_of_name(input.name))->signal;
-  for (const Limbs& value : input.values.reveal()) {
+  for (const Uint256& value : input.values.reveal()) {
     ZKP_CHECK(machine.write(image.buffer_address, Element::of_standard(value)));
     ZKP_CHECK(machine.call(image.set_input, {0, 0, signal, image.buffer_address}));
     ++signal;
@@ -71,9 +71,9 @@ base::Status set_inputs(Machine& machine, const Image& image, const Inputs& inpu
   return {};
 }
 
-base::Result<Limbs> read_wire(Machine& machine, const Image& image, std::uint32_t wire) {
+base::Result<Uint256> read_wire(Machine& machine, const Image& image, std::uint32_t wire) {
   ZKP_TRY(const std::uint32_t address, machine.call(image.get_witness, {wire}));
-  if (image.compiler == Compiler::circom_2) return machine.read<Limbs>(image.buffer_address);
+  if (image.compiler == Compiler::circom_2) return machine.read<Uint256>(image.buffer_address);
   ZKP_TRY(const Element element, machine.read<Element>(address));
   return element.standard();
 }
@@ -82,9 +82,9 @@ base::Result<Limbs> read_wire(Machine& machine, const Image& image, std::uint32_
 base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image) {
   circuit::Witness witness(image.witness_size);
   std::uint32_t wire = 0;
-  for (Limbs& value : witness.reveal_mutable()) {
+  for (Uint256& value : witness.reveal_mutable()) {
     ZKP_TRY(value, read_wire(machine, image, wire));
-    if (!field::less_than(value, Fr::kModulus) || (wire == 0 && value != Limbs{1})) {
+    if (!field::less_than(value, Fr::kModulus) || (wire == 0 && value != Uint256{1})) {
       return Error{ErrorCode::internal,
                    "the circuit's program returned an invalid witness: wire 0 is not 1, or a value "
                    "is not below the prime"};
@@ -95,16 +95,18 @@ base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image
 }
 
 bool is_well_formed(const circuit::Witness& witness) {
-  const auto is_reduced = [](const Limbs& value) { return field::less_than(value, Fr::kModulus); };
-  return !witness.empty() && witness.reveal()[0] == Limbs{1} &&
+  const auto is_reduced = [](const Uint256& value) {
+    return field::less_than(value, Fr::kModulus);
+  };
+  return !witness.empty() && witness.reveal()[0] == Uint256{1} &&
          std::ranges::all_of(witness.reveal(), is_reduced);
 }
 
 // The steps take the values in the order of the inputs that the program was unrolled with.
 std::optional<circuit::Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
-                                          std::span<const Limbs> arranged) {
-  base::SecretVector<Limbs> values(arranged.size());
-  std::span<Limbs> rest = values.reveal_mutable();
+                                          std::span<const Uint256> arranged) {
+  base::SecretVector<Uint256> values(arranged.size());
+  std::span<Uint256> rest = values.reveal_mutable();
   for (const Signal& signal : steps.inputs) {
     const DeclaredInput* input = declared.find(signal.name_hash);
     if (input == nullptr || input->size != signal.size || input->size > rest.size())

@@ -85,9 +85,9 @@ TEST(Program, RunsOnManyThreadsAtOnce) {
   for (std::uint64_t b = 0; b < 8; ++b) {
     threads.emplace_back([&, b] {
       Inputs inputs = inputs_of(R"({"a": [1, 2, 3, 4, 5, 6]})");
-      inputs.push_back({"b", base::SecretVector<field::Limbs>({field::Limbs{b}})});
+      inputs.push_back({"b", base::SecretVector<field::Uint256>({field::Uint256{b}})});
       const auto witness = calculate(*program, inputs);
-      if (witness.ok() && witness->reveal()[2] == field::Limbs{b * (2 + 12 + 30)}) ++right;
+      if (witness.ok() && witness->reveal()[2] == field::Uint256{b * (2 + 12 + 30)}) ++right;
     });
   }
   for (std::thread& thread : threads) thread.join();
@@ -138,7 +138,7 @@ TEST(Program, SaysHowManyInputsAreMissing) {
 
 TEST(Program, RefusesAnInputGivenTwice) {
   Inputs inputs = inputs_of(kWeighed);
-  inputs.push_back({"b", base::SecretVector<field::Limbs>(1)});
+  inputs.push_back({"b", base::SecretVector<field::Uint256>(1)});
   const auto program = Program::read(test_file("weigh.wasm"));
   ASSERT_TRUE(program.ok());
   const auto witness = calculate(*program, inputs);
@@ -240,7 +240,7 @@ TEST_F(Hostile, TheSmallestProgramRuns) {
   ASSERT_TRUE(program.ok()) << program.error().message;
   const auto witness = calculate(*program, {});
   ASSERT_TRUE(witness.ok()) << witness.error().message;
-  EXPECT_THAT(witness->reveal(), ElementsAre(field::Limbs{1}));
+  EXPECT_THAT(witness->reveal(), ElementsAre(field::Uint256{1}));
 }
 
 TEST_F(Hostile, AnEndlessLoopEndsInTime) {

@@ -26,24 +26,24 @@ const Inputs& weighed() {
 }
 
 // The cases of testdata/operators.json: a, b, and the outputs of the circuit.
-std::vector<std::vector<Limbs>> operator_cases() {
+std::vector<std::vector<Uint256>> operator_cases() {
   const base::Bytes file = test_file("operators.json");
-  std::vector<std::vector<Limbs>> cases;
+  std::vector<std::vector<Uint256>> cases;
   for (const auto& row : nlohmann::json::parse(file)) {
-    std::vector<Limbs>& values = cases.emplace_back();
+    std::vector<Uint256>& values = cases.emplace_back();
     for (const std::string text : row) values.push_back(circuit::number_of_text(text).value());
   }
   return cases;
 }
 
-Inputs pair_of(const Limbs& a, const Limbs& b) {
+Inputs pair_of(const Uint256& a, const Uint256& b) {
   Inputs inputs;
-  inputs.push_back({"a", base::SecretVector<Limbs>({a})});
-  inputs.push_back({"b", base::SecretVector<Limbs>({b})});
+  inputs.push_back({"a", base::SecretVector<Uint256>({a})});
+  inputs.push_back({"b", base::SecretVector<Uint256>({b})});
   return inputs;
 }
 
-void expect_outputs(const Program& program, const std::vector<Limbs>& row) {
+void expect_outputs(const Program& program, const std::vector<Uint256>& row) {
   const auto witness = calculate(program, pair_of(row[0], row[1]));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
   for (std::size_t output = 0; output + 2 < row.size(); ++output) {
@@ -89,7 +89,7 @@ TEST(Unroll, AnInputForWhichTheStepsAreNotEnoughIsInterpreted) {
   ASSERT_TRUE(calculate(program, pair_of({1}, {2})).ok());
   const auto witness = calculate(program, pair_of({77}, {2}));
   ASSERT_TRUE(witness.ok());
-  EXPECT_EQ(witness->reveal()[1 + 26], Limbs{78});
+  EXPECT_EQ(witness->reveal()[1 + 26], Uint256{78});
   EXPECT_EQ(program.unrolled().trust, Trust::confirmed);
 }
 
@@ -102,7 +102,7 @@ TEST(Unroll, OnlyAWitnessConfirmsOrRefutesTheSteps) {
   EXPECT_EQ(program.unrolled().trust, Trust::confirmed);
   program.refute();
   EXPECT_EQ(program.unrolled().steps, nullptr);
-  EXPECT_EQ(calculate(program, pair_of({1}, {2}))->reveal()[1], Limbs{3});
+  EXPECT_EQ(calculate(program, pair_of({1}, {2}))->reveal()[1], Uint256{3});
 }
 
 // Otherwise, one client could make the circuit slow for all others.

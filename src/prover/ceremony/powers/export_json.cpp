@@ -23,7 +23,7 @@ constexpr std::string_view kBasePrime =
 
 // snarkjs takes any bytes for an element of Fr in Montgomery form. REQUIRES: 32 bytes at `from`.
 void add_bytes(JsonStream& json, const void* from) {
-  const field::Limbs limbs = formats::load_limbs(static_cast<const std::uint8_t*>(from));
+  const field::Uint256 limbs = formats::load_limbs(static_cast<const std::uint8_t*>(from));
   json.text(Fr{Fr::montgomery_multiply(Fr::kR, limbs)}.to_decimal());
 }
 

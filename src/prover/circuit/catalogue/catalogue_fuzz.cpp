@@ -102,7 +102,7 @@ void check(std::string_view circuit_type, const Inputs& inputs) {
     ZKP_ASSERT(check_satisfied(*system, *witness).ok());
   }
   std::vector<Fr> signals;
-  for (const field::Limbs& value : witness->reveal().subspan(1, system->public_count())) {
+  for (const field::Uint256& value : witness->reveal().subspan(1, system->public_count())) {
     signals.push_back(Fr::from_standard(value));
   }
   ZKP_ASSERT(public_signals_of(*shape, inputs).value() == signals);

@@ -102,11 +102,11 @@ TEST(Catalogue, NumbersWiresAsCircomDoes) {
   EXPECT_EQ(system.private_input_count, 2);
   const Witness witness = solve(shape, positional({"18", "65"}, {"42", "7"})).value();
   // one, commitment, min, max, value, salt
-  EXPECT_EQ(witness.reveal()[0], (field::Limbs{1, 0, 0, 0}));
-  EXPECT_EQ(witness.reveal()[2], (field::Limbs{18, 0, 0, 0}));
-  EXPECT_EQ(witness.reveal()[3], (field::Limbs{65, 0, 0, 0}));
-  EXPECT_EQ(witness.reveal()[4], (field::Limbs{42, 0, 0, 0}));
-  EXPECT_EQ(witness.reveal()[5], (field::Limbs{7, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[0], (field::Uint256{1, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[2], (field::Uint256{18, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[3], (field::Uint256{65, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[4], (field::Uint256{42, 0, 0, 0}));
+  EXPECT_EQ(witness.reveal()[5], (field::Uint256{7, 0, 0, 0}));
 }
 
 TEST(Catalogue, RefusesUnknownShapes) {

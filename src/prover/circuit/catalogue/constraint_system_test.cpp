@@ -93,7 +93,7 @@ TEST(Builder, PutsWiresIntoCircomsOrder) {
             (std::vector{Fr::from_u64(10), Fr::from_u64(20), Fr::from_u64(30)}));
   const Witness witness = std::move(builder).finish_witness();
   for (std::size_t i = 1; i < witness.size(); ++i) {
-    EXPECT_EQ(witness.reveal()[i], (field::Limbs{10 * i, 0, 0, 0}));
+    EXPECT_EQ(witness.reveal()[i], (field::Uint256{10 * i, 0, 0, 0}));
   }
 }
 

@@ -11,7 +11,7 @@ constexpr std::size_t kHashBytes = 31;  // so that every hash is below r
 
 Fr hash_of(std::string_view text) {
   const base::Sha256Digest digest = base::sha256(base::as_bytes(text));
-  field::Limbs number{};
+  field::Uint256 number{};
   for (std::size_t i = 0; i < kHashBytes; ++i) {
     const std::size_t place = kHashBytes - 1 - i;  // counted from the least significant byte
     number[place / 8] |= std::uint64_t{digest[i]} << (8 * (place % 8));
@@ -21,7 +21,7 @@ Fr hash_of(std::string_view text) {
 
 }  // namespace
 
-std::optional<field::Limbs> number_of_text(std::string_view text) {
+std::optional<field::Uint256> number_of_text(std::string_view text) {
   const std::uint64_t radix = text.starts_with("0x") ? 16 : 10;
   if (radix == 16) text.remove_prefix(2);
   const auto integer = field::integer_of_digits(text, radix);
@@ -29,7 +29,7 @@ std::optional<field::Limbs> number_of_text(std::string_view text) {
 }
 
 base::Result<Fr> field_element_of_text(std::string_view text) {
-  const std::optional<field::Limbs> number = number_of_text(text);
+  const std::optional<field::Uint256> number = number_of_text(text);
   if (!number) return hash_of(text);
   if (!field::less_than(*number, Fr::kModulus)) {
     return base::Error{base::ErrorCode::invalid_argument,

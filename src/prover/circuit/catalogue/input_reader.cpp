@@ -122,7 +122,7 @@ std::uint64_t InputReader::integer(std::string_view name) {
   const Given& input = given(name);
   const std::string* text = single(input);
   if (text == nullptr) return 0;
-  const std::optional<field::Limbs> number = number_of_text(*text);
+  const std::optional<field::Uint256> number = number_of_text(*text);
   if (number && ((*number)[1] | (*number)[2] | (*number)[3]) == 0) return (*number)[0];
   note(name, "want a number below 2^64");
   return 0;

@@ -24,8 +24,8 @@ class Grain {
   }
 
   // The next 254 bits as a number, most significant bit first.
-  field::Limbs next_number() {
-    field::Limbs number{};
+  field::Uint256 next_number() {
+    field::Uint256 number{};
     for (std::size_t i = kFieldBits; i-- > 0;) {
       if (next_bit()) number[i / 64] |= std::uint64_t{1} << (i % 64);
     }
@@ -57,7 +57,7 @@ class Grain {
 Vector round_constants(Grain& grain, std::size_t width) {
   Vector constants(width);
   for (Fr& constant : constants) {
-    field::Limbs number = grain.next_number();
+    field::Uint256 number = grain.next_number();
     while (!field::less_than(number, Fr::kModulus)) number = grain.next_number();
     constant = Fr::from_standard(number);
   }

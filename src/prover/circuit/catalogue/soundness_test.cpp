@@ -24,7 +24,7 @@ class Satisfied {
     const Shape shape = shape_of(circuit_type, inputs).value();
     system_ = build(shape).value();
     const Witness witness = solve(shape, inputs).value();
-    for (const field::Limbs& value : witness.reveal()) {
+    for (const field::Uint256& value : witness.reveal()) {
       values_.push_back(Fr::from_standard(value));
     }
     rows_.resize(system_.constraint_count());

@@ -12,7 +12,7 @@ template <class Params, std::size_t Count>
 curve::JacobianPoint<Params> combination(const curve::AffinePoint<Params> (&points)[Count],
                                          const Fr (&factors)[Count]) {
   base::SecretVector<curve::AffinePoint<Params>> bases(2 * Count);
-  base::SecretVector<field::Limbs> scalars(2 * Count);
+  base::SecretVector<field::Uint256> scalars(2 * Count);
   for (std::size_t i = 0; i < 2 * Count; ++i) {
     const base::Secret<curve::HalfScalars> halves(curve::split(factors[i / 2]));
     const curve::HalfScalar& half = i % 2 == 0 ? halves.reveal().first : halves.reveal().second;

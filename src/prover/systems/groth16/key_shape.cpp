@@ -74,7 +74,7 @@ base::Result<std::vector<KeyTerm>> key_terms(const circuit::ConstraintSystem& sy
 }  // namespace
 
 KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& term) {
-  const field::Limbs r2 = Fr::from_standard(term.coefficient.limb).limb;
+  const field::Uint256 r2 = Fr::from_standard(term.coefficient.limb).limb;
   return {matrix, static_cast<std::uint32_t>(row), term.wire,
           std::bit_cast<std::array<std::uint32_t, 8>>(r2)};
 }

@@ -22,7 +22,7 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
   const std::uint64_t domain = sizes.domain_size;
   const std::uint64_t key = sizes.coefficient_count * sizeof(KeyTerm) +
                             (3 * wires + domain) * sizeof(G1Affine) + wires * sizeof(G2Affine);
-  const std::uint64_t witness = wires * sizeof(field::Limbs);
+  const std::uint64_t witness = wires * sizeof(field::Uint256);
   const std::uint64_t transforms = 4 * domain * sizeof(Fr);  // a, b, c, twiddle factors
   const std::uint64_t msm_h =
       domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(base::to_size(domain));

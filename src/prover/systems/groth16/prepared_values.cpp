@@ -10,9 +10,9 @@ namespace {
 
 using base::Secret;
 using base::SecretVector;
-using field::Limbs;
+using field::Uint256;
 
-bool is_orthogonal(std::span<const Fr> check, std::span<const Limbs> values,
+bool is_orthogonal(std::span<const Fr> check, std::span<const Uint256> values,
                    const backend::Kernels& kernels) {
   constexpr std::size_t kAtOnce = 512;
   SecretVector<Fr> buffer(kAtOnce);
@@ -28,14 +28,14 @@ bool is_orthogonal(std::span<const Fr> check, std::span<const Limbs> values,
 
 }  // namespace
 
-SecretVector<Limbs> NumberedValues::select(std::span<const std::uint32_t> numbers) const {
+SecretVector<Uint256> NumberedValues::select(std::span<const std::uint32_t> numbers) const {
   constexpr std::size_t kCopiedAtOnce = 16384;
-  const auto at = [this](std::size_t number) -> const Limbs& {
+  const auto at = [this](std::size_t number) -> const Uint256& {
     if (number < wires.size()) return wires[number];
     number -= wires.size();
     return number < quotient.size() ? quotient[number] : products[number - quotient.size()];
   };
-  SecretVector<Limbs> selected(base::large_vector<Limbs>(numbers.size()));
+  SecretVector<Uint256> selected(base::large_vector<Uint256>(numbers.size()));
   parallel::for_chunks(numbers.size(), kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
     for (std::size_t i = begin; i < end; ++i) selected.reveal_mutable()[i] = at(numbers[i]);
   });
@@ -43,7 +43,7 @@ SecretVector<Limbs> NumberedValues::select(std::span<const std::uint32_t> number
 }
 
 bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
-                        std::span<const Limbs> values, Values kind,
+                        std::span<const Uint256> values, Values kind,
                         const backend::Kernels& kernels) {
   if (!prepared.c) return false;
   switch (prepared.quotient) {

@@ -12,7 +12,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using base::Secret;
-using field::Limbs;
+using field::Uint256;
 
 // Of a witness or a share.
 base::Status check_values(const ProvingKeyHeader& key, const circuit::Witness& witness) {
@@ -41,7 +41,7 @@ void assert_sizes(const ProvingKeyView& key) {
 
 base::Status check_witness(const ProvingKeyHeader& key, const circuit::Witness& witness) {
   ZKP_CHECK(check_values(key, witness));
-  if (witness.reveal()[0] != Limbs{1, 0, 0, 0}) {
+  if (witness.reveal()[0] != Uint256{1, 0, 0, 0}) {
     return Error{ErrorCode::invalid_argument, "witness: want the value 1 for wire 0"};
   }
   return {};
@@ -92,7 +92,7 @@ base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
   ZKP_CHECK(check_witness(key, witness));
   std::vector<Fr> signals;
   signals.reserve(key.public_count);
-  for (const Limbs& value : witness.reveal().subspan(1, key.public_count)) {
+  for (const Uint256& value : witness.reveal().subspan(1, key.public_count)) {
     signals.push_back(Fr::from_standard(value));
   }
   return signals;

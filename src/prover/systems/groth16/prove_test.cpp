@@ -356,7 +356,7 @@ TEST(PredictedMemory, HoldsTheKeyAndTheWitness) {
   const std::size_t held =
       (key.a.size() + key.b1.size() + key.c.size() + key.h.size()) * sizeof(G1Affine) +
       key.b2.size() * sizeof(G2Affine) + terms * sizeof(KeyTerm) +
-      made.witness.size() * sizeof(field::Limbs);
+      made.witness.size() * sizeof(field::Uint256);
   KeySizes sizes{key.wire_count, key.public_count, key.domain_size(), terms};
   const std::uint64_t predicted = predicted_memory_bytes(sizes, 1);
   EXPECT_GT(predicted, held);

@@ -13,7 +13,7 @@ namespace {
 
 using base::Error;
 using base::ErrorCode;
-using field::Limbs;
+using field::Uint256;
 
 constexpr std::size_t kChunk = 4096;  // rows, which take some 100 µs
 
@@ -33,7 +33,7 @@ base::Status for_rows(std::size_t count, const std::stop_token& stop, const Work
 // multiply.
 class RowEvaluator {
  public:
-  RowEvaluator(base::UnalignedSpan<KeyTerm> terms, std::span<const Limbs> witness,
+  RowEvaluator(base::UnalignedSpan<KeyTerm> terms, std::span<const Uint256> witness,
                const backend::Kernels& kernels)
       : terms_(terms),
         witness_(witness),
@@ -56,7 +56,7 @@ class RowEvaluator {
         if (term.row >= begin + row_count) break;
         if (term.row < begin || term.matrix > 1 || term.wire >= witness_.size()) return false;
         sums[count] = &values[term.matrix][term.row - begin];
-        coefficients_[count].limb = std::bit_cast<Limbs>(term.coefficient_r2);
+        coefficients_[count].limb = std::bit_cast<Uint256>(term.coefficient_r2);
         products[count].limb = witness_[term.wire];
         count += products[count].is_zero() ? 0U : 1U;  // half of all bits are
       }
@@ -70,7 +70,7 @@ class RowEvaluator {
   static constexpr std::size_t kTerms = 512;
 
   base::UnalignedSpan<KeyTerm> terms_;
-  std::span<const Limbs> witness_;
+  std::span<const Uint256> witness_;
   const backend::Kernels& kernels_;
   std::vector<Fr> coefficients_;
   base::SecretVector<Fr> products_;
@@ -93,9 +93,9 @@ std::size_t first_term_of(std::size_t row, base::UnalignedSpan<KeyTerm> terms) {
 // A Montgomery multiplication by this leaves the standard form.
 constexpr Fr kToStandard{{1, 0, 0, 0}};
 
-std::span<const Limbs> limbs_of(const base::SecretVector<Fr>& values) {
-  static_assert(sizeof(Fr) == sizeof(Limbs));
-  return {reinterpret_cast<const Limbs*>(values.reveal().data()), values.size()};
+std::span<const Uint256> limbs_of(const base::SecretVector<Fr>& values) {
+  static_assert(sizeof(Fr) == sizeof(Uint256));
+  return {reinterpret_cast<const Uint256*>(values.reveal().data()), values.size()};
 }
 
 // Replaces rows.a by the values of a b - c on the odd coset, where c interpolates the products.
@@ -107,11 +107,11 @@ base::Status quotient_on_coset(RowValues& rows, const poly::Domain& domain,
   for (const std::span<Fr> values : {a, b, c}) ZKP_CHECK(domain.to_odd_coset(values, stop));
   return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin;
-    base::SecretVector<Limbs> out(count);
+    base::SecretVector<Uint256> out(count);
     domain.multiply_subtract(a.subspan(begin, count), b.subspan(begin, count),
                              c.subspan(begin, count), out.reveal_mutable());
     std::ranges::transform(out.reveal(), a.subspan(begin, count).begin(),
-                           [](const Limbs& limbs) { return Fr{limbs}; });
+                           [](const Uint256& limbs) { return Fr{limbs}; });
   });
 }
 
@@ -170,8 +170,8 @@ std::size_t count_long(std::span<const Fr> values) {
   }));
 }
 
-std::span<const Limbs> QuotientValues::quotient() const { return limbs_of(stored_quotient); }
-std::span<const Limbs> QuotientValues::products() const { return limbs_of(stored_products); }
+std::span<const Uint256> QuotientValues::quotient() const { return limbs_of(stored_quotient); }
+std::span<const Uint256> QuotientValues::products() const { return limbs_of(stored_products); }
 
 base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
                                              const backend::Kernels& kernels,

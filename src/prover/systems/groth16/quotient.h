@@ -21,8 +21,8 @@ std::size_t count_long(std::span<const Fr> values);
 // The scalars for the points that Quotient names, in standard form. The division by the vanishing
 // polynomial is already in the points.
 struct QuotientValues {
-  [[nodiscard]] std::span<const field::Limbs> quotient() const;  // for H or U
-  [[nodiscard]] std::span<const field::Limbs> products() const;  // for V; empty without them
+  [[nodiscard]] std::span<const field::Uint256> quotient() const;  // for H or U
+  [[nodiscard]] std::span<const field::Uint256> products() const;  // for V; empty without them
 
   base::SecretVector<Fr> stored_quotient, stored_products;  // in the memory of the rows
 };

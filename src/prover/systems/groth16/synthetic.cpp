@@ -16,7 +16,7 @@ SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t s
   made.system.private_input_count = 2;
   made.system.label_count = made.system.wire_count;
   made.witness = circuit::Witness(made.system.wire_count);
-  const std::span<field::Limbs> values = made.witness.reveal_mutable();
+  const std::span<field::Uint256> values = made.witness.reveal_mutable();
   values[0] = {1, 0, 0, 0};
 
   // Wires: 1 the last of the chain, then the others in order.

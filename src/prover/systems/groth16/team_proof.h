@@ -39,7 +39,7 @@ class TeamProof {
   base::Secret<Unblinded> sums_;
   // Scalars that the team reads.
   QuotientValues quotient_;
-  std::vector<base::SecretVector<field::Limbs>> selected_;
+  std::vector<base::SecretVector<field::Uint256>> selected_;
 };
 
 }  // namespace zkp::prover::groth16

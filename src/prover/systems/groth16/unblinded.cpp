@@ -16,7 +16,7 @@ namespace {
 using base::Secret;
 using curve::G1;
 using curve::G2;
-using field::Limbs;
+using field::Uint256;
 
 // Computes the parts of one proof. The first error stops the others.
 class Parts {
@@ -97,7 +97,7 @@ class Parts {
 
   template <class Params>
   base::Status of_key(base::UnalignedSpan<curve::AffinePoint<Params>> points,
-                      std::span<const Limbs> scalars, curve::JacobianPoint<Params>& out,
+                      std::span<const Uint256> scalars, curve::JacobianPoint<Params>& out,
                       const Phase& phase) {
     return report(phase, points.size(), out, [&](const curve::MsmOptions& options) {
       return curve::msm(points, scalars, kernels_, options);

@@ -58,7 +58,7 @@ Verdict verdict_of(const curve::MillerLoop& loop, const curve::Fq12& want) {
 }
 
 G1 msm(std::span<const G1Affine> points, std::span<const Fr> factors) {
-  std::vector<field::Limbs> scalars;
+  std::vector<field::Uint256> scalars;
   scalars.reserve(factors.size());
   for (const Fr& factor : factors) scalars.push_back(factor.to_standard());
   return *curve::msm(points, scalars, backend::portable_kernels());

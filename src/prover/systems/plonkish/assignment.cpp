@@ -11,9 +11,9 @@ base::Error key_has_changed() {
 }
 
 // Those of the witness, then those of the additions.
-base::Result<Polynomial> wire_values(const Key& key, std::span<const field::Limbs> witness,
+base::Result<Polynomial> wire_values(const Key& key, std::span<const field::Uint256> witness,
                                      const Job& job) {
-  if (witness[0] != field::Limbs{1, 0, 0, 0}) {
+  if (witness[0] != field::Uint256{1, 0, 0, 0}) {
     return base::Error{base::ErrorCode::invalid_argument, "witness: want the value 1 for wire 0"};
   }
   Polynomial values(witness.size() + key.additions.size());

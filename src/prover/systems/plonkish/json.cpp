@@ -15,9 +15,9 @@ using nlohmann::json;
 using nlohmann::ordered_json;
 
 std::uint32_t read_count(const json& document, const std::string& pointer, JsonReader& reader) {
-  const field::Limbs number = reader.at<Fr>(document, pointer).to_standard();
+  const field::Uint256 number = reader.at<Fr>(document, pointer).to_standard();
   const auto count = static_cast<std::uint32_t>(number[0]);
-  if (number != field::Limbs{count, 0, 0, 0}) reader.wrong(pointer, "want a number below 2^32");
+  if (number != field::Uint256{count, 0, 0, 0}) reader.wrong(pointer, "want a number below 2^32");
   return count;
 }
 

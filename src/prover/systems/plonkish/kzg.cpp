@@ -9,7 +9,7 @@ namespace zkp::prover::plonkish {
 namespace {
 
 // The coefficients in standard form. REQUIRES: `scalars` has size_of(parts) zeros.
-void write_scalars(Interleaved parts, std::span<field::Limbs> scalars) {
+void write_scalars(Interleaved parts, std::span<field::Uint256> scalars) {
   constexpr std::size_t kChunk = 4096;
   parallel::for_chunks(scalars.size() / parts.size(), kChunk,
                        [&](std::size_t begin, std::size_t end) {
@@ -41,8 +41,8 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
 }
 
 base::Result<G1Affine> Committer::commit(Interleaved parts) {
-  const base::LargeArray<field::Limbs> memory(size_of(parts));
-  const std::span<field::Limbs> scalars = memory.values();
+  const base::LargeArray<field::Uint256> memory(size_of(parts));
+  const std::span<field::Uint256> scalars = memory.values();
   write_scalars(parts, scalars);
   std::size_t left = scalars.size();
   const auto report = [&](std::size_t count) {
@@ -78,7 +78,7 @@ void Committer::collect() {
 
 G1Affine sum_of(std::span<const Multiple> multiples) {
   std::vector<G1Affine> points;
-  std::vector<field::Limbs> scalars;
+  std::vector<field::Uint256> scalars;
   for (const auto& [point, factor] : multiples) {
     points.push_back(point);
     scalars.push_back(factor.to_standard());

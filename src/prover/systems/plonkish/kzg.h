@@ -54,7 +54,7 @@ class Committer {
   struct Order {
     Order(std::size_t size, G1Affine& its_out) : scalars(size), out(its_out) {}
 
-    base::LargeArray<field::Limbs> scalars;
+    base::LargeArray<field::Uint256> scalars;
     curve::G1 sum = curve::G1::infinity();
     G1Affine& out;
   };

@@ -98,7 +98,7 @@ base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect
   const auto append = [&](const auto& value) {
     std::ranges::copy(bytes_of_value(value), std::back_inserter(header));
   };
-  for (const field::Limbs& prime : {field::Fq::kModulus, Fr::kModulus}) {
+  for (const field::Uint256& prime : {field::Fq::kModulus, Fr::kModulus}) {
     append(std::uint32_t{sizeof prime});
     append(prime);
   }

@@ -49,7 +49,7 @@ void keccak_permutation(KeccakState& lanes) {
   }
 }
 
-void append_word(base::Bytes& message, const field::Limbs& number) {
+void append_word(base::Bytes& message, const field::Uint256& number) {
   for (std::size_t i = sizeof number; i-- > 0;) {
     message.push_back(static_cast<std::uint8_t>(number[i / 8] >> (i % 8 * 8)));
   }
@@ -71,7 +71,7 @@ std::array<std::uint8_t, 32> keccak256(base::ByteView message) {
   absorb(kRate - 1, 0x80);
   keccak_permutation(lanes);
   return std::bit_cast<std::array<std::uint8_t, 32>>(
-      field::Limbs{lanes[0], lanes[1], lanes[2], lanes[3]});
+      field::Uint256{lanes[0], lanes[1], lanes[2], lanes[3]});
 }
 
 void append_words(base::Bytes& message, const field::Fr& value) {
@@ -85,7 +85,7 @@ void append_words(base::Bytes& message, const curve::G1Affine& point) {
 
 field::Fr hash_to_field(base::ByteView message) {
   const auto digest = keccak256(message);
-  field::Limbs number{};
+  field::Uint256 number{};
   for (std::size_t i = 0; i < digest.size(); ++i) {
     number[i / 8] |= std::uint64_t{digest[digest.size() - 1 - i]} << (i % 8 * 8);
   }

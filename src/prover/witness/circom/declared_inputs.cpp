@@ -89,7 +89,8 @@ const DeclaredInput* DeclaredInputs::find(std::uint64_t name_hash) const {
   return found != inputs_.end() && found->name_hash == name_hash ? &*found : nullptr;
 }
 
-base::Result<base::SecretVector<field::Limbs>> DeclaredInputs::arrange(const Inputs& inputs) const {
+base::Result<base::SecretVector<field::Uint256>> DeclaredInputs::arrange(
+    const Inputs& inputs) const {
   ZKP_ASSERT(are_known_);
   std::multimap<std::uint32_t, const Input*> by_position;
   for (const Input& input : inputs) {
@@ -110,7 +111,7 @@ base::Result<base::SecretVector<field::Limbs>> DeclaredInputs::arrange(const Inp
     previous = input->name;
   }
   if (count < value_count_) return missing_from(inputs);
-  base::SecretVector<field::Limbs> values(count);
+  base::SecretVector<field::Uint256> values(count);
   for (const auto& [position, input] : by_position) {
     std::ranges::copy(input->values.reveal(), values.reveal_mutable().begin() + position);
   }
@@ -135,8 +136,8 @@ base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
   return missing_inputs(sum, value_count_);
 }
 
-bool DeclaredInputs::are_in(std::span<const field::Limbs> wires,
-                            std::span<const field::Limbs> arranged) const {
+bool DeclaredInputs::are_in(std::span<const field::Uint256> wires,
+                            std::span<const field::Uint256> arranged) const {
   return end_of_numbers() <= wires.size() &&
          std::ranges::all_of(inputs_, [&](const DeclaredInput& input) {
            return std::ranges::equal(wires.subspan(input.number, input.size),

@@ -39,11 +39,12 @@ class DeclaredInputs {
 
   // Puts the values at their positions. A bus can be given as one list, or field by field.
   // invalid_argument unless each value is given once. REQUIRES: are_known().
-  [[nodiscard]] base::Result<base::SecretVector<field::Limbs>> arrange(const Inputs& inputs) const;
+  [[nodiscard]] base::Result<base::SecretVector<field::Uint256>> arrange(
+      const Inputs& inputs) const;
 
   // Whether `wires` has the result of arrange() at the numbers of the inputs.
-  [[nodiscard]] bool are_in(std::span<const field::Limbs> wires,
-                            std::span<const field::Limbs> arranged) const;
+  [[nodiscard]] bool are_in(std::span<const field::Uint256> wires,
+                            std::span<const field::Uint256> arranged) const;
   // One more than the highest number of a value.
   [[nodiscard]] std::uint64_t end_of_numbers() const;
 

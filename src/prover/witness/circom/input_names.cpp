@@ -192,7 +192,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
     const auto place = directory.find(input.name);
     if (!place || signals[*place].number == 0) continue;
     std::size_t index = signals[*place].number - 1;
-    for (const field::Limbs& value : input.values.reveal()) {
+    for (const field::Uint256& value : input.values.reveal()) {
       if (index >= count) break;
       known[index++] = field::Fr::from_standard(value);
     }

@@ -17,7 +17,7 @@ namespace {
 
 using base::Error;
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 using nlohmann::json;
 
 constexpr std::size_t kMaxDepth = 32;  // nested lists and buses; circuits have far fewer
@@ -209,7 +209,7 @@ class Reader final : public nlohmann::json_sax<json> {
   // The input that is being read. There is none between the buses of a list.
   std::optional<std::string> name_;
   std::size_t input_depth_ = 0;
-  base::GrowingSecret<Limbs> values_;
+  base::GrowingSecret<Uint256> values_;
   DimensionFinder dimensions_;
 
   std::optional<Error> syntax_error_;

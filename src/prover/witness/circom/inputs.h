@@ -14,7 +14,7 @@ namespace zkp::prover::witness {
 // last index changes fastest.
 struct Input {
   std::string name;
-  base::SecretVector<field::Limbs> values;
+  base::SecretVector<field::Uint256> values;
   // The lengths of the nested lists, from the outside: {2, 3} for [[1, 2, 3], [4, 5, 6]], empty for
   // a single value. The number of values if the lists are not of equal length.
   std::vector<std::uint32_t> dimensions = {};

@@ -11,7 +11,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     return 0;
   }
   for (const witness::Input& input : *inputs) {
-    for (const field::Limbs& value : input.values.reveal()) {
+    for (const field::Uint256& value : input.values.reveal()) {
       ZKP_ASSERT(field::less_than(value, field::Fr::kModulus));
     }
   }

@@ -11,7 +11,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using field::Fr;
-using field::Limbs;
+using field::Uint256;
 using testing::ElementsAre;
 
 Inputs read(std::string_view json) {
@@ -32,11 +32,12 @@ TEST(Inputs, ReadsNumbersTextsAndListsInRowMajorOrder) {
   const Inputs inputs = read(R"({"a": [[1, "2"], ["0x3", 4]], "b": 5, "c": [], "d": [[[6]]]})");
   ASSERT_EQ(inputs.size(), 4U);
   EXPECT_EQ(inputs[0].name, "a");
-  EXPECT_THAT(inputs[0].values.reveal(), ElementsAre(Limbs{1}, Limbs{2}, Limbs{3}, Limbs{4}));
+  EXPECT_THAT(inputs[0].values.reveal(),
+              ElementsAre(Uint256{1}, Uint256{2}, Uint256{3}, Uint256{4}));
   EXPECT_EQ(inputs[1].name, "b");
-  EXPECT_THAT(inputs[1].values.reveal(), ElementsAre(Limbs{5}));
+  EXPECT_THAT(inputs[1].values.reveal(), ElementsAre(Uint256{5}));
   EXPECT_TRUE(inputs[2].values.empty());
-  EXPECT_THAT(inputs[3].values.reveal(), ElementsAre(Limbs{6}));
+  EXPECT_THAT(inputs[3].values.reveal(), ElementsAre(Uint256{6}));
 }
 
 TEST(Inputs, HaveTheDimensionsOfTheirLists) {
@@ -53,16 +54,18 @@ TEST(Inputs, NumbersAreExactWhateverTheirSize) {
   const Inputs inputs = read(
       R"({"a": [9007199254740993, 18446744073709551617,
       21888242871839275222246405745257275088548364400416034343698204186575808495616]})");
-  Limbs last = Fr::kModulus;
+  Uint256 last = Fr::kModulus;
   last[0] -= 1;
-  EXPECT_THAT(inputs[0].values.reveal(), ElementsAre(Limbs{9007199254740993}, Limbs{1, 1}, last));
+  EXPECT_THAT(inputs[0].values.reveal(),
+              ElementsAre(Uint256{9007199254740993}, Uint256{1, 1}, last));
 }
 
 TEST(Inputs, ReadsEverySpellingOfAValue) {
   const Inputs inputs = read(R"({"a": [true, false, 7.0, 1e3, -0, " +7", "0B101", -1, "-1"]})");
-  const Limbs last = (-Fr::one()).to_standard();
-  EXPECT_THAT(inputs.at(0).values.reveal(), ElementsAre(Limbs{1}, Limbs{}, Limbs{7}, Limbs{1000},
-                                                        Limbs{}, Limbs{7}, Limbs{5}, last, last));
+  const Uint256 last = (-Fr::one()).to_standard();
+  EXPECT_THAT(inputs.at(0).values.reveal(),
+              ElementsAre(Uint256{1}, Uint256{}, Uint256{7}, Uint256{1000}, Uint256{}, Uint256{7},
+                          Uint256{5}, last, last));
 }
 
 TEST(Inputs, WarnsOfValuesThatAreReducedOrMayBeRounded) {
@@ -71,7 +74,7 @@ TEST(Inputs, WarnsOfValuesThatAreReducedOrMayBeRounded) {
       "21888242871839275222246405745257275088548364400416034343698204186575808495616",
       "21888242871839275222246405745257275088548364400416034343698204186575808495617"]})",
                                        &warnings);
-  EXPECT_EQ(inputs->at(1).values.reveal()[1], Limbs{});
+  EXPECT_EQ(inputs->at(1).values.reveal()[1], Uint256{});
   EXPECT_THAT(warnings, ElementsAre(testing::FieldsAre("/a/2", testing::HasSubstr("lost digits")),
                                     testing::FieldsAre("/b/1", testing::HasSubstr("reduced"))));
 }
@@ -93,7 +96,7 @@ TEST(Inputs, TheFieldsOfABusAreInputs) {
   for (const Input& input : inputs) names.push_back(input.name);
   ASSERT_THAT(names, ElementsAre("box.base.w", "box.marks", "tiles[0][0].w", "tiles[0][1].w", "k"));
   EXPECT_THAT(inputs[1].dimensions, ElementsAre(2, 1));
-  EXPECT_THAT(inputs[3].values.reveal(), ElementsAre(Limbs{5}));
+  EXPECT_THAT(inputs[3].values.reveal(), ElementsAre(Uint256{5}));
   EXPECT_THAT(inputs[4].dimensions, ElementsAre(1));
   for (const char* mixed : {R"({"a": [1, {"w": 2}]})", R"({"a": [{"w": 2}, 1]})"}) {
     EXPECT_EQ(error_of(mixed).message, "/a/1: want a list of values or a list of buses, got both");

@@ -64,7 +64,7 @@ class TestModule {
   std::vector<std::uint8_t> table_limits = {};
   bool export_memory = true;
   int start = -1;  // the function to start with
-  field::Limbs prime = field::Fr::kModulus;
+  field::Uint256 prime = field::Fr::kModulus;
 
   Function& function(const std::string& name) {
     for (Function& each : functions) {

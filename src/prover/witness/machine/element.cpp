@@ -7,7 +7,7 @@ namespace {
 
 using field::Fr;
 
-void set_standard(Element& to, const Limbs& value) {
+void set_standard(Element& to, const Uint256& value) {
   if ((value[1] | value[2] | value[3]) == 0 &&
       value[0] <= std::numeric_limits<std::int32_t>::max()) {
     to.value = static_cast<std::int32_t>(value[0]);
@@ -30,13 +30,13 @@ void set_integer(Element& to, std::int64_t value) {
     return;
   }
   const auto magnitude = static_cast<std::uint64_t>(value < 0 ? -value : value);
-  const Limbs limbs{magnitude, 0, 0, 0};
+  const Uint256 limbs{magnitude, 0, 0, 0};
   set_standard(to, value < 0 ? negative_of(limbs) : limbs);
 }
 
 // The program may have stored any number.
-Limbs limbs_of(const Element& element) {
-  const Limbs limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
+Uint256 limbs_of(const Element& element) {
+  const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
   if (field::less_than(limbs, Fr::kModulus)) return limbs;
   return Fr::montgomery_multiply(Fr::kR, limbs);
 }
@@ -132,7 +132,7 @@ bool are_equal(const Element& a, const Element& b) {
 
 }  // namespace
 
-Element Element::of_standard(const Limbs& value) {
+Element Element::of_standard(const Uint256& value) {
   Element element;
   set_standard(element, value);
   return element;
@@ -143,13 +143,13 @@ bool Element::is_true() const {
   return (limbs[0] | limbs[1] | limbs[2] | limbs[3]) != 0;
 }
 
-Limbs Element::standard() const {
+Uint256 Element::standard() const {
   if (is_long()) {
-    const Limbs own = limbs_of(*this);
+    const Uint256 own = limbs_of(*this);
     return (form & kMontgomery) != 0 ? Fr{own}.to_standard() : own;
   }
   const std::int64_t wide = value;
-  const Limbs magnitude{static_cast<std::uint64_t>(wide < 0 ? -wide : wide), 0, 0, 0};
+  const Uint256 magnitude{static_cast<std::uint64_t>(wide < 0 ? -wide : wide), 0, 0, 0};
   return wide < 0 ? negative_of(magnitude) : magnitude;
 }
 
@@ -160,7 +160,7 @@ Fr Element::montgomery() const {
 
 std::uint32_t Element::to_integer() const {
   if (!is_long()) return static_cast<std::uint32_t>(value);
-  const Limbs number = standard();
+  const Uint256 number = standard();
   if (!is_negative(number)) return static_cast<std::uint32_t>(number[0]);
   return std::uint32_t{0} - static_cast<std::uint32_t>(negative_of(number)[0]);
 }
@@ -192,8 +192,8 @@ bool apply(FieldOperator op, const Element& a, const Element& b, Element& result
       break;
     case FieldOperator::integer_divide:
     case FieldOperator::modulo: {
-      const Limbs divisor = b.standard();
-      if (divisor == Limbs{}) return false;
+      const Uint256 divisor = b.standard();
+      if (divisor == Uint256{}) return false;
       const Division division = divide(a.standard(), divisor);
       set_standard(result, op == FieldOperator::modulo ? division.remainder : division.quotient);
       break;

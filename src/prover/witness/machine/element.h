@@ -22,11 +22,11 @@ struct [[gnu::packed]] Element {
 
   static constexpr std::size_t kBytes = 40;
 
-  static Element of_standard(const Limbs& value);  // REQUIRES: value < r
+  static Element of_standard(const Uint256& value);  // REQUIRES: value < r
 
   [[nodiscard]] bool is_long() const { return (form & kLong) != 0; }
   [[nodiscard]] bool is_true() const;  // not 0
-  [[nodiscard]] Limbs standard() const;
+  [[nodiscard]] Uint256 standard() const;
   [[nodiscard]] field::Fr montgomery() const;
   // The lower 32 bits of the element as a signed number.
   [[nodiscard]] std::uint32_t to_integer() const;

@@ -5,7 +5,7 @@
 namespace zkp::prover::witness {
 namespace {
 
-Element stored(std::uint32_t form, const Limbs& limbs) {
+Element stored(std::uint32_t form, const Uint256& limbs) {
   Element element;
   element.form = form;
   std::ranges::copy(limbs, element.limbs);
@@ -20,7 +20,7 @@ TEST(Element, NumbersFromROnAreReduced) {
   EXPECT_FALSE(apply(FieldOperator::integer_divide, seven, zero, result));
   EXPECT_FALSE(apply(FieldOperator::modulo, seven, zero, result));
   ASSERT_TRUE(apply(FieldOperator::divide, seven, zero, result));
-  EXPECT_EQ(result.standard(), Limbs{});
+  EXPECT_EQ(result.standard(), Uint256{});
   constexpr std::uint64_t kOnes = ~std::uint64_t{0};
   for (const std::uint32_t form : {Element::kLong, Element::kLong | Element::kMontgomery}) {
     const Element largest = stored(form, {kOnes, kOnes, kOnes, kOnes});
@@ -37,7 +37,7 @@ TEST(Integers, DivisionIsTheInverseOfMultiplication) {
   constexpr std::uint64_t kHalf = std::uint64_t{1} << 63;
   const std::array<std::uint64_t, 6> digits = {0, 1, kHalf - 1, kHalf, kOnes - 1, kOnes};
   const auto number = [&](unsigned choice) {
-    Limbs limbs{};
+    Uint256 limbs{};
     for (std::uint64_t& limb : limbs) {
       limb = digits[choice % digits.size()];
       choice /= digits.size();
@@ -46,12 +46,12 @@ TEST(Integers, DivisionIsTheInverseOfMultiplication) {
   };
   for (unsigned i = 0; i < 1296; i += 5) {
     for (unsigned j = 1; j < 1296; ++j) {
-      const Limbs a = number(i);
-      const Limbs b = number(j);
+      const Uint256 a = number(i);
+      const Uint256 b = number(j);
       const Division division = divide(a, b);
       ASSERT_TRUE(field::less_than(division.remainder, b));
       // quotient * b + remainder, modulo 2^256
-      Limbs sum = division.remainder;
+      Uint256 sum = division.remainder;
       for (std::size_t k = 0; k < 4; ++k) {
         std::uint64_t carry = 0;
         for (std::size_t l = 0; k + l < 4; ++l) {

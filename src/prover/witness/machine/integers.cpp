@@ -8,8 +8,8 @@ namespace {
 using field::Fr;
 using field::Wide;
 
-constexpr Limbs kHalf = [] {  // (r - 1) / 2
-  Limbs half{};
+constexpr Uint256 kHalf = [] {  // (r - 1) / 2
+  Uint256 half{};
   for (std::size_t i = 0; i < 4; ++i) {
     half[i] = Fr::kModulus[i] >> 1;
     if (i < 3) half[i] |= Fr::kModulus[i + 1] << 63;
@@ -19,26 +19,26 @@ constexpr Limbs kHalf = [] {  // (r - 1) / 2
 
 constexpr std::uint64_t kTopMask = (std::uint64_t{1} << (kFieldBits - 192)) - 1;
 
-Limbs into_field(Limbs value) {
+Uint256 into_field(Uint256 value) {
   value[3] &= kTopMask;
   return field::reduce_once(value, Fr::kModulus);
 }
 
 template <class Operation>
-Limbs each_limb(const Limbs& a, const Limbs& b, const Operation& operation) {
-  Limbs result{};
+Uint256 each_limb(const Uint256& a, const Uint256& b, const Operation& operation) {
+  Uint256 result{};
   for (std::size_t i = 0; i < 4; ++i) result[i] = operation(a[i], b[i]);
   return result;
 }
 
-std::size_t length_of(const Limbs& value) {
+std::size_t length_of(const Uint256& value) {
   std::size_t length = 4;
   while (length > 0 && value[length - 1] == 0) --length;
   return length;
 }
 
 // Division by one limb, from the top.
-Division divide_by_limb(const Limbs& a, std::uint64_t b) {
+Division divide_by_limb(const Uint256& a, std::uint64_t b) {
   Division result;
   std::uint64_t remainder = 0;
   for (std::size_t i = 4; i-- > 0;) {
@@ -52,13 +52,13 @@ Division divide_by_limb(const Limbs& a, std::uint64_t b) {
 
 // Knuth, The Art of Computer Programming, volume 2, algorithm 4.3.1 D, with digits of 64 bits.
 // REQUIRES: b has at least two limbs.
-Division divide_long(const Limbs& a, const Limbs& b) {
+Division divide_long(const Uint256& a, const Uint256& b) {
   const std::size_t n = length_of(b);
   const auto shift = static_cast<unsigned>(std::countl_zero(b[n - 1]));
   const auto normalised = [&](std::uint64_t high, std::uint64_t low) {
     return shift == 0 ? high : high << shift | low >> (64 - shift);
   };
-  Limbs v{};
+  Uint256 v{};
   for (std::size_t i = n; i-- > 0;) v[i] = normalised(b[i], i == 0 ? 0 : b[i - 1]);
   std::array<std::uint64_t, 5> u{};
   u[4] = normalised(0, a[3]);
@@ -99,37 +99,37 @@ Division divide_long(const Limbs& a, const Limbs& b) {
 
 }  // namespace
 
-bool is_negative(const Limbs& a) { return field::less_than(kHalf, a); }
+bool is_negative(const Uint256& a) { return field::less_than(kHalf, a); }
 
-bool less_signed(const Limbs& a, const Limbs& b) {
+bool less_signed(const Uint256& a, const Uint256& b) {
   if (is_negative(a) != is_negative(b)) return is_negative(a);
   return field::less_than(a, b);
 }
 
-Division divide(const Limbs& a, const Limbs& b) {
-  ZKP_ASSERT(b != Limbs{});
+Division divide(const Uint256& a, const Uint256& b) {
+  ZKP_ASSERT(b != Uint256{});
   if (field::less_than(a, b)) return {.quotient = {}, .remainder = a};
   if (length_of(b) == 1) return divide_by_limb(a, b[0]);
   return divide_long(a, b);
 }
 
-Limbs bit_and(const Limbs& a, const Limbs& b) {
+Uint256 bit_and(const Uint256& a, const Uint256& b) {
   return each_limb(a, b, [](auto x, auto y) { return x & y; });  // not above a
 }
-Limbs bit_or(const Limbs& a, const Limbs& b) {
+Uint256 bit_or(const Uint256& a, const Uint256& b) {
   return into_field(each_limb(a, b, [](auto x, auto y) { return x | y; }));
 }
-Limbs bit_xor(const Limbs& a, const Limbs& b) {
+Uint256 bit_xor(const Uint256& a, const Uint256& b) {
   return into_field(each_limb(a, b, [](auto x, auto y) { return x ^ y; }));
 }
-Limbs bit_not(const Limbs& a) {
+Uint256 bit_not(const Uint256& a) {
   return into_field(each_limb(a, a, [](auto x, auto) { return ~x; }));
 }
 
-Limbs shift_left(const Limbs& a, unsigned count) {
+Uint256 shift_left(const Uint256& a, unsigned count) {
   const std::size_t limbs = count / 64;
   const unsigned bits = count % 64;
-  Limbs result{};
+  Uint256 result{};
   for (std::size_t i = limbs; i < 4; ++i) {
     result[i] = a[i - limbs] << bits;
     if (bits != 0 && i > limbs) result[i] |= a[i - limbs - 1] >> (64 - bits);
@@ -137,10 +137,10 @@ Limbs shift_left(const Limbs& a, unsigned count) {
   return into_field(result);
 }
 
-Limbs shift_right(const Limbs& a, unsigned count) {
+Uint256 shift_right(const Uint256& a, unsigned count) {
   const std::size_t limbs = count / 64;
   const unsigned bits = count % 64;
-  Limbs result{};
+  Uint256 result{};
   for (std::size_t i = 0; i + limbs < 4; ++i) {
     result[i] = a[i + limbs] >> bits;
     if (bits != 0 && i + limbs < 3) result[i] |= a[i + limbs + 1] << (64 - bits);
@@ -148,17 +148,17 @@ Limbs shift_right(const Limbs& a, unsigned count) {
   return result;
 }
 
-Limbs shift(const Limbs& a, const Limbs& count) {
+Uint256 shift(const Uint256& a, const Uint256& count) {
   const bool to_right = is_negative(count);
-  const Limbs bits = to_right ? negative_of(count) : count;
+  const Uint256 bits = to_right ? negative_of(count) : count;
   if (!field::less_than(bits, {kFieldBits, 0, 0, 0})) return {};
   const auto number = static_cast<unsigned>(bits[0]);
   return to_right ? shift_right(a, number) : shift_left(a, number);
 }
 
-Limbs negative_of(const Limbs& a) {
-  if (a == Limbs{}) return a;
-  Limbs result{};
+Uint256 negative_of(const Uint256& a) {
+  if (a == Uint256{}) return a;
+  Uint256 result{};
   std::uint64_t borrow = 0;
   for (std::size_t i = 0; i < 4; ++i) {
     result[i] = field::subtract_borrow(Fr::kModulus[i], a[i], borrow);

@@ -49,10 +49,10 @@ T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) 
 base::Status check_prime(const Module& module, std::uint32_t address, std::uint32_t size_bytes) {
   const base::Bytes prime =
       initial_bytes(module.data, address, std::min(size_bytes, kMaxPrimeBytes));
-  if (prime.size() == sizeof(Limbs)) {
+  if (prime.size() == sizeof(Uint256)) {
     // A stand-in, for a circuit whose clients send witnesses, need not have a prime.
-    const auto limbs = base::load_le<Limbs>(prime.data());
-    if (limbs == field::Fr::kModulus || limbs == Limbs{}) return {};
+    const auto limbs = base::load_le<Uint256>(prime.data());
+    if (limbs == field::Fr::kModulus || limbs == Uint256{}) return {};
   }
   return invalid_module(
              fmt::format("it has {}, want that of BN254: compile the circuit without --prime",

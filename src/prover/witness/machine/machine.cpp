@@ -279,7 +279,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
       case Kind::field_to_limbs: {
         Element* const a = element(0);
         if (a == nullptr) return out_of_bounds();
-        const Limbs limbs = a->standard();
+        const Uint256 limbs = a->standard();
         a->form = Element::kLong;
         std::ranges::copy(limbs, a->limbs);
         break;
@@ -311,7 +311,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
       break;
     case Import::show_shared_memory:
       if (options_->log) {
-        ZKP_TRY(const Limbs value, read<Limbs>(image_->buffer_address));
+        ZKP_TRY(const Uint256 value, read<Uint256>(image_->buffer_address));
         add_to_log(field::reduce_once(value, field::Fr::kModulus));
       }
       break;
@@ -356,7 +356,7 @@ void Machine::add_to_log(std::string_view text) {
   }
 }
 
-void Machine::add_to_log(const Limbs& number) {
+void Machine::add_to_log(const Uint256& number) {
   add_to_log(field::Fr::from_standard(number).to_decimal());
   if (!image_->logs_texts) add_to_log("\n");
 }

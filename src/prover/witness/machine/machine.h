@@ -75,7 +75,7 @@ class Machine {
                       std::uint64_t* registers);
   base::Result<std::string> read_message(std::uint64_t* registers);
   void add_to_log(std::string_view text);
-  void add_to_log(const Limbs& number);
+  void add_to_log(const Uint256& number);
 
   const Image* image_;
   const MachineOptions* options_;

@@ -19,9 +19,9 @@ std::optional<Range> small(Wide min, Wide max) {
 }
 
 // The number that a field element stands for, if it is small.
-std::optional<std::int64_t> small_number(const Limbs& value) {
+std::optional<std::int64_t> small_number(const Uint256& value) {
   const bool negative = is_negative(value);
-  const Limbs magnitude = negative ? negative_of(value) : value;
+  const Uint256 magnitude = negative ? negative_of(value) : value;
   if ((magnitude[1] | magnitude[2] | magnitude[3]) != 0 || magnitude[0] >= std::uint64_t{kSmall}) {
     return std::nullopt;
   }
@@ -30,7 +30,7 @@ std::optional<std::int64_t> small_number(const Limbs& value) {
 }
 
 // n if value = 2^n.
-std::optional<unsigned> power_of_two(const Limbs& value) {
+std::optional<unsigned> power_of_two(const Uint256& value) {
   unsigned power = 0;
   unsigned ones = 0;
   for (std::size_t i = 0; i < 4; ++i) {
@@ -50,7 +50,7 @@ std::uint64_t hash_of(const Node& node) {
   return hash ^ hash >> 29;
 }
 
-std::uint64_t hash_of(const Limbs& value) {
+std::uint64_t hash_of(const Uint256& value) {
   std::uint64_t hash = 0;
   for (const std::uint64_t limb : value) hash = (hash ^ limb) * 0x9e3779b97f4a7c15;
   return hash ^ hash >> 29;
@@ -113,7 +113,7 @@ void Graph::grow() {
   }
 }
 
-NodeId Graph::constant(const Limbs& value) {
+NodeId Graph::constant(const Uint256& value) {
   const auto number = small_number(value);
   constants_.push_back(value);
   const auto index = static_cast<std::uint32_t>(constants_.size() - 1);
@@ -127,7 +127,7 @@ NodeId Graph::input(std::uint32_t index) {
   return intern({.kind = Node::Kind::input, .a = index}, std::nullopt);
 }
 
-std::optional<Limbs> Graph::constant_of(NodeId node) const {
+std::optional<Uint256> Graph::constant_of(NodeId node) const {
   if (nodes_[node].kind != Node::Kind::constant) return std::nullopt;
   return constants_[nodes_[node].a];
 }
@@ -140,7 +140,7 @@ std::optional<Range> Graph::range_of(NodeId node) const {
 
 bool Graph::is_constant(NodeId node, std::uint64_t value) const {
   return nodes_[node].kind == Node::Kind::constant &&
-         constants_[nodes_[node].a] == Limbs{value, 0, 0, 0};
+         constants_[nodes_[node].a] == Uint256{value, 0, 0, 0};
 }
 
 NodeId Graph::truth(NodeId node) {
@@ -151,7 +151,7 @@ NodeId Graph::truth(NodeId node) {
 
 NodeId Graph::select(NodeId condition, NodeId a, NodeId b) {
   if (a == b) return a;
-  if (const auto known = constant_of(condition)) return *known == Limbs{} ? b : a;
+  if (const auto known = constant_of(condition)) return *known == Uint256{} ? b : a;
   const Node& decision = nodes_[condition];
   if (decision.kind == Node::Kind::operation && decision.op == FieldOperator::logical_not) {
     return select(decision.a, b, a);
@@ -234,7 +234,7 @@ std::optional<NodeId> Graph::simplify(FieldOperator op, NodeId a, NodeId b) {
         if (truth(a) == a && truth(b) == b) break;
         return operation(op, truth(a), truth(b));
       }
-      const bool decides = (*known != Limbs{}) == (op == FieldOperator::logical_or);
+      const bool decides = (*known != Uint256{}) == (op == FieldOperator::logical_or);
       return decides ? constant(op == FieldOperator::logical_or ? 1 : 0) : truth(other);
     }
     default:
@@ -300,7 +300,7 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
       if (!right) break;
       if (const auto power = power_of_two(*right)) {
         if (*power <= kMaxBits) return bits(a, *power, 0);
-        Limbs mask{};
+        Uint256 mask{};
         for (unsigned i = 0; i < *power; ++i) mask[i / 64] |= std::uint64_t{1} << (i % 64);
         return operation(FieldOperator::bit_and, a, constant(mask));
       }

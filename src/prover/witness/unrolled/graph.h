@@ -41,8 +41,8 @@ struct Range {
 class Graph {
  public:
   // REQUIRES: value < r.
-  NodeId constant(const Limbs& value);
-  NodeId constant(std::uint64_t value) { return constant(Limbs{value, 0, 0, 0}); }
+  NodeId constant(const Uint256& value);
+  NodeId constant(std::uint64_t value) { return constant(Uint256{value, 0, 0, 0}); }
   NodeId input(std::uint32_t index);
   // Simplifies the expression if it can. `b` is ignored if the operator has one operand.
   // Operators that divide integers return 0 if b is 0.
@@ -53,8 +53,8 @@ class Graph {
   NodeId opposite(NodeId node) { return operation(FieldOperator::logical_not, node, node); }
 
   [[nodiscard]] std::span<const Node> nodes() const { return nodes_; }
-  [[nodiscard]] std::optional<Limbs> constant_of(NodeId node) const;
-  [[nodiscard]] const Limbs& constant_at(std::uint32_t index) const { return constants_[index]; }
+  [[nodiscard]] std::optional<Uint256> constant_of(NodeId node) const;
+  [[nodiscard]] const Uint256& constant_at(std::uint32_t index) const { return constants_[index]; }
   [[nodiscard]] std::optional<Range> range_of(NodeId node) const;
 
  private:
@@ -69,7 +69,7 @@ class Graph {
 
   std::vector<Node> nodes_;
   std::vector<Range> ranges_;  // least > most if the values are not small
-  std::vector<Limbs> constants_;
+  std::vector<Uint256> constants_;
   std::vector<NodeId> buckets_;  // of a hash table: node + 1, or 0
 };
 

@@ -12,7 +12,7 @@ namespace zkp::prover::witness {
 namespace {
 
 // Edge cases, so that operators get many equal, small and negative numbers.
-constexpr std::array<Limbs, 14> kValues = {{
+constexpr std::array<Uint256, 14> kValues = {{
     {0, 0, 0, 0},
     {1, 0, 0, 0},
     {2, 0, 0, 0},
@@ -38,7 +38,7 @@ class Expressions {
       inputs_.push_back(kValues[random_() % kValues.size()]);
       add(unrolled_.graph.input(i), Element::of_standard(inputs_.back()));
     }
-    for (const Limbs& value : kValues)
+    for (const Uint256& value : kValues)
       add(unrolled_.graph.constant(value), Element::of_standard(value));
   }
 
@@ -79,7 +79,7 @@ class Expressions {
   }
 
   std::minstd_rand random_;
-  std::vector<Limbs> inputs_;
+  std::vector<Uint256> inputs_;
   Unrolled unrolled_;
   std::vector<NodeId> nodes_;
   std::vector<Element> values_;

@@ -19,12 +19,12 @@ bool can_divide(std::int64_t a, std::int64_t b) {
   return b != 0 && a != std::numeric_limits<std::int64_t>::min();
 }
 
-Limbs standard(std::int64_t value) {
+Uint256 standard(std::int64_t value) {
   if (value >= 0) return {as_unsigned(value), 0, 0, 0};
   return negative_of({0 - as_unsigned(value), 0, 0, 0});
 }
 
-std::uint64_t bits(const Limbs& value, unsigned count, unsigned shift) {
+std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
   const std::size_t limb = shift / 64;
   const unsigned offset = shift % 64;
   std::uint64_t result = value[limb] >> offset;
@@ -34,13 +34,13 @@ std::uint64_t bits(const Limbs& value, unsigned count, unsigned shift) {
 
 }  // namespace
 
-std::optional<circuit::Witness> run(const Steps& program, std::span<const Limbs> values) {
+std::optional<circuit::Witness> run(const Steps& program, std::span<const Uint256> values) {
   circuit::Witness witness(program.witness_size);
   base::SecretVector<std::int64_t> small_places(program.small_places);
-  base::SecretVector<Limbs> wide_places(program.wide_places);
+  base::SecretVector<Uint256> wide_places(program.wide_places);
   std::int64_t* const small = small_places.reveal_mutable().data();
-  Limbs* const wide = wide_places.reveal_mutable().data();
-  Limbs* const wires = witness.reveal_mutable().data();
+  Uint256* const wide = wide_places.reveal_mutable().data();
+  Uint256* const wires = witness.reveal_mutable().data();
   std::ranges::copy(program.small_constants, small);
   std::ranges::copy(program.wide_constants, std::ranges::copy(values, wide).out);
 
@@ -107,10 +107,10 @@ std::optional<circuit::Witness> run(const Steps& program, std::span<const Limbs>
         wide[step.to] = fr(a).power(wide[b]).limb;
         break;
       case StepKind::wide_divide:
-        wide[step.to] = wide[b] == Limbs{} ? Limbs{} : divide(wide[a], wide[b]).quotient;
+        wide[step.to] = wide[b] == Uint256{} ? Uint256{} : divide(wide[a], wide[b]).quotient;
         break;
       case StepKind::wide_remainder:
-        wide[step.to] = wide[b] == Limbs{} ? Limbs{} : divide(wide[a], wide[b]).remainder;
+        wide[step.to] = wide[b] == Uint256{} ? Uint256{} : divide(wide[a], wide[b]).remainder;
         break;
       case StepKind::wide_and:
         wide[step.to] = bit_and(wide[a], wide[b]);

@@ -77,14 +77,14 @@ struct Steps {
   std::uint32_t witness_size = 0;
   // Constants are the first small places, and the wide ones after the inputs.
   std::vector<std::int64_t> small_constants;
-  std::vector<Limbs> wide_constants;
+  std::vector<Uint256> wide_constants;
   std::uint32_t small_places = 0, wide_places = 0;
   std::vector<Step> steps;
   bool omits_logs = true;  // the program may call log(), which steps cannot
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
     return steps.size() * sizeof(Step) + small_constants.size() * sizeof(std::int64_t) +
-           wide_constants.size() * sizeof(Limbs);
+           wide_constants.size() * sizeof(Uint256);
   }
   // Whether every place exists, and so run() stays within its memory.
   [[nodiscard]] bool is_valid() const;
@@ -95,6 +95,6 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
 
 // Calculates the witness. Returns nothing if a check fails; then the program itself has the answer.
 // `values`: those of all inputs, in the order of steps.inputs. REQUIRES: steps.is_valid().
-std::optional<circuit::Witness> run(const Steps& steps, std::span<const Limbs> values);
+std::optional<circuit::Witness> run(const Steps& steps, std::span<const Uint256> values);
 
 }  // namespace zkp::prover::witness

@@ -27,7 +27,7 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   auto steps = std::make_shared<Steps>();
   steps->inputs = in.copy<Signal>();
   steps->small_constants = in.copy<std::int64_t>();
-  steps->wide_constants = in.copy<Limbs>();
+  steps->wide_constants = in.copy<Uint256>();
   steps->steps = in.copy<Step>();
   if (head.size() != 1 || head[0].version != kStepsVersion) return nullptr;
   steps->witness_size = head[0].witness_size;

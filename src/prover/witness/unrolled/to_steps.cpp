@@ -188,7 +188,7 @@ class Emitter {
     if (is_new) steps_.small_constants.push_back(value);
     return kConstant | static_cast<std::uint32_t>(found->second);
   }
-  std::uint32_t wide_constant(const Limbs& value) {
+  std::uint32_t wide_constant(const Uint256& value) {
     const auto [found, is_new] = wide_constants_.try_emplace(value, wide_constants_.size());
     if (is_new) steps_.wide_constants.push_back(value);
     return kConstant | static_cast<std::uint32_t>(found->second);
@@ -476,7 +476,7 @@ class Emitter {
   std::vector<Value> values_;
   Places small_, wide_;
   std::map<std::int64_t, std::size_t> small_constants_;
-  std::map<Limbs, std::size_t> wide_constants_;
+  std::map<Uint256, std::size_t> wide_constants_;
   std::uint32_t input_count_ = 0;
   Steps steps_;
 };

@@ -97,7 +97,7 @@ class Unroller {
     }
     // A program copies each input from its buffer to the signal, if it is not a small number. The
     // node of the input then takes the place of the copy.
-    constexpr Limbs kLong = {0, 1, 0, 0};
+    constexpr Uint256 kLong = {0, 1, 0, 0};
     const std::uint64_t address = image_.buffer_address;
     if (address + sizeof(kLong) > memory_bytes_) return out_of_bounds();
     std::memcpy(memory_.data() + address, kLong.data(), sizeof(kLong));
@@ -673,7 +673,7 @@ class Unroller {
     const NodeId valid =
         graph_.operation(FieldOperator::logical_or, not_zero, graph_.opposite(here));
     if (const auto known = graph_.constant_of(valid)) {
-      return *known == Limbs{} ? not_possible("it always divides by zero") : base::Status{};
+      return *known == Uint256{} ? not_possible("it always divides by zero") : base::Status{};
     }
     checks_.push_back(valid);
     return {};

@@ -14,18 +14,18 @@ namespace {
 
 using curve::Fq;
 using curve::G1;
-using field::Limbs;
+using field::Uint256;
 
 const std::uint8_t* power_at(base::ByteView powers, std::size_t exponent) {
   return &powers[exponent * formats::kPointBytes<G1Affine>];
 }
 RawPoint load_raw(const std::uint8_t* from) {
-  return {formats::load_limbs(from), formats::load_limbs(from + sizeof(Limbs))};
+  return {formats::load_limbs(from), formats::load_limbs(from + sizeof(Uint256))};
 }
 // Reduces the coordinates, because field arithmetic requires it. The
 // point itself is not checked here.
 G1Affine load_point(const std::uint8_t* from) {
-  const auto reduced = [](const Limbs& any) { return Fq{Fq::montgomery_multiply(Fq::kR, any)}; };
+  const auto reduced = [](const Uint256& any) { return Fq{Fq::montgomery_multiply(Fq::kR, any)}; };
   const RawPoint raw = load_raw(from);
   return {reduced(raw.x), reduced(raw.y)};
 }

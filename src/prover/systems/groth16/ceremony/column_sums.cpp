@@ -35,7 +35,7 @@ class StrausSums {
   [[nodiscard]] bool is_full() const { return tables_.size() == kMaxProducts; }
 
   // REQUIRES: !is_full(); sum < kMaxProducts, and not less than in the call before; 0 < factor < r.
-  void add(std::uint32_t sum, const field::Limbs& factor, const Affine& point) {
+  void add(std::uint32_t sum, const field::Uint256& factor, const Affine& point) {
     const bool is_short = factor[3] == 0 && factor[2] == 0 && factor[1] >> 63 == 0;
     const curve::HalfScalars halves =
         is_short ? curve::HalfScalars{{field::Wide{factor[1]} << 64 | factor[0], false}, {0, false}}
@@ -140,8 +140,8 @@ class StrausSums {
 };
 
 // 0 only for 1.
-std::uint32_t fingerprint_of(const field::Limbs& magnitude) {
-  if (magnitude == field::Limbs{1, 0, 0, 0}) return 0;
+std::uint32_t fingerprint_of(const field::Uint256& magnitude) {
+  if (magnitude == field::Uint256{1, 0, 0, 0}) return 0;
   std::uint64_t mixed = 0;
   for (const std::uint64_t limb : magnitude) mixed = (mixed ^ limb) * 0x9e37'79b9'7f4a'7c15;
   return static_cast<std::uint32_t>(mixed >> 32) | 1;
@@ -187,7 +187,7 @@ class ColumnSums<Params>::Task {
     [[nodiscard]] std::uint32_t column() const { return static_cast<std::uint32_t>(key >> 32); }
     [[nodiscard]] bool is_unit() const { return static_cast<std::uint32_t>(key) == 0; }
   };
-  [[nodiscard]] const field::Limbs& magnitude_of(const Term& term) const {
+  [[nodiscard]] const field::Uint256& magnitude_of(const Term& term) const {
     return magnitudes_[term.entry & ~kNegative];
   }
 
@@ -249,7 +249,7 @@ class ColumnSums<Params>::Task {
   curve::BucketAdder<Params> buckets_;
   StrausSums<Params> straus_{adder_, buckets_};
   std::vector<Term> terms_;
-  std::vector<field::Limbs> magnitudes_;
+  std::vector<field::Uint256> magnitudes_;
   std::vector<Affine> points_, merged_;
 };
 
@@ -262,9 +262,9 @@ template <class Params>
 ColumnSums<Params>::~ColumnSums() = default;
 
 template <class Params>
-void ColumnSums<Params>::add(std::uint32_t column, const field::Limbs& coefficient,
+void ColumnSums<Params>::add(std::uint32_t column, const field::Uint256& coefficient,
                              const Affine& point) {
-  if (coefficient == field::Limbs{}) return;
+  if (coefficient == field::Uint256{}) return;
   if (full_tasks_ == tasks_.size()) tasks_.push_back(std::make_unique<Task>(*this));
   Task& task = *tasks_[full_tasks_];
   task.add(column, curve::signed_of(coefficient), point);

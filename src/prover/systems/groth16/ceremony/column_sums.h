@@ -35,7 +35,7 @@ class ColumnSums {
 
   // REQUIRES: column < column_count; the coefficient is in standard form and below r; the point is
   // in its group.
-  void add(std::uint32_t column, const field::Limbs& coefficient, const Affine& point);
+  void add(std::uint32_t column, const field::Uint256& coefficient, const Affine& point);
   // Must be the last call.
   std::vector<Affine> finish();
 

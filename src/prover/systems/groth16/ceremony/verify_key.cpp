@@ -19,7 +19,7 @@ namespace {
 
 using base::ByteView;
 using curve::Fr;
-using field::Limbs;
+using field::Uint256;
 using formats::PointChecks;
 using groth16::ZkeyLayout;
 
@@ -92,7 +92,7 @@ bool is_divided(const G1Affine& of_key, const G1Affine& initial, const G2Affine&
 base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2Affine& delta2,
                      const Job& options) {
   const auto msm_of = [&](const ZkeyLayout& layout,
-                          std::span<const Limbs> weights) -> base::Result<G1Affine> {
+                          std::span<const Uint256> weights) -> base::Result<G1Affine> {
     ZKP_TRY(const auto points,
             formats::read_points<G1Affine>(layout.file, layout.c, PointChecks::curve, "C"));
     return affine_msm<curve::G1Params>(points, weights, options);
@@ -109,12 +109,12 @@ base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2A
 
 // The sum of w_i (tau^(n + i) - tau^i) G1 for i < n - 1: the value of w(x) (x^n - 1) at tau.
 base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
-                                     std::span<const Limbs> weights, const Job& options) {
+                                     std::span<const Uint256> weights, const Job& options) {
   const std::size_t n = weights.size() + 1;
   ZKP_TRY(const auto powers, formats::read_points<G1Affine>(
                                  ptau.file, ptau.tau_g1.first((2 * n - 1) * sizeof(G1Affine)),
                                  PointChecks::curve, "section 2"));
-  std::vector<Limbs> scalars(2 * n - 1);
+  std::vector<Uint256> scalars(2 * n - 1);
   for (std::size_t i = 0; i < weights.size(); ++i) {
     scalars[i] = (-Fr::from_standard(weights[i])).to_standard();
     scalars[n + i] = weights[i];
@@ -126,8 +126,8 @@ base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
 // therefore x^n = -1.
 // At the even powers of s the polynomial is 0, so these values are its
 // coordinates in the basis of H.
-base::Result<std::vector<Limbs>> coset_values(std::span<const Limbs> weights, std::size_t log,
-                                              const Job& options) {
+base::Result<std::vector<Uint256>> coset_values(std::span<const Uint256> weights, std::size_t log,
+                                                const Job& options) {
   const Fr root = poly::root_of_order(log + 1);
   std::vector<Fr> coefficients(weights.size() + 1);
   Fr factor = -Fr::from_u64(2);
@@ -143,9 +143,9 @@ base::Result<std::vector<Limbs>> coset_values(std::span<const Limbs> weights, st
 base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, const G2Affine& delta2,
                      const Job& options) {
   const std::size_t n = key.h.size() / sizeof(G1Affine);
-  const std::vector<Limbs> weights = random_weights(n - 1, options.random);
+  const std::vector<Uint256> weights = random_weights(n - 1, options.random);
   ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, options));
-  ZKP_TRY(const std::vector<Limbs> values, coset_values(weights, key.domain_log, options));
+  ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log, options));
   ZKP_TRY(const auto points,
           formats::read_points<G1Affine>(key.file, key.h, PointChecks::curve, "H"));
   ZKP_TRY(const G1Affine of_key, affine_msm<curve::G1Params>(points, values, options));

@@ -4,12 +4,12 @@ namespace zkp::prover::groth16 {
 namespace {
 
 using curve::Fq;
-using field::Limbs;
+using field::Uint256;
 
 // (value + carry * 2^256) mod 2^256, minus q if it is at least q.
-Limbs less_modulus(const Limbs& value, std::uint64_t carry) {
+Uint256 less_modulus(const Uint256& value, std::uint64_t carry) {
   if (carry == 0 && field::less_than(value, Fq::kModulus)) return value;
-  Limbs reduced{};
+  Uint256 reduced{};
   std::uint64_t borrow = 0;
   for (std::size_t i = 0; i < 4; ++i) {
     reduced[i] = field::subtract_borrow(value[i], Fq::kModulus[i], borrow);
@@ -19,17 +19,17 @@ Limbs less_modulus(const Limbs& value, std::uint64_t carry) {
 
 // A 256-bit coordinate that may be larger than the modulus q.
 struct Raw {
-  Limbs value;
+  Uint256 value;
 
   friend Raw operator+(const Raw& a, const Raw& b) {
-    Limbs sum{};
+    Uint256 sum{};
     std::uint64_t carry = 0;
     for (std::size_t i = 0; i < 4; ++i) sum[i] = field::add_carry(a.value[i], b.value[i], carry);
     return {less_modulus(sum, carry)};
   }
   // a - b, plus q if the difference is negative, modulo 2^256.
   friend Raw operator-(const Raw& a, const Raw& b) {
-    Limbs difference{};
+    Uint256 difference{};
     std::uint64_t borrow = 0, carry = 0;
     for (std::size_t i = 0; i < 4; ++i) {
       difference[i] = field::subtract_borrow(a.value[i], b.value[i], borrow);

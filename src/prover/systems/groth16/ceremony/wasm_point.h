@@ -7,7 +7,7 @@ namespace zkp::prover::groth16 {
 
 // 64 arbitrary bytes interpreted as a point of G1. Coordinates may be unreduced and off the curve.
 struct RawPoint {
-  field::Limbs x, y;
+  field::Uint256 x, y;
 };
 
 // Computes from - point with the same result as the WebAssembly code of ffjavascript, bit for bit.

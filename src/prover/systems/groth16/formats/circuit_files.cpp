@@ -213,7 +213,7 @@ class Checker {
     for (std::size_t begin = 0; begin < zkey_.wire_count; begin += kPointsAtOnce) {
       ZKP_TRY(const auto b1, read_piece<G1Affine>(zkey_.b1, "B1", begin));
       ZKP_TRY(const auto b2, read_piece<G2Affine>(zkey_.b2, "B2", begin));
-      const std::vector<field::Limbs> weights = random_weights(b1.size());
+      const std::vector<field::Uint256> weights = random_weights(b1.size());
       const curve::MsmOptions msm{.stop = options_.stop};
       ZKP_TRY(const curve::G1 more1, curve::msm(b1, weights, options_.kernels, msm));
       ZKP_TRY(const curve::G2 more2, curve::msm(b2, weights, options_.kernels, msm));
@@ -228,10 +228,10 @@ class Checker {
   }
 
   // 64-bit weights are enough, because nobody can try several keys against the same weights.
-  [[nodiscard]] std::vector<field::Limbs> random_weights(std::size_t count) const {
+  [[nodiscard]] std::vector<field::Uint256> random_weights(std::size_t count) const {
     std::vector<std::uint64_t> numbers(count);
     options_.random.fill({reinterpret_cast<std::uint8_t*>(numbers.data()), count * 8});
-    std::vector<field::Limbs> weights;
+    std::vector<field::Uint256> weights;
     weights.reserve(count);
     for (const std::uint64_t number : numbers) weights.push_back({number, 0, 0, 0});
     return weights;

@@ -66,7 +66,7 @@ TEST(Zkey, HasTheCircuitsShape) {
   std::vector<std::pair<std::uint32_t, std::uint32_t>> places;  // matrix and row
   for (const KeyTerm& term : key.terms) places.emplace_back(term.matrix, term.row);
   EXPECT_EQ(places, (decltype(places){{0, 0}, {1, 0}, {0, 1}, {1, 1}, {0, 2}, {0, 3}}));
-  EXPECT_EQ(std::bit_cast<field::Limbs>(key.terms[4].coefficient_r2), field::Fr::kRSquared);
+  EXPECT_EQ(std::bit_cast<field::Uint256>(key.terms[4].coefficient_r2), field::Fr::kRSquared);
 }
 
 TEST(Zkey, TheVerifyingKeyAloneIsTheSame) {

@@ -35,7 +35,7 @@ void expect_same_points(const Instance& made, std::uint64_t seed, const backend:
   const ProvingKey key = test_key(made.system);
   const Proof plain = unblinded(key, made.witness, nullptr);
   circuit::Witness share(made.witness.size());
-  for (field::Limbs& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
+  for (field::Uint256& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
   const Proof plain_answer = answer(key, share, nullptr);
 
   const auto bits = [&] { return random.next_u64() % 3 == 0 ? 0 : 4 + random.next_u64() % 4; };

@@ -34,7 +34,7 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
       }
       Factor& factor = factors[term.matrix];
       factor.has_terms = true;
-      if (term.wire == 0) factor.constant += Fr{std::bit_cast<field::Limbs>(term.coefficient_r2)};
+      if (term.wire == 0) factor.constant += Fr{std::bit_cast<field::Uint256>(term.coefficient_r2)};
       if (term.wire != 0) factor.wires.push_back(term.wire);
       ++next;
     } while (next < key.terms.size() && key.terms[next].row == row);

@@ -96,7 +96,7 @@ base::Result<Attempt> split(const circuit::ConstraintSystem& system, const circu
       share.reveal_mutable()[wire] = value.reveal().to_standard();
     }
   }
-  for (const field::Limbs& value : w.reveal().subspan(1, system.public_count())) {
+  for (const field::Uint256& value : w.reveal().subspan(1, system.public_count())) {
     attempt.public_signals.push_back(Fr::from_standard(value));
   }
   return attempt;

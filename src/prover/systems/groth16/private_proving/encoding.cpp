@@ -9,9 +9,9 @@ using base::ByteView;
 using base::Error;
 using base::ErrorCode;
 using field::Fq;
-using field::Limbs;
+using field::Uint256;
 
-static_assert(sizeof(Limbs) == Fr::kBytes && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__);
+static_assert(sizeof(Uint256) == Fr::kBytes && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__);
 
 // The eight coordinates, in the order of their bytes.
 std::array<Fq*, kAnswerBytes / Fq::kBytes> coordinates_of(groth16::Proof& points) {
@@ -22,7 +22,7 @@ std::array<Fq*, kAnswerBytes / Fq::kBytes> coordinates_of(groth16::Proof& points
 }  // namespace
 
 base::SecretBytes write_share(const Share& share) {
-  const std::span<const Limbs> values = share.reveal();
+  const std::span<const Uint256> values = share.reveal();
   return base::SecretBytes::copy_of(
       {reinterpret_cast<const std::uint8_t*>(values.data()), values.size_bytes()});
 }
@@ -35,7 +35,7 @@ base::Result<Share> read_share(ByteView bytes) {
   }
   Share share(bytes.size() / Fr::kBytes);
   std::memcpy(share.reveal_mutable().data(), bytes.data(), bytes.size());
-  for (const Limbs& value : share.reveal()) {
+  for (const Uint256& value : share.reveal()) {
     if (!field::less_than(value, Fr::kModulus)) {
       return Error{ErrorCode::invalid_argument, "share: want values below the field's modulus"};
     }
