@@ -46,7 +46,7 @@ endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
 zkp_module(prover/curve DEPS prover/backend prover/parallel)
 zkp_module(prover/poly DEPS prover/curve)
-zkp_module(prover/team DEPS prover/curve)
+zkp_module(prover/msm DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
 zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
@@ -60,7 +60,7 @@ zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/systems DEPS prover prover/formats prover/job)
-zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/team)
+zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/msm)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/ceremony prover/solidity)
 zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
@@ -71,7 +71,7 @@ zkp_module(prover/systems/groth16/system
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 # What PLONK and FFLONK share. Its tests are for both.
-zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/team
+zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/msm
   TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
 zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
@@ -85,7 +85,7 @@ zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
 if(EMSCRIPTEN)
-  zkp_module(bindings/wasm DEPS bindings/c prover/team)
+  zkp_module(bindings/wasm DEPS bindings/c prover/msm)
 else()
   zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)

@@ -5,7 +5,7 @@
 
 // What the WebAssembly module has beside zkp.h, for clients/js/src/wasm. An instance has one thread. So
 // a proof uses several instances, each in a worker: a leader, which has the key, and its helpers
-// (prover/team). They must be started and ended together.
+// (prover/msm). They must be started and ended together.
 
 extern "C" {
 

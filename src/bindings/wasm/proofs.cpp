@@ -6,42 +6,43 @@
 #include "bindings/c/handles.h"
 #include "bindings/wasm/exports.h"
 #include "prover/formats/wtns.h"
-#include "prover/team/helper.h"
-#include "prover/team/team.h"
+#include "prover/msm/dispatcher.h"
+#include "prover/msm/executor.h"
 
 namespace zkp::bindings {
 namespace {
 
-using prover::team::Team;
+using prover::msm::MsmDispatcher;
 
-class Leader {
+class ProofDriver {
  public:
-  base::Status begin(const prover::LoadedKey& key, base::ByteView wtns, std::size_t helpers) {
+  base::Status begin(const prover::LoadedKey& key, base::ByteView wtns, std::size_t executors) {
     end();
     ZKP_TRY(const auto options, default_options());
     ZKP_TRY(witness_, prover::formats::read_wtns(wtns));
     ZKP_CHECK(prover::engine::check_size(key, witness_));
-    if (helpers > 0 && (!team_ || team_->helper_count() != helpers)) {
-      team_.emplace(helpers, [](std::size_t helper, base::ByteView request) {
-        zkp_host_send(static_cast<unsigned>(helper), request.data(), request.size());
+    if (executors > 0 && (!dispatcher_ || dispatcher_->executor_count() != executors)) {
+      dispatcher_.emplace(executors, [](std::size_t executor, base::ByteView request) {
+        zkp_host_send(static_cast<unsigned>(executor), request.data(), request.size());
       });
     }
     job_.emplace(prover::Job{
         .kernels = options.kernels,
         .random = options.random,
         .progress = [](double fraction, const char* /*part*/) { zkp_host_progress(fraction); }});
-    proving_ = key.begin_proof(witness_, *job_, helpers > 0 ? &*team_ : nullptr);
+    proving_ = key.begin_proof(witness_, *job_, executors > 0 ? &*dispatcher_ : nullptr);
     return {};
   }
 
-  base::Status take_answer(std::size_t helper, base::ByteView answer) {
-    if (!proving_ || !team_) return base::Error{base::ErrorCode::internal, "no proof is under way"};
-    return team_->take_answer(helper, answer);
+  base::Status take_answer(std::size_t executor, base::ByteView answer) {
+    if (!proving_ || !dispatcher_)
+      return base::Error{base::ErrorCode::internal, "no proof is under way"};
+    return dispatcher_->take_answer(executor, answer);
   }
 
   // Goes on until the proof is complete, or the helpers are needed.
   base::Status advance(zkp_buffer** proof_json, zkp_buffer** public_json) {
-    while (!team_ || team_->is_idle()) {
+    while (!dispatcher_ || dispatcher_->is_idle()) {
       const auto proof = proving_->resume();
       if (!proof.ok()) return prover::engine::with_reason_of_proof(proof.error());
       if (!*proof) continue;
@@ -52,27 +53,27 @@ class Leader {
   }
 
   void end() {
-    if (team_) team_->abandon();
+    if (dispatcher_) dispatcher_->abandon();
     proving_.reset();
     witness_ = {};
   }
 
  private:
-  std::optional<Team> team_;
+  std::optional<MsmDispatcher> dispatcher_;
   prover::circuit::Witness witness_;
   std::optional<prover::Job> job_;
   std::unique_ptr<prover::Proving> proving_;
 };
 
-zkp_error* lead(const std::function<base::Status(Leader&)>& step, zkp_buffer** proof_json,
-                zkp_buffer** public_json) {
-  static Leader& leader = *new Leader;
+zkp_error* drive(const std::function<base::Status(ProofDriver&)>& step, zkp_buffer** proof_json,
+                 zkp_buffer** public_json) {
+  static ProofDriver& driver = *new ProofDriver;
   const auto work = [&]() -> base::Status {
-    ZKP_CHECK(step(leader));
-    return leader.advance(proof_json, public_json);
+    ZKP_CHECK(step(driver));
+    return driver.advance(proof_json, public_json);
   };
   zkp_error* const error = call(ZKP_UNSATISFIED, work, proof_json, public_json);
-  if (error != nullptr) leader.end();
+  if (error != nullptr) driver.end();
   return error;
 }
 
@@ -82,29 +83,29 @@ zkp_error* lead(const std::function<base::Status(Leader&)>& step, zkp_buffer** p
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
 zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,
-                                unsigned helpers, zkp_buffer** proof_json,
+                                unsigned executors, zkp_buffer** proof_json,
                                 zkp_buffer** public_json) {
-  const auto begin = [&](Leader& leader) -> zkp::base::Status {
+  const auto begin = [&](ProofDriver& driver) -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, size, zkp::files::Kind::wtns, "wtns"));
-    return leader.begin(*key->held.key, file.bytes(), helpers);
+    return driver.begin(*key->held.key, file.bytes(), executors);
   };
-  return lead(begin, proof_json, public_json);
+  return drive(begin, proof_json, public_json);
 }
 
-zkp_error* zkp_wasm_take_answer(unsigned helper, const void* answer, std::size_t size,
+zkp_error* zkp_wasm_take_answer(unsigned executor, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json) {
-  const auto take = [&](Leader& leader) {
-    return leader.take_answer(helper, {static_cast<const std::uint8_t*>(answer), size});
+  const auto take = [&](ProofDriver& driver) {
+    return driver.take_answer(executor, {static_cast<const std::uint8_t*>(answer), size});
   };
-  return lead(take, proof_json, public_json);
+  return drive(take, proof_json, public_json);
 }
 
 zkp_error* zkp_wasm_help(void* request, std::size_t size, zkp_buffer** answer) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(const auto options, default_options());
-    static auto& helper = *new zkp::prover::team::Helper(options.kernels);
-    ZKP_TRY(const auto sum, helper.answer({static_cast<const std::uint8_t*>(request), size}));
+    static auto& executor = *new zkp::prover::msm::MsmExecutor(options.kernels);
+    ZKP_TRY(const auto sum, executor.answer({static_cast<const std::uint8_t*>(request), size}));
     *answer = buffer_of(sum.reveal()).release();
     return {};
   };

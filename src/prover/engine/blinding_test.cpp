@@ -6,10 +6,10 @@
 #include "prover/engine/prove.h"
 #include "prover/formats/test_files.h"
 #include "prover/formats/wtns.h"
+#include "prover/msm/testing_executors.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/prove.h"
-#include "prover/team/testing_team.h"
 
 namespace zkp::prover::engine::blinding_test {
 namespace {
@@ -28,14 +28,14 @@ class Groth16Blinding : public testing::Test {
       EXPECT_EQ(prove(random).proof_json, groth16::write_proof_json(want)) << "proof " << i;
     }
   }
-  void expect_them_alone_and_with_a_team() {
+  void expect_them_with_both_runners() {
     expect_proofs_of_the_plain_prover([&](base::Random& random) {
       return engine::prove(*key_, witness_, {kernels_, random}).value();
     });
-    team::LocalTeam local(2, kernels_);
+    msm::LocalExecutors local(2, kernels_);
     expect_proofs_of_the_plain_prover([&](base::Random& random) {
       const Job job{kernels_, random};
-      const auto proving = key_->begin_proof(witness_, job, &local.team);
+      const auto proving = key_->begin_proof(witness_, job, &local.dispatcher);
       while (true) {
         if (auto proof = proving->resume().value()) return *std::move(proof);
         EXPECT_TRUE(local.work_until_idle().ok());
@@ -49,14 +49,14 @@ class Groth16Blinding : public testing::Test {
   const std::unique_ptr<const LoadedKey> key_ = load_key(zkey_).value();
 };
 
-TEST_F(Groth16Blinding, OfALoadedKey) { expect_them_alone_and_with_a_team(); }
+TEST_F(Groth16Blinding, OfALoadedKey) { expect_them_with_both_runners(); }
 
 TEST_F(Groth16Blinding, OfAPreparedKey) {
   base::SeededRandom random(1);
   const base::Bytes r1cs = test_file("product.r1cs");
   const auto cache = prepare(*key_, {.constraints = r1cs}, {kernels_, random}).value();
   ASSERT_TRUE(Cache::read(cache)->use_for(*key_).ok());
-  expect_them_alone_and_with_a_team();
+  expect_them_with_both_runners();
   EXPECT_EQ(key_->cache_state(), CacheState::in_use);
 }
 

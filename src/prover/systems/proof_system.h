@@ -21,8 +21,8 @@
 // and a line in engine/systems.cpp.
 namespace zkp::prover {
 
-namespace team {
-class Team;
+namespace msm {
+class MsmDispatcher;
 }
 
 enum class CacheState : std::uint8_t {
@@ -72,7 +72,7 @@ class LoadedKey {
   // The same in steps, between which the team computes the MSMs. Without one, the steps do that.
   // REQUIRES: the key and the arguments outlive the result.
   virtual std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                               team::Team* team) const = 0;
+                                               msm::MsmDispatcher* team) const = 0;
 
   // See Prover::prove_share().
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,

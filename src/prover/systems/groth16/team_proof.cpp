@@ -5,7 +5,7 @@
 namespace zkp::prover::groth16 {
 
 TeamProof::TeamProof(const ProvingKeyView& key, const circuit::Witness& witness,
-                     ProveOptions options, team::Team& team)
+                     ProveOptions options, msm::MsmDispatcher& team)
     : key_(key),
       witness_(witness),
       options_(std::move(options)),
@@ -14,7 +14,7 @@ TeamProof::TeamProof(const ProvingKeyView& key, const circuit::Witness& witness,
       sums_({curve::G1::from_affine(key.verifying.alpha1),
              curve::G2::from_affine(key.verifying.beta2), curve::G1::infinity()}) {}
 
-team::OnFinished TeamProof::reporter(double work) {
+msm::OnFinished TeamProof::reporter(double work) {
   return [this, work](double fraction) { meter_.add(work * fraction, "MSMs"); };
 }
 
@@ -52,7 +52,7 @@ base::Status TeamProof::start() {
   add_wires(a, key_.a, prepared.a, wires);
   add_wires(b, key_.b2, prepared.b, wires * kG2Work);
   if (!prepared.c) add_wires_of_c();
-  team_.start(team::Team::Following::more);
+  team_.start(msm::MsmDispatcher::Following::more);
 
   const backend::Kernels& kernels = options_.kernels;
   ZKP_TRY(RowValues rows, evaluate_rows(key_, witness_, kernels, options_.stop));

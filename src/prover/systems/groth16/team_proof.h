@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "prover/job/progress_meter.h"
+#include "prover/msm/dispatcher.h"
 #include "prover/systems/groth16/prepared_values.h"
-#include "prover/team/team.h"
 
 namespace zkp::prover::groth16 {
 
@@ -13,7 +13,7 @@ class TeamProof {
  public:
   // REQUIRES: the key, the witness and the team outlive this.
   TeamProof(const ProvingKeyView& key, const circuit::Witness& witness, ProveOptions options,
-            team::Team& team);
+            msm::MsmDispatcher& team);
 
   // Starts the MSMs of the wires, computes the quotient meanwhile, and starts its MSM.
   base::Status start();
@@ -21,7 +21,7 @@ class TeamProof {
   base::Result<Proof> finish();
 
  private:
-  team::OnFinished reporter(double work);
+  msm::OnFinished reporter(double work);
   template <class Params>
   void add_prepared(curve::JacobianPoint<Params>& total, const PreparedSum<Params>& sum,
                     const NumberedValues& values, double work);
@@ -34,7 +34,7 @@ class TeamProof {
   const ProvingKeyView& key_;
   const circuit::Witness& witness_;
   const ProveOptions options_;
-  team::Team& team_;
+  msm::MsmDispatcher& team_;
   ProgressMeter meter_;
   base::Secret<Unblinded> sums_;
   // Scalars that the team reads.

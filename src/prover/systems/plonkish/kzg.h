@@ -7,8 +7,8 @@
 #include "prover/curve/msm.h"
 #include "prover/curve/msm_buffers.h"
 #include "prover/job/progress_meter.h"
+#include "prover/msm/dispatcher.h"
 #include "prover/systems/plonkish/polynomial.h"
-#include "prover/team/team.h"
 
 // Polynomial commitments (Kate, Zaverucha, Goldberg 2010): the commitment to p is p(tau) G1.
 namespace zkp::prover::plonkish {
@@ -31,7 +31,7 @@ class Committer {
  public:
   // `total` coefficients will be committed to. REQUIRES: `job` and `team`, if any, outlive this.
   Committer(const ReferenceString& srs, const Job& job, std::size_t total,
-            team::Team* team = nullptr)
+            msm::MsmDispatcher* team = nullptr)
       : job_(job),
         srs_(srs),
         team_(team),
@@ -61,7 +61,7 @@ class Committer {
 
   const Job& job_;
   ReferenceString srs_;
-  team::Team* team_;
+  msm::MsmDispatcher* team_;
   ProgressMeter meter_;
   curve::MsmBuffers buffers_;
   std::list<Order> orders_;

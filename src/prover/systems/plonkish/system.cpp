@@ -21,7 +21,7 @@ statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals
 class RoundByRound final : public Proving {
  public:
   RoundByRound(const System& system, const Key& key, const circuit::Witness& witness,
-               const Job& job, team::Team* team)
+               const Job& job, msm::MsmDispatcher* team)
       : system_(system), key_(key), witness_(witness), job_(job), team_(team) {}
 
   // The witness has passed all gates, so only the key can be at fault for an invalid proof.
@@ -53,7 +53,7 @@ class RoundByRound final : public Proving {
   const Key& key_;
   const circuit::Witness& witness_;
   const Job& job_;
-  team::Team* const team_;
+  msm::MsmDispatcher* const team_;
   std::vector<Fr> signals_;
   std::unique_ptr<Rounds> rounds_;
   std::optional<Committer> committer_;
@@ -74,7 +74,7 @@ class PlonkishKey final : public LoadedKey {
   }
 
   std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                       team::Team* team) const override {
+                                       msm::MsmDispatcher* team) const override {
     return std::make_unique<RoundByRound>(system_, key_, witness, job, team);
   }
 

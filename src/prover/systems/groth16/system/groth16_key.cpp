@@ -51,7 +51,8 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
 // If a proof with the cache is invalid, only one without it shows whose fault that is.
 class Groth16Key::Attempts final : public Proving {
  public:
-  Attempts(const Groth16Key& key, const circuit::Witness& witness, const Job& job, team::Team* team)
+  Attempts(const Groth16Key& key, const circuit::Witness& witness, const Job& job,
+           msm::MsmDispatcher* team)
       : key_(key), witness_(witness), job_(job), team_(team), cache_(key.cached()) {}
 
   base::Result<std::optional<statement::Proof>> resume() override {
@@ -90,14 +91,14 @@ class Groth16Key::Attempts final : public Proving {
   const Groth16Key& key_;
   const circuit::Witness& witness_;
   const Job& job_;
-  team::Team* const team_;
+  msm::MsmDispatcher* const team_;
   const std::shared_ptr<const Cached> cache_;
   bool is_second_ = false;
   std::optional<TeamProof> with_team_;
 };
 
 std::unique_ptr<Proving> Groth16Key::begin_proof(const circuit::Witness& witness, const Job& job,
-                                                 team::Team* team) const {
+                                                 msm::MsmDispatcher* team) const {
   return std::make_unique<Attempts>(*this, witness, job, team);
 }
 

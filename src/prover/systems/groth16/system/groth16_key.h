@@ -21,7 +21,7 @@ class Groth16Key final : public LoadedKey {
   [[nodiscard]] std::uint64_t memory_bytes() const override;
   [[nodiscard]] std::string verification_key_json() const override;
   std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                       team::Team* team) const override;
+                                       msm::MsmDispatcher* team) const override;
   base::Result<base::SecretBytes> prove_share(base::ByteView share, const Job& job) const override;
   base::Status prepare(std::optional<base::ByteView> constraints, std::uint64_t memory_bytes,
                        const Job& job, base::ArrayWriter& out) const override;

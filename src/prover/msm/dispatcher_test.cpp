@@ -1,13 +1,13 @@
-#include "prover/team/team.h"
+#include "prover/msm/dispatcher.h"
 
 #include <numeric>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "prover/team/testing_team.h"
+#include "prover/msm/testing_executors.h"
 
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 namespace {
 
 using curve::G1;
@@ -59,35 +59,35 @@ std::vector<Uint256> mixed_scalars(std::size_t count, base::Random& random) {
 
 void ignore(double /*fraction*/) {}
 
-TEST(Team, AddsUpTheSameWithAnyNumberOfHelpers) {
+TEST(MsmDispatcher, GivesTheSameSumsWithAnyNumberOfExecutors) {
   base::SeededRandom random(1);
   for (const std::size_t count : {0U, 1U, 70U, 6000U}) {
     const Points<G1Params> g1(curve::g1_generator(), count, random);
     const Points<G2Params> g2(curve::g2_generator(), count / 2, random);
     const auto for_g1 = mixed_scalars(count, random), for_g2 = mixed_scalars(count / 2, random);
-    for (const std::size_t helper_count : {1U, 2U, 3U, 16U}) {
-      SCOPED_TRACE(testing::Message() << count << " points, " << helper_count << " helpers");
-      LocalTeam local(helper_count, kernels());
+    for (const std::size_t executor_count : {1U, 2U, 3U, 16U}) {
+      SCOPED_TRACE(testing::Message() << count << " points, " << executor_count << " helpers");
+      LocalExecutors local(executor_count, kernels());
       G1 first = G1::from_affine(curve::g1_generator());
       G2 second = G2::infinity();
       double finished = 0;
       const auto note = [&finished](double fraction) { finished += fraction; };
-      local.team.add<G2Params>(second, g2.points, for_g2, note);
-      local.team.start(Team::Following::more);
-      local.team.add<G1Params>(first, g1.points, for_g1, note);
-      local.team.start();
+      local.dispatcher.add<G2Params>(second, g2.points, for_g2, note);
+      local.dispatcher.start(MsmDispatcher::Following::more);
+      local.dispatcher.add<G1Params>(first, g1.points, for_g1, note);
+      local.dispatcher.start();
       ASSERT_TRUE(local.work_until_idle().ok());
       EXPECT_EQ(first, g1.times(for_g1) + curve::g1_generator());
       EXPECT_EQ(second, g2.times(for_g2));
       EXPECT_NEAR(finished, 2, 1e-9);
-      if (count == 6000 && helper_count <= 3) {
+      if (count == 6000 && executor_count <= 3) {
         EXPECT_THAT(local.request_counts, testing::Each(testing::Gt(0)));
       }
     }
   }
 }
 
-class TeamWithTables : public testing::Test {
+class DispatcherWithTables : public testing::Test {
  protected:
   static constexpr std::size_t kCount = 2000, kBits = 10;
 
@@ -97,28 +97,28 @@ class TeamWithTables : public testing::Test {
     const std::size_t before = local_.sent_bytes;
     const auto scalars = mixed_scalars(kCount, random_);
     G1 sum = G1::infinity();
-    local_.team.use_tables_of(owner);
-    local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
-    local_.team.start();
+    local_.dispatcher.use_tables_of(owner);
+    local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+    local_.dispatcher.start();
     EXPECT_TRUE(local_.work_until_idle().ok());
     EXPECT_EQ(sum, points.times(scalars));
     return local_.sent_bytes - before;
   }
 
   base::SeededRandom random_{2};
-  LocalTeam local_{3, kernels()};
+  LocalExecutors local_{3, kernels()};
   const Points<G1Params> points_{curve::g1_generator(), kCount, random_};
   std::vector<curve::G1Affine> table_ = points_.table(kBits);
   std::shared_ptr<const void> owner_ = std::make_shared<int>();
 };
 
-TEST_F(TeamWithTables, SendsThemOnce) {
+TEST_F(DispatcherWithTables, SendsThemOnce) {
   const std::size_t first = expect_right_sum(points_, owner_);
   EXPECT_EQ(first - expect_right_sum(points_, owner_), table_.size() * sizeof(curve::G1Affine));
   EXPECT_THAT(local_.request_counts, testing::Each(2));
 }
 
-TEST_F(TeamWithTables, NoticesOtherTablesAtTheSameAddress) {
+TEST_F(DispatcherWithTables, NoticesOtherTablesAtTheSameAddress) {
   expect_right_sum(points_, owner_);
   const Points<G1Params> other(curve::g1_generator(), kCount, random_);
   std::ranges::copy(other.table(kBits), table_.begin());
@@ -126,34 +126,34 @@ TEST_F(TeamWithTables, NoticesOtherTablesAtTheSameAddress) {
   expect_right_sum(other, std::make_shared<int>());
 }
 
-TEST_F(TeamWithTables, SendsThemAgainIfTheyMayBeLost) {
+TEST_F(DispatcherWithTables, SendsThemAgainIfTheyMayBeLost) {
   const auto scalars = mixed_scalars(kCount, random_);
   G1 sum = G1::infinity();
-  local_.team.use_tables_of(owner_);
-  local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
-  local_.team.start();
-  local_.team.abandon();
+  local_.dispatcher.use_tables_of(owner_);
+  local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  local_.dispatcher.start();
+  local_.dispatcher.abandon();
   local_.under_way.clear();
   expect_right_sum(points_, owner_);
 }
 
-TEST_F(TeamWithTables, RefusesMessagesThatDoNotFit) {
+TEST_F(DispatcherWithTables, RefusesMessagesThatDoNotFit) {
   const base::Bytes point(sizeof(G1));
-  EXPECT_EQ(local_.team.take_answer(0, point).error().code, base::ErrorCode::internal);
+  EXPECT_EQ(local_.dispatcher.take_answer(0, point).error().code, base::ErrorCode::internal);
   expect_right_sum(points_, owner_);
   const auto scalars = mixed_scalars(kCount, random_);
   G1 sum = G1::infinity();
-  local_.team.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
-  local_.team.start();
-  EXPECT_FALSE(local_.team.take_answer(3, point).ok());
-  EXPECT_FALSE(local_.team.take_answer(0, base::Bytes(sizeof(G2))).ok());
+  local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  local_.dispatcher.start();
+  EXPECT_FALSE(local_.dispatcher.take_answer(3, point).ok());
+  EXPECT_FALSE(local_.dispatcher.take_answer(0, base::Bytes(sizeof(G2))).ok());
   const base::ByteView without_table = local_.under_way[0].second;
   for (const std::size_t size : {without_table.size(), without_table.size() - 1, std::size_t{3}}) {
-    EXPECT_FALSE(Helper(kernels()).answer(without_table.first(size)).ok()) << size;
+    EXPECT_FALSE(MsmExecutor(kernels()).answer(without_table.first(size)).ok()) << size;
   }
 }
 
-TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
+TEST(AssignSlices, CoversEachTermOnceAndEvensOutTheLoads) {
   base::SeededRandom random(3);
   for (int i = 0; i < 2000; ++i) {
     const auto up_to = [&random](std::uint64_t max) { return random.next_u64() % (max + 1); };
@@ -163,11 +163,11 @@ TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
     std::vector<double> loads(1 + up_to(20));
     const double level = terms.cost() / static_cast<double>(loads.size());
     std::size_t covered = 0;
-    for (const Share& share : share_out(terms, level, loads)) {
-      ASSERT_EQ(share.begin, covered);
-      ASSERT_GT(share.end, share.begin);
-      ASSERT_LE(share.end - share.begin, kMaxShareTerms);
-      covered = share.end;
+    for (const Slice& slice : assign_slices(terms, level, loads)) {
+      ASSERT_EQ(slice.begin, covered);
+      ASSERT_GT(slice.end, slice.begin);
+      ASSERT_LE(slice.end - slice.begin, kMaxSliceTerms);
+      covered = slice.end;
     }
     ASSERT_EQ(covered, terms.count());
     ASSERT_EQ(std::accumulate(loads.begin(), loads.end(), 0.0), terms.cost());
@@ -176,4 +176,4 @@ TEST(ShareOut, CoversEachTermOnceAndEvensOutTheLoads) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

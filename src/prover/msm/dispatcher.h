@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "prover/curve/table_msm.h"
-#include "prover/team/shares.h"
+#include "prover/msm/slices.h"
 
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 
 // Gets the fraction of an MSM that was just finished. The fractions add up to 1.
 using OnFinished = std::function<void(double fraction)>;
@@ -18,18 +18,18 @@ using OnFinished = std::function<void(double fraction)>;
 // Nothing here waits: a page without cross-origin isolation cannot. The caller adds MSMs, starts
 // them, and passes on answers until the team is idle. Each helper has one request at a time.
 // For one thread, and one proof at a time.
-class Team {
+class MsmDispatcher {
  public:
   // Copies the request, and delivers it to a Helper.
-  using Send = std::function<void(std::size_t helper, base::ByteView request)>;
+  using Send = std::function<void(std::size_t executor, base::ByteView request)>;
 
-  // REQUIRES: helper_count > 0.
-  Team(std::size_t helper_count, Send send);
-  ~Team();
-  Team(const Team&) = delete;
-  Team& operator=(const Team&) = delete;
+  // REQUIRES: executor_count > 0.
+  MsmDispatcher(std::size_t executor_count, Send send);
+  ~MsmDispatcher();
+  MsmDispatcher(const MsmDispatcher&) = delete;
+  MsmDispatcher& operator=(const MsmDispatcher&) = delete;
 
-  [[nodiscard]] std::size_t helper_count() const { return members_.size(); }
+  [[nodiscard]] std::size_t executor_count() const { return executors_.size(); }
 
   // total += the MSM, as curve::msm() and curve::table_msm() compute it.
   // REQUIRES: what the arguments refer to stays until the team is idle.
@@ -50,7 +50,7 @@ class Team {
   void start(Following following = Following::nothing);
 
   // Error: internal, if the helper has no request or this is no answer.
-  base::Status take_answer(std::size_t helper, base::ByteView answer);
+  base::Status take_answer(std::size_t executor, base::ByteView answer);
   [[nodiscard]] bool is_idle() const;
 
   // Drops all MSMs. Answers that are under way must not be passed on.
@@ -69,18 +69,18 @@ class Team {
     std::size_t begin, end;
     friend bool operator==(const KeptTable&, const KeptTable&) = default;
   };
-  struct Member {
+  struct Executor {
     std::optional<Piece> current;
     std::deque<Piece> waiting;
     std::vector<KeptTable> tables;  // by slot
   };
 
-  void share(std::span<Sum*> sums, Following following, std::span<double> loads);
-  std::optional<Piece> next_piece(Member& member);
-  void employ_idle_helpers();
+  void assign(std::span<Sum*> sums, Following following, std::span<double> loads);
+  std::optional<Piece> next_piece(Executor& executor);
+  void send_to_idle_executors();
 
   Send send_;
-  std::vector<Member> members_;
+  std::vector<Executor> executors_;
   std::weak_ptr<const void> owner_of_tables_;
   std::vector<std::unique_ptr<Sum>> sums_;
   std::size_t started_count_ = 0;
@@ -89,4 +89,4 @@ class Team {
   std::vector<double> loads_, table_loads_;
 };
 
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

@@ -3,19 +3,19 @@
 #include "prover/engine/prepared.h"
 #include "prover/formats/test_files.h"
 #include "prover/formats/wtns.h"
-#include "prover/team/testing_team.h"
+#include "prover/msm/testing_executors.h"
 
 namespace zkp::prover::engine {
 namespace {
 
-class ProofsOfATeam : public testing::Test {
+class DispatchedProofs : public testing::Test {
  protected:
   void load(const char* name) {
     zkey_ = formats::test_file(name);
     key_ = load_key(zkey_).value();
   }
   // With the same random numbers each time.
-  base::Result<statement::Proof> prove_with(team::LocalTeam* local) {
+  base::Result<statement::Proof> prove_with(msm::LocalExecutors* local) {
     base::SeededRandom random(1);
     progress_ = 0;
     const Job job{kernels_, random, {}, [this](double fraction, const char*) {
@@ -23,7 +23,7 @@ class ProofsOfATeam : public testing::Test {
                     progress_ = fraction;
                   }};
     if (local == nullptr) return key_->prove(witness_, job);
-    const auto proving = key_->begin_proof(witness_, job, &local->team);
+    const auto proving = key_->begin_proof(witness_, job, &local->dispatcher);
     while (true) {
       ZKP_TRY(auto proof, proving->resume());
       if (proof) return *std::move(proof);
@@ -51,7 +51,7 @@ class ProofsOfATeam : public testing::Test {
   }
 
   const backend::Kernels& kernels_ = **backend::choose_kernels();
-  team::LocalTeam local_{2, kernels_};
+  msm::LocalExecutors local_{2, kernels_};
   circuit::Witness witness_ = formats::read_wtns(formats::test_file("product.wtns")).value();
   const base::Bytes r1cs_ = formats::test_file("product.r1cs");
   base::Bytes zkey_;
@@ -59,7 +59,7 @@ class ProofsOfATeam : public testing::Test {
   double progress_ = 0;
 };
 
-TEST_F(ProofsOfATeam, AreThoseOfOneProcessInEachSystem) {
+TEST_F(DispatchedProofs, AreThoseOfOneProcessInEachSystem) {
   for (const char* name : {"product.zkey", "product_plonk.zkey", "product_fflonk.zkey"}) {
     SCOPED_TRACE(name);
     load(name);
@@ -70,7 +70,7 @@ TEST_F(ProofsOfATeam, AreThoseOfOneProcessInEachSystem) {
   }
 }
 
-TEST_F(ProofsOfATeam, UseTheCacheOfAKey) {
+TEST_F(DispatchedProofs, UseTheCacheOfAKey) {
   load("product.zkey");
   for (const bool with_constraints : {false, true}) {
     use(cache_of(with_constraints ? std::optional<base::ByteView>(r1cs_) : std::nullopt));
@@ -80,7 +80,7 @@ TEST_F(ProofsOfATeam, UseTheCacheOfAKey) {
   }
 }
 
-TEST_F(ProofsOfATeam, RefuteAForgedCache) {
+TEST_F(DispatchedProofs, RefuteAForgedCache) {
   load("product.zkey");
   base::Bytes cache = cache_of(r1cs_);
   std::rotate(cache.end() - 4096, cache.end() - 4096 + 64, cache.end() - 512);

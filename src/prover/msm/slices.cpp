@@ -1,13 +1,13 @@
-#include "prover/team/shares.h"
+#include "prover/msm/slices.h"
 
 #include <algorithm>
 #include <ranges>
 
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 namespace {
 
 // A smaller share would hardly pay for its messages and its buckets.
-constexpr double kMinShareCost = 10'000;
+constexpr double kMinSliceCost = 10'000;
 
 }  // namespace
 
@@ -16,26 +16,26 @@ double Terms::cost_of_first(std::size_t count) const {
   return static_cast<double>(longs) * long_cost + static_cast<double>(count - longs) * unit_cost;
 }
 
-std::vector<Share> share_out(const Terms& terms, double level, std::span<double> loads) {
-  std::vector<Share> shares;
+std::vector<Slice> assign_slices(const Terms& terms, double level, std::span<double> loads) {
+  std::vector<Slice> slices;
   for (std::size_t begin = 0; begin < terms.count();) {
     const auto load = std::ranges::min_element(loads);
     const double before = terms.cost_of_first(begin);
-    const double max = before + std::max(level - *load, kMinShareCost);
+    const double max = before + std::max(level - *load, kMinSliceCost);
     std::size_t end = terms.count();
-    if (max + kMinShareCost < terms.cost()) {
+    if (max + kMinSliceCost < terms.cost()) {
       end = *std::ranges::partition_point(std::views::iota(begin + 1, end), [&](std::size_t count) {
         return terms.cost_of_first(count) < max;
       });
     }
     *load += terms.cost_of_first(end) - before;
-    const auto helper = static_cast<std::size_t>(load - loads.begin());
-    for (std::size_t left = (end - begin - 1) / kMaxShareTerms + 1; left > 0; --left) {
-      shares.push_back({helper, begin, begin + (end - begin) / left});
-      begin = shares.back().end;
+    const auto executor = static_cast<std::size_t>(load - loads.begin());
+    for (std::size_t left = (end - begin - 1) / kMaxSliceTerms + 1; left > 0; --left) {
+      slices.push_back({executor, begin, begin + (end - begin) / left});
+      begin = slices.back().end;
     }
   }
-  return shares;
+  return slices;
 }
 
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

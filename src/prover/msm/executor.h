@@ -8,13 +8,13 @@
 #include "prover/backend/kernels.h"
 #include "prover/curve/point.h"
 
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 
 // The other end of a Team: adds up pieces of MSMs. For one leader.
-class Helper {
+class MsmExecutor {
  public:
   // REQUIRES: `kernels` outlives this.
-  explicit Helper(const backend::Kernels& kernels) : kernels_(kernels) {}
+  explicit MsmExecutor(const backend::Kernels& kernels) : kernels_(kernels) {}
 
   // Requests and answers are as secret as the witness. Error: internal, if the request is not the
   // next one of the leader.
@@ -28,4 +28,4 @@ class Helper {
   std::vector<std::variant<std::vector<curve::G1Affine>, std::vector<curve::G2Affine>>> tables_;
 };
 
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

@@ -1,13 +1,13 @@
-#include "prover/team/team.h"
+#include "prover/msm/dispatcher.h"
 
 #include <algorithm>
 #include <numeric>
 #include <utility>
 
 #include "prover/curve/msm_scalars.h"
-#include "prover/team/request.h"
+#include "prover/msm/request.h"
 
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 namespace {
 
 using field::Uint256;
@@ -19,7 +19,7 @@ constexpr double kAdditionCost = kGroup<Params> == Group::g1 ? 1 : 2.3;
 }  // namespace
 
 // An MSM in either group.
-class Team::Sum {
+class MsmDispatcher::Sum {
  public:
   virtual ~Sum() = default;
 
@@ -40,7 +40,7 @@ class Team::Sum {
 };
 
 template <class Params>
-class Team::SumIn final : public Sum {
+class MsmDispatcher::SumIn final : public Sum {
  public:
   using Point = curve::JacobianPoint<Params>;
 
@@ -51,7 +51,7 @@ class Team::SumIn final : public Sum {
     constexpr std::size_t kPointBytes = sizeof(curve::AffinePoint<Params>);
     const std::size_t count = piece.end - piece.begin;
     const std::size_t rows = !with_points ? 0 : is_table() ? curve::table_rows(window_bits) : 1;
-    base::SecretBytes bytes(sizeof(RequestHead) + count * (rows * kPointBytes + sizeof(Uint256)));
+    base::SecretBytes bytes(sizeof(RequestHeader) + count * (rows * kPointBytes + sizeof(Uint256)));
     std::uint8_t* next = bytes.reveal_mutable().data();
     const auto write = [&next](const void* from, std::size_t size_bytes) {
       std::memcpy(next, from, size_bytes);
@@ -60,11 +60,11 @@ class Team::SumIn final : public Sum {
     const auto index_of = [this](std::size_t term) -> std::size_t {
       return chosen ? chosen->terms()[term] & ~curve::kNegative : term;
     };
-    const RequestHead head{.group = kGroup<Params>,
-                           .term_count = static_cast<std::uint32_t>(count),
-                           .window_bits = static_cast<std::uint32_t>(window_bits),
-                           .slot = static_cast<std::uint32_t>(slot)};
-    write(&head, sizeof head);
+    const RequestHeader header{.group = kGroup<Params>,
+                               .term_count = static_cast<std::uint32_t>(count),
+                               .window_bits = static_cast<std::uint32_t>(window_bits),
+                               .slot = static_cast<std::uint32_t>(slot)};
+    write(&header, sizeof header);
     for (std::size_t row = 0; row < rows; ++row) {
       for (std::size_t term = piece.begin; term < piece.end; ++term) {
         write(&points[(row * scalars.size() + index_of(term)) * kPointBytes], kPointBytes);
@@ -86,20 +86,20 @@ class Team::SumIn final : public Sum {
   Point& total_;
 };
 
-Team::Team(std::size_t helper_count, Send send)
+MsmDispatcher::MsmDispatcher(std::size_t executor_count, Send send)
     : send_(std::move(send)),
-      members_(helper_count),
-      loads_(helper_count),
-      table_loads_(helper_count) {
-  ZKP_ASSERT(helper_count > 0);
+      executors_(executor_count),
+      loads_(executor_count),
+      table_loads_(executor_count) {
+  ZKP_ASSERT(executor_count > 0);
 }
 
-Team::~Team() = default;
+MsmDispatcher::~MsmDispatcher() = default;
 
 template <class Params>
-void Team::add(curve::JacobianPoint<Params>& total,
-               base::UnalignedSpan<curve::AffinePoint<Params>> points,
-               std::span<const Uint256> scalars, OnFinished on_finished) {
+void MsmDispatcher::add(curve::JacobianPoint<Params>& total,
+                        base::UnalignedSpan<curve::AffinePoint<Params>> points,
+                        std::span<const Uint256> scalars, OnFinished on_finished) {
   ZKP_ASSERT(points.size() == scalars.size());
   Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
   sum.points = points.bytes();
@@ -116,8 +116,8 @@ void Team::add(curve::JacobianPoint<Params>& total,
 }
 
 template <class Params>
-void Team::add(curve::JacobianPoint<Params>& total, const curve::PointTable<Params>& table,
-               std::span<const Uint256> scalars, OnFinished on_finished) {
+void MsmDispatcher::add(curve::JacobianPoint<Params>& total, const curve::PointTable<Params>& table,
+                        std::span<const Uint256> scalars, OnFinished on_finished) {
   const std::size_t rows = curve::table_rows(table.window_bits);
   ZKP_ASSERT(table.points.size() == rows * scalars.size());
   Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
@@ -129,13 +129,13 @@ void Team::add(curve::JacobianPoint<Params>& total, const curve::PointTable<Para
                .long_cost = kAdditionCost<Params> * static_cast<double>(rows)};
 }
 
-void Team::use_tables_of(const std::shared_ptr<const void>& owner) {
+void MsmDispatcher::use_tables_of(const std::shared_ptr<const void>& owner) {
   if (owner_of_tables_.lock() == owner) return;
   owner_of_tables_ = owner;
-  for (Member& member : members_) member.tables.clear();
+  for (Executor& executor : executors_) executor.tables.clear();
 }
 
-void Team::start(Following following) {
+void MsmDispatcher::start(Following following) {
   std::vector<Sum*> tables, others;
   for (; started_count_ < sums_.size(); ++started_count_) {
     Sum& sum = *sums_[started_count_];
@@ -143,14 +143,14 @@ void Team::start(Following following) {
     (sum.is_table() ? tables : others).push_back(&sum);
   }
   const std::vector<double> before = table_loads_;
-  share(tables, following, table_loads_);
+  assign(tables, following, table_loads_);
   for (std::size_t i = 0; i < loads_.size(); ++i) loads_[i] += table_loads_[i] - before[i];
-  share(others, following, loads_);
-  employ_idle_helpers();
+  assign(others, following, loads_);
+  send_to_idle_executors();
 }
 
 // The most expensive MSM first, so that the cheap ones fill the gaps.
-void Team::share(std::span<Sum*> sums, Following following, std::span<double> loads) {
+void MsmDispatcher::assign(std::span<Sum*> sums, Following following, std::span<double> loads) {
   constexpr double kUneven = 1.3;
   const auto cost_of = [](const Sum* sum) { return sum->terms.cost(); };
   std::ranges::sort(sums, std::greater{}, cost_of);
@@ -159,20 +159,20 @@ void Team::share(std::span<Sum*> sums, Following following, std::span<double> lo
   const double level =
       total / static_cast<double>(loads.size()) * (following == Following::more ? kUneven : 1);
   for (Sum* sum : sums) {
-    for (const auto [helper, begin, end] : share_out(sum->terms, level, loads)) {
-      members_[helper].waiting.push_back({sum, begin, end});
+    for (const auto [executor, begin, end] : assign_slices(sum->terms, level, loads)) {
+      executors_[executor].waiting.push_back({sum, begin, end});
     }
   }
 }
 
 // A helper that has done its own pieces takes those of others, but not their tables.
-std::optional<Team::Piece> Team::next_piece(Member& member) {
-  if (!member.waiting.empty()) {
-    const Piece piece = member.waiting.front();
-    member.waiting.pop_front();
+std::optional<MsmDispatcher::Piece> MsmDispatcher::next_piece(Executor& executor) {
+  if (!executor.waiting.empty()) {
+    const Piece piece = executor.waiting.front();
+    executor.waiting.pop_front();
     return piece;
   }
-  for (Member& other : members_) {
+  for (Executor& other : executors_) {
     if (!other.current || other.waiting.empty() || other.waiting.back().sum->is_table()) continue;
     const Piece piece = other.waiting.back();
     other.waiting.pop_back();
@@ -181,45 +181,45 @@ std::optional<Team::Piece> Team::next_piece(Member& member) {
   return std::nullopt;
 }
 
-void Team::employ_idle_helpers() {
-  for (std::size_t helper = 0; helper < members_.size(); ++helper) {
-    Member& member = members_[helper];
-    if (member.current) continue;
-    member.current = next_piece(member);
-    if (!member.current) continue;
-    const Piece& piece = *member.current;
+void MsmDispatcher::send_to_idle_executors() {
+  for (std::size_t index = 0; index < executors_.size(); ++index) {
+    Executor& executor = executors_[index];
+    if (executor.current) continue;
+    executor.current = next_piece(executor);
+    if (!executor.current) continue;
+    const Piece& piece = *executor.current;
     const KeptTable table{piece.sum->points.data(), piece.begin, piece.end};
-    const auto kept = std::ranges::find(member.tables, table);
-    const auto slot = static_cast<std::size_t>(kept - member.tables.begin());
-    const bool with_points = !piece.sum->is_table() || kept == member.tables.end();
-    send_(helper, piece.sum->request(piece, slot, with_points).reveal());
-    if (piece.sum->is_table() && with_points) member.tables.push_back(table);
+    const auto kept = std::ranges::find(executor.tables, table);
+    const auto slot = static_cast<std::size_t>(kept - executor.tables.begin());
+    const bool with_points = !piece.sum->is_table() || kept == executor.tables.end();
+    send_(index, piece.sum->request(piece, slot, with_points).reveal());
+    if (piece.sum->is_table() && with_points) executor.tables.push_back(table);
   }
   if (is_idle()) abandon();
 }
 
-base::Status Team::take_answer(std::size_t helper, base::ByteView answer) {
-  if (helper >= members_.size() || !members_[helper].current ||
-      !members_[helper].current->sum->add_answer(answer)) {
+base::Status MsmDispatcher::take_answer(std::size_t executor, base::ByteView answer) {
+  if (executor >= executors_.size() || !executors_[executor].current ||
+      !executors_[executor].current->sum->add_answer(answer)) {
     return base::Error{base::ErrorCode::internal, "a helper's answer fits no request"};
   }
-  const auto [sum, begin, end] = *std::exchange(members_[helper].current, std::nullopt);
+  const auto [sum, begin, end] = *std::exchange(executors_[executor].current, std::nullopt);
   const Terms& terms = sum->terms;
   sum->on_finished((terms.cost_of_first(end) - terms.cost_of_first(begin)) / terms.cost());
-  employ_idle_helpers();
+  send_to_idle_executors();
   return {};
 }
 
-bool Team::is_idle() const {
-  return std::ranges::none_of(members_,
-                              [](const Member& member) { return member.current.has_value(); });
+bool MsmDispatcher::is_idle() const {
+  return std::ranges::none_of(
+      executors_, [](const Executor& executor) { return executor.current.has_value(); });
 }
 
-void Team::abandon() {
-  for (Member& member : members_) {
+void MsmDispatcher::abandon() {
+  for (Executor& executor : executors_) {
     // It may not have got its table.
-    if (std::exchange(member.current, std::nullopt)) member.tables.clear();
-    member.waiting.clear();
+    if (std::exchange(executor.current, std::nullopt)) executor.tables.clear();
+    executor.waiting.clear();
   }
   sums_.clear();
   started_count_ = 0;
@@ -227,13 +227,13 @@ void Team::abandon() {
   std::ranges::fill(table_loads_, 0);
 }
 
-template void Team::add(curve::G1&, base::UnalignedSpan<curve::G1Affine>, std::span<const Uint256>,
-                        OnFinished);
-template void Team::add(curve::G2&, base::UnalignedSpan<curve::G2Affine>, std::span<const Uint256>,
-                        OnFinished);
-template void Team::add(curve::G1&, const curve::PointTable<curve::G1Params>&,
-                        std::span<const Uint256>, OnFinished);
-template void Team::add(curve::G2&, const curve::PointTable<curve::G2Params>&,
-                        std::span<const Uint256>, OnFinished);
+template void MsmDispatcher::add(curve::G1&, base::UnalignedSpan<curve::G1Affine>,
+                                 std::span<const Uint256>, OnFinished);
+template void MsmDispatcher::add(curve::G2&, base::UnalignedSpan<curve::G2Affine>,
+                                 std::span<const Uint256>, OnFinished);
+template void MsmDispatcher::add(curve::G1&, const curve::PointTable<curve::G1Params>&,
+                                 std::span<const Uint256>, OnFinished);
+template void MsmDispatcher::add(curve::G2&, const curve::PointTable<curve::G2Params>&,
+                                 std::span<const Uint256>, OnFinished);
 
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

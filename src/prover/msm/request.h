@@ -7,13 +7,13 @@
 
 // What a leader sends to a helper: this head, the points, and a scalar for each term. The answer is
 // one Jacobian point. Both ends are the same program, so all is as in its memory.
-namespace zkp::prover::team {
+namespace zkp::prover::msm {
 
 enum class Group : std::uint32_t { g1, g2 };
 template <class Params>
 inline constexpr Group kGroup = std::is_same_v<Params, curve::G1Params> ? Group::g1 : Group::g2;
 
-struct RequestHead {
+struct RequestHeader {
   Group group;
   std::uint32_t term_count;
   // 0: there is a point for each term. Otherwise the points are a table of curve/table_msm.h, and
@@ -21,4 +21,4 @@ struct RequestHead {
   std::uint32_t window_bits, slot;
 };
 
-}  // namespace zkp::prover::team
+}  // namespace zkp::prover::msm

@@ -1,0 +1,63 @@
+#include "prover/msm/executor.h"
+
+#include "prover/curve/table_msm.h"
+#include "prover/msm/request.h"
+
+namespace zkp::prover::msm {
+namespace {
+
+using field::Uint256;
+
+base::Error unexpected_request() {
+  return {base::ErrorCode::internal, "a helper has got a request that is not its leader's"};
+}
+
+template <class Point>
+base::Result<base::SecretBytes> bytes_of(base::Result<Point> sum) {
+  if (!sum.ok()) return std::move(sum).error();
+  base::SecretBytes bytes(sizeof(Point));
+  base::store_le(bytes.reveal_mutable().data(), *sum);
+  return bytes;
+}
+
+}  // namespace
+
+base::Result<base::SecretBytes> MsmExecutor::answer(base::ByteView request) {
+  if (request.size() < sizeof(RequestHeader)) return unexpected_request();
+  if (base::load_le<RequestHeader>(request.data()).group == Group::g1) {
+    return bytes_of(sum_of<curve::G1Params>(request));
+  }
+  return bytes_of(sum_of<curve::G2Params>(request));
+}
+
+template <class Params>
+base::Result<curve::JacobianPoint<Params>> MsmExecutor::sum_of(base::ByteView request) {
+  using Affine = curve::AffinePoint<Params>;
+  const auto header = base::load_le<RequestHeader>(request.data());
+  const base::ByteView body = request.subspan(sizeof header);
+  if (header.term_count > body.size() / sizeof(Uint256)) return unexpected_request();
+  const base::ByteView scalar_bytes = body.last(header.term_count * sizeof(Uint256));
+  const base::ByteView point_bytes = body.first(body.size() - scalar_bytes.size());
+  if (point_bytes.size() % sizeof(Affine) != 0) return unexpected_request();
+  const auto points = base::UnalignedSpan<Affine>::of_bytes(point_bytes);
+  const base::SecretVector<Uint256> scalars(
+      base::UnalignedSpan<Uint256>::of_bytes(scalar_bytes).copy());
+
+  if (header.window_bits == 0) {
+    if (points.size() != scalars.size()) return unexpected_request();
+    return curve::msm(points, scalars.reveal(), kernels_);
+  }
+  if (points.size() > 0 && header.slot <= tables_.size()) {
+    tables_.resize(header.slot);
+    tables_.emplace_back(points.copy());
+  }
+  const auto* const table = header.slot < tables_.size()
+                                ? std::get_if<std::vector<Affine>>(&tables_[header.slot])
+                                : nullptr;
+  if (table == nullptr || table->size() != scalars.size() * curve::table_rows(header.window_bits)) {
+    return unexpected_request();
+  }
+  return curve::table_msm<Params>({*table, header.window_bits}, scalars.reveal(), kernels_);
+}
+
+}  // namespace zkp::prover::msm
