@@ -59,7 +59,7 @@ zkp_module(prover/witness DEPS prover/witness/unrolled
 zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
-zkp_module(prover/systems DEPS prover prover/formats prover/job)
+zkp_module(prover/systems DEPS prover prover/formats prover/job prover/msm)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/msm)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/ceremony prover/solidity)

@@ -1,4 +1,4 @@
-// exports.h: the leader and its helpers
+// Implements the functions of exports.h that spread one proof over several web workers.
 #include <functional>
 #include <memory>
 #include <optional>
@@ -8,12 +8,12 @@
 #include "prover/formats/wtns.h"
 #include "prover/msm/dispatcher.h"
 #include "prover/msm/executor.h"
+#include "prover/systems/stepwise.h"
 
 namespace zkp::bindings {
 namespace {
 
-using prover::msm::MsmDispatcher;
-
+// Runs the steps of one proof at a time, as the answers of the executors arrive.
 class ProofDriver {
  public:
   base::Status begin(const prover::LoadedKey& key, base::ByteView wtns, std::size_t executors) {
@@ -30,39 +30,49 @@ class ProofDriver {
         .kernels = options.kernels,
         .random = options.random,
         .progress = [](double fraction, const char* /*part*/) { zkp_host_progress(fraction); }});
-    proving_ = key.begin_proof(witness_, *job_, executors > 0 ? &*dispatcher_ : nullptr);
+    if (executors == 0) this_thread_.emplace(options.kernels, job_->stop);
+    prover::msm::MsmRunner& msms =
+        executors == 0 ? static_cast<prover::msm::MsmRunner&>(*this_thread_) : *dispatcher_;
+    // Every key is a StepwiseKey, and this build has no dynamic_cast.
+    steps_ = static_cast<const prover::StepwiseKey&>(key).begin_proof(witness_, *job_, msms);
     return {};
   }
 
   base::Status take_answer(std::size_t executor, base::ByteView answer) {
-    if (!proving_ || !dispatcher_)
+    if (!steps_ || !dispatcher_) {
       return base::Error{base::ErrorCode::internal, "no proof is under way"};
+    }
     return dispatcher_->take_answer(executor, answer);
   }
 
-  // Goes on until the proof is complete, or the helpers are needed.
+  // Runs steps until the proof is complete, or has to wait for the executors.
   base::Status advance(zkp_buffer** proof_json, zkp_buffer** public_json) {
     while (!dispatcher_ || dispatcher_->is_idle()) {
-      const auto proof = proving_->resume();
+      const auto proof = steps_->resume();
       if (!proof.ok()) return prover::engine::with_reason_of_proof(proof.error());
-      if (!*proof) continue;
-      end();
-      return deliver(**proof, proof_json, public_json);
+      if (*proof) {
+        end();
+        return deliver(**proof, proof_json, public_json);
+      }
+      if (dispatcher_) dispatcher_->start();
     }
     return {};
   }
 
   void end() {
     if (dispatcher_) dispatcher_->abandon();
-    proving_.reset();
+    steps_.reset();
+    this_thread_.reset();
     witness_ = {};
   }
 
  private:
-  std::optional<MsmDispatcher> dispatcher_;
+  // The dispatcher outlives a proof, because it knows which tables the executors have.
+  std::optional<prover::msm::MsmDispatcher> dispatcher_;
+  std::optional<prover::msm::ThreadMsmRunner> this_thread_;
   prover::circuit::Witness witness_;
   std::optional<prover::Job> job_;
-  std::unique_ptr<prover::Proving> proving_;
+  std::unique_ptr<prover::ProofInProgress> steps_;
 };
 
 zkp_error* drive(const std::function<base::Status(ProofDriver&)>& step, zkp_buffer** proof_json,

@@ -10,6 +10,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/prove.h"
+#include "prover/systems/stepwise.h"
 
 namespace zkp::prover::engine::blinding_test {
 namespace {
@@ -35,7 +36,8 @@ class Groth16Blinding : public testing::Test {
     msm::LocalExecutors local(2, kernels_);
     expect_proofs_of_the_plain_prover([&](base::Random& random) {
       const Job job{kernels_, random};
-      const auto proving = key_->begin_proof(witness_, job, &local.dispatcher);
+      const auto proving =
+          dynamic_cast<const StepwiseKey&>(*key_).begin_proof(witness_, job, local.dispatcher);
       while (true) {
         if (auto proof = proving->resume().value()) return *std::move(proof);
         EXPECT_TRUE(local.work_until_idle().ok());

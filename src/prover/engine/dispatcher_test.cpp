@@ -4,6 +4,7 @@
 #include "prover/formats/test_files.h"
 #include "prover/formats/wtns.h"
 #include "prover/msm/testing_executors.h"
+#include "prover/systems/stepwise.h"
 
 namespace zkp::prover::engine {
 namespace {
@@ -23,7 +24,8 @@ class DispatchedProofs : public testing::Test {
                     progress_ = fraction;
                   }};
     if (local == nullptr) return key_->prove(witness_, job);
-    const auto proving = key_->begin_proof(witness_, job, &local->dispatcher);
+    const auto proving =
+        dynamic_cast<const StepwiseKey&>(*key_).begin_proof(witness_, job, local->dispatcher);
     while (true) {
       ZKP_TRY(auto proof, proving->resume());
       if (proof) return *std::move(proof);

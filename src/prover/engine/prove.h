@@ -38,7 +38,7 @@ base::Result<circuit::Witness> calculate_witness(const Program& program,
 // Errors: see LoadedKey::prove(); conflict if the witness has another size than the key's circuit.
 base::Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
                                      const Options& options);
-// Adds the reason and the subject to an error of LoadedKey::prove() or begin_proof().
+// Adds the reason and the subject to an error of LoadedKey::prove() or ProofInProgress::resume().
 base::Error with_reason_of_proof(const base::Error& error);
 
 // Both steps, with their errors. conflict: key and program are of different circuits.

@@ -16,7 +16,8 @@ class ProgressMeter {
     if (!progress_) return;
     const std::scoped_lock lock(mutex_);
     done_ += work;
-    progress_(done_ < total_ ? done_ / total_ : 1.0, stage);
+    // Rounding errors must not keep the last report below 1.
+    progress_(done_ < total_ * (1 - 1e-12) ? done_ / total_ : 1.0, stage);
   }
 
  private:

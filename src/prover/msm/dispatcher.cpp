@@ -6,68 +6,64 @@
 
 #include "prover/curve/msm_scalars.h"
 #include "prover/msm/request.h"
+#include "prover/msm/slices.h"
 
 namespace zkp::prover::msm {
 namespace {
 
 using field::Uint256;
 
-// Of an addition, measured.
+// The measured cost of one point addition, relative to one in G1.
 template <class Params>
 constexpr double kAdditionCost = kGroup<Params> == Group::g1 ? 1 : 2.3;
 
 }  // namespace
 
-// An MSM in either group.
-class MsmDispatcher::Sum {
- public:
-  virtual ~Sum() = default;
-
-  // The slot and `with_points` matter for tables.
-  [[nodiscard]] virtual base::SecretBytes request(const Piece& piece, std::size_t slot,
-                                                  bool with_points) const = 0;
-  // False if this is no answer.
-  [[nodiscard]] virtual bool add_answer(base::ByteView answer) = 0;
+// An MSM in either group, with its points as bytes.
+struct MsmDispatcher::PendingMsm {
+  Group group = Group::g1;
+  base::ByteView points;
+  std::size_t point_bytes = 0;
+  // This is 0 unless the points are a table.
+  std::size_t window_bits = 0;
+  std::span<const Uint256> scalars;
+  std::shared_ptr<const void> scalars_owner;
+  // Without a table, only the terms that are not zero are sent.
+  std::optional<curve::MsmScalars> nonzero;
+  Terms terms;
+  // Adds an executor's point to the sum, or returns false if the bytes are not a point.
+  std::function<bool(base::ByteView answer)> add_answer;
+  std::function<void(double fraction)> on_progress;
 
   [[nodiscard]] bool is_table() const { return window_bits != 0; }
 
-  base::ByteView points;
-  std::span<const Uint256> scalars;
-  std::size_t window_bits = 0;
-  std::optional<curve::MsmScalars> chosen;  // without a table: the terms that add something
-  Terms terms;
-  OnFinished on_finished;
-};
-
-template <class Params>
-class MsmDispatcher::SumIn final : public Sum {
- public:
-  using Point = curve::JacobianPoint<Params>;
-
-  explicit SumIn(Point& total) : total_(total) {}
-
+  // See request.h for the format.
   [[nodiscard]] base::SecretBytes request(const Piece& piece, std::size_t slot,
-                                          bool with_points) const override {
-    constexpr std::size_t kPointBytes = sizeof(curve::AffinePoint<Params>);
+                                          bool with_points) const {
     const std::size_t count = piece.end - piece.begin;
     const std::size_t rows = !with_points ? 0 : is_table() ? curve::table_rows(window_bits) : 1;
-    base::SecretBytes bytes(sizeof(RequestHeader) + count * (rows * kPointBytes + sizeof(Uint256)));
+    base::SecretBytes bytes(sizeof(RequestHeader) + count * (rows * point_bytes + sizeof(Uint256)));
     std::uint8_t* next = bytes.reveal_mutable().data();
     const auto write = [&next](const void* from, std::size_t size_bytes) {
       std::memcpy(next, from, size_bytes);
       next += size_bytes;
     };
-    const auto index_of = [this](std::size_t term) -> std::size_t {
-      return chosen ? chosen->terms()[term] & ~curve::kNegative : term;
+    // A copy of a constant size is much faster in WebAssembly.
+    const auto write_point = [&](const std::uint8_t* point) {
+      if (group == Group::g1) return write(point, sizeof(curve::G1Affine));
+      write(point, sizeof(curve::G2Affine));
     };
-    const RequestHeader header{.group = kGroup<Params>,
+    const auto index_of = [this](std::size_t term) -> std::size_t {
+      return nonzero ? nonzero->terms()[term] & ~curve::kNegative : term;
+    };
+    const RequestHeader header{.group = group,
                                .term_count = static_cast<std::uint32_t>(count),
                                .window_bits = static_cast<std::uint32_t>(window_bits),
                                .slot = static_cast<std::uint32_t>(slot)};
     write(&header, sizeof header);
     for (std::size_t row = 0; row < rows; ++row) {
       for (std::size_t term = piece.begin; term < piece.end; ++term) {
-        write(&points[(row * scalars.size() + index_of(term)) * kPointBytes], kPointBytes);
+        write_point(&points[(row * scalars.size() + index_of(term)) * point_bytes]);
       }
     }
     for (std::size_t term = piece.begin; term < piece.end; ++term) {
@@ -75,15 +71,6 @@ class MsmDispatcher::SumIn final : public Sum {
     }
     return bytes;
   }
-
-  [[nodiscard]] bool add_answer(base::ByteView answer) override {
-    if (answer.size() != sizeof(Point)) return false;
-    total_ = total_ + base::load_le<Point>(answer.data());
-    return true;
-  }
-
- private:
-  Point& total_;
 };
 
 MsmDispatcher::MsmDispatcher(std::size_t executor_count, Send send)
@@ -97,36 +84,48 @@ MsmDispatcher::MsmDispatcher(std::size_t executor_count, Send send)
 MsmDispatcher::~MsmDispatcher() = default;
 
 template <class Params>
-void MsmDispatcher::add(curve::JacobianPoint<Params>& total,
-                        base::UnalignedSpan<curve::AffinePoint<Params>> points,
-                        std::span<const Uint256> scalars, OnFinished on_finished) {
-  ZKP_ASSERT(points.size() == scalars.size());
-  Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
-  sum.points = points.bytes();
-  sum.scalars = scalars;
-  sum.on_finished = std::move(on_finished);
-  const curve::MsmScalars& chosen =
-      sum.chosen.emplace(scalars, [&points](std::size_t i) { return points[i].is_infinity(); });
-  const std::size_t longs = chosen.long_term_count();
-  const double additions = chosen.cost().total / static_cast<double>(longs + 1);
-  sum.terms = {.long_count = longs,
-               .unit_count = chosen.terms().size() - longs,
-               .long_cost = kAdditionCost<Params> * additions,
-               .unit_cost = kAdditionCost<Params>};
+base::Status MsmDispatcher::enqueue(const Msm<Params>& msm) {
+  PendingMsm& pending = *pending_.emplace_back(std::make_unique<PendingMsm>());
+  pending.group = kGroup<Params>;
+  pending.point_bytes = sizeof(curve::AffinePoint<Params>);
+  pending.scalars = msm.scalars;
+  pending.scalars_owner = msm.scalars_owner;
+  pending.on_progress = msm.on_progress;
+  pending.add_answer = [&sum = msm.sum](base::ByteView answer) {
+    if (answer.size() != sizeof sum) return false;
+    sum = sum + base::load_le<curve::JacobianPoint<Params>>(answer.data());
+    return true;
+  };
+
+  if (const auto* const table = std::get_if<curve::PointTable<Params>>(&msm.points)) {
+    const std::size_t rows = curve::table_rows(table->window_bits);
+    ZKP_ASSERT(table->points.size() == rows * msm.scalars.size());
+    pending.points = typename Msm<Params>::Points(table->points).bytes();
+    pending.window_bits = table->window_bits;
+    pending.terms = {.long_count = msm.scalars.size(),
+                     .long_cost = kAdditionCost<Params> * static_cast<double>(rows)};
+    return {};
+  }
+  const auto& points = std::get<0>(msm.points);
+  ZKP_ASSERT(points.size() == msm.scalars.size());
+  pending.points = points.bytes();
+  const curve::MsmScalars& nonzero = pending.nonzero.emplace(
+      msm.scalars, [&points](std::size_t i) { return points[i].is_infinity(); });
+  const std::size_t long_count = nonzero.long_term_count();
+  const double additions = nonzero.cost().total / static_cast<double>(long_count + 1);
+  pending.terms = {.long_count = long_count,
+                   .unit_count = nonzero.terms().size() - long_count,
+                   .long_cost = kAdditionCost<Params> * additions,
+                   .unit_cost = kAdditionCost<Params>};
+  return {};
 }
 
-template <class Params>
-void MsmDispatcher::add(curve::JacobianPoint<Params>& total, const curve::PointTable<Params>& table,
-                        std::span<const Uint256> scalars, OnFinished on_finished) {
-  const std::size_t rows = curve::table_rows(table.window_bits);
-  ZKP_ASSERT(table.points.size() == rows * scalars.size());
-  Sum& sum = *sums_.emplace_back(std::make_unique<SumIn<Params>>(total));
-  sum.points = base::UnalignedSpan<curve::AffinePoint<Params>>(table.points).bytes();
-  sum.scalars = scalars;
-  sum.window_bits = table.window_bits;
-  sum.on_finished = std::move(on_finished);
-  sum.terms = {.long_count = scalars.size(),
-               .long_cost = kAdditionCost<Params> * static_cast<double>(rows)};
+base::Status MsmDispatcher::add(const Msm<curve::G1Params>& msm) { return enqueue(msm); }
+base::Status MsmDispatcher::add(const Msm<curve::G2Params>& msm) { return enqueue(msm); }
+
+base::Status MsmDispatcher::run_parts(std::span<const Part> parts, bool /*may_overlap*/) {
+  for (const Part& part : parts) ZKP_CHECK(part());
+  return {};
 }
 
 void MsmDispatcher::use_tables_of(const std::shared_ptr<const void>& owner) {
@@ -135,37 +134,39 @@ void MsmDispatcher::use_tables_of(const std::shared_ptr<const void>& owner) {
   for (Executor& executor : executors_) executor.tables.clear();
 }
 
-void MsmDispatcher::start(Following following) {
-  std::vector<Sum*> tables, others;
-  for (; started_count_ < sums_.size(); ++started_count_) {
-    Sum& sum = *sums_[started_count_];
-    if (sum.terms.count() == 0) sum.on_finished(1);
-    (sum.is_table() ? tables : others).push_back(&sum);
+// Uneven loads need fewer slices, and the MSMs that follow will even them out.
+void MsmDispatcher::start_early() { distribute(1.3); }
+void MsmDispatcher::start() { distribute(1); }
+
+void MsmDispatcher::distribute(double imbalance) {
+  std::vector<PendingMsm*> tables, others;
+  for (; distributed_count_ < pending_.size(); ++distributed_count_) {
+    PendingMsm& msm = *pending_[distributed_count_];
+    if (msm.terms.count() == 0) msm.on_progress(1);
+    (msm.is_table() ? tables : others).push_back(&msm);
   }
   const std::vector<double> before = table_loads_;
-  assign(tables, following, table_loads_);
+  assign(tables, imbalance, table_loads_);
   for (std::size_t i = 0; i < loads_.size(); ++i) loads_[i] += table_loads_[i] - before[i];
-  assign(others, following, loads_);
+  assign(others, imbalance, loads_);
   send_to_idle_executors();
 }
 
-// The most expensive MSM first, so that the cheap ones fill the gaps.
-void MsmDispatcher::assign(std::span<Sum*> sums, Following following, std::span<double> loads) {
-  constexpr double kUneven = 1.3;
-  const auto cost_of = [](const Sum* sum) { return sum->terms.cost(); };
-  std::ranges::sort(sums, std::greater{}, cost_of);
+// The most expensive MSM is assigned first, so that the cheap ones fill the gaps.
+void MsmDispatcher::assign(std::span<PendingMsm*> msms, double imbalance, std::span<double> loads) {
+  const auto cost_of = [](const PendingMsm* msm) { return msm->terms.cost(); };
+  std::ranges::sort(msms, std::greater{}, cost_of);
   double total = std::accumulate(loads.begin(), loads.end(), 0.0);
-  for (const Sum* sum : sums) total += cost_of(sum);
-  const double level =
-      total / static_cast<double>(loads.size()) * (following == Following::more ? kUneven : 1);
-  for (Sum* sum : sums) {
-    for (const auto [executor, begin, end] : assign_slices(sum->terms, level, loads)) {
-      executors_[executor].waiting.push_back({sum, begin, end});
+  for (const PendingMsm* msm : msms) total += cost_of(msm);
+  const double target_load = total / static_cast<double>(loads.size()) * imbalance;
+  for (PendingMsm* msm : msms) {
+    for (const auto [executor, begin, end] : assign_slices(msm->terms, target_load, loads)) {
+      executors_[executor].waiting.push_back({msm, begin, end});
     }
   }
 }
 
-// A helper that has done its own pieces takes those of others, but not their tables.
+// An executor that has finished its own pieces steals from the others, except pieces of tables.
 std::optional<MsmDispatcher::Piece> MsmDispatcher::next_piece(Executor& executor) {
   if (!executor.waiting.empty()) {
     const Piece piece = executor.waiting.front();
@@ -173,7 +174,7 @@ std::optional<MsmDispatcher::Piece> MsmDispatcher::next_piece(Executor& executor
     return piece;
   }
   for (Executor& other : executors_) {
-    if (!other.current || other.waiting.empty() || other.waiting.back().sum->is_table()) continue;
+    if (!other.current || other.waiting.empty() || other.waiting.back().msm->is_table()) continue;
     const Piece piece = other.waiting.back();
     other.waiting.pop_back();
     return piece;
@@ -188,52 +189,39 @@ void MsmDispatcher::send_to_idle_executors() {
     executor.current = next_piece(executor);
     if (!executor.current) continue;
     const Piece& piece = *executor.current;
-    const KeptTable table{piece.sum->points.data(), piece.begin, piece.end};
-    const auto kept = std::ranges::find(executor.tables, table);
-    const auto slot = static_cast<std::size_t>(kept - executor.tables.begin());
-    const bool with_points = !piece.sum->is_table() || kept == executor.tables.end();
-    send_(index, piece.sum->request(piece, slot, with_points).reveal());
-    if (piece.sum->is_table() && with_points) executor.tables.push_back(table);
+    const SentTable table{piece.msm->points.data(), piece.begin, piece.end};
+    const auto sent = std::ranges::find(executor.tables, table);
+    const auto slot = static_cast<std::size_t>(sent - executor.tables.begin());
+    const bool with_points = !piece.msm->is_table() || sent == executor.tables.end();
+    send_(index, piece.msm->request(piece, slot, with_points).reveal());
+    if (piece.msm->is_table() && with_points) executor.tables.push_back(table);
   }
-  if (is_idle()) abandon();
+  const auto is_busy = [](const Executor& executor) { return executor.current.has_value(); };
+  if (std::ranges::none_of(executors_, is_busy)) abandon();  // All MSMs are done.
 }
 
 base::Status MsmDispatcher::take_answer(std::size_t executor, base::ByteView answer) {
   if (executor >= executors_.size() || !executors_[executor].current ||
-      !executors_[executor].current->sum->add_answer(answer)) {
-    return base::Error{base::ErrorCode::internal, "a helper's answer fits no request"};
+      !executors_[executor].current->msm->add_answer(answer)) {
+    return base::Error{base::ErrorCode::internal, "a web worker's answer fits no request"};
   }
-  const auto [sum, begin, end] = *std::exchange(executors_[executor].current, std::nullopt);
-  const Terms& terms = sum->terms;
-  sum->on_finished((terms.cost_of_first(end) - terms.cost_of_first(begin)) / terms.cost());
+  const auto [msm, begin, end] = *std::exchange(executors_[executor].current, std::nullopt);
+  const Terms& terms = msm->terms;
+  msm->on_progress((terms.cost_of_first(end) - terms.cost_of_first(begin)) / terms.cost());
   send_to_idle_executors();
   return {};
 }
 
-bool MsmDispatcher::is_idle() const {
-  return std::ranges::none_of(
-      executors_, [](const Executor& executor) { return executor.current.has_value(); });
-}
-
 void MsmDispatcher::abandon() {
   for (Executor& executor : executors_) {
-    // It may not have got its table.
+    // An open request may never arrive, and it may be the one that carries a table.
     if (std::exchange(executor.current, std::nullopt)) executor.tables.clear();
     executor.waiting.clear();
   }
-  sums_.clear();
-  started_count_ = 0;
+  pending_.clear();
+  distributed_count_ = 0;
   std::ranges::fill(loads_, 0);
   std::ranges::fill(table_loads_, 0);
 }
-
-template void MsmDispatcher::add(curve::G1&, base::UnalignedSpan<curve::G1Affine>,
-                                 std::span<const Uint256>, OnFinished);
-template void MsmDispatcher::add(curve::G2&, base::UnalignedSpan<curve::G2Affine>,
-                                 std::span<const Uint256>, OnFinished);
-template void MsmDispatcher::add(curve::G1&, const curve::PointTable<curve::G1Params>&,
-                                 std::span<const Uint256>, OnFinished);
-template void MsmDispatcher::add(curve::G2&, const curve::PointTable<curve::G2Params>&,
-                                 std::span<const Uint256>, OnFinished);
 
 }  // namespace zkp::prover::msm

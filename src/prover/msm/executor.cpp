@@ -9,7 +9,7 @@ namespace {
 using field::Uint256;
 
 base::Error unexpected_request() {
-  return {base::ErrorCode::internal, "a helper has got a request that is not its leader's"};
+  return {base::ErrorCode::internal, "a web worker has got a malformed request"};
 }
 
 template <class Point>

@@ -10,14 +10,14 @@
 
 namespace zkp::prover::msm {
 
-// The other end of a Team: adds up pieces of MSMs. For one leader.
+// The other end of an MsmDispatcher: computes the slices of MSMs that one dispatcher sends.
 class MsmExecutor {
  public:
-  // REQUIRES: `kernels` outlives this.
+  // REQUIRES: `kernels` outlives the executor.
   explicit MsmExecutor(const backend::Kernels& kernels) : kernels_(kernels) {}
 
-  // Requests and answers are as secret as the witness. Error: internal, if the request is not the
-  // next one of the leader.
+  // Requests and answers are as secret as the witness. Returns `internal` if the request is
+  // malformed, or refers to a table that has not arrived.
   base::Result<base::SecretBytes> answer(base::ByteView request);
 
  private:

@@ -5,8 +5,9 @@
 
 #include "prover/curve/point.h"
 
-// What a leader sends to a helper: this head, the points, and a scalar for each term. The answer is
-// one Jacobian point. Both ends are the same program, so all is as in its memory.
+// The request that an MsmDispatcher sends to an MsmExecutor: a header, the points, and a scalar for
+// each term. The answer is one Jacobian point. Both ends run the same program, so all values have
+// the layout that they have in memory.
 namespace zkp::prover::msm {
 
 enum class Group : std::uint32_t { g1, g2 };
@@ -16,8 +17,9 @@ inline constexpr Group kGroup = std::is_same_v<Params, curve::G1Params> ? Group:
 struct RequestHeader {
   Group group;
   std::uint32_t term_count;
-  // 0: there is a point for each term. Otherwise the points are a table of curve/table_msm.h, and
-  // `slot` says where the helper keeps it. A request with points replaces the tables from this slot on.
+  // If window_bits is 0, there is one point for each term. Otherwise the points are a table (see
+  // curve/table_msm.h), which the executor keeps in `slot`, so that later requests can leave it
+  // out. A request with a table drops the tables in this slot and in all later ones.
   std::uint32_t window_bits, slot;
 };
 

@@ -6,7 +6,7 @@
 namespace zkp::prover::msm {
 namespace {
 
-// A smaller share would hardly pay for its messages and its buckets.
+// A smaller slice would hardly pay for its messages and its buckets.
 constexpr double kMinSliceCost = 10'000;
 
 }  // namespace
@@ -16,12 +16,12 @@ double Terms::cost_of_first(std::size_t count) const {
   return static_cast<double>(longs) * long_cost + static_cast<double>(count - longs) * unit_cost;
 }
 
-std::vector<Slice> assign_slices(const Terms& terms, double level, std::span<double> loads) {
+std::vector<Slice> assign_slices(const Terms& terms, double target_load, std::span<double> loads) {
   std::vector<Slice> slices;
   for (std::size_t begin = 0; begin < terms.count();) {
     const auto load = std::ranges::min_element(loads);
     const double before = terms.cost_of_first(begin);
-    const double max = before + std::max(level - *load, kMinSliceCost);
+    const double max = before + std::max(target_load - *load, kMinSliceCost);
     std::size_t end = terms.count();
     if (max + kMinSliceCost < terms.cost()) {
       end = *std::ranges::partition_point(std::views::iota(begin + 1, end), [&](std::size_t count) {

@@ -4,31 +4,32 @@
 #include <span>
 #include <vector>
 
-// Who adds which terms of an MSM.
+// Decides which executor computes which terms of an MSM.
 namespace zkp::prover::msm {
 
-// The terms of an MSM: first the long ones, then those with the scalar 1 or -1. Costs are in additions
-// of points of G1.
+// The terms of an MSM: first the "long" ones, whose scalars need several additions, and then the
+// "unit" ones, whose scalar is 1 or -1. The unit of all costs is one point addition in G1.
 struct Terms {
   std::size_t long_count = 0, unit_count = 0;
-  double long_cost = 1, unit_cost = 1;  // of each
+  double long_cost = 1, unit_cost = 1;  // These are the costs of one term.
 
   [[nodiscard]] std::size_t count() const { return long_count + unit_count; }
   [[nodiscard]] double cost_of_first(std::size_t count) const;
   [[nodiscard]] double cost() const { return cost_of_first(count()); }
 };
 
+// The terms [begin, end) of an MSM, and the executor that computes them.
 struct Slice {
   std::size_t executor, begin, end;
   friend bool operator==(const Slice&, const Slice&) = default;
 };
 
-// A helper needs about 400 bytes for each term of a share.
+// An executor needs about 400 bytes of memory for each term of a slice.
 inline constexpr std::size_t kMaxSliceTerms = std::size_t{1} << 18;
 
-// Fills the helper with the lowest load up to `level`, then the next one, and so on, and adds to their
-// loads. This makes few cuts, which matters: each half of an MSM takes 54 % of its time.
-// REQUIRES: there is a helper.
-std::vector<Slice> assign_slices(const Terms& terms, double level, std::span<double> loads);
+// Fills the executor with the lowest load up to `target_load`, then the next one, and so on, and
+// updates `loads`. This makes few cuts, which matters: each half of an MSM takes 54 % of its time.
+// REQUIRES: `loads` is not empty.
+std::vector<Slice> assign_slices(const Terms& terms, double target_load, std::span<double> loads);
 
 }  // namespace zkp::prover::msm

@@ -7,10 +7,9 @@
 #include "prover/msm/dispatcher.h"
 #include "prover/msm/executor.h"
 
-// Only tests include this.
 namespace zkp::prover::msm {
 
-// A team and its helpers on one thread. They answer in a random order.
+// A dispatcher and its executors on one thread, for tests. They answer in a random order.
 class LocalExecutors {
  public:
   LocalExecutors(std::size_t executor_count, const backend::Kernels& kernels)
@@ -25,6 +24,7 @@ class LocalExecutors {
         random_(executor_count) {}
 
   base::Status work_until_idle() {
+    dispatcher.start();
     while (!dispatcher.is_idle()) {
       std::swap(under_way[random_.next_u64() % under_way.size()], under_way.back());
       const auto [executor, request] = std::move(under_way.back());

@@ -30,17 +30,23 @@ void for_chunks(std::size_t count, std::size_t chunk, const Function& function) 
            [&](std::size_t i) { function(i * chunk, std::min((i + 1) * chunk, count)); });
 }
 
-// Calls all functions. The first ones begin first.
+// Calls function(i) for each i < count as a task of its own. The tasks begin in the order of i.
+template <class Function>
+void start_in_order(std::size_t count, const Function& function) {
+  std::atomic<std::size_t> next = 0;  // oneTBB itself does not begin with index 0.
+  const auto run = [&](std::size_t) { function(next++); };
+  if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
+    meter->run_tasks(count, run);
+  } else {
+    runtime::run_each_apart(count, run);
+  }
+}
+
+// Calls all functions concurrently. The first ones begin first.
 template <class... Functions>
 void invoke(const Functions&... functions) {
   const std::array<std::function<void()>, sizeof...(functions)> tasks = {std::cref(functions)...};
-  std::atomic<std::size_t> next = 0;  // because tbb does not begin with index 0
-  const auto run = [&](std::size_t) { tasks[next++](); };
-  if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
-    meter->run_tasks(tasks.size(), run);
-  } else {
-    runtime::run_each_apart(tasks.size(), run);
-  }
+  start_in_order(tasks.size(), [&](std::size_t i) { tasks[i](); });
 }
 
 // Runs `work`. While it waits for its own loops, the thread begins no task of another loop.

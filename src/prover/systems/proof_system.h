@@ -21,27 +21,12 @@
 // and a line in engine/systems.cpp.
 namespace zkp::prover {
 
-namespace msm {
-class MsmDispatcher;
-}
-
 enum class CacheState : std::uint8_t {
   none,
   in_use,
   // The cache gave an invalid proof, and the key alone a valid one, which the caller got. The key has
   // dropped the cache. Whoever stores it should remove it.
   refuted,
-};
-
-// A proof under way.
-class Proving {
- public:
-  virtual ~Proving() = default;
-
-  // Does the next step. The last one returns the proof. Errors: see LoadedKey::prove(); after one, the
-  // team must abandon its work before this is destroyed.
-  // REQUIRES: the team, if there is one, is idle.
-  virtual base::Result<std::optional<statement::Proof>> resume() = 0;
 };
 
 // A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads
@@ -62,17 +47,8 @@ class LoadedKey {
   //   failed_precondition  the witness does not satisfy the circuit
   //   data_loss            the bytes of the key have changed
   //   cancelled
-  base::Result<statement::Proof> prove(const circuit::Witness& witness, const Job& job) const {
-    const std::unique_ptr<Proving> proving = begin_proof(witness, job, nullptr);
-    while (true) {
-      ZKP_TRY(auto proof, proving->resume());
-      if (proof) return *std::move(proof);
-    }
-  }
-  // The same in steps, between which the team computes the MSMs. Without one, the steps do that.
-  // REQUIRES: the key and the arguments outlive the result.
-  virtual std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                               msm::MsmDispatcher* team) const = 0;
+  virtual base::Result<statement::Proof> prove(const circuit::Witness& witness,
+                                               const Job& job) const = 0;
 
   // See Prover::prove_share().
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,

@@ -76,10 +76,10 @@ class Fflonk final : public plonkish::System {
     return fflonk::check_equation(key, public_signals, proof);
   }
 
-  base::Result<std::vector<G1Affine>> commit_to_circuit(
-      const plonkish::FixedCoefficients& fixed, plonkish::Committer& committer) const override {
-    ZKP_TRY(const G1Affine commitment, committer.commit(c0_of(fixed)));
-    return std::vector{commitment};
+  [[nodiscard]] std::vector<std::vector<plonkish::Elements>> circuit_polynomials(
+      const plonkish::FixedCoefficients& fixed) const override {
+    const plonkish::FixedCoefficients c0 = c0_of(fixed);
+    return {std::vector(c0.begin(), c0.end())};
   }
 
   base::Status write_own_sections(const plonkish::FixedCoefficients& fixed,

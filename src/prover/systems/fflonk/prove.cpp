@@ -1,3 +1,5 @@
+// The prover of FFLONK (Gabizon, Williamson 2021), as snarkjs defines it. protocol.h explains the
+// polynomials C0, C1, C2 and F.
 #include <array>
 #include <optional>
 #include <vector>
@@ -32,31 +34,36 @@ class Rounds final : public plonkish::Rounds {
 
   [[nodiscard]] std::size_t committed_count() const override { return kCommittedPerRow * n(); }
 
-  base::Result<std::optional<Proof>> run(std::size_t round,
+  base::Result<std::optional<Proof>> run(std::size_t step,
                                          plonkish::Committer& committer) override {
     auto& sent = proof_.commitments;
     const Table& table = key_.table();
-    switch (round) {
-      case 0:
-        ZKP_CHECK(make_c1());
-        ZKP_CHECK(committer.order(c1(), sent[kC1]));
-        return {std::nullopt};
+    switch (step) {
       case 1:
-        challenges_.after_c1(key_.verifying, public_signals_, proof_);
-        ZKP_CHECK(make_c2());
-        ZKP_CHECK(committer.order(c2(), sent[kC2]));
+        // Round 1 commits to C1: the wire polynomials, and the quotient of the gates.
+        ZKP_CHECK(make_c1());
+        ZKP_CHECK(committer.commit(c1(), sent[kC1]));
         return {std::nullopt};
       case 2:
-        challenges_.after_c2(table, proof_);
-        evaluate();
-        challenges_.after_values(proof_);
-        f_ = sum_of_quotients();
-        ZKP_CHECK(committer.order(f_, sent[kW1]));
+        // Round 2 derives beta and gamma, and commits to C2: z and its two quotients.
+        challenges_.after_c1(key_.verifying, public_signals_, proof_);
+        ZKP_CHECK(make_c2());
+        ZKP_CHECK(committer.commit(c2(), sent[kC2]));
         return {std::nullopt};
       case 3:
+        // Round 3 derives xi, and evaluates the parts of C0, C1 and C2.
+        challenges_.after_c2(table, proof_);
+        evaluate();
+        // Round 4 derives alpha, and commits to F.
+        challenges_.after_values(proof_);
+        f_ = sum_of_quotients();
+        ZKP_CHECK(committer.commit(f_, sent[kW1]));
+        return {std::nullopt};
+      case 4:
+        // Round 5 derives y, and commits to the polynomial that proves F at y.
         challenges_.after_w1(proof_);
         f_ = opening(std::move(f_));
-        ZKP_CHECK(committer.order(f_, sent[kW2]));
+        ZKP_CHECK(committer.commit(f_, sent[kW2]));
         return {std::nullopt};
       default:
         proof_.values[kHint] =

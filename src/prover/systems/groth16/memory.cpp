@@ -5,11 +5,11 @@
 
 #include "base/size.h"
 #include "prover/curve/msm.h"
-#include "prover/systems/groth16/unblinded.h"
+#include "prover/systems/groth16/prove.h"
 
 namespace zkp::prover::groth16 {
 
-// Each thread works on one of the three parts of a proof at a time; see Parts in unblinded.cpp. The
+// Each thread works on one of the three parts of a proof at a time; see Prover::add_msms(). The
 // peak is when the largest ones coincide.
 // The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again:
 // the proof then takes longer, but does not fail.

@@ -1,12 +1,17 @@
 #pragma once
 
 #include "prover/systems/groth16/quotient.h"
-#include "prover/systems/groth16/unblinded.h"
 
 // The scalars for the sums of a prepared key.
 namespace zkp::prover::groth16 {
 
-// In the order of ValueNumbers.
+// Says what the values are that a prover multiplies by the points of a key.
+enum class Values : std::uint8_t {
+  witness,  // If they violate a constraint, the result only has to be an invalid proof.
+  share,    // They are any vector, and the result must be that of the key's own points.
+};
+
+// The values that the points of a prepared key refer to, in the order of ValueNumbers.
 struct NumberedValues {
   std::span<const field::Uint256> wires, quotient = {}, products = {};
 

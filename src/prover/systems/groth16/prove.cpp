@@ -2,9 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "prover/curve/msm.h"
+#include "prover/msm/thread_runner.h"
 #include "prover/systems/groth16/stopwatch.h"
-#include "prover/systems/groth16/unblinded.h"
 
 namespace zkp::prover::groth16 {
 namespace {
@@ -12,84 +11,188 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using base::Secret;
+using curve::G1Params;
+using curve::G2Params;
 using field::Uint256;
 
-// Of a witness or a share.
-base::Status check_values(const ProvingKeyHeader& key, const circuit::Witness& witness) {
-  if (witness.size() != key.wire_count) {
+// The measured work for one point of an MSM in G2 and for one row of the quotient, relative to one
+// point of an MSM in G1. The progress uses them as weights.
+constexpr double kG2PointWork = 3;
+constexpr double kQuotientRowWork = 0.5;
+
+constexpr PreparedKey kNothingPrepared = {};
+
+base::Status check_values(const ProvingKeyHeader& key, const circuit::Witness& values,
+                          Values kind) {
+  if (values.size() != key.wire_count) {
     return Error{ErrorCode::invalid_argument,
-                 fmt::format("witness: has {} values, want {}", witness.size(), key.wire_count)};
+                 fmt::format("witness: has {} values, want {}", values.size(), key.wire_count)};
   }
-  for (std::size_t wire = 0; wire < witness.size(); ++wire) {
-    if (!field::less_than(witness.reveal()[wire], Fr::kModulus)) {
+  for (std::size_t wire = 0; wire < values.size(); ++wire) {
+    if (!field::less_than(values.reveal()[wire], Fr::kModulus)) {
       return Error{
           ErrorCode::invalid_argument,
           fmt::format("witness: want a value below the field's modulus for wire {}", wire)};
     }
   }
+  if (kind == Values::witness && values.reveal()[0] != Uint256{1}) {
+    return Error{ErrorCode::invalid_argument, "witness: want the value 1 for wire 0"};
+  }
   return {};
 }
 
-void assert_sizes(const ProvingKeyView& key) {
+}  // namespace
+
+Prover::Prover(const ProvingKeyView& key, const circuit::Witness& values, Values kind,
+               ProveOptions options, msm::MsmRunner& msms)
+    : key_(key),
+      values_(values),
+      kind_(kind),
+      options_(std::move(options)),
+      prepared_(options_.prepared != nullptr ? *options_.prepared : kNothingPrepared),
+      msms_(msms),
+      meter_(options_.progress, key.wire_count * (2 + kG2PointWork) +
+                                    double(key.domain_size()) * (1 + kQuotientRowWork)) {
   ZKP_ASSERT(key.wire_count > key.public_count);
   ZKP_ASSERT(key.a.size() == key.wire_count && key.b1.size() == key.wire_count);
   ZKP_ASSERT(key.b2.size() == key.wire_count && key.h.size() == key.domain_size());
   ZKP_ASSERT(key.c.size() == key.wire_count - key.public_count - 1);
 }
 
-}  // namespace
-
-base::Status check_witness(const ProvingKeyHeader& key, const circuit::Witness& witness) {
-  ZKP_CHECK(check_values(key, witness));
-  if (witness.reveal()[0] != Uint256{1, 0, 0, 0}) {
-    return Error{ErrorCode::invalid_argument, "witness: want the value 1 for wire 0"};
-  }
-  return {};
+// The comments use the paper's notation: a_i is the value of wire i, and u_i, v_i and w_i are the
+// polynomials of that wire in the matrices A, B and C. The key has them, evaluated at the secret x,
+// as points. A prepared key has other points with the same sums (docs/PREPARED_KEYS.md).
+base::Status Prover::add_msms() {
+  ZKP_CHECK(check_values(key_, values_, kind_));
+  const msm::MsmRunner::Part parts[] = {[this] { return add_a(); }, [this] { return add_b(); },
+                                        [this] { return add_c(); }};
+  return msms_.run_parts(parts, parts_overlap(key_.domain_size(), parallel::thread_count()));
 }
 
-// rerandomize() would not hide an A that is infinity, and could hide that B is outside of G2. Only
-// somebody who knows the secrets of the key, or has forged it, can cause either.
-base::Result<Proof> blinded(const Unblinded& proof, const ProvingKeyView& key,
-                            const circuit::Witness& witness, const ProveOptions& options,
-                            ProveTimings& timings) {
-  if (options.fixed_blinding == nullptr && !proof.a.is_infinity() &&
-      curve::is_in_subgroup(proof.b.to_affine())) {
-    return rerandomize(proof, key.verifying.delta2, options.random);
+// A = alpha + sum of a_i u_i(x), in G1.
+base::Status Prover::add_a() {
+  curve::G1& a = sums_.reveal_mutable().a = curve::G1::from_affine(key_.verifying.alpha1);
+  const Phase phase{"MSM of A", double(key_.wire_count), timings_.msm_a};
+  if (prepared_.a) return add_prepared(a, *prepared_.a, {values_.reveal()}, phase);
+  return add<G1Params>({a, key_.a, values_.reveal()}, phase);
+}
+
+// B = beta + sum of a_i v_i(x), in G2.
+base::Status Prover::add_b() {
+  curve::G2& b = sums_.reveal_mutable().b = curve::G2::from_affine(key_.verifying.beta2);
+  const Phase phase{"MSM of B2", key_.wire_count * kG2PointWork, timings_.msm_b2};
+  if (prepared_.b) return add_prepared(b, *prepared_.b, {values_.reveal()}, phase);
+  return add<G2Params>({b, key_.b2, values_.reveal()}, phase);
+}
+
+// C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is over
+// the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
+base::Status Prover::add_c() {
+  curve::G1& c = sums_.reveal_mutable().c = curve::G1::infinity();
+  const double wire_work = key_.wire_count, row_work = double(key_.domain_size());
+  const auto add_private_wires = [&] {
+    return add<G1Params>({c, key_.c, values_.reveal().subspan(key_.public_count + 1)},
+                         {"MSM of C", wire_work, timings_.msm_c});
+  };
+  if (!prepared_.c) ZKP_CHECK(add_private_wires());
+  msms_.start_early();
+
+  Stopwatch rows_stopwatch(timings_.rows);
+  ZKP_TRY(RowValues rows, evaluate_rows(key_, values_, options_.kernels, options_.stop));
+  const bool is_prepared =
+      prefers_prepared_c(prepared_, rows, values_.reveal(), kind_, options_.kernels);
+  rows_stopwatch.stop();
+  Stopwatch ntt_stopwatch(timings_.ntt);
+  auto h = std::make_shared<QuotientValues>();
+  ZKP_TRY(*h, quotient_values(std::move(rows), is_prepared ? prepared_.quotient : Quotient::coset,
+                              options_.kernels, options_.stop));
+  ntt_stopwatch.stop();
+  meter_.add(kQuotientRowWork * row_work, "quotient");
+
+  if (is_prepared) {
+    return add_prepared(c, *prepared_.c, {values_.reveal(), h->quotient(), h->products()},
+                        {"MSM of C", wire_work + row_work, timings_.msm_c});
+  }
+  ZKP_CHECK(
+      add<G1Params>({.sum = c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h},
+                    {"MSM of H", row_work, timings_.msm_h}));
+  h.reset();
+  // The key has prepared points for C, but they do not suit these values.
+  return prepared_.c ? add_private_wires() : base::Status();
+}
+
+// The paper's blinding needs B in G1 too, which takes another MSM. Rerandomizing gives the same
+// distribution without it. But it would not hide an A that is infinity, and it could conceal that B
+// is outside of G2. Only somebody who knows the key's secrets, or has forged it, can cause either.
+base::Result<Proof> Prover::blinded_proof() {
+  const Unblinded& proof = sums_.reveal();
+  const Blinding* const fixed = options_.fixed_blinding;
+  if (fixed == nullptr && !proof.a.is_infinity() && curve::is_in_subgroup(proof.b.to_affine())) {
+    return rerandomize(proof, key_.verifying.delta2, options_.random);
   }
   const Secret<Blinding> blinding(
-      options.fixed_blinding != nullptr
-          ? *options.fixed_blinding
-          : Blinding{Fr::random(options.random), Fr::random(options.random)});
-  const Stopwatch stopwatch(timings.msm_b1);
+      fixed != nullptr ? *fixed
+                       : Blinding{Fr::random(options_.random), Fr::random(options_.random)});
+  const Stopwatch stopwatch(timings_.msm_b1);
   ZKP_TRY(const curve::G1 b1,
-          curve::msm(key.b1, witness.reveal(), options.kernels, {.stop = options.stop}));
-  return blind(proof, b1 + key.beta1, key, blinding.reveal());
+          curve::msm(key_.b1, values_.reveal(), options_.kernels, {.stop = options_.stop}));
+  return blind(proof, b1 + key_.beta1, key_, blinding.reveal());
+}
+
+template <class Params>
+base::Status Prover::add(msm::Msm<Params> msm, const Phase& phase) {
+  const Stopwatch stopwatch(phase.seconds);
+  msm.on_progress = [this, phase](double fraction) {
+    meter_.add(fraction * phase.work, phase.name);
+  };
+  return msms_.add(msm);
+}
+
+// A prepared sum consists of two MSMs: one with single points, and one with a table.
+template <class Params>
+base::Status Prover::add_prepared(curve::JacobianPoint<Params>& sum,
+                                  const PreparedSum<Params>& points, const NumberedValues& values,
+                                  const Phase& phase) {
+  const auto add_selected = [&](auto its_points, std::span<const std::uint32_t> numbers,
+                                double work) {
+    const auto scalars = std::make_shared<base::SecretVector<Uint256>>(values.select(numbers));
+    return add<Params>(
+        {.sum = sum, .points = its_points, .scalars = scalars->reveal(), .scalars_owner = scalars},
+        {phase.name, work, phase.seconds});
+  };
+  const auto plain_count = double(points.plain_numbers.size());
+  const auto table_count = double(points.table_numbers.size());
+  const double table_work = phase.work * table_count / std::max(plain_count + table_count, 1.0);
+  ZKP_CHECK(add_selected(points.plain, points.plain_numbers, phase.work - table_work));
+  if (points.table_numbers.empty()) return {};
+  return add_selected(points.table, points.table_numbers, table_work);
 }
 
 base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& witness,
                           const ProveOptions& options, ProveTimings* timings) {
-  assert_sizes(key);
-  ZKP_CHECK(check_witness(key, witness));
-  ProveTimings unwanted;
-  ProveTimings& measured = timings != nullptr ? (*timings = {}) : unwanted;
-  const Stopwatch stopwatch(measured.total);
-  ZKP_TRY(const auto proof, unblinded_proof(key, witness, Values::witness, options, measured));
-  return blinded(proof.reveal(), key, witness, options, measured);
+  double seconds = 0;
+  Stopwatch stopwatch(seconds);
+  msm::ThreadMsmRunner msms(options.kernels, options.stop);
+  Prover prover(key, witness, Values::witness, options, msms);
+  ZKP_CHECK(prover.add_msms());
+  ZKP_TRY(const Proof proof, prover.blinded_proof());
+  stopwatch.stop();
+  if (timings != nullptr) (*timings = prover.timings()).total = seconds;
+  return proof;
 }
 
 base::Result<Secret<Proof>> prove_share(const ProvingKeyView& key, const circuit::Witness& share,
                                         const ProveOptions& options) {
-  assert_sizes(key);
-  ZKP_CHECK(check_values(key, share));
-  ProveTimings unwanted;
-  ZKP_TRY(const auto answer, unblinded_proof(key, share, Values::share, options, unwanted));
-  const auto& [a, b, c] = answer.reveal();
+  msm::ThreadMsmRunner msms(options.kernels, options.stop);
+  Prover prover(key, share, Values::share, options, msms);
+  ZKP_CHECK(prover.add_msms());
+  const auto& [a, b, c] = prover.unblinded();
   return Secret<Proof>({a.to_affine(), b.to_affine(), c.to_affine()});
 }
 
 base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
                                                 const circuit::Witness& witness) {
-  ZKP_CHECK(check_witness(key, witness));
+  ZKP_CHECK(check_values(key, witness, Values::witness));
   std::vector<Fr> signals;
   signals.reserve(key.public_count);
   for (const Uint256& value : witness.reveal().subspan(1, key.public_count)) {

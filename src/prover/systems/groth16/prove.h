@@ -1,11 +1,13 @@
 #pragma once
 
-#include <optional>
-
+#include "prover/job/progress_meter.h"
+#include "prover/msm/runner.h"
 #include "prover/systems/groth16/blinding.h"
-#include "prover/systems/groth16/prepared_key.h"
+#include "prover/systems/groth16/prepared_values.h"
 #include "prover/systems/groth16/setup.h"
 
+// The prover of Groth16 (Groth 2016, section 3.2). It does not check the constraints: the proof of
+// a witness that violates them does not verify.
 namespace zkp::prover::groth16 {
 
 struct ProveOptions {
@@ -13,57 +15,99 @@ struct ProveOptions {
   base::Random& random;
   std::stop_token stop = {};
   Progress progress = {};
-  const PreparedKey* prepared = nullptr;     // of this key
-  const Blinding* fixed_blinding = nullptr;  // for known answers in tests only
+  // The precomputed points of this key, if it has any.
+  const PreparedKey* prepared = nullptr;
+  // Only tests set this, to compare proofs with known answers.
+  const Blinding* fixed_blinding = nullptr;
 };
 
-// The seconds of each phase, for `zkp bench` and for metrics. Phases overlap.
+// The duration of each phase in seconds, for `zkp bench`. Phases may overlap.
 struct ProveTimings {
-  double rows = 0;  // A w and B w for the witness w
+  double rows = 0;  // This phase computes A w and B w for the witness w.
   double ntt = 0;
   double msm_a = 0, msm_b2 = 0, msm_c = 0;
-  double msm_h = 0;   // 0 with a prepared key, where it is a part of msm_c
-  double msm_b1 = 0;  // 0 unless the proof needs blind()
+  double msm_h = 0;   // With a prepared key, this is a part of msm_c.
+  double msm_b1 = 0;  // Proofs rarely need this MSM; see Prover::blinded_proof().
   double total = 0;
 };
 
-// Proves that the witness satisfies the circuit of `key` (Groth 2016, section 3.2). Does not check
-// the witness: if it does not satisfy the constraints, the proof does not verify. Runs on the
-// threads of the calling tbb arena.
-// Errors: invalid_argument if the witness has the wrong size or witness[0] is not 1; cancelled;
-// data_loss if the file of the key was changed since it was read.
+// Makes one proof in two steps, between which the runner finishes the MSMs. The errors are:
+//   invalid_argument  the values are not a witness (or a share) of the key's size
+//   data_loss         the file of the key has changed since it was read
+//   cancelled         options.stop was requested
+class Prover {
+ public:
+  // REQUIRES: The key, the values and the runner outlive the prover.
+  Prover(const ProvingKeyView& key, const circuit::Witness& values, Values kind,
+         ProveOptions options, msm::MsmRunner& msms);
+
+  // The first step orders the MSMs of A, B and C without blinding.
+  base::Status add_msms();
+  // The second step blinds them.
+  base::Result<Proof> blinded_proof();
+
+  [[nodiscard]] const Unblinded& unblinded() const { return sums_.reveal(); }
+  [[nodiscard]] const ProveTimings& timings() const { return timings_; }
+
+ private:
+  // Says how a sum appears in the progress and in the timings.
+  struct Phase {
+    const char* name;
+    double work;
+    double& seconds;
+  };
+  base::Status add_a();
+  base::Status add_b();
+  base::Status add_c();
+  template <class Params>
+  base::Status add(msm::Msm<Params> msm, const Phase& phase);
+  template <class Params>
+  base::Status add_prepared(curve::JacobianPoint<Params>& sum, const PreparedSum<Params>& points,
+                            const NumberedValues& values, const Phase& phase);
+
+  const ProvingKeyView& key_;
+  const circuit::Witness& values_;
+  const Values kind_;
+  const ProveOptions options_;
+  const PreparedKey& prepared_;
+  msm::MsmRunner& msms_;
+  ProgressMeter meter_;
+  ProveTimings timings_;
+  base::Secret<Unblinded> sums_;
+};
+
+// Runs both steps on the threads of the calling oneTBB arena.
 base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& witness,
                           const ProveOptions& options, ProveTimings* timings = nullptr);
 
-// The first and the last step of prove(), with its errors.
-base::Status check_witness(const ProvingKeyHeader& key, const circuit::Witness& witness);
-base::Result<Proof> blinded(const Unblinded& proof, const ProvingKeyView& key,
-                            const circuit::Witness& witness, const ProveOptions& options,
-                            ProveTimings& timings);
-
-// What prove() computes with both blinding factors zero, for any vector of values below r: a share
-// of a witness in private proving (docs/PRIVATE_PROVING.md). The result is no proof, and secret: it
-// depends on nothing but the key and the share. Ignores options.random and options.fixed_blinding.
-// Errors: as prove(), but share[0] can have any value.
+// Runs only the first step, for a share of a witness in private proving (docs/PRIVATE_PROVING.md),
+// which is any vector of values less than r. The result is not a proof, and it is secret: it
+// depends on nothing but the key and the share.
 base::Result<base::Secret<Proof>> prove_share(const ProvingKeyView& key,
                                               const circuit::Witness& share,
                                               const ProveOptions& options);
 
-// The public signals of a witness, in order.
+// Returns the public signals of a witness, in order.
 base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
                                                 const circuit::Witness& witness);
 
-// The peak memory of a process that proves on this many threads, including the key. The sizes are
-// in the header of a .zkey.
-// REQUIRES: the process called return_freed_memory() of cli/program/program.h.
+// Returns whether A, B and C are computed concurrently. Each of them is parallel in itself, which
+// keeps a few threads busy if the key is large. One after the other, they need less memory.
+constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {
+  return domain_size < (1U << 16) || threads > 4;
+}
+
+// The numbers in the header of a .zkey that determine the memory of a proof.
 struct KeySizes {
   std::uint64_t wire_count, public_count, domain_size, coefficient_count;
 };
-// invalid_argument if the system is too large for the field.
+// Returns invalid_argument if the constraint system is too large for the field.
 base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system);
+// Returns the peak memory of a process that proves on this many threads, including the key.
+// REQUIRES: The process has called return_freed_memory() of cli/program/program.h.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads);
-// For a prediction for workers with an unknown number of threads. Further ones take 6 MiB each with 2^16
-// wires, 40 MiB with 2^22, and at most 150 MiB.
+// Predictions for workers with an unknown number of threads assume this many. Each further thread
+// takes 6 MiB with 2^16 wires, 40 MiB with 2^22 wires, and never more than 150 MiB.
 inline constexpr std::size_t kUsualMaxThreads = 16;
 
 }  // namespace zkp::prover::groth16

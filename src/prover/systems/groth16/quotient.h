@@ -1,6 +1,8 @@
 #pragma once
 
-#include "prover/systems/groth16/prove.h"
+#include <stop_token>
+
+#include "prover/systems/groth16/prepared_key.h"
 
 // The quotient polynomial of a proof. It exists only if the witness satisfies the constraints.
 // The functions run on the threads of the calling tbb arena. Errors: cancelled; data_loss if the

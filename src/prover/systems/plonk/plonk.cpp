@@ -64,14 +64,12 @@ class Plonk final : public plonkish::System {
                                                        : plonkish::wrong_equation();
   }
 
-  base::Result<std::vector<G1Affine>> commit_to_circuit(
-      const plonkish::FixedCoefficients& fixed, plonkish::Committer& committer) const override {
-    std::vector<G1Affine> commitments;
-    for (const Fixed polynomial : kKeyOrder) {
-      ZKP_TRY(const G1Affine commitment, committer.commit(fixed[polynomial]));
-      commitments.push_back(commitment);
-    }
-    return commitments;
+  [[nodiscard]] std::vector<std::vector<plonkish::Elements>> circuit_polynomials(
+      const plonkish::FixedCoefficients& fixed) const override {
+    std::vector<std::vector<plonkish::Elements>> polynomials(kKeyOrder.size());
+    for (std::size_t i = 0; i < kKeyOrder.size(); ++i)
+      polynomials[i].push_back(fixed[kKeyOrder[i]]);
+    return polynomials;
   }
 };
 

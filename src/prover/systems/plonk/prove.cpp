@@ -1,3 +1,4 @@
+// The prover of PLONK (Gabizon, Williamson, Ciobotaru 2019, section 8.3), as snarkjs defines it.
 #include <algorithm>
 #include <optional>
 
@@ -37,33 +38,38 @@ class Rounds final : public plonkish::Rounds {
 
   [[nodiscard]] std::size_t committed_count() const override { return kCommitmentCount * n_; }
 
-  base::Result<std::optional<Proof>> run(std::size_t round,
+  base::Result<std::optional<Proof>> run(std::size_t step,
                                          plonkish::Committer& committer) override {
     const auto commit =
         [&](std::initializer_list<Commitment> parts) -> base::Result<std::optional<Proof>> {
       for (const Commitment part : parts) {
-        ZKP_CHECK(committer.order(polynomials_[part], proof_.commitments[part]));
+        ZKP_CHECK(committer.commit(polynomials_[part], proof_.commitments[part]));
       }
       return {std::nullopt};
     };
-    switch (round) {
-      case 0: {
+    switch (step) {
+      case 1: {
+        // Round 1 commits to the blinded wire polynomials a, b and c.
         ZKP_TRY(auto wires, arguments_->wire_polynomials(kWireBlinding));
         std::ranges::move(wires, &polynomials_[kA]);
         return commit({kA, kB, kC});
       }
-      case 1: {
+      case 2: {
+        // Round 2 derives beta and gamma, and commits to the permutation polynomial z.
         challenges_.after_wires(key_.verifying, public_signals_, proof_);
         ZKP_TRY(polynomials_[kZ], arguments_->grand_product(challenges_.copies));
         return commit({kZ});
       }
-      case 2:
+      case 3:
+        // Round 3 derives alpha, and commits to the three pieces of the quotient t.
         challenges_.after_grand_product(proof_);
         ZKP_CHECK(make_quotient());
         return commit({kT1, kT2, kT3});
-      case 3:
+      case 4:
+        // Round 4 derives xi, and evaluates a, b, c, S1 and S2 at xi, and z at xi w.
         challenges_.after_quotient(proof_);
         evaluate();
+        // Round 5 derives v, and commits to the polynomials that prove these values.
         challenges_.after_values(proof_);
         make_openings();
         return commit({kWxi, kWxiw});

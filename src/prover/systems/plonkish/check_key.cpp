@@ -87,8 +87,7 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
   ZKP_CHECK(check_extensions(key, forget, job));
   ZKP_TRY(const bool are_powers, are_powers_of_tau(key.srs(), job));
   if (!are_powers) return key.file.error("its points are not the powers of the tau of X_2");
-  Committer committer(key.srs(), job, kFixedCount * key.table().size());
-  ZKP_TRY(const auto commitments, commit_to_circuit(key.coefficients(), committer));
+  ZKP_TRY(const auto commitments, circuit_commitments(key.coefficients(), key.srs(), job));
   forget(files.key);
   if (commitments != key.verifying.commitments) {
     return key.file.error("the commitments in its header do not fit its polynomials");

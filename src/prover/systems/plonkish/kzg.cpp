@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/os/large_array.h"
 #include "prover/curve/pairing.h"
+#include "prover/msm/thread_runner.h"
 
 namespace zkp::prover::plonkish {
 namespace {
@@ -34,46 +36,33 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
   for_rows(series.size(), job.kernels,
            [&](const Rows& rows) { powers_of_x[rows].store(series.span()); });
   const Job quiet{.kernels = job.kernels, .random = job.random, .stop = job.stop};
-  ZKP_TRY(const G1Affine sum, Committer(srs, quiet, series.size()).commit(series));
+  msm::ThreadMsmRunner msms(job.kernels, job.stop);
+  Committer committer(srs, quiet, series.size(), msms);
+  G1Affine sum;
+  ZKP_CHECK(committer.commit(series, sum));
+  committer.collect();
   const Multiple without_last[] = {{sum, x}, {srs.powers[last], -(series[last] * x)}};
   const Multiple without_first[] = {{sum, Fr::one()}, {srs.powers[0], -Fr::one()}};
   return is_tau_times(sum_of(without_last), sum_of(without_first), srs.tau);
 }
 
-base::Result<G1Affine> Committer::commit(Interleaved parts) {
-  const base::LargeArray<field::Uint256> memory(size_of(parts));
-  const std::span<field::Uint256> scalars = memory.values();
-  write_scalars(parts, scalars);
-  std::size_t left = scalars.size();
-  const auto report = [&](std::size_t count) {
-    left -= count;
-    meter_.add(static_cast<double>(count), "commitments");
-  };
-  ZKP_TRY(const curve::G1 sum,
-          curve::msm(srs_.powers.subspan(0, scalars.size()), scalars, job_.kernels,
-                     {.stop = job_.stop, .buffers = &buffers_, .progress = report}));
-  report(left);
-  return sum.to_affine();
-}
-
-base::Status Committer::order(Interleaved parts, G1Affine& out) {
-  if (team_ == nullptr) {
-    ZKP_TRY(out, commit(parts));
-    return {};
-  }
+base::Status Committer::commit(Interleaved parts, G1Affine& out) {
   const std::size_t size = size_of(parts);
-  Order& order = orders_.emplace_back(size, out);
-  write_scalars(parts, order.scalars.values());
-  team_->add(order.sum, srs_.powers.subspan(0, size), order.scalars.values(),
-             [this, size](double fraction) {
-               meter_.add(fraction * static_cast<double>(size), "commitments");
-             });
-  return {};
+  const auto scalars = std::make_shared<base::LargeArray<field::Uint256>>(size);
+  write_scalars(parts, scalars->values());
+  const auto report = [this, size](double fraction) {
+    meter_.add(fraction * static_cast<double>(size), "commitments");
+  };
+  return msms_.add({.sum = pending_.emplace_back(curve::G1::infinity(), &out).first,
+                    .points = srs_.powers.subspan(0, size),
+                    .scalars = scalars->values(),
+                    .on_progress = report,
+                    .scalars_owner = scalars});
 }
 
 void Committer::collect() {
-  for (const Order& order : orders_) order.out = order.sum.to_affine();
-  orders_.clear();
+  for (const auto& [sum, out] : pending_) *out = sum.to_affine();
+  pending_.clear();
 }
 
 G1Affine sum_of(std::span<const Multiple> multiples) {

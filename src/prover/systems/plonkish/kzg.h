@@ -3,11 +3,8 @@
 #include <list>
 #include <span>
 
-#include "base/os/large_array.h"
-#include "prover/curve/msm.h"
-#include "prover/curve/msm_buffers.h"
 #include "prover/job/progress_meter.h"
-#include "prover/msm/dispatcher.h"
+#include "prover/msm/runner.h"
 #include "prover/systems/plonkish/polynomial.h"
 
 // Polynomial commitments (Kate, Zaverucha, Goldberg 2010): the commitment to p is p(tau) G1.
@@ -26,45 +23,29 @@ struct ReferenceString {
 // REQUIRES: they are in their groups, and there are two powers. Error: cancelled.
 base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job);
 
-// Makes the commitments of a job, and reports them as its progress. One caller at a time.
+// Makes the commitments of a job, and reports them as its progress. It is not thread-safe.
 class Committer {
  public:
-  // `total` coefficients will be committed to. REQUIRES: `job` and `team`, if any, outlive this.
-  Committer(const ReferenceString& srs, const Job& job, std::size_t total,
-            msm::MsmDispatcher* team = nullptr)
-      : job_(job),
-        srs_(srs),
-        team_(team),
-        meter_(job.progress, static_cast<double>(total)),
-        buffers_(job.kernels) {}
+  // `total` is the number of coefficients in all commitments, for the progress.
+  // REQUIRES: `job` and `msms` outlive the committer.
+  Committer(const ReferenceString& srs, const Job& job, std::size_t total, msm::MsmRunner& msms)
+      : srs_(srs), msms_(msms), meter_(job.progress, static_cast<double>(total)) {}
 
-  // Without the team. REQUIRES: there is a power for each coefficient. Error: cancelled.
-  base::Result<G1Affine> commit(Interleaved parts);
-  base::Result<G1Affine> commit(Elements polynomial) { return commit(Interleaved(&polynomial, 1)); }
-
-  // The same with the team, if there is one. Then it must be started, and `out` is set by collect(),
-  // when it is idle again.
-  base::Status order(Interleaved parts, G1Affine& out);
-  base::Status order(Elements polynomial, G1Affine& out) {
-    return order(Interleaved(&polynomial, 1), out);
+  // Gives the MSM of a commitment to the runner. collect() sets `out`. The only error is
+  // `cancelled`. REQUIRES: The reference string has a power for each coefficient.
+  base::Status commit(Interleaved parts, G1Affine& out);
+  base::Status commit(Elements polynomial, G1Affine& out) {
+    return commit(Interleaved(&polynomial, 1), out);
   }
+  // REQUIRES: The runner has finished the MSMs.
   void collect();
 
  private:
-  struct Order {
-    Order(std::size_t size, G1Affine& its_out) : scalars(size), out(its_out) {}
-
-    base::LargeArray<field::Uint256> scalars;
-    curve::G1 sum = curve::G1::infinity();
-    G1Affine& out;
-  };
-
-  const Job& job_;
   ReferenceString srs_;
-  msm::MsmDispatcher* team_;
+  msm::MsmRunner& msms_;
   ProgressMeter meter_;
-  curve::MsmBuffers buffers_;
-  std::list<Order> orders_;
+  // Each entry has the sum of an MSM, and the place for it in affine form.
+  std::list<std::pair<curve::G1, G1Affine*>> pending_;
 };
 
 struct Multiple {

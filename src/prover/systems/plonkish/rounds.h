@@ -6,18 +6,18 @@
 
 namespace zkp::prover::plonkish {
 
-// The prover of one proof. The challenges of a round depend on the commitments of those before it.
+// The prover of one proof. The challenges of a round depend on the commitments of earlier rounds.
 class Rounds {
  public:
   virtual ~Rounds() = default;
 
-  // How many coefficients all rounds commit to, roughly.
+  // Returns roughly how many coefficients all rounds commit to.
   [[nodiscard]] virtual std::size_t committed_count() const = 0;
 
-  // Orders the commitments of this round. The last round has none, and returns the proof, which it has
-  // not verified. Error: cancelled.
-  // REQUIRES: the earlier rounds, from 0 on, have run, and their commitments are collected.
-  virtual base::Result<std::optional<Proof>> run(std::size_t round, Committer& committer) = 0;
+  // Runs the protocol up to its next commitments. The last step has none, and returns the proof,
+  // which is not verified yet. The only error is `cancelled`.
+  // REQUIRES: The steps from 1 to step - 1 have run, and their commitments are collected.
+  virtual base::Result<std::optional<Proof>> run(std::size_t step, Committer& committer) = 0;
 };
 
 }  // namespace zkp::prover::plonkish

@@ -152,10 +152,8 @@ base::Result<NewKey> System::setup(const circuit::ConstraintSystem& constraints,
   ZKP_CHECK(write_own_sections(fixed, file));
   if (!dialect_.begins_with_protocol) ZKP_CHECK(write_protocol());
 
-  const Job committing = part_of(job, 0.4, 0.6);
-  Committer committer(srs, committing, kFixedCount * n);
   VerifyingKey key{.table = circuit.table, .tau = srs.tau};
-  ZKP_TRY(key.commitments, commit_to_circuit(fixed, committer));
+  ZKP_TRY(key.commitments, circuit_commitments(fixed, srs, part_of(job, 0.4, 0.6)));
   ZKP_CHECK(file.write_section(kHeaderSection, header_of(circuit.gates, key, dialect_)));
   return NewKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
 }

@@ -4,6 +4,7 @@
 
 #include "prover/systems/claim.h"
 #include "prover/systems/plonkish/json.h"
+#include "prover/systems/stepwise.h"
 
 namespace zkp::prover::plonkish {
 namespace {
@@ -18,21 +19,18 @@ statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals
           .public_signals_json = formats::write_public_json(public_signals)};
 }
 
-class RoundByRound final : public Proving {
+class RoundByRound final : public ProofInProgress {
  public:
   RoundByRound(const System& system, const Key& key, const circuit::Witness& witness,
-               const Job& job, msm::MsmDispatcher* team)
-      : system_(system), key_(key), witness_(witness), job_(job), team_(team) {}
+               const Job& job, msm::MsmRunner& msms)
+      : system_(system), key_(key), witness_(witness), job_(job), msms_(msms) {}
 
   // The witness has passed all gates, so only the key can be at fault for an invalid proof.
   Result<std::optional<statement::Proof>> resume() override {
-    if (round_ == 0) ZKP_CHECK(begin());
+    if (step_ == 0) ZKP_CHECK(begin());
     committer_->collect();
-    ZKP_TRY(const std::optional<Proof> proof, rounds_->run(round_++, *committer_));
-    if (!proof) {
-      if (team_ != nullptr) team_->start();
-      return {std::nullopt};
-    }
+    ZKP_TRY(const std::optional<Proof> proof, rounds_->run(++step_, *committer_));
+    if (!proof) return {std::nullopt};
     if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
       return fault_in(base::Subject::zkey, base::Reason::malformed,
                       "the key is damaged: its parts do not fit together", ErrorCode::data_loss);
@@ -45,7 +43,7 @@ class RoundByRound final : public Proving {
     ZKP_TRY(Assignment assignment, assign(key_, witness_, job_));
     signals_ = assignment.public_signals;
     rounds_ = system_.rounds(key_, std::move(assignment), job_);
-    committer_.emplace(key_.srs(), job_, rounds_->committed_count(), team_);
+    committer_.emplace(key_.srs(), job_, rounds_->committed_count(), msms_);
     return {};
   }
 
@@ -53,14 +51,14 @@ class RoundByRound final : public Proving {
   const Key& key_;
   const circuit::Witness& witness_;
   const Job& job_;
-  msm::MsmDispatcher* const team_;
+  msm::MsmRunner& msms_;
   std::vector<Fr> signals_;
   std::unique_ptr<Rounds> rounds_;
   std::optional<Committer> committer_;
-  std::size_t round_ = 0;
+  std::size_t step_ = 0;
 };
 
-class PlonkishKey final : public LoadedKey {
+class PlonkishKey final : public StepwiseKey {
  public:
   PlonkishKey(const System& system, Key key, base::ByteView file)
       : system_(system), key_(std::move(key)), file_(file) {}
@@ -73,9 +71,9 @@ class PlonkishKey final : public LoadedKey {
     return write_verification_key_json(key_.verifying, system_.dialect());
   }
 
-  std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                       msm::MsmDispatcher* team) const override {
-    return std::make_unique<RoundByRound>(system_, key_, witness, job, team);
+  std::unique_ptr<ProofInProgress> begin_proof(const circuit::Witness& witness, const Job& job,
+                                               msm::MsmRunner& msms) const override {
+    return std::make_unique<RoundByRound>(system_, key_, witness, job, msms);
   }
 
   base::Status prepare(std::optional<base::ByteView> /*constraints*/,
@@ -156,6 +154,20 @@ Result<std::unique_ptr<const LoadedKey>> System::load_key(base::ByteView zkey) c
   ZKP_CHECK(key.check_elements(dialect_));
   return std::unique_ptr<const LoadedKey>(
       std::make_unique<PlonkishKey>(*this, std::move(key), zkey));
+}
+
+Result<std::vector<G1Affine>> System::circuit_commitments(const FixedCoefficients& fixed,
+                                                          const ReferenceString& srs,
+                                                          const Job& job) const {
+  msm::ThreadMsmRunner msms(job.kernels, job.stop);
+  Committer committer(srs, job, size_of(fixed), msms);
+  const auto polynomials = circuit_polynomials(fixed);
+  std::vector<G1Affine> commitments(polynomials.size());
+  for (std::size_t i = 0; i < polynomials.size(); ++i) {
+    ZKP_CHECK(committer.commit(polynomials[i], commitments[i]));
+  }
+  committer.collect();
+  return commitments;
 }
 
 Result<std::string> System::verification_key_json(base::ByteView zkey) const {

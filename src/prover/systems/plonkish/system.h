@@ -49,9 +49,12 @@ class System : public ProofSystem {
   // REQUIRES: the number of signals is the key's, and the points are on the curve.
   virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                                       const Proof& proof) const = 0;
-  // Those of a verification key. They commit to each coefficient once.
-  virtual base::Result<std::vector<G1Affine>> commit_to_circuit(const FixedCoefficients& fixed,
-                                                                Committer& committer) const = 0;
+  // Returns the polynomials that a verification key commits to, each as its interleaved parts.
+  [[nodiscard]] virtual std::vector<std::vector<Elements>> circuit_polynomials(
+      const FixedCoefficients& fixed) const = 0;
+  base::Result<std::vector<G1Affine>> circuit_commitments(const FixedCoefficients& fixed,
+                                                          const ReferenceString& srs,
+                                                          const Job& job) const;
   // Sections of a .zkey after the powers of tau.
   virtual base::Status write_own_sections(const FixedCoefficients& /*fixed*/,
                                           formats::ContainerStream& /*file*/) const {

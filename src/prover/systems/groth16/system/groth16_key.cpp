@@ -5,7 +5,6 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
-#include "prover/systems/groth16/team_proof.h"
 
 namespace zkp::prover::groth16 {
 namespace {
@@ -48,58 +47,54 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
   return verify(prepared, public_signals, proof).valid;
 }
 
-// If a proof with the cache is invalid, only one without it shows whose fault that is.
-class Groth16Key::Attempts final : public Proving {
+// Runs the prover's two steps, and verifies the result. If a proof with the cache is invalid, a
+// second attempt without the cache shows whether the cache or the witness is at fault.
+class Groth16Key::VerifiedProof final : public ProofInProgress {
  public:
-  Attempts(const Groth16Key& key, const circuit::Witness& witness, const Job& job,
-           msm::MsmDispatcher* team)
-      : key_(key), witness_(witness), job_(job), team_(team), cache_(key.cached()) {}
+  VerifiedProof(const Groth16Key& key, const circuit::Witness& witness, const Job& job,
+                msm::MsmRunner& msms)
+      : key_(key), witness_(witness), job_(job), msms_(msms), cache_(key.cached()) {}
 
   base::Result<std::optional<statement::Proof>> resume() override {
-    ZKP_TRY(const std::optional<Proof> proof, resume_attempt());
-    if (!proof) return {std::nullopt};
+    if (!prover_) {
+      if (cache_) msms_.use_tables_of(cache_);
+      return start_attempt(options_of(job_, cache_ ? &cache_->prepared : nullptr));
+    }
+    ZKP_TRY(const Proof proof, prover_->blinded_proof());
     ZKP_TRY(const auto signals, public_signals_of(key_.key_, witness_));
-    if (key_.is_valid(signals, *proof)) {
-      if (is_second_) key_.refute(cache_);
-      return {statement::Proof{.proof_json = write_proof_json(*proof),
+    if (key_.is_valid(signals, proof)) {
+      if (is_second_attempt_) key_.refute(cache_);
+      return {statement::Proof{.proof_json = write_proof_json(proof),
                                .public_signals_json = write_public_json(signals)}};
     }
-    if (!cache_ || is_second_) {
+    if (!cache_ || is_second_attempt_) {
       return base::Error{base::ErrorCode::failed_precondition,
                          "the witness does not satisfy the circuit"};
     }
-    is_second_ = true;
-    with_team_.reset();
-    return {std::nullopt};
+    is_second_attempt_ = true;
+    return start_attempt({.kernels = job_.kernels, .random = job_.random, .stop = job_.stop});
   }
 
  private:
-  base::Result<std::optional<Proof>> resume_attempt() {
-    const bool uses_cache = cache_ && !is_second_;
-    ProveOptions options = options_of(job_, uses_cache ? &cache_->prepared : nullptr);
-    if (is_second_) options.progress = nullptr;
-    if (team_ != nullptr && !with_team_) {
-      if (uses_cache) team_->use_tables_of(cache_);
-      ZKP_CHECK(with_team_.emplace(key_.key_, witness_, std::move(options), *team_).start());
-      return {std::nullopt};
-    }
-    ZKP_TRY(const Proof proof,
-            with_team_ ? with_team_->finish() : groth16::prove(key_.key_, witness_, options));
-    return {proof};
+  base::Result<std::optional<statement::Proof>> start_attempt(ProveOptions options) {
+    prover_.emplace(key_.key_, witness_, Values::witness, std::move(options), msms_);
+    ZKP_CHECK(prover_->add_msms());
+    return {std::nullopt};
   }
 
   const Groth16Key& key_;
   const circuit::Witness& witness_;
   const Job& job_;
-  msm::MsmDispatcher* const team_;
+  msm::MsmRunner& msms_;
   const std::shared_ptr<const Cached> cache_;
-  bool is_second_ = false;
-  std::optional<TeamProof> with_team_;
+  bool is_second_attempt_ = false;
+  std::optional<Prover> prover_;
 };
 
-std::unique_ptr<Proving> Groth16Key::begin_proof(const circuit::Witness& witness, const Job& job,
-                                                 msm::MsmDispatcher* team) const {
-  return std::make_unique<Attempts>(*this, witness, job, team);
+std::unique_ptr<ProofInProgress> Groth16Key::begin_proof(const circuit::Witness& witness,
+                                                         const Job& job,
+                                                         msm::MsmRunner& msms) const {
+  return std::make_unique<VerifiedProof>(*this, witness, job, msms);
 }
 
 base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,

@@ -6,11 +6,11 @@
 
 #include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/verify.h"
-#include "prover/systems/proof_system.h"
+#include "prover/systems/stepwise.h"
 
 namespace zkp::prover::groth16 {
 
-class Groth16Key final : public LoadedKey {
+class Groth16Key final : public StepwiseKey {
  public:
   // REQUIRES: `key` refers to `file`, which outlives this.
   Groth16Key(ProvingKeyView key, base::ByteView file) : key_(std::move(key)), file_(file) {}
@@ -20,8 +20,8 @@ class Groth16Key final : public LoadedKey {
   [[nodiscard]] base::ByteView file() const override { return file_; }
   [[nodiscard]] std::uint64_t memory_bytes() const override;
   [[nodiscard]] std::string verification_key_json() const override;
-  std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
-                                       msm::MsmDispatcher* team) const override;
+  std::unique_ptr<ProofInProgress> begin_proof(const circuit::Witness& witness, const Job& job,
+                                               msm::MsmRunner& msms) const override;
   base::Result<base::SecretBytes> prove_share(base::ByteView share, const Job& job) const override;
   base::Status prepare(std::optional<base::ByteView> constraints, std::uint64_t memory_bytes,
                        const Job& job, base::ArrayWriter& out) const override;
@@ -29,7 +29,7 @@ class Groth16Key final : public LoadedKey {
   [[nodiscard]] CacheState cache_state() const override;
 
  private:
-  class Attempts;
+  class VerifiedProof;
   struct Cached {
     base::SharedBytes file;
     PreparedKey prepared;

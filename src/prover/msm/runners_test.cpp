@@ -1,11 +1,12 @@
-#include "prover/msm/dispatcher.h"
-
 #include <numeric>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "prover/msm/dispatcher.h"
+#include "prover/msm/slices.h"
 #include "prover/msm/testing_executors.h"
+#include "prover/msm/thread_runner.h"
 
 namespace zkp::prover::msm {
 namespace {
@@ -19,7 +20,7 @@ using field::Uint256;
 
 const backend::Kernels& kernels() { return **backend::choose_kernels(); }
 
-// Points with known logarithms, some of them infinity.
+// A list of points whose discrete logarithms are known. Some of the points are infinity.
 template <class Params>
 struct Points {
   using Affine = curve::AffinePoint<Params>;
@@ -47,7 +48,7 @@ struct Points {
   std::vector<Affine> points;
 };
 
-// Like a witness: zeros, ones, small negative numbers, and long ones.
+// Returns scalars like those of a witness: zeros, ones, small negative numbers, and long numbers.
 std::vector<Uint256> mixed_scalars(std::size_t count, base::Random& random) {
   std::vector<Uint256> scalars(count);
   for (Uint256& scalar : scalars) {
@@ -66,16 +67,15 @@ TEST(MsmDispatcher, GivesTheSameSumsWithAnyNumberOfExecutors) {
     const Points<G2Params> g2(curve::g2_generator(), count / 2, random);
     const auto for_g1 = mixed_scalars(count, random), for_g2 = mixed_scalars(count / 2, random);
     for (const std::size_t executor_count : {1U, 2U, 3U, 16U}) {
-      SCOPED_TRACE(testing::Message() << count << " points, " << executor_count << " helpers");
+      SCOPED_TRACE(testing::Message() << count << " points, " << executor_count << " executors");
       LocalExecutors local(executor_count, kernels());
       G1 first = G1::from_affine(curve::g1_generator());
       G2 second = G2::infinity();
       double finished = 0;
       const auto note = [&finished](double fraction) { finished += fraction; };
-      local.dispatcher.add<G2Params>(second, g2.points, for_g2, note);
-      local.dispatcher.start(MsmDispatcher::Following::more);
-      local.dispatcher.add<G1Params>(first, g1.points, for_g1, note);
-      local.dispatcher.start();
+      ASSERT_TRUE(local.dispatcher.add({second, g2.points, for_g2, note}).ok());
+      local.dispatcher.start_early();
+      ASSERT_TRUE(local.dispatcher.add({first, g1.points, for_g1, note}).ok());
       ASSERT_TRUE(local.work_until_idle().ok());
       EXPECT_EQ(first, g1.times(for_g1) + curve::g1_generator());
       EXPECT_EQ(second, g2.times(for_g2));
@@ -87,19 +87,55 @@ TEST(MsmDispatcher, GivesTheSameSumsWithAnyNumberOfExecutors) {
   }
 }
 
+TEST(MsmDispatcher, KeepsScalarsAliveOnlyUntilTheirMsmIsDone) {
+  base::SeededRandom random(4);
+  const Points<G1Params> g1(curve::g1_generator(), 70, random);
+  auto scalars = std::make_shared<std::vector<Uint256>>(mixed_scalars(70, random));
+  const G1 want = g1.times(*scalars);
+  const std::weak_ptr<void> alive = scalars;
+  LocalExecutors local(2, kernels());
+  G1 sum = G1::infinity();
+  ASSERT_TRUE(local.dispatcher.add({sum, g1.points, *scalars, ignore, scalars}).ok());
+  scalars.reset();
+  ASSERT_FALSE(alive.expired());
+  EXPECT_FALSE(local.dispatcher.is_idle());
+  ASSERT_TRUE(local.work_until_idle().ok());
+  EXPECT_EQ(sum, want);
+  EXPECT_TRUE(alive.expired());
+}
+
+TEST(ThreadMsmRunner, ReturnsTheFirstErrorAndCancelsTheOtherParts) {
+  base::SeededRandom random(5);
+  const Points<G1Params> g1(curve::g1_generator(), 3000, random);
+  const auto scalars = mixed_scalars(3000, random);
+  ThreadMsmRunner runner(kernels(), {});
+  G1 sum = G1::infinity();
+  const MsmRunner::Part parts[] = {
+      [&]() -> base::Status {
+        while (true) ZKP_CHECK(runner.add({sum, g1.points, scalars, ignore}));
+      },
+      []() -> base::Status { return base::Error{base::ErrorCode::data_loss, "the first error"}; }};
+  for (const bool may_overlap : {false, true}) {
+    EXPECT_EQ(runner.run_parts(parts, may_overlap).error().code, base::ErrorCode::data_loss);
+  }
+}
+
 class DispatcherWithTables : public testing::Test {
  protected:
   static constexpr std::size_t kCount = 2000, kBits = 10;
 
-  // Returns the bytes that it has sent.
+  void add(G1& sum, std::span<const Uint256> scalars) {
+    const curve::PointTable<G1Params> table{table_, kBits};
+    EXPECT_TRUE(local_.dispatcher.add({sum, table, scalars, ignore}).ok());
+  }
+  // Returns the number of bytes that the dispatcher has sent for this sum.
   std::size_t expect_right_sum(const Points<G1Params>& points,
                                const std::shared_ptr<const void>& owner) {
     const std::size_t before = local_.sent_bytes;
     const auto scalars = mixed_scalars(kCount, random_);
     G1 sum = G1::infinity();
     local_.dispatcher.use_tables_of(owner);
-    local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
-    local_.dispatcher.start();
+    add(sum, scalars);
     EXPECT_TRUE(local_.work_until_idle().ok());
     EXPECT_EQ(sum, points.times(scalars));
     return local_.sent_bytes - before;
@@ -130,7 +166,7 @@ TEST_F(DispatcherWithTables, SendsThemAgainIfTheyMayBeLost) {
   const auto scalars = mixed_scalars(kCount, random_);
   G1 sum = G1::infinity();
   local_.dispatcher.use_tables_of(owner_);
-  local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  add(sum, scalars);
   local_.dispatcher.start();
   local_.dispatcher.abandon();
   local_.under_way.clear();
@@ -143,7 +179,7 @@ TEST_F(DispatcherWithTables, RefusesMessagesThatDoNotFit) {
   expect_right_sum(points_, owner_);
   const auto scalars = mixed_scalars(kCount, random_);
   G1 sum = G1::infinity();
-  local_.dispatcher.add<G1Params>(sum, {table_, kBits}, scalars, ignore);
+  add(sum, scalars);
   local_.dispatcher.start();
   EXPECT_FALSE(local_.dispatcher.take_answer(3, point).ok());
   EXPECT_FALSE(local_.dispatcher.take_answer(0, base::Bytes(sizeof(G2))).ok());

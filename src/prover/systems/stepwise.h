@@ -1,0 +1,42 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "prover/msm/thread_runner.h"
+#include "prover/systems/proof_system.h"
+
+// Every proof system makes its proofs in steps, between which an MsmRunner finishes their MSMs. The
+// same prover thus serves threads, and web workers, for which it cannot block.
+namespace zkp::prover {
+
+class ProofInProgress {
+ public:
+  virtual ~ProofInProgress() = default;
+
+  // Runs the next step. The last step returns the proof. The errors are those of
+  // LoadedKey::prove(), and after an error the runner must drop its MSMs.
+  // REQUIRES: The runner has finished the MSMs of the previous step.
+  virtual base::Result<std::optional<statement::Proof>> resume() = 0;
+};
+
+// The base class of every proof system's LoadedKey.
+class StepwiseKey : public LoadedKey {
+ public:
+  // REQUIRES: The key and the arguments outlive the result.
+  virtual std::unique_ptr<ProofInProgress> begin_proof(const circuit::Witness& witness,
+                                                       const Job& job,
+                                                       msm::MsmRunner& msms) const = 0;
+
+  base::Result<statement::Proof> prove(const circuit::Witness& witness,
+                                       const Job& job) const final {
+    msm::ThreadMsmRunner msms(job.kernels, job.stop);
+    const std::unique_ptr<ProofInProgress> steps = begin_proof(witness, job, msms);
+    while (true) {
+      ZKP_TRY(auto proof, steps->resume());
+      if (proof) return *std::move(proof);
+    }
+  }
+};
+
+}  // namespace zkp::prover
