@@ -1,4 +1,4 @@
-# zkp_module(NAME [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
+# zkp_module(NAME [PER_CURVE] [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
 #
 # NAME is a folder below src/, such as prover/field, and becomes the static library zkp_prover_field.
 # Files of the folder are picked up by suffix:
@@ -7,6 +7,8 @@
 #   x_test.cpp   one test program, prover_field_test
 #   x_bench.cpp  one benchmark program, prover_field_bench
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
+# PER_CURVE: the module can use the types of a curve. Sources that mention ZKP_CURVE are compiled for each curve of ZKP_CURVES,
+# and the others only for the first one (src/prover/curves/this_curve.h). Tests of any module get the first curve.
 # WASM: only the sources with these names are compiled to WebAssembly.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
@@ -66,15 +68,50 @@ function(zkp_for_platform list)
     list(FILTER replaced INCLUDE REGEX "_wasm\\.cpp$")
     list(TRANSFORM replaced REPLACE "_wasm\\.cpp$" ".cpp")
     list(REMOVE_ITEM ${list} ${replaced} "")
-    list(FILTER ${list} EXCLUDE REGEX "(_(avx2fma|avx512ifma|simd128|relaxed)|/kernels)\\.cpp$")  # see wasm.cmake
+    list(FILTER ${list} EXCLUDE REGEX "(_(avx2fma|avx512ifma|simd128|relaxed)|/kernels|/tables)\\.cpp$")  # see wasm.cmake
   else()
     list(FILTER ${list} EXCLUDE REGEX "_(wasm|simd128|relaxed)\\.cpp$")
   endif()
   set(${list} ${${list}} PARENT_SCOPE)
 endfunction()
 
+list(GET ZKP_CURVES 0 first_curve)
+set(ZKP_FIRST_CURVE ZKP_CURVE=${first_curve})
+
+# zkp_compile_per_curve(LIBRARY MODULE): adds the objects for the further curves to the library of a module.
+function(zkp_compile_per_curve library module)
+  get_target_property(sources ${library} SOURCES)
+  get_target_property(options ${library} COMPILE_OPTIONS)
+  get_target_property(dependencies ${library} LINK_LIBRARIES)
+  foreach(curve ${ZKP_CURVES})
+    set(own)
+    if(module STREQUAL prover/curve)  # which declares the functions that each curve's folder defines
+      file(GLOB own CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/prover/curves/${curve}/*.cpp)
+    endif()
+    if(curve STREQUAL first_curve)
+      target_sources(${library} PRIVATE ${own})
+      target_compile_definitions(${library} PUBLIC ${ZKP_FIRST_CURVE})
+      continue()
+    endif()
+    foreach(source ${sources})
+      file(STRINGS ${source} mention REGEX ZKP_CURVE LIMIT_COUNT 1)
+      if(mention)
+        list(APPEND own ${source})
+      endif()
+    endforeach()
+    if(own)
+      add_library(${library}_${curve} OBJECT ${own})
+      target_link_libraries(${library}_${curve} PRIVATE ${dependencies})
+      target_compile_definitions(${library}_${curve} PRIVATE ZKP_CURVE=${curve})
+      target_compile_options(${library}_${curve} PRIVATE ${options})
+      zkp_precompile(${library}_${curve})
+      target_sources(${library} PRIVATE $<TARGET_OBJECTS:${library}_${curve}>)
+    endif()
+  endforeach()
+endfunction()
+
 function(zkp_module module)
-  cmake_parse_arguments(ARG "" "" "WASM;DEPS;TEST_DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "PER_CURVE" "" "WASM;DEPS;TEST_DEPS" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/src/${module})
   zkp_targets(library ${module})
   string(REPLACE "/" "_" name ${module})
@@ -121,6 +158,9 @@ function(zkp_module module)
       target_link_options(${library} PUBLIC --coverage)
     endif()
     target_compile_options(${library} PRIVATE ${level})
+    if(ARG_PER_CURVE)
+      zkp_compile_per_curve(${library} ${module})
+    endif()
     zkp_precompile(${library})
   endif()
 

@@ -11,9 +11,10 @@ zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
 # The prover's wing: knows proofs; knows nothing of the network.
 zkp_module(prover DEPS base/os statement)  # the interfaces that the services use
-zkp_module(prover/field DEPS base/os)
+zkp_module(prover/curves)
+zkp_module(prover/field PER_CURVE DEPS base/os prover/curves)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
-zkp_module(prover/backend DEPS prover/field)
+zkp_module(prover/backend PER_CURVE DEPS prover/field)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(prover/backend/adx.cpp PROPERTIES
     COMPILE_OPTIONS "-mbmi2;-madx" SKIP_PRECOMPILE_HEADERS ON)
@@ -44,9 +45,9 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   endif()
 endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
-zkp_module(prover/curve DEPS prover/backend prover/parallel)
-zkp_module(prover/poly DEPS prover/curve)
-zkp_module(prover/msm DEPS prover/curve)
+zkp_module(prover/curve PER_CURVE DEPS prover/backend prover/parallel)
+zkp_module(prover/poly PER_CURVE DEPS prover/curve)
+zkp_module(prover/msm PER_CURVE DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
 zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)

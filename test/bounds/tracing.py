@@ -59,7 +59,7 @@ def trace(backend: str, folder: Path, fault: tuple[str, str, str] | None = None)
             text = re.sub(pattern, replacement, text)
         (copies / file.name).write_text(text)
     program = folder / "trace"
-    options = [f"-D{macro}" for macro in BACKENDS[backend]] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
+    options = [f"-D{macro}" for macro in ("ZKP_CURVE=bn254", *BACKENDS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
     subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
     lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return [Trace(**json.loads(line)) for line in lines]

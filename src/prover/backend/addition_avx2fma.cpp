@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const AdditionKernel<4> kAvx2FmaG1Addition = kAdditionKernel<G1Group>;
-const AdditionKernel<8> kAvx2FmaG2Addition = kAdditionKernel<G2Group>;
+const AdditionKernel<kFqWords> kAvx2FmaG1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<kFq2Words> kAvx2FmaG2Addition = kAdditionKernel<G2Group>;
 
 }  // namespace zkp::prover::backend
 

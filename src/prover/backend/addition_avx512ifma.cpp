@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const AdditionKernel<4> kAvx512IfmaG1Addition = kAdditionKernel<G1Group>;
-const AdditionKernel<8> kAvx512IfmaG2Addition = kAdditionKernel<G2Group>;
+const AdditionKernel<kFqWords> kAvx512IfmaG1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<kFq2Words> kAvx512IfmaG2Addition = kAdditionKernel<G2Group>;
 
 }  // namespace zkp::prover::backend
 

@@ -3,12 +3,17 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "prover/curves/this_curve.h"
+
 // Batched additions of affine points, with one inversion for the whole batch.
 // This header defines no inline functions: see field_kernels.h.
 namespace zkp::prover::backend {
 
-// An affine point in memory: x and y, of 4 words each in G1 and 8 in G2. Reduced, in Montgomery
-// form. All zeros is infinity.
+// The number of 64-bit words in a coordinate of G1 and of G2.
+inline constexpr std::size_t kFqWords = sizeof(this_curve::FqParams::kModulus) / 8;
+inline constexpr std::size_t kFq2Words = 2 * kFqWords;
+
+// An affine point in memory: x and y, reduced and in Montgomery form. Infinity is all zeros.
 template <std::size_t Words>
 struct PointWords {
   std::uint64_t word[2 * Words];
@@ -37,9 +42,9 @@ struct AdditionKernel {
               void (*invert)(std::uint64_t* element) noexcept);
 };
 
-extern const AdditionKernel<4> kAvx2FmaG1Addition, kAvx512IfmaG1Addition, kSimd128G1Addition,
+extern const AdditionKernel<kFqWords> kAvx2FmaG1Addition, kAvx512IfmaG1Addition, kSimd128G1Addition,
     kRelaxedG1Addition;
-extern const AdditionKernel<8> kAvx2FmaG2Addition, kAvx512IfmaG2Addition, kSimd128G2Addition,
-    kRelaxedG2Addition;
+extern const AdditionKernel<kFq2Words> kAvx2FmaG2Addition, kAvx512IfmaG2Addition,
+    kSimd128G2Addition, kRelaxedG2Addition;
 
 }  // namespace zkp::prover::backend

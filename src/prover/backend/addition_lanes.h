@@ -33,7 +33,7 @@ constexpr unsigned kSlope = kProduct + 1;
 // rise / run = quotient(rise, run, 1 / divisor(run)), where the divisor is in Fq. Operand is the
 // form in which coordinates are multiplied.
 struct G1Group {
-  using Point = PointWords<4>;
+  using Point = PointWords<kFqWords>;
   template <unsigned Bound>
   using Coordinate = FqLanes<Bound>;
   template <unsigned Bound>
@@ -78,7 +78,7 @@ struct G1Group {
 };
 
 struct G2Group {
-  using Point = PointWords<8>;
+  using Point = PointWords<kFq2Words>;
   template <unsigned Bound>
   using Coordinate = Fq2Lanes<Bound>;
   template <unsigned Bound>

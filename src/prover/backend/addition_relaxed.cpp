@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const AdditionKernel<4> kRelaxedG1Addition = kAdditionKernel<G1Group>;
-const AdditionKernel<8> kRelaxedG2Addition = kAdditionKernel<G2Group>;
+const AdditionKernel<kFqWords> kRelaxedG1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<kFq2Words> kRelaxedG2Addition = kAdditionKernel<G2Group>;
 
 }  // namespace zkp::prover::backend
 

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const AdditionKernel<4> kSimd128G1Addition = kAdditionKernel<G1Group>;
-const AdditionKernel<8> kSimd128G2Addition = kAdditionKernel<G2Group>;
+const AdditionKernel<kFqWords> kSimd128G1Addition = kAdditionKernel<G1Group>;
+const AdditionKernel<kFq2Words> kSimd128G2Addition = kAdditionKernel<G2Group>;
 
 }  // namespace zkp::prover::backend
 

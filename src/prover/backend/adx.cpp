@@ -193,8 +193,8 @@ template <class Modulus>
 
 }  // namespace
 
-const FieldKernels<field::Fr> kAdxFr = Operations<field::Fr, FrModulus>::kTable;
-const FieldKernels<field::Fq> kAdxFq = Operations<field::Fq, FqModulus>::kTable;
+const FieldKernels<field::Fr> kAdxFr = Operations<field::Fr, Prime<this_curve::FrParams>>::kTable;
+const FieldKernels<field::Fq> kAdxFq = Operations<field::Fq, Prime<this_curve::FqParams>>::kTable;
 
 }  // namespace zkp::prover::backend
 

@@ -246,8 +246,8 @@ template <class Modulus>
 
 }  // namespace
 
-const FieldKernels<field::Fr> kArm64Fr = Operations<field::Fr, FrModulus>::kTable;
-const FieldKernels<field::Fq> kArm64Fq = Operations<field::Fq, FqModulus>::kTable;
+const FieldKernels<field::Fr> kArm64Fr = Operations<field::Fr, Prime<this_curve::FrParams>>::kTable;
+const FieldKernels<field::Fq> kArm64Fq = Operations<field::Fq, Prime<this_curve::FqParams>>::kTable;
 
 }  // namespace zkp::prover::backend
 

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const FieldKernels<field::Fr> kAvx512IfmaFr = Operations<field::Fr, FrPrime>::kTable;
-const FieldKernels<field::Fq> kAvx512IfmaFq = Operations<field::Fq, FqPrime>::kTable;
+const FieldKernels<field::Fr> kAvx512IfmaFr = Operations<field::Fr, this_curve::FrParams>::kTable;
+const FieldKernels<field::Fq> kAvx512IfmaFq = Operations<field::Fq, this_curve::FqParams>::kTable;
 
 }  // namespace zkp::prover::backend
 

@@ -3,7 +3,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 
 // The time per element of the operators of field.h, as latency ("dependent") and throughput
 // ("independent"), and of each backend's functions for arrays in the L1 cache.
@@ -95,8 +95,10 @@ int main(int argc, char** argv) {
   register_operators<Fq>("Fq/operators/");
   for (const KernelsChoice& choice : all_kernels()) {
     if (!choice.runs) continue;
-    register_batches<Fr>(std::string("Fr/") + choice.kernels->name + '/', choice.kernels->fr);
-    register_batches<Fq>(std::string("Fq/") + choice.kernels->name + '/', choice.kernels->fq);
+    register_batches<Fr>(std::string("Fr/") + choice.kernels->name + '/',
+                         tables_of(*choice.kernels).fr);
+    register_batches<Fq>(std::string("Fq/") + choice.kernels->name + '/',
+                         tables_of(*choice.kernels).fq);
   }
   benchmark::Initialize(&argc, argv);
   benchmark::RunSpecifiedBenchmarks();

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 
+#include "prover/curves/this_curve.h"
+
 // Arithmetic on arrays of field elements.
 //
 // A file that is compiled for one instruction set includes only headers like this one, which define
@@ -10,12 +12,13 @@
 // instructions would run it.
 namespace zkp::prover::field {
 
-struct FrParams;
-struct FqParams;
 template <class Params>
 struct PrimeField;
-using Fr = PrimeField<FrParams>;
-using Fq = PrimeField<FqParams>;
+
+inline namespace ZKP_CURVE {
+using Fr = PrimeField<this_curve::FrParams>;
+using Fq = PrimeField<this_curve::FqParams>;
+}  // namespace ZKP_CURVE
 
 }  // namespace zkp::prover::field
 

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const FieldKernels<field::Fr> kRelaxedFr = Operations<field::Fr, FrPrime>::kTable;
-const FieldKernels<field::Fq> kRelaxedFq = Operations<field::Fq, FqPrime>::kTable;
+const FieldKernels<field::Fr> kRelaxedFr = Operations<field::Fr, this_curve::FrParams>::kTable;
+const FieldKernels<field::Fq> kRelaxedFq = Operations<field::Fq, this_curve::FqParams>::kTable;
 
 }  // namespace zkp::prover::backend
 

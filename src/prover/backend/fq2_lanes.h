@@ -6,7 +6,7 @@
 namespace zkp::prover::backend {
 namespace {
 
-using Fq = Modulus<FqPrime>;
+using Fq = Modulus<this_curve::FqParams>;
 
 template <unsigned Bound>
 using FqLanes = Lanes<Fq, Bound>;

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "prover/backend/tables.h"
+
 #if defined(__wasm_relaxed_simd__)
 #include <wasm_simd128.h>
 #endif
@@ -28,53 +30,28 @@ struct Candidate {
 
 // Slowest first.
 constexpr std::array kCandidates = {
-    Candidate{{.name = "portable", .fr = kPortableFr, .fq = kPortableFq},
-              [](const CpuFeatures&) { return true; },
-              "nothing"},
+    Candidate{{"portable", Backend::portable}, [](const CpuFeatures&) { return true; }, "nothing"},
 #if defined(__aarch64__)
-    Candidate{{.name = "arm64", .fr = kArm64Fr, .fq = kArm64Fq},
+    Candidate{{"arm64", Backend::arm64},
               [](const CpuFeatures& cpu) { return cpu.arm64; },
               "the ARM64 instruction set"},
 #elif defined(__x86_64__)
-    Candidate{{.name = "adx", .fr = kAdxFr, .fq = kAdxFq},
+    Candidate{{"adx", Backend::adx},
               [](const CpuFeatures& cpu) { return cpu.bmi2 && cpu.adx; },
               "BMI2 and ADX"},
-    Candidate{{.name = "avx2fma",
-               .fr = kAvx2FmaFr,
-               .fq = kAvx2FmaFq,
-               .g1_addition = &kAvx2FmaG1Addition,
-               .g2_addition = &kAvx2FmaG2Addition,
-               .ntt = &kAvx2FmaNtt},
+    Candidate{{"avx2fma", Backend::avx2fma},
               [](const CpuFeatures& cpu) { return cpu.avx2fma; },
               "AVX2 and FMA",
               [](const CpuFeatures& cpu) { return cpu.fast_fma; }},
-    Candidate{{.name = "avx512ifma",
-               .fr = kAvx512IfmaFr,
-               .fq = kAvx512IfmaFq,
-               .g1_addition = &kAvx512IfmaG1Addition,
-               .g2_addition = &kAvx512IfmaG2Addition,
-               .ntt = &kAvx512IfmaNtt,
-               .pairing = &kAvx512IfmaPairing},
+    Candidate{{"avx512ifma", Backend::avx512ifma},
               [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
               "AVX-512 F, DQ, VBMI2 and IFMA",
               [](const CpuFeatures& cpu) { return cpu.fast_ifma; }},
 #elif defined(__wasm_relaxed_simd__)
-    Candidate{{.name = "relaxed",
-               .fr = kRelaxedFr,
-               .fq = kRelaxedFq,
-               .g1_addition = &kRelaxedG1Addition,
-               .g2_addition = &kRelaxedG2Addition,
-               .ntt = &kRelaxedNtt},
-              [](const CpuFeatures& cpu) { return cpu.fused; },
-              "FMA"},
+    Candidate{
+        {"relaxed", Backend::relaxed}, [](const CpuFeatures& cpu) { return cpu.fused; }, "FMA"},
 #elif defined(__wasm__)
-    Candidate{{.name = "simd128",
-               .fr = kSimd128Fr,
-               .fq = kSimd128Fq,
-               .g1_addition = &kSimd128G1Addition,
-               .g2_addition = &kSimd128G2Addition},
-              [](const CpuFeatures&) { return true; },
-              "nothing"},
+    Candidate{{"simd128", Backend::simd128}, [](const CpuFeatures&) { return true; }, "nothing"},
 #endif
 };
 

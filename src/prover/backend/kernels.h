@@ -1,39 +1,23 @@
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string_view>
 
 #include "base/result.h"
-#include "prover/backend/addition_kernels.h"
-#include "prover/backend/field_kernels.h"
-#include "prover/backend/ntt_kernels.h"
-#include "prover/backend/pairing_kernels.h"
-#include "prover/field/field.h"
 
+// Chooses the backend, which is the implementation of the arithmetic for one instruction set.
 namespace zkp::prover::backend {
 
-// A backend: everything in the prover whose implementation depends on the CPU.
-// The program chooses one when it starts, and passes it to every function that needs it. All
-// backends give the same bits.
-// If a pointer is null, `curve` and `poly` use their general algorithm, which calls `fr` and `fq`.
+enum class Backend : std::uint8_t { portable, arm64, adx, avx2fma, avx512ifma, relaxed, simd128 };
+
+// Stands for the kernels of one backend, on all curves; tables.h finds their functions. A program
+// chooses them when it starts, and passes them to every function that needs them. All backends give
+// the same results.
 struct Kernels {
   const char* name;
-  const FieldKernels<field::Fr>& fr;
-  const FieldKernels<field::Fq>& fq;
-  const AdditionKernel<4>* g1_addition = nullptr;  // for MSM and other scalar multiplications
-  const AdditionKernel<8>* g2_addition = nullptr;
-  const NttKernel* ntt = nullptr;
-  const PairingKernel* pairing = nullptr;
+  Backend backend;
 };
-
-template <class Field>
-const FieldKernels<Field>& kernels_for(const Kernels& kernels) {
-  if constexpr (std::is_same_v<Field, field::Fr>) {
-    return kernels.fr;
-  } else {
-    return kernels.fq;
-  }
-}
 
 struct CpuFeatures {
   bool arm64 = false;

@@ -101,8 +101,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const Arrays<Fq> fq(input);
   for (const Kernels* kernels : kTested) {
     const FloatingPointSettings unusual(settings);
-    check(kernels->fr, fr);
-    check(kernels->fq, fq);
+    check(tables_of(*kernels).fr, fr);
+    check(tables_of(*kernels).fq, fq);
   }
   return 0;
 }

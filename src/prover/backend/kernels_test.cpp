@@ -1,8 +1,7 @@
-#include "prover/backend/kernels.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "prover/backend/tables.h"
 #include "prover/backend/testing_limbs.h"
 
 #if defined(__x86_64__)
@@ -318,10 +317,10 @@ TEST(AllKernels, HaveTheKernelsThatTheirInstructionSetMakesFaster) {
     const Kernels& kernels = *choice.kernels;
     const bool ifma = std::string_view(kernels.name) == "avx512ifma";
     const bool vectors = ifma || std::string_view(kernels.name) == "avx2fma";
-    EXPECT_EQ(kernels.g1_addition != nullptr, vectors) << kernels.name;
-    EXPECT_EQ(kernels.g2_addition != nullptr, vectors) << kernels.name;
-    EXPECT_EQ(kernels.ntt != nullptr, vectors) << kernels.name;
-    EXPECT_EQ(kernels.pairing != nullptr, ifma) << kernels.name;
+    EXPECT_EQ(tables_of(kernels).g1_addition != nullptr, vectors) << kernels.name;
+    EXPECT_EQ(tables_of(kernels).g2_addition != nullptr, vectors) << kernels.name;
+    EXPECT_EQ(tables_of(kernels).ntt != nullptr, vectors) << kernels.name;
+    EXPECT_EQ(tables_of(kernels).pairing != nullptr, ifma) << kernels.name;
   }
 }
 

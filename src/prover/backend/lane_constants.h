@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "prover/curves/this_curve.h"
+
 // Constants for arithmetic on the lanes of a vector; see lanes.h. Everything here has internal
 // linkage.
 namespace zkp::prover::backend {
@@ -75,19 +77,10 @@ constexpr Constant limbwise_difference(const Constant& a, const Constant& b) {
   return result;
 }
 
-struct FrPrime {
-  static constexpr std::uint64_t kModulus[kWords] = {0x43e1f593f0000001, 0x2833e84879b97091,
-                                                     0xb85045b68181585d, 0x30644e72e131a029};
-};
-
-struct FqPrime {
-  static constexpr std::uint64_t kModulus[kWords] = {0x3c208c16d87cfd47, 0x97816a916871ca8d,
-                                                     0xb85045b68181585d, 0x30644e72e131a029};
-};
-
 // Constants for arithmetic modulo a prime p < 2^254.
 template <class Prime>
 struct Modulus {
+  static_assert(sizeof(Prime::kModulus) == 8 * kWords && Prime::kModulus[kWords - 1] >> 62 == 0);
   static constexpr Constant kValue = split(Prime::kModulus);
   // -p^-1 mod 2^52, by Newton's iteration.
   static constexpr std::uint64_t kInverse = [] {

@@ -11,21 +11,22 @@ inline constexpr std::size_t kMaxPairs = 128;  // of one call
 
 // One pair of a Miller loop.
 struct LanePair {
-  PointWords<4> g1;                // infinity: the pair contributes 1
-  PointWords<8> addends[4];        // by Addend, of miller_steps.h
-  std::uint64_t x[8], y[8], z[8];  // out: the multiple of the point of G2 after the loop
+  PointWords<kFqWords> g1;           // infinity: the pair contributes 1
+  PointWords<kFq2Words> addends[4];  // by Addend, of miller_steps.h
+  std::uint64_t x[kFq2Words], y[kFq2Words],
+      z[kFq2Words];  // out: the multiple of the point of G2 after the loop
 };
 
 // An element of Fq12, in the order of its coefficients in memory.
 struct Fq12Words {
-  std::uint64_t coefficient[6][8];
+  std::uint64_t coefficient[6][kFq2Words];
 };
 
 // (x, y, z) = (first + second * lambda) * point, for lambda of curve/endomorphism.h.
 struct LaneMultiplication {
-  PointWords<4> point;  // not infinity
+  PointWords<kFqWords> point;  // not infinity
   std::uint64_t first, second;
-  std::uint64_t x[4], y[4], z[4];  // out: Jacobian coordinates
+  std::uint64_t x[kFqWords], y[kFqWords], z[kFqWords];  // out: Jacobian coordinates
 };
 
 struct PairingKernel {

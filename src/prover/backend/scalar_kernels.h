@@ -24,15 +24,12 @@ constexpr Word negated_inverse(Word modulus) {
   return 0 - inverse;
 }
 
-struct FrModulus {
-  static constexpr Word kLimb[4] = {0x43e1f593f0000001, 0x2833e84879b97091, 0xb85045b68181585d,
-                                    0x30644e72e131a029};
-  static constexpr Word kInverse = negated_inverse(kLimb[0]);
-};
-
-struct FqModulus {
-  static constexpr Word kLimb[4] = {0x3c208c16d87cfd47, 0x97816a916871ca8d, 0xb85045b68181585d,
-                                    0x30644e72e131a029};
+// The assembly reads a copy of the modulus, which has internal linkage.
+template <class Params>
+struct Prime {
+  static_assert(sizeof(Params::kModulus) == sizeof(Value));
+  static constexpr Word kLimb[4] = {Params::kModulus[0], Params::kModulus[1], Params::kModulus[2],
+                                    Params::kModulus[3]};
   static constexpr Word kInverse = negated_inverse(kLimb[0]);
 };
 

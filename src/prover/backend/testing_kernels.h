@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/assert.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 
 #if defined(__x86_64__)
 #include <immintrin.h>

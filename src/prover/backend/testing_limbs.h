@@ -11,7 +11,7 @@ namespace zkp::prover::backend {
 template <class Field>
 Field with_extreme_limbs(unsigned pattern, std::size_t shift) {
   Field element{};
-  for (std::size_t bit = 0; bit < 254; ++bit) {
+  for (std::size_t bit = 0; bit < Field::kBits; ++bit) {
     const std::uint64_t value = pattern >> ((bit + shift) / 52) & 1;
     element.limb[bit / 64] |= value << (bit % 64);
   }

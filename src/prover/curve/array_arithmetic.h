@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
 namespace zkp::prover::curve {

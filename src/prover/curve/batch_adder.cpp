@@ -21,9 +21,9 @@ void invert_element(std::uint64_t* element) noexcept {
 template <class Params>
 const auto* addition_kernel(const backend::Kernels& kernels) {
   if constexpr (std::is_same_v<Params, G1Params>) {
-    return kernels.g1_addition;
+    return tables_of(kernels).g1_addition;
   } else {
-    return kernels.g2_addition;
+    return tables_of(kernels).g2_addition;
   }
 }
 

@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "prover/backend/addition_kernels.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
 namespace zkp::prover::curve {
@@ -26,7 +26,7 @@ template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_batch_adder(const backend::Kernels& kernels,
                                                      std::size_t capacity);
 
-// An adder that needs only kernels.fq.
+// An adder that needs only tables_of(kernels).fq.
 template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_array_adder(const backend::Kernels& kernels,
                                                      std::size_t capacity);

@@ -9,10 +9,8 @@
 namespace zkp::prover::curve {
 
 // Matching cube roots of 1 in Fq and Fr.
-inline constexpr Fq kBeta =
-    Fq::from_standard({0x5763473177fffffe, 0xd4f263f1acdb5c4f, 0x59e26bcea0d48bac, 0});
-inline constexpr Fr kLambda =
-    Fr::from_standard({0x8b17ea66b99c90dd, 0x5bfc41088d8daaa7, 0xb3c4d79d41a91758, 0});
+inline constexpr Fq kBeta = field::constant<Fq>(this_curve::kBeta);
+inline constexpr Fr kLambda = field::constant<Fr>(this_curve::kLambda);
 
 // On the twist, the other cube root belongs to lambda. REQUIRES: the point is in its group.
 inline G1Affine times_lambda(const G1Affine& p) { return {p.x * kBeta, p.y}; }

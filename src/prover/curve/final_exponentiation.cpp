@@ -9,7 +9,7 @@ namespace {
 
 // base^x. REQUIRES: the precondition of cyclotomic_squared(). The conjugate is then the inverse.
 Fq12 power_of_parameter(const Fq12& base) {
-  constexpr auto kDigits = non_adjacent_form<63, 4>(kBnParameter);
+  constexpr auto kDigits = non_adjacent_form<63, 4>(this_curve::kParameter);
   static_assert(kDigits.back() == 1);
   const Fq12 square = cyclotomic_squared(base);
   Fq12 odd_powers[4] = {base};  // 1, 3, 5, 7

@@ -8,7 +8,7 @@ namespace {
 // The bits of a scalar form a matrix: bit t * kColumns + j is in row t and column j. For each set
 // of rows, a point's table has the sum of 2^(t * kColumns) * point over the rows t of the set.
 constexpr std::size_t kRows = 6, kColumns = 43;
-static_assert(kRows * kColumns >= 254);
+static_assert(kRows * kColumns >= Fr::kBits);
 constexpr std::size_t kSets = std::size_t{1} << kRows;
 constexpr std::size_t kMaxPoints = 64;
 

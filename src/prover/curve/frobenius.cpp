@@ -1,6 +1,14 @@
 #include "prover/curve/frobenius.h"
 
+#include "prover/field/fq12.h"
+
 namespace zkp::prover::curve {
+
+// The twist is of type D: its b is that of the curve divided by xi.
+Fq2 G2Params::b() {
+  static const Fq2 kB = Fq2::one().times_non_residue().inverse() * G1Params::b();
+  return kB;
+}
 
 // A point of the twist is (x w^2, y w^3) on the curve over Fq12.
 G2Affine frobenius(const G2Affine& p) {

@@ -21,7 +21,7 @@ using backend::MultipleOf;
 using backend::PointWords;
 
 // The signed digits of 6 x + 2.
-constexpr auto kLoopDigits = non_adjacent_form<66>(field::Wide{6} * kBnParameter + 2);
+constexpr auto kLoopDigits = non_adjacent_form<66>(field::Wide{6} * this_curve::kParameter + 2);
 static_assert(kLoopDigits.back() == 1);
 
 // One line function for each doubling and addition: a doubling for each digit but the last, an
@@ -132,10 +132,10 @@ struct LineProducts {
 
 LanePair lane_pair(const PointPair& pair) {
   LanePair result{};
-  result.g1 = std::bit_cast<PointWords<4>>(pair.g1);
+  result.g1 = std::bit_cast<PointWords<backend::kFqWords>>(pair.g1);
   const Addends addends = addends_of(pair.g2);
   for (std::size_t i = 0; i < addends.size(); ++i) {
-    result.addends[i] = std::bit_cast<PointWords<8>>(addends[i]);
+    result.addends[i] = std::bit_cast<PointWords<backend::kFq2Words>>(addends[i]);
   }
   return result;
 }
@@ -188,7 +188,7 @@ MillerLoop miller_loop(std::span<const PointPair> pairs, std::span<const Prepare
 }
 
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::Kernels& kernels) {
-  const backend::PairingKernel* const kernel = kernels.pairing;
+  const backend::PairingKernel* const kernel = tables_of(kernels).pairing;
   if (kernel == nullptr) return miller_loop(pairs);
   MillerLoop loop{Fq12::one(), true};
   std::vector<LanePair> all = lane_pairs(pairs);

@@ -3,7 +3,7 @@
 #include <span>
 #include <vector>
 
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/pairing.h"
 
 namespace zkp::prover::curve {

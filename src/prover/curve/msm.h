@@ -7,7 +7,7 @@
 #include "base/random.h"
 #include "base/result.h"
 #include "base/unaligned_span.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
 namespace zkp::prover::curve {
@@ -50,7 +50,7 @@ MsmPlan plan_msm(std::span<const field::Uint256> scalars, std::size_t window_bit
 // The cost for this many random scalars.
 double msm_cost(std::size_t count);
 
-// The memory of msm() for this many points with scalars of 254 bits, without the inputs and the
+// The memory of msm() for this many points with scalars of full length, without the inputs and the
 // buffers.
 template <class Params>
 std::uint64_t msm_memory_bytes(std::size_t point_count);

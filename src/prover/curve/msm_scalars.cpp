@@ -22,13 +22,6 @@ Uint256 minus(const Uint256& a, const Uint256& b) {
   return difference;
 }
 
-std::size_t bits_of(const Uint256& value) {
-  for (std::size_t i = 4; i-- > 0;) {
-    if (value[i] != 0) return 64 * i + static_cast<std::size_t>(std::bit_width(value[i]));
-  }
-  return 0;
-}
-
 // One addition for each digit other than 0, except for the first one of each bucket, and two for each
 // bucket. A bucket also costs the time of one addition for cache misses. Each window costs a constant,
 // because its last batches are not full, and a time per term, for sorting.
@@ -99,14 +92,15 @@ Uint256 recode(const Uint256& magnitude, const Windows& windows) {
 }
 
 SignedScalar signed_of(const Uint256& scalar) {
-  if (scalar[3] == 0) return {scalar, bits_of(scalar), false};  // most wires of many circuits
+  if (scalar[3] == 0)
+    return {scalar, field::bit_length(scalar), false};  // most wires of many circuits
   ZKP_ASSERT(field::less_than(scalar, Fr::kModulus));
   Uint256 magnitude = minus(Fr::kModulus, scalar);
   const bool negative = field::less_than(magnitude, scalar);
   // Without a branch, which would be mispredicted half of the time.
   const std::uint64_t keep = std::uint64_t{0} - static_cast<std::uint64_t>(negative);
   for (std::size_t i = 0; i < 4; ++i) magnitude[i] ^= (magnitude[i] ^ scalar[i]) & ~keep;
-  return {magnitude, bits_of(magnitude), negative};
+  return {magnitude, field::bit_length(magnitude), negative};
 }
 
 MsmScalars::MsmScalars(std::span<const Uint256> scalars,

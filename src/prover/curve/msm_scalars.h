@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/secret.h"
-#include "prover/field/limbs.h"
+#include "prover/field/field.h"
 
 // The scalars of an MSM, as signed digits in windows.
 namespace zkp::prover::curve {
@@ -68,7 +68,8 @@ struct SortedEntries {
 };
 
 inline constexpr std::size_t kMaxWindowBits = 20;
-inline constexpr std::size_t kMaxScalarBits = 253;  // of a magnitude of signed_of()
+// The length of the largest magnitude that signed_of() returns.
+inline constexpr std::size_t kMaxScalarBits = field::Fr::kBits - 1;
 
 // The predicted cost of an MSM, from which the window width is chosen.
 struct MsmCost {

@@ -7,8 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "prover/backend/kernels.h"
 #include "prover/backend/miller_steps.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 #include "prover/field/fq12.h"
 
@@ -72,7 +72,7 @@ class EveryPairingKernel : public ::testing::TestWithParam<backend::KernelsChoic
     if (!GetParam().runs) GTEST_SKIP() << "this CPU lacks what it needs";
     if (kernel == nullptr) GTEST_SKIP() << "this backend has no PairingKernel";
   }
-  const backend::PairingKernel* kernel = GetParam().kernels->pairing;
+  const backend::PairingKernel* kernel = tables_of(*GetParam().kernels).pairing;
 };
 INSTANTIATE_TEST_SUITE_P(Kernels, EveryPairingKernel, testing::ValuesIn(backend::all_kernels()),
                          [](const auto& choice) { return choice.param.kernels->name; });

@@ -5,12 +5,7 @@
 namespace zkp::prover::curve {
 
 Fq G1Params::b() {
-  static constexpr Fq kB = Fq::from_u64(3);
-  return kB;
-}
-
-Fq2 G2Params::b() {
-  static const Fq2 kB = Fq2{Fq::from_u64(9), Fq::one()}.inverse() * Fq::from_u64(3);
+  static constexpr Fq kB = Fq::from_u64(this_curve::kB);
   return kB;
 }
 
@@ -79,10 +74,8 @@ JacobianPoint<Params> JacobianPoint<Params>::plus(const Affine& other) const {
 
 template <class Params>
 JacobianPoint<Params> JacobianPoint<Params>::times(const field::Uint256& scalar) const {
-  std::size_t bits = 256;
-  while (bits > 0 && !field::bit_of(scalar, bits - 1)) --bits;
   JacobianPoint result = infinity();
-  for (std::size_t i = bits; i-- > 0;) {
+  for (std::size_t i = field::bit_length(scalar); i-- > 0;) {
     result = result.doubled();
     if (field::bit_of(scalar, i)) result = result.plus(*this);
   }
@@ -98,21 +91,17 @@ bool JacobianPoint<Params>::equals(const JacobianPoint& other) const {
 }
 
 const G1Affine& g1_generator() {
-  static constexpr G1Affine kGenerator = {Fq::one(), Fq::from_u64(2)};
+  constexpr auto& kWords = this_curve::kG1Generator;
+  static constexpr G1Affine kGenerator = {field::constant<Fq>(kWords[0]),
+                                          field::constant<Fq>(kWords[1])};
   return kGenerator;
 }
 
-// EIP-197 names the same point.
 const G2Affine& g2_generator() {
+  constexpr auto& kWords = this_curve::kG2Generator;
   static constexpr G2Affine kGenerator = {
-      {Fq::from_standard(
-           {0x46debd5cd992f6ed, 0x674322d4f75edadd, 0x426a00665e5c4479, 0x1800deef121f1e76}),
-       Fq::from_standard(
-           {0x97e485b7aef312c2, 0xf1aa493335a9e712, 0x7260bfb731fb5d25, 0x198e9393920d483a})},
-      {Fq::from_standard(
-           {0x4ce6cc0166fa7daa, 0xe3d1e7690c43d37b, 0x4aab71808dcb408f, 0x12c85ea5db8c6deb}),
-       Fq::from_standard(
-           {0x55acdadcd122975b, 0xbc4b313370b38ef3, 0xec9e99ad690c3395, 0x090689d0585ff075})}};
+      {field::constant<Fq>(kWords[0]), field::constant<Fq>(kWords[1])},
+      {field::constant<Fq>(kWords[2]), field::constant<Fq>(kWords[3])}};
   return kGenerator;
 }
 

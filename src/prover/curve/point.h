@@ -1,12 +1,13 @@
 #pragma once
 
+#include <numeric>
 #include <vector>
 
 #include "prover/field/fq2.h"
 
-// The groups G1 and G2 of BN254, both of prime order r.
-//   G1: all points of the curve y^2 = x^3 + 3 over Fq
-//   G2: a subgroup of the twist y^2 = x^3 + 3 / (9 + u) over Fq2; see is_in_subgroup()
+// The two groups of the pairing, which both have the prime order r. G1 consists of points of the
+// curve y^2 = x^3 + b over Fq, and G2 of points of its twist over Fq2. Other points may lie on
+// these curves too; see is_in_subgroup().
 namespace zkp::prover::curve {
 
 using field::Fq;
@@ -26,8 +27,9 @@ struct G2Params {
 
 // Affine coordinates. Infinity is (0, 0), which is on neither curve. snarkjs' files use the same
 // convention.
+// A point has no padding, so that files can be mapped, and is aligned as well as its size allows.
 template <class Params>
-struct alignas(64) AffinePoint {
+struct alignas(std::gcd(2 * sizeof(typename Params::Coordinate), 64)) AffinePoint {
   using Coordinate = typename Params::Coordinate;
   Coordinate x, y;
 

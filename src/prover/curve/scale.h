@@ -6,7 +6,7 @@
 #include <stop_token>
 
 #include "base/result.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
 // Multiplications of many points. Variable time. They run on the threads of the calling tbb arena.

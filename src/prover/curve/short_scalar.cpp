@@ -30,12 +30,13 @@ void multiply_in_lanes(std::span<const G1Affine> points, std::span<const ShortSc
   std::array<backend::LaneMultiplication, kPairingLanes> lanes;
   for (std::size_t i = 0; i < lanes.size(); ++i) {
     const bool there = i < points.size();
-    lanes[i].point = std::bit_cast<backend::PointWords<4>>(there ? points[i] : g1_generator());
+    lanes[i].point =
+        std::bit_cast<backend::PointWords<Fq::kWords>>(there ? points[i] : g1_generator());
     lanes[i].first = there ? scalars[i].first : 0;
     lanes[i].second = there ? scalars[i].second : 0;
   }
   kernel.multiply(kBeta.limb.data(), lanes.data());
-  const auto fq = [](const std::uint64_t(&words)[4]) { return std::bit_cast<Fq>(words); };
+  const auto fq = [](const std::uint64_t(&words)[Fq::kWords]) { return std::bit_cast<Fq>(words); };
   for (std::size_t i = 0; i < points.size(); ++i) {
     results[i] = {fq(lanes[i].x), fq(lanes[i].y), fq(lanes[i].z)};
   }
@@ -56,7 +57,7 @@ std::vector<G1> multiply_batch(std::span<const G1Affine> points,
                                const backend::Kernels& kernels) {
   ZKP_ASSERT(points.size() == scalars.size());
   std::vector<G1> results(points.size());
-  const backend::PairingKernel* const kernel = kernels.pairing;
+  const backend::PairingKernel* const kernel = tables_of(kernels).pairing;
   for (std::size_t i = 0; i < points.size(); i += kPairingLanes) {
     const std::size_t count = std::min(kPairingLanes, points.size() - i);
     if (kernel != nullptr) {

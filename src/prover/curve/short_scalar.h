@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/random.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
 // Multiplication of points of G1 by random scalars of 128 bits. The endomorphism of endomorphism.h

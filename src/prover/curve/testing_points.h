@@ -12,7 +12,7 @@ namespace zkp::prover::curve {
 // The first point of G1 whose x is `from`, from + 1 and so on.
 inline G1Affine point_at_or_after(Fq from) {
   for (Fq x = from;; x += Fq::one()) {
-    const Fq square = x.squared() * x + Fq::from_u64(3);
+    const Fq square = x.squared() * x + G1Params::b();
     if (const auto y = square_root(square)) return {x, *y};
   }
 }
@@ -28,8 +28,8 @@ std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& gen
 
 inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
   std::vector<G1Affine> points = points_that_meet(g1_generator());
-  for (std::size_t bit = 0; bit < 254; ++bit) {  // limbs of all zeros and all ones, as stored
-    field::Uint256 limbs{};
+  for (std::size_t bit = 0; bit < Fq::kBits; ++bit) {  // limbs of all zeros and all ones, as stored
+    Fq::Integer limbs{};
     limbs[bit / 64] = std::uint64_t{1} << (bit % 64);
     points.push_back(point_at_or_after(Fq{field::reduce_once(limbs, Fq::kModulus)}));
     points.push_back(point_at_or_after(-points.back().x));

@@ -1,11 +1,10 @@
 #pragma once
 
-// The extension tower of the pairing, as templates over an implementation of Fq2:
-//   Fq6  = Fq2[v] / (v^3 - (9 + u))
+// The tower of extension fields for the pairing, as templates over an implementation of Fq2:
+//   Fq6  = Fq2[v] / (v^3 - xi), where Fq2::times_non_residue() multiplies by xi
 //   Fq12 = Fq6[w] / (w^2 - v)
-// fq12.h instantiates it for one element, and the SIMD backend for one element in each lane of a
-// vector.
-// Includes nothing, because that backend's file must not contain the project's inline functions.
+// fq12.h instantiates it for one element, and a SIMD backend for one element in each lane of a
+// vector. It includes no header, because that backend must not contain other inline functions.
 namespace zkp::prover::field {
 
 template <class Fq2>
@@ -36,7 +35,7 @@ Fq6Of<Fq2> operator-(const Fq6Of<Fq2>& a) {
   return {-a.c0, -a.c1, -a.c2};
 }
 
-// Karatsuba: six multiplications in Fq2.
+// Karatsuba's method takes six multiplications in Fq2.
 template <class Fq2>
 Fq6Of<Fq2> operator*(const Fq6Of<Fq2>& a, const Fq6Of<Fq2>& b) {
   const Fq2 t0 = a.c0 * b.c0;
@@ -57,7 +56,7 @@ Fq6Of<Fq2> scaled(const Fq6Of<Fq2>& a, const Fq2& factor) {
   return {a.c0 * factor, a.c1 * factor, a.c2 * factor};
 }
 
-// a * (b0 + b1 v): five multiplications in Fq2.
+// Returns a * (b0 + b1 v), with five multiplications in Fq2.
 template <class Fq2>
 Fq6Of<Fq2> times_sparse(const Fq6Of<Fq2>& a, const Fq2& b0, const Fq2& b1) {
   const Fq2 low = a.c0 * b0;
@@ -92,7 +91,7 @@ Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const LineOf<Fq2>& line) {
   return {low + times_v(high), cross - low - high};
 }
 
-// 1 + slope * w + offset * w^3.
+// A line function whose constant is 1.
 template <class Fq2>
 struct MonicLineOf {
   Fq2 slope, offset;

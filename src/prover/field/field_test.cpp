@@ -37,11 +37,9 @@ std::vector<Field> edge_values() {
                                Field{Field::kR},
                                Field::from_standard(Field::kR),
                                Field::from_standard(Field::kRSquared)};
-  Uint256 half = Field::kModulus;  // (p - 1) / 2
-  for (std::size_t i = 0; i < 4; ++i) half[i] = half[i] >> 1 | (i < 3 ? half[i + 1] << 63 : 0);
-  values.push_back(Field::from_standard(half));
-  for (std::size_t i = 0; i < 256; ++i) {
-    Uint256 power{};
+  values.push_back(Field::from_standard(divided_by(Field::kModulus, 2)));
+  for (std::size_t i = 0; i < Field::kBits; ++i) {
+    typename Field::Integer power{};
     power[i / 64] = std::uint64_t{1} << (i % 64);
     if (!less_than(power, Field::kModulus)) continue;
     values.push_back(Field::from_standard(power));
@@ -62,22 +60,40 @@ base::Result<Field> from(const base::Bytes& bytes) {
   return Field::from_bytes(std::span<const std::uint8_t, Field::kBytes>(bytes));
 }
 
-// p + add, in little-endian bytes.
+// Returns p + add, in little-endian bytes.
 template <class Field>
 base::Bytes modulus_plus(std::uint64_t add) {
   base::Bytes bytes(Field::kBytes);
-  for (std::size_t i = 0; i < 4; ++i) {
+  for (std::size_t i = 0; i < Field::kWords; ++i) {
     base::store_le(&bytes[8 * i], Field::kModulus[i] + (i == 0 ? add : 0));
   }
   return bytes;
 }
 
 template <class Field>
-class BothFields : public testing::Test {};
-using Fields = testing::Types<Fr, Fq>;
-TYPED_TEST_SUITE(BothFields, Fields);
+class EachField : public testing::Test {};
+// Fields of other sizes: the Mersenne prime 2^61 - 1, and the two fields of BLS12-381. The scalar
+// field of that curve has only one spare bit.
+struct OneWord {
+  static constexpr const char* kName = "F61";
+  static constexpr std::uint64_t kModulus[] = {0x1fffffffffffffff};
+};
+struct OneSpareBit {
+  static constexpr const char* kName = "F255";
+  static constexpr std::uint64_t kModulus[] = {0xffffffff00000001, 0x53bda402fffe5bfe,
+                                               0x3339d80809a1d805, 0x73eda753299d7d48};
+};
+struct SixWords {
+  static constexpr const char* kName = "F381";
+  static constexpr std::uint64_t kModulus[] = {0xb9feffffffffaaab, 0x1eabfffeb153ffff,
+                                               0x6730d2a0f6b0f624, 0x64774b84f38512bf,
+                                               0x4b1ba7b6434bacd7, 0x1a0111ea397fe69a};
+};
+using Fields =
+    testing::Types<Fr, Fq, PrimeField<OneWord>, PrimeField<OneSpareBit>, PrimeField<SixWords>>;
+TYPED_TEST_SUITE(EachField, Fields);
 
-TYPED_TEST(BothFields, LawsOfAField) {
+TYPED_TEST(EachField, LawsOfAField) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("laws", [] {
     const auto a = arbitrary<Field>();
@@ -97,7 +113,7 @@ TYPED_TEST(BothFields, LawsOfAField) {
   }));
 }
 
-TYPED_TEST(BothFields, LawsHoldAtTheEdges) {
+TYPED_TEST(EachField, LawsHoldAtTheEdges) {
   using Field = TypeParam;
   const std::vector<Field> values = edge_values<Field>();
   for (const Field& a : values) {
@@ -118,7 +134,7 @@ TYPED_TEST(BothFields, LawsHoldAtTheEdges) {
 }
 
 // Constant evaluation does not use the assembly, so it is an independent reference.
-TYPED_TEST(BothFields, ConstantEvaluationGivesTheSame) {
+TYPED_TEST(EachField, ConstantEvaluationGivesTheSame) {
   using Field = TypeParam;
   static constexpr Field kA = -Field::from_u64(3);
   static constexpr Field kB = -Field::from_u64(5).inverse();
@@ -135,15 +151,15 @@ TYPED_TEST(BothFields, ConstantEvaluationGivesTheSame) {
   EXPECT_EQ(a.inverse(), kInverse);
 }
 
-TYPED_TEST(BothFields, ProductTakesAnySecondFactor) {
+TYPED_TEST(EachField, ProductTakesAnySecondFactor) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("unreduced factor", [] {
-    Uint256 any;
+    typename Field::Integer any;
     for (std::uint64_t& word : any) {
       word = *rc::gen::element(~std::uint64_t{0}, *rc::gen::arbitrary<std::uint64_t>());
     }
     const Field value = arbitrary<Field>();
-    Uint256 reduced = any;
+    typename Field::Integer reduced = any;
     while (!less_than(reduced, Field::kModulus)) reduced = reduce_once(reduced, Field::kModulus);
     RC_ASSERT(Field::montgomery_multiply(value.limb, any) ==
               Field::montgomery_multiply(value.limb, reduced));
@@ -151,25 +167,28 @@ TYPED_TEST(BothFields, ProductTakesAnySecondFactor) {
 }
 
 template <class Params>
-void expect_same_with_short_limbs(const PrimeField<Params>& a, const Uint256& b) {
+void expect_same_with_short_limbs(const PrimeField<Params>& a,
+                                  const typename PrimeField<Params>::Integer& b) {
   EXPECT_EQ(short_limbs::montgomery_multiply<Params>(a.limb, b),
             PrimeField<Params>::montgomery_multiply(a.limb, b));
 }
 
-TYPED_TEST(BothFields, ShortLimbsGiveTheSameProduct) {
+TYPED_TEST(EachField, ShortLimbsGiveTheSameProduct) {
   using Field = TypeParam;
-  constexpr std::uint64_t kOnes = ~std::uint64_t{0};
+  typename Field::Integer ones;
+  ones.fill(~std::uint64_t{0});
   std::vector<Field> values = edge_values<Field>();
-  values.push_back(Field{{kOnes, kOnes, kOnes, Field::kModulus[3] - 1}});
+  values.push_back(Field{ones});
+  values.back().limb.back() = Field::kModulus.back() - 1;
   SeededRandom random(1);
   for (int i = 0; i < 100; ++i) values.push_back(Field::random(random));
   for (const Field& a : values) {
-    expect_same_with_short_limbs(a, {kOnes, kOnes, kOnes, kOnes});
+    expect_same_with_short_limbs(a, ones);
     for (const Field& b : values) expect_same_with_short_limbs(a, b.limb);
   }
 }
 
-TYPED_TEST(BothFields, PowerAndInverse) {
+TYPED_TEST(EachField, PowerAndInverse) {
   using Field = TypeParam;
   const Field a = Field::from_u64(7);
   EXPECT_EQ(a.power(0), Field::one());
@@ -182,15 +201,13 @@ TYPED_TEST(BothFields, PowerAndInverse) {
   EXPECT_TRUE(a.power(Field::kModulus) == a);  // Fermat
 }
 
-// this^(p-2)
+// Returns value^(p - 2).
 template <class Field>
 Field inverse_by_fermat(const Field& value) {
-  Uint256 exponent = Field::kModulus;
-  exponent[0] -= 2;
-  return value.power(exponent);
+  return value.power((-Field::from_u64(2)).to_standard());
 }
 
-TYPED_TEST(BothFields, InverseIsFermats) {
+TYPED_TEST(EachField, InverseIsFermats) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("inverse", [] {
     const auto value = arbitrary<Field>();
@@ -203,12 +220,12 @@ TYPED_TEST(BothFields, InverseIsFermats) {
 }
 
 // If the upper bits of both numbers are equal, the steps may compare them wrongly.
-TYPED_TEST(BothFields, InverseOfWhatIsStoredNearAFractionOfTheModulus) {
+TYPED_TEST(EachField, InverseOfWhatIsStoredNearAFractionOfTheModulus) {
   using Field = TypeParam;
-  const Field one{{1, 0, 0, 0}};
+  const Field one{{1}};
   for (const std::uint64_t divisor : {1U, 2U, 3U, 5U, 7U, 16U}) {
     const Field fraction = one * Field::from_u64(divisor).inverse();
-    for (Field step = one; step.limb[3] == 0; step = step.doubled()) {
+    for (Field step = one; bit_length(step.limb) + 60 <= Field::kBits; step = step.doubled()) {
       for (const Field& value : {fraction - step, fraction + step, fraction - step - one,
                                  fraction + step + one, -fraction + step}) {
         EXPECT_EQ(value.inverse(), inverse_by_fermat(value)) << value.to_decimal();
@@ -217,7 +234,7 @@ TYPED_TEST(BothFields, InverseOfWhatIsStoredNearAFractionOfTheModulus) {
   }
 }
 
-TYPED_TEST(BothFields, BatchInverseKeepsZeros) {
+TYPED_TEST(EachField, BatchInverseKeepsZeros) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("batch inverse", [] {
     std::vector<Field> values(*rc::gen::inRange<std::size_t>(0, 20));
@@ -232,7 +249,7 @@ TYPED_TEST(BothFields, BatchInverseKeepsZeros) {
   }));
 }
 
-TYPED_TEST(BothFields, BytesAndDecimalsComeBack) {
+TYPED_TEST(EachField, BytesAndDecimalsComeBack) {
   using Field = TypeParam;
   EXPECT_TRUE(rc::check("round trips", [] {
     const auto value = arbitrary<Field>();
@@ -245,7 +262,7 @@ TYPED_TEST(BothFields, BytesAndDecimalsComeBack) {
   }
 }
 
-TYPED_TEST(BothFields, BytesOfTheModulusAndAboveAreRefused) {
+TYPED_TEST(EachField, BytesOfTheModulusAndAboveAreRefused) {
   using Field = TypeParam;
   const base::Bytes largest = bytes_of(-Field::one());
   EXPECT_EQ(*from<Field>(largest), -Field::one());
@@ -258,15 +275,17 @@ TYPED_TEST(BothFields, BytesOfTheModulusAndAboveAreRefused) {
   }
 }
 
-TYPED_TEST(BothFields, DecimalsThatAreNotANumberBelowTheModulusAreRefused) {
+TYPED_TEST(EachField, DecimalsThatAreNotANumberBelowTheModulusAreRefused) {
   using Field = TypeParam;
-  // 2^256 - 1, 2^256 and more; then texts that are not canonical numbers.
-  for (const char* text :
-       {"115792089237316195423570985008687907853269984665640564039457584007913129639935",
-        "115792089237316195423570985008687907853269984665640564039457584007913129639936",
-        "999999999999999999999999999999999999999999999999999999999999999999999999999999",
-        "1000000000000000000000000000000000000000000000000000000000000000000000000000000", "", "-1",
-        "+1", " 1", "1 ", "0x1", "1e3", "1.0", "00", "01", "a"}) {
+  typename Field::Integer ones;
+  ones.fill(~std::uint64_t{0});
+  const std::string largest = decimal_text(ones);
+  std::string overflow = largest;
+  ++overflow.back();
+  for (const std::string& text : std::vector<std::string>{
+           decimal_text(Field::kModulus), largest, overflow, std::string(largest.size(), '9'),
+           "1" + std::string(largest.size(), '0'), "", "-1", "+1", " 1", "1 ", "0x1", "1e3", "1.0",
+           "00", "01", "a"}) {
     const auto result = Field::from_decimal(text);
     ASSERT_FALSE(result.ok()) << text;
     EXPECT_EQ(result.error().code, ErrorCode::invalid_argument);
@@ -275,7 +294,7 @@ TYPED_TEST(BothFields, DecimalsThatAreNotANumberBelowTheModulusAreRefused) {
   EXPECT_EQ(*Field::from_decimal("10"), Field::from_u64(10));
 }
 
-TYPED_TEST(BothFields, RandomRefusesWhatIsNotBelowTheModulus) {
+TYPED_TEST(EachField, RandomRefusesWhatIsNotBelowTheModulus) {
   using Field = TypeParam;
   // First the modulus, which must be rejected, then 42.
   base::Bytes bytes = modulus_plus<Field>(0);
@@ -285,12 +304,12 @@ TYPED_TEST(BothFields, RandomRefusesWhatIsNotBelowTheModulus) {
   EXPECT_EQ(Field::random(random), Field::from_u64(42));
 }
 
-TYPED_TEST(BothFields, RandomReachesTheWholeRange) {
+TYPED_TEST(EachField, RandomReachesTheWholeRange) {
   using Field = TypeParam;
   SeededRandom random(1);
   int upper_half = 0;
   for (int i = 0; i < 1000; ++i) {
-    upper_half += Field::random(random).to_standard()[3] > Field::kModulus[3] / 2;
+    upper_half += Field::random(random).to_standard().back() > Field::kModulus.back() / 2;
   }
   EXPECT_GT(upper_half, 400);
   EXPECT_LT(upper_half, 600);
@@ -343,6 +362,18 @@ TEST(Fq, KnownAnswersOfFfjavascript) {
                "4981989301399718763824236926036860580230696210879675403580531758033478962166");
   expect_known(a.power(65537),
                "2361163094633391593668829581205945735463803946433429362291496220529458722902");
+}
+
+// Python's integers gave these answers, for a = 3^500 and b = 5^400.
+TEST(SixWords, KnownAnswers) {
+  using Field = PrimeField<SixWords>;
+  const Field a = Field::from_u64(3).power(500), b = Field::from_u64(5).power(400);
+  expect_known(a * b,
+               "2875058563585893261087757136605148614596823021527126757171990737916253"
+               "123175201902791904926412927517932671061675403");
+  expect_known((a - b).inverse(),
+               "2414106874604542113519265438708754093639563324009823623751764625221341"
+               "858423949987119946649229533576717431811061595");
 }
 
 TEST(Fr, KnownBytesOfFfjavascript) {

@@ -13,7 +13,7 @@ Fq6 inverse(const Fq6& a) {
   return scaled({t0, t1, t2}, norm.inverse());
 }
 
-// An element low + high s of Fq4 = Fq2[s] / (s^2 - (9 + u)).
+// An element low + high s of Fq4 = Fq2[s] / (s^2 - xi).
 struct Fq4 {
   Fq2 low, high;
 };
@@ -25,19 +25,10 @@ Fq4 squared(const Fq4& a) {
 }
 
 std::array<Fq2, 6> frobenius_factors() {
-  constexpr Uint256 kExponent = [] {  // (q - 1) / 6; 6 divides q - 1
-    Uint256 quotient = Fq::kModulus;
-    Wide remainder = 0;
-    for (std::size_t i = quotient.size(); i-- > 0;) {
-      const Wide dividend = remainder << 64 | quotient[i];
-      quotient[i] = static_cast<std::uint64_t>(dividend / 6);
-      remainder = dividend % 6;
-    }
-    return quotient;
-  }();
+  constexpr Fq::Integer kExponent = divided_by(Fq::kModulus, 6);  // This is (q - 1) / 6.
   constexpr Fq2 kNonResidue = Fq2::one().times_non_residue();
   Fq2 factor = Fq2::one();
-  for (std::size_t i = 256; i-- > 0;) {
+  for (std::size_t i = Fq::kBits; i-- > 0;) {
     factor = factor.squared();
     if (bit_of(kExponent, i)) factor *= kNonResidue;
   }

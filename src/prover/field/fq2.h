@@ -15,7 +15,7 @@ struct Fq2 {
   friend constexpr Fq2 operator+(const Fq2& a, const Fq2& b) { return {a.c0 + b.c0, a.c1 + b.c1}; }
   friend constexpr Fq2 operator-(const Fq2& a, const Fq2& b) { return {a.c0 - b.c0, a.c1 - b.c1}; }
   friend constexpr Fq2 operator-(const Fq2& a) { return {-a.c0, -a.c1}; }
-  // Karatsuba: three multiplications in Fq.
+  // Karatsuba's method takes three multiplications in Fq.
   friend constexpr Fq2 operator*(const Fq2& a, const Fq2& b) {
     const Fq low = a.c0 * b.c0;
     const Fq high = a.c1 * b.c1;
@@ -35,10 +35,19 @@ struct Fq2 {
     const Fq norm_inverse = (c0.squared() + c1.squared()).inverse();
     return {c0 * norm_inverse, -(c1 * norm_inverse)};
   }
-  // *this * (9 + u), the cubic non-residue that defines Fq6.
+  template <std::uint64_t Factor>
+  [[nodiscard]] constexpr Fq2 times() const {
+    if constexpr (Factor == 1) {
+      return *this;
+    } else {
+      const Fq2 even_multiple = times<Factor / 2>().doubled();
+      return Factor % 2 == 0 ? even_multiple : even_multiple + *this;
+    }
+  }
+  // Multiplies by xi = k + u, the non-residue that defines Fq6. k is a small number.
   [[nodiscard]] constexpr Fq2 times_non_residue() const {
-    const Fq2 nine = doubled().doubled().doubled() + *this;
-    return {nine.c0 - c1, nine.c1 + c0};
+    const Fq2 multiple = times<this_curve::kNonResidueRealPart>();
+    return {multiple.c0 - c1, multiple.c1 + c0};
   }
 };
 

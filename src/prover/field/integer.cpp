@@ -11,10 +11,10 @@
 namespace zkp::prover::field {
 namespace {
 
-// A round number has at most so many digits before its trailing zeros.
+// A round number has at most this many digits before its trailing zeros.
 constexpr std::size_t kMaxRoundDigits = 12;
 
-// ECMAScript's WhiteSpace and LineTerminator.
+// These are ECMAScript's WhiteSpace and LineTerminator characters.
 constexpr auto kWhiteSpace = std::to_array<std::string_view>(
     {" ",      "\t",     "\n",     "\v",     "\f",     "\r",     "\u00a0", "\u1680", "\u2000",
      "\u2001", "\u2002", "\u2003", "\u2004", "\u2005", "\u2006", "\u2007", "\u2008", "\u2009",
@@ -31,7 +31,7 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-// 16 if `c` is not a hexadecimal digit.
+// Returns 16 if `c` is not a hexadecimal digit.
 std::uint64_t digit_of(char c) {
   if (c >= '0' && c <= '9') return static_cast<std::uint64_t>(c - '0');
   if (c >= 'a' && c <= 'f') return static_cast<std::uint64_t>(c - 'a') + 10;
@@ -49,7 +49,7 @@ Uint256 magnitude_of(std::string_view digits, std::uint64_t radix) {
   return number;
 }
 
-// `number` stays in standard form: its product with a factor in Montgomery form is in standard form.
+// `number` stays in standard form, because the other factor of each product is in Montgomery form.
 Uint256 residue_of(std::string_view digits, std::uint64_t radix) {
   const Fr factor = Fr::from_u64(radix);
   Fr number;
@@ -99,7 +99,7 @@ base::Result<Integer> integer_of_text(std::string_view text) {
   if (!integer) return not_an_integer(describe_text(text));
   if (text.starts_with('-') && integer->magnitude != Uint256{}) {
     integer->is_negative = true;
-    integer->residue = (-Fr{integer->residue}).limb;  // the same in both forms
+    integer->residue = (-Fr{integer->residue}).limb;  // Negation is the same in both forms.
   }
   return *integer;
 }

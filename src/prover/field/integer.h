@@ -6,14 +6,16 @@
 #include "base/result.h"
 #include "prover/field/limbs.h"
 
-// Integers as the JSON files of circom and snarkjs spell them. Errors are invalid_argument. They
-// name the cause, and never contain the value.
+// Parses integers as the JSON files of circom and snarkjs spell them. All errors are
+// invalid_argument. They name the cause, and never contain the value.
 namespace zkp::prover::field {
 
 // An integer of any size.
 struct Integer {
-  Uint256 magnitude{};  // 2^256 - 1 for all larger ones
-  Uint256 residue{};    // the integer mod r, in standard form
+  // The absolute value, or 2^256 - 1 if it is larger than that.
+  Uint256 magnitude{};
+  // The integer modulo r, in standard form.
+  Uint256 residue{};
   bool is_negative = false;
 
   [[nodiscard]] bool is_below(const Uint256& modulus) const {
@@ -21,19 +23,19 @@ struct Integer {
   }
 };
 
-// From here on a double, and so a number in JavaScript, does not hold every integer.
+// A double, and so a number in JavaScript, can hold every integer below this one.
 inline constexpr std::uint64_t kMinUnsafeInteger = std::uint64_t{1} << 53;
 
-// nullopt unless these are one or more digits of the radix. REQUIRES: radix <= 16.
+// Returns nullopt unless the text is one or more digits of the radix. REQUIRES: radix <= 16.
 std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t radix);
 
-// What JavaScript's BigInt(text) accepts: decimal digits with an optional sign, or digits after 0x,
-// 0o or 0b in either case, with white space around them. But an empty text is an error, not 0.
+// Accepts what JavaScript's BigInt(text) accepts: decimal digits with an optional sign, or digits
+// after 0x, 0o or 0b in either case, with white space around them. But an empty text is an error.
 base::Result<Integer> integer_of_text(std::string_view text);
 
-// A number that was written with a point or an exponent, such as 7.0 or 1e18. From
-// kMinUnsafeInteger on, only round numbers that a double holds exactly are accepted: any other is
-// most likely what is left of a longer one.
+// Converts a number that was written with a point or an exponent, such as 7.0 or 1e18. If it is
+// not less than kMinUnsafeInteger, it must be a round number that a double holds exactly. Any other
+// such number has most likely lost digits.
 base::Result<Integer> integer_of_double(double value);
 
 }  // namespace zkp::prover::field

@@ -1,19 +1,25 @@
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <type_traits>
 
+// Arithmetic on unsigned integers of a fixed number of 64-bit words, which are called limbs.
 namespace zkp::prover::field {
 
-// An unsigned integer of 256 bits: four 64-bit limbs, least significant first.
-using Uint256 = std::array<std::uint64_t, 4>;
+// The least significant limb comes first.
+template <std::size_t N>
+using Limbs = std::array<std::uint64_t, N>;
+
+// The type of scalars and of the values of a witness, on every curve.
+using Uint256 = Limbs<4>;
 
 __extension__ using Wide = unsigned __int128;
 
-// a + b + carry. `carry` is 0 or 1, and becomes the carry out. Compilers turn this into one adc
-// instruction.
+// Returns a + b + carry. `carry` is 0 or 1, and becomes the carry out. Compilers turn this into
+// one adc instruction.
 [[gnu::always_inline]] constexpr std::uint64_t add_carry(std::uint64_t a, std::uint64_t b,
                                                          std::uint64_t& carry) {
   const std::uint64_t partial = a + b;
@@ -22,8 +28,8 @@ __extension__ using Wide = unsigned __int128;
   return sum;
 }
 
-// a - b - borrow. `borrow` is 0 or 1, and becomes the borrow out. Compilers turn this into one sbb
-// instruction.
+// Returns a - b - borrow. `borrow` is 0 or 1, and becomes the borrow out. Compilers turn this into
+// one sbb instruction.
 [[gnu::always_inline]] constexpr std::uint64_t subtract_borrow(std::uint64_t a, std::uint64_t b,
                                                                std::uint64_t& borrow) {
   const std::uint64_t partial = a - b;
@@ -32,7 +38,7 @@ __extension__ using Wide = unsigned __int128;
   return difference;
 }
 
-// The lower 64 bits of sum + a * b + carry. `carry` becomes the upper 64 bits.
+// Returns the lower 64 bits of sum + a * b + carry. `carry` becomes the upper 64 bits.
 constexpr std::uint64_t multiply_add(std::uint64_t sum, std::uint64_t a, std::uint64_t b,
                                      std::uint64_t& carry) {
   const Wide wide = Wide{a} * b + sum + carry;
@@ -40,16 +46,18 @@ constexpr std::uint64_t multiply_add(std::uint64_t sum, std::uint64_t a, std::ui
   return static_cast<std::uint64_t>(wide);
 }
 
-// The five limbs of a * factor.
+// The product of an integer and one limb.
+template <std::size_t N>
 struct Row {
-  Uint256 limb;
+  Limbs<N> limb;
   std::uint64_t top;
 };
-[[gnu::always_inline]] constexpr Row multiply_by_limb(const Uint256& a, std::uint64_t factor) {
-  Row row{};
+template <std::size_t N>
+[[gnu::always_inline]] constexpr Row<N> multiply_by_limb(const Limbs<N>& a, std::uint64_t factor) {
+  Row<N> row{};
   std::uint64_t carry = 0;
   std::uint64_t high = 0;
-  for (std::size_t i = 0; i < 4; ++i) {
+  for (std::size_t i = 0; i < N; ++i) {
     const Wide wide = Wide{a[i]} * factor;
     row.limb[i] = add_carry(static_cast<std::uint64_t>(wide), high, carry);
     high = static_cast<std::uint64_t>(wide >> 64);
@@ -58,74 +66,94 @@ struct Row {
   return row;
 }
 
-constexpr bool less_than(const Uint256& a, const Uint256& b) {
+// Returns value / divisor, rounded down.
+template <std::size_t N>
+constexpr Limbs<N> divided_by(Limbs<N> value, std::uint64_t divisor) {
+  Wide remainder = 0;
+  for (std::size_t i = N; i-- > 0;) {
+    const Wide dividend = remainder << 64 | value[i];
+    value[i] = static_cast<std::uint64_t>(dividend / divisor);
+    remainder = dividend % divisor;
+  }
+  return value;
+}
+
+template <std::size_t N>
+constexpr bool less_than(const Limbs<N>& a, const Limbs<N>& b) {
   std::uint64_t borrow = 0;
-#pragma GCC unroll 4
-  for (std::size_t i = 0; i < 4; ++i) subtract_borrow(a[i], b[i], borrow);
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < N; ++i) subtract_borrow(a[i], b[i], borrow);
   return borrow != 0;
 }
 
-// value - modulus if value >= modulus, else value.
-[[gnu::always_inline]] constexpr Uint256 reduce_once(const Uint256& value, const Uint256& modulus) {
-  Uint256 reduced = value;
-  // Assembly, because compilers turn this into branches, which are mispredicted half of the time, or
-  // on ARM64 into twice as many instructions.
+// Returns value - modulus if that is not negative, and otherwise the value.
+template <std::size_t N>
+[[gnu::always_inline]] constexpr Limbs<N> reduce_once(const Limbs<N>& value,
+                                                      const Limbs<N>& modulus) {
+  Limbs<N> reduced = value;
+  // Four limbs get assembly. Compilers turn the code at the end into branches, which are
+  // mispredicted half of the time, or on ARM64 into twice as many instructions.
 #if defined(__x86_64__)
-  if (!std::is_constant_evaluated()) {
-    __asm__(
-        "subq %[m0], %[r0]\n\t"
-        "sbbq %[m1], %[r1]\n\t"
-        "sbbq %[m2], %[r2]\n\t"
-        "sbbq %[m3], %[r3]\n\t"
-        "cmovcq %[v0], %[r0]\n\t"
-        "cmovcq %[v1], %[r1]\n\t"
-        "cmovcq %[v2], %[r2]\n\t"
-        "cmovcq %[v3], %[r3]\n\t"
-        : [r0] "+&r"(reduced[0]), [r1] "+&r"(reduced[1]), [r2] "+&r"(reduced[2]),
-          [r3] "+&r"(reduced[3])
-        : [v0] "r"(value[0]), [v1] "r"(value[1]), [v2] "r"(value[2]), [v3] "r"(value[3]),
-          [m0] "r"(modulus[0]), [m1] "r"(modulus[1]), [m2] "r"(modulus[2]), [m3] "r"(modulus[3])
-        : "cc");
-    return reduced;
+  if constexpr (N == 4) {
+    if (!std::is_constant_evaluated()) {
+      __asm__(
+          "subq %[m0], %[r0]\n\t"
+          "sbbq %[m1], %[r1]\n\t"
+          "sbbq %[m2], %[r2]\n\t"
+          "sbbq %[m3], %[r3]\n\t"
+          "cmovcq %[v0], %[r0]\n\t"
+          "cmovcq %[v1], %[r1]\n\t"
+          "cmovcq %[v2], %[r2]\n\t"
+          "cmovcq %[v3], %[r3]\n\t"
+          : [r0] "+&r"(reduced[0]), [r1] "+&r"(reduced[1]), [r2] "+&r"(reduced[2]),
+            [r3] "+&r"(reduced[3])
+          : [v0] "r"(value[0]), [v1] "r"(value[1]), [v2] "r"(value[2]), [v3] "r"(value[3]),
+            [m0] "r"(modulus[0]), [m1] "r"(modulus[1]), [m2] "r"(modulus[2]), [m3] "r"(modulus[3])
+          : "cc");
+      return reduced;
+    }
   }
 #elif defined(__aarch64__)
-  if (!std::is_constant_evaluated()) {
-    __asm__(
-        "subs %[r0], %[v0], %[m0]\n\t"
-        "sbcs %[r1], %[v1], %[m1]\n\t"
-        "sbcs %[r2], %[v2], %[m2]\n\t"
-        "sbcs %[r3], %[v3], %[m3]\n\t"
-        "csel %[r0], %[v0], %[r0], cc\n\t"
-        "csel %[r1], %[v1], %[r1], cc\n\t"
-        "csel %[r2], %[v2], %[r2], cc\n\t"
-        "csel %[r3], %[v3], %[r3], cc\n\t"
-        : [r0] "=&r"(reduced[0]), [r1] "=&r"(reduced[1]), [r2] "=&r"(reduced[2]),
-          [r3] "=&r"(reduced[3])
-        : [v0] "r"(value[0]), [v1] "r"(value[1]), [v2] "r"(value[2]), [v3] "r"(value[3]),
-          [m0] "r"(modulus[0]), [m1] "r"(modulus[1]), [m2] "r"(modulus[2]), [m3] "r"(modulus[3])
-        : "cc");
-    return reduced;
+  if constexpr (N == 4) {
+    if (!std::is_constant_evaluated()) {
+      __asm__(
+          "subs %[r0], %[v0], %[m0]\n\t"
+          "sbcs %[r1], %[v1], %[m1]\n\t"
+          "sbcs %[r2], %[v2], %[m2]\n\t"
+          "sbcs %[r3], %[v3], %[m3]\n\t"
+          "csel %[r0], %[v0], %[r0], cc\n\t"
+          "csel %[r1], %[v1], %[r1], cc\n\t"
+          "csel %[r2], %[v2], %[r2], cc\n\t"
+          "csel %[r3], %[v3], %[r3], cc\n\t"
+          : [r0] "=&r"(reduced[0]), [r1] "=&r"(reduced[1]), [r2] "=&r"(reduced[2]),
+            [r3] "=&r"(reduced[3])
+          : [v0] "r"(value[0]), [v1] "r"(value[1]), [v2] "r"(value[2]), [v3] "r"(value[3]),
+            [m0] "r"(modulus[0]), [m1] "r"(modulus[1]), [m2] "r"(modulus[2]), [m3] "r"(modulus[3])
+          : "cc");
+      return reduced;
+    }
   }
 #endif
   std::uint64_t borrow = 0;
-#pragma GCC unroll 4
-  for (std::size_t i = 0; i < 4; ++i) reduced[i] = subtract_borrow(value[i], modulus[i], borrow);
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < N; ++i) reduced[i] = subtract_borrow(value[i], modulus[i], borrow);
   const std::uint64_t keep = std::uint64_t{0} - borrow;
-#pragma GCC unroll 4
-  for (std::size_t i = 0; i < 4; ++i) reduced[i] ^= (reduced[i] ^ value[i]) & keep;
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < N; ++i) reduced[i] ^= (reduced[i] ^ value[i]) & keep;
   return reduced;
 }
 
-// -odd^-1 mod 2^64, by Newton's iteration: each step doubles the correct bits.
+// Returns -1 / odd mod 2^64. Each step of Newton's iteration doubles the number of correct bits.
 constexpr std::uint64_t negated_inverse(std::uint64_t odd) {
   std::uint64_t inverse = 1;
   for (int i = 0; i < 6; ++i) inverse *= 2 - odd * inverse;
   return ~inverse + 1;
 }
 
-// 2^exponent mod modulus. REQUIRES: modulus < 2^255.
-constexpr Uint256 power_of_two(std::size_t exponent, const Uint256& modulus) {
-  Uint256 value{1, 0, 0, 0};
+// Returns 2^exponent mod modulus. REQUIRES: The top bit of the modulus is 0.
+template <std::size_t N>
+constexpr Limbs<N> power_of_two(std::size_t exponent, const Limbs<N>& modulus) {
+  Limbs<N> value{1};
   for (std::size_t i = 0; i < exponent; ++i) {
     std::uint64_t carry = 0;
     for (std::uint64_t& word : value) word = add_carry(word, word, carry);
@@ -134,8 +162,18 @@ constexpr Uint256 power_of_two(std::size_t exponent, const Uint256& modulus) {
   return value;
 }
 
-// The bit of weight 2^index. REQUIRES: index < 256.
-constexpr bool bit_of(const Uint256& value, std::size_t index) {
+// Returns the number of bits without the leading zeros.
+template <std::size_t N>
+constexpr std::size_t bit_length(const Limbs<N>& value) {
+  for (std::size_t i = N; i-- > 0;) {
+    if (value[i] != 0) return 64 * i + static_cast<std::size_t>(std::bit_width(value[i]));
+  }
+  return 0;
+}
+
+// Returns the bit of weight 2^index. REQUIRES: index < 64 N.
+template <std::size_t N>
+constexpr bool bit_of(const Limbs<N>& value, std::size_t index) {
   return ((value[index / 64] >> (index % 64)) & 1) != 0;
 }
 

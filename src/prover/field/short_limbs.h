@@ -2,54 +2,60 @@
 
 #include "prover/field/limbs.h"
 
-// Montgomery multiplication with nine limbs of 29 bits, for WebAssembly, which has neither products of
-// 128 bits nor carries. 18 products of such limbs fit into one word.
+// Montgomery multiplication with limbs of 29 bits, for WebAssembly, which has neither 128-bit
+// products nor carry flags. One word can hold the sum of 64 products of such limbs.
 namespace zkp::prover::field::short_limbs {
 
-inline constexpr std::size_t kCount = 9, kBits = 29;
+inline constexpr std::size_t kBits = 29;
 inline constexpr std::uint64_t kMask = (std::uint64_t{1} << kBits) - 1;
-using Short = std::array<std::uint64_t, kCount>;
+// The number of short limbs in an integer of N words.
+template <std::size_t N>
+inline constexpr std::size_t kCount = (64 * N + kBits - 1) / kBits;
 
-// value * 2^Shift
-template <std::size_t Shift = 0>
-[[gnu::always_inline]] constexpr Short split(const Uint256& value) {
-  Short limbs = {value[0] << Shift & kMask};
-#pragma GCC unroll 8
-  for (std::size_t i = 1; i < kCount; ++i) {
+// Returns value * 2^Shift in short limbs.
+template <std::size_t Shift = 0, std::size_t N>
+[[gnu::always_inline]] constexpr Limbs<kCount<N>> split(const Limbs<N>& value) {
+  Limbs<kCount<N>> limbs = {value[0] << Shift & kMask};
+#pragma GCC unroll 32
+  for (std::size_t i = 1; i < kCount<N>; ++i) {
     const std::size_t word = (i * kBits - Shift) / 64, bit = (i * kBits - Shift) % 64;
     limbs[i] = value[word] >> bit;
-    if (bit + kBits > 64 && word < 3) limbs[i] |= value[word + 1] << (64 - bit);
+    if (bit + kBits > 64 && word + 1 < N) limbs[i] |= value[word + 1] << (64 - bit);
     limbs[i] &= kMask;
   }
   return limbs;
 }
 
-// REQUIRES: the number is less than 2^256.
-[[gnu::always_inline]] constexpr Uint256 join(const Short& limbs) {
-  Uint256 value{};
-#pragma GCC unroll 9
-  for (std::size_t i = 0; i < kCount; ++i) {
+// REQUIRES: The number fits into N words.
+template <std::size_t N>
+[[gnu::always_inline]] constexpr Limbs<N> join(const Limbs<kCount<N>>& limbs) {
+  Limbs<N> value{};
+#pragma GCC unroll 32
+  for (std::size_t i = 0; i < kCount<N>; ++i) {
     const std::size_t word = i * kBits / 64, bit = i * kBits % 64;
     value[word] |= limbs[i] << bit;
-    if (bit + kBits > 64 && word < 3) value[word + 1] |= limbs[i] >> (64 - bit);
+    if (bit + kBits > 64 && word + 1 < N) value[word + 1] |= limbs[i] >> (64 - bit);
   }
   return value;
 }
 
-// As PrimeField::montgomery_multiply(): a * (32 b) / 2^261. The empty assembly statements keep the
-// order of the sums. The compiler's own needs more registers than there are, and 1.5 times as long.
-template <class Params>
-[[gnu::noinline]] Uint256 montgomery_multiply(const Uint256& a, const Uint256& b) {
-  constexpr Short kModulus = split(Params::kModulus);
-  constexpr std::uint64_t kInverse = negated_inverse(Params::kModulus[0]) & kMask;
-  const Short x = split(a);
-  Short t{};
+// Has the contract of PrimeField::montgomery_multiply(). b is shifted up, because the short limbs
+// together have more bits than the words. The empty assembly statements fix the order of the sums:
+// the compiler's own order runs out of registers, and takes 1.5 times as long.
+template <class Params, std::size_t N>
+[[gnu::noinline]] Limbs<N> montgomery_multiply(const Limbs<N>& a, const Limbs<N>& b) {
+  static_assert(2 * kCount<N> < 64);
+  constexpr Limbs<N> kWordsOfModulus = std::to_array(Params::kModulus);
+  constexpr auto kModulus = split(kWordsOfModulus);
+  constexpr std::uint64_t kInverse = negated_inverse(kWordsOfModulus[0]) & kMask;
+  const auto x = split(a);
+  Limbs<kCount<N>> t{};
 #pragma GCC unroll 1
-  for (const std::uint64_t y : split<kCount * kBits - 256>(b)) {
+  for (const std::uint64_t y : split<kCount<N> * kBits - 64 * N>(b)) {
     const std::uint64_t low = t[0] + x[0] * y;
     const std::uint64_t quotient = low * kInverse & kMask;
-#pragma GCC unroll 8
-    for (std::size_t i = 1; i < kCount; ++i) {
+#pragma GCC unroll 32
+    for (std::size_t i = 1; i < kCount<N>; ++i) {
       std::uint64_t sum = t[i] + x[i] * y;
       __asm__ volatile("" : "+r"(sum));
       sum += quotient * kModulus[i];
@@ -58,12 +64,12 @@ template <class Params>
     }
     t[0] += (low + quotient * kModulus[0]) >> kBits;
   }
-#pragma GCC unroll 8
-  for (std::size_t i = 1; i < kCount; ++i) {
+#pragma GCC unroll 32
+  for (std::size_t i = 1; i < kCount<N>; ++i) {
     t[i] += t[i - 1] >> kBits;
     t[i - 1] &= kMask;
   }
-  return reduce_once(join(t), Params::kModulus);
+  return reduce_once(join<N>(t), kWordsOfModulus);
 }
 
 }  // namespace zkp::prover::field::short_limbs

@@ -2,22 +2,16 @@
 
 namespace zkp::prover::field {
 
-// q mod 4 = 3, so the root is value^((q + 1) / 4).
+// The root is value^((q + 1) / 4).
 std::optional<Fq> square_root(const Fq& value) {
-  constexpr Uint256 kExponent = [] {
-    Uint256 exponent = Fq::kModulus;
-    ++exponent[0];
-    for (std::size_t i = 0; i < 4; ++i) {
-      exponent[i] = exponent[i] >> 2 | (i < 3 ? exponent[i + 1] << 62 : 0);
-    }
-    return exponent;
-  }();
-  const Fq root = value.power(kExponent);
+  static_assert(Fq::kModulus[0] % 4 == 3);
+  constexpr Fq::Integer kExponent = divided_by(Fq::kModulus, 4);
+  const Fq root = value.power(kExponent) * value;
   if (root.squared() != value) return std::nullopt;
   return root;
 }
 
-// For a root x0 + x1 u: x0^2 = (c0 ± sqrt(c0^2 + c1^2)) / 2 and x1 = c1 / (2 x0).
+// A root x0 + x1 u has x0^2 = (c0 ± sqrt(c0^2 + c1^2)) / 2 and x1 = c1 / (2 x0).
 std::optional<Fq2> square_root(const Fq2& value) {
   static constexpr Fq kHalf = Fq::from_u64(2).inverse();
   const auto norm_root = square_root(value.c0.squared() + value.c1.squared());

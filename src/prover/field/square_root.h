@@ -6,7 +6,7 @@
 
 namespace zkp::prover::field {
 
-// One of the two square roots of `value`, or nullopt if it is not a square. Variable time.
+// Returns one of the two square roots, or nullopt if there is none. The time depends on the value.
 std::optional<Fq> square_root(const Fq& value);
 std::optional<Fq2> square_root(const Fq2& value);
 

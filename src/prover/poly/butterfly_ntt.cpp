@@ -214,7 +214,7 @@ class ButterflyNtt final : public Ntt {
 
 std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
                                               const backend::Kernels& kernels) {
-  return std::make_unique<ButterflyNtt>(log_size, kernels.fr);
+  return std::make_unique<ButterflyNtt>(log_size, tables_of(kernels).fr);
 }
 
 }  // namespace zkp::prover::poly

@@ -29,7 +29,7 @@ struct Domain::Tables {
 Domain::Domain(std::size_t log_size, const backend::Kernels& kernels) {
   ZKP_ASSERT(log_size <= kMaxLog);
   const std::size_t size = std::size_t{1} << log_size;
-  tables_ = std::make_unique<const Tables>(Tables{.kernels = &kernels.fr,
+  tables_ = std::make_unique<const Tables>(Tables{.kernels = &tables_of(kernels).fr,
                                                   .log = log_size,
                                                   .size = size,
                                                   .root = root_of_order(log_size),

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 
 namespace zkp::prover::poly {
 
@@ -15,10 +15,10 @@ using field::Fr;
 // An evaluation domain: the powers of w, a root of unity of order 2^log_size in Fr. It has the
 // number-theoretic transforms (NTT) of this size and their twiddle factors. Immutable, for any
 // number of threads.
-// w is a power of 5^((r-1)/2^28), as in snarkjs.
+// w is a power of the curve's FrParams::kGenerator, as in snarkjs.
 class Domain {
  public:
-  static constexpr std::size_t kMaxLog = 28;
+  static constexpr std::size_t kMaxLog = this_curve::FrParams::kTwoAdicity;
 
   // REQUIRES: log_size <= kMaxLog. Takes the memory of about 2^log_size field elements, and with
   // vectors less than half of that from 2^19 on.

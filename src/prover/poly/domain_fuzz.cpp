@@ -27,7 +27,7 @@ struct Transforms {
       : portable_domain(shape.log_size, backend::portable_kernels()),
         portable(make_butterfly_ntt(shape.log_size, backend::portable_kernels())) {
     for (const backend::Kernels* kernels : backend::tested_kernels()) {
-      tested.push_back(kernels->ntt == nullptr
+      tested.push_back(tables_of(*kernels).ntt == nullptr
                            ? make_butterfly_ntt(shape.log_size, *kernels)
                            : make_lane_ntt(shape.log_size, shape.row_log, *kernels));
     }

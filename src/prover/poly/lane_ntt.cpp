@@ -209,13 +209,15 @@ class LaneNtt final : public Ntt {
 }  // namespace
 
 std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels& kernels) {
-  if (kernels.ntt == nullptr || log_size < kMinLog) return make_butterfly_ntt(log_size, kernels);
+  if (tables_of(kernels).ntt == nullptr || log_size < kMinLog)
+    return make_butterfly_ntt(log_size, kernels);
   return make_lane_ntt(log_size, log_size / 2, kernels);
 }
 
 std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
                                          const backend::Kernels& kernels) {
-  return std::make_unique<LaneNtt>(log_size, row_log, *kernels.ntt, kernels.fr);
+  return std::make_unique<LaneNtt>(log_size, row_log, *tables_of(kernels).ntt,
+                                   tables_of(kernels).fr);
 }
 
 }  // namespace zkp::prover::poly

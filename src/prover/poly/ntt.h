@@ -4,7 +4,7 @@
 #include <span>
 #include <stop_token>
 
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 
 namespace zkp::prover::poly {
 
@@ -33,11 +33,11 @@ class Ntt {
 // The fastest implementation of this backend for this size.
 std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels& kernels);
 
-// An implementation that needs only kernels.fr.
+// An implementation that needs only tables_of(kernels).fr.
 std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
                                               const backend::Kernels& kernels);
 
-// An implementation with kernels.ntt, on a matrix with 2^row_log rows. For tests: the largest
+// An implementation with tables_of(kernels).ntt, on a matrix with 2^row_log rows. For tests: the largest
 // intermediate values occur in long rows and columns. REQUIRES: at least 8 rows and 8 columns.
 std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
                                          const backend::Kernels& kernels);

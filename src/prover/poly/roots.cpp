@@ -8,8 +8,7 @@
 namespace zkp::prover::poly {
 namespace {
 
-using field::FrParams;
-using field::Uint256;
+using this_curve::FrParams;
 
 // Only Clang has this built in.
 std::uint64_t reversed_word(std::uint64_t word) {
@@ -49,13 +48,7 @@ struct Tiles {
 }  // namespace
 
 Fr root_of_order(std::size_t log) {
-  Uint256 exponent = FrParams::kModulus;
-  exponent[0] -= 1;
-  for (std::size_t i = 0; i < FrParams::kTwoAdicity; ++i) {
-    for (std::size_t j = 0; j < 4; ++j) {
-      exponent[j] = (exponent[j] >> 1) | (j < 3 ? exponent[j + 1] << 63 : 0);
-    }
-  }
+  const auto exponent = field::divided_by(Fr::kModulus, std::uint64_t{1} << FrParams::kTwoAdicity);
   Fr root = Fr::from_u64(FrParams::kGenerator).power(exponent);
   for (std::size_t i = log; i < FrParams::kTwoAdicity; ++i) root = root.squared();
   return root;

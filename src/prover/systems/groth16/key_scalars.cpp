@@ -31,7 +31,7 @@ base::SecretVector<Fr> quotient_scalars(const poly::Domain& domain, std::uint32_
   const base::Secret<Fr> factor((power.reveal() - Fr::one()) *
                                 (trapdoor.delta.doubled() * -Fr::one()).inverse());
   const std::span<Fr> values = h.reveal_mutable();
-  kernels.fr.scale(values.data(), values.data(), &factor.reveal(), values.size());
+  tables_of(kernels).fr.scale(values.data(), values.data(), &factor.reveal(), values.size());
   return h;
 }
 

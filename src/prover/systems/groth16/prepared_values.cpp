@@ -20,7 +20,8 @@ bool is_orthogonal(std::span<const Fr> check, std::span<const Uint256> values,
   for (std::size_t first = 0; first < check.size(); first += kAtOnce) {
     const auto products = buffer.reveal_mutable().first(std::min(kAtOnce, check.size() - first));
     for (std::size_t i = 0; i < products.size(); ++i) products[i].limb = values[first + i];
-    kernels.fr.multiply(products.data(), products.data(), &check[first], products.size());
+    tables_of(kernels).fr.multiply(products.data(), products.data(), &check[first],
+                                   products.size());
     for (const Fr& product : products) sum.reveal_mutable() += product;
   }
   return sum.reveal().is_zero();

@@ -61,7 +61,8 @@ class RowEvaluator {
         count += products[count].is_zero() ? 0U : 1U;  // half of all bits are
       }
       if (count == 0) return true;
-      kernels_.fr.multiply(products.data(), coefficients_.data(), products.data(), count);
+      tables_of(kernels_).fr.multiply(products.data(), coefficients_.data(), products.data(),
+                                      count);
       for (std::size_t i = 0; i < count; ++i) *sums[i] += products[i];
     }
   }
@@ -124,13 +125,13 @@ base::Status derivative_of_product(RowValues& rows, const poly::Domain& domain,
   std::ranges::copy(a, first.begin());
   ZKP_CHECK(domain.to_derivative(first, stop));
   ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    kernels.fr.multiply(&first[begin], &first[begin], &b[begin], end - begin);
+    tables_of(kernels).fr.multiply(&first[begin], &first[begin], &b[begin], end - begin);
   }));
   ZKP_CHECK(domain.to_derivative(b, stop));
   return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    kernels.fr.multiply(&a[begin], &a[begin], &b[begin], end - begin);
-    kernels.fr.add(&a[begin], &a[begin], &first[begin], end - begin);
-    kernels.fr.scale(&a[begin], &a[begin], &kToStandard, end - begin);
+    tables_of(kernels).fr.multiply(&a[begin], &a[begin], &b[begin], end - begin);
+    tables_of(kernels).fr.add(&a[begin], &a[begin], &first[begin], end - begin);
+    tables_of(kernels).fr.scale(&a[begin], &a[begin], &kToStandard, end - begin);
   });
 }
 
@@ -158,7 +159,7 @@ base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::
     const std::span<Fr> values[] = {a.subspan(begin, count), b.subspan(begin, count)};
     RowEvaluator evaluator(key.terms, witness.reveal(), kernels);
     if (!evaluator.add_rows(begin, values, first_term_of(begin, key.terms))) changed = true;
-    kernels.fr.multiply(&c[begin], &a[begin], &b[begin], count);
+    tables_of(kernels).fr.multiply(&c[begin], &a[begin], &b[begin], count);
   }));
   if (changed) return Error{ErrorCode::data_loss, "the proving key was changed while it was used"};
   return rows;
@@ -185,7 +186,7 @@ base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
   if (kind == Quotient::domain) {
     values.stored_products = base::SecretVector<Fr>::copy_of(rows.products.reveal());
     const std::span<Fr> products = values.stored_products.reveal_mutable();
-    kernels.fr.scale(products.data(), products.data(), &kToStandard, products.size());
+    tables_of(kernels).fr.scale(products.data(), products.data(), &kToStandard, products.size());
   }
   ZKP_CHECK(derivative_of_product(rows, domain, kernels, stop));
   values.stored_quotient = std::move(rows.a);

@@ -13,7 +13,8 @@ void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
   parallel::for_chunks(numerators.size(), kChunk, [&](std::size_t begin, std::size_t end) {
     Polynomial scratch(end - begin);
     field::invert_batch(denominators.span().subspan(begin, end - begin), scratch.span());
-    kernels.fr.multiply(&numerators[begin], &numerators[begin], &denominators[begin], end - begin);
+    tables_of(kernels).fr.multiply(&numerators[begin], &numerators[begin], &denominators[begin],
+                                   end - begin);
     Fr& product = totals[begin / kChunk] = Fr::one();
     for (std::size_t i = begin; i < end; ++i) {
       numerators[i] = std::exchange(product, product * numerators[i]);

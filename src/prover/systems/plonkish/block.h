@@ -7,7 +7,7 @@
 
 #include "base/secret.h"
 #include "base/unaligned_span.h"
-#include "prover/backend/kernels.h"
+#include "prover/backend/tables.h"
 #include "prover/parallel/loops.h"
 
 // Formulas on long arrays of field elements. They are written as for single elements, and computed
@@ -29,7 +29,7 @@ struct Rows {
 template <class Use>
 void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use) {
   parallel::for_chunks(count, Rows::kMax, [&](std::size_t begin, std::size_t end) {
-    use(Rows{kernels.fr, begin, end - begin});
+    use(Rows{tables_of(kernels).fr, begin, end - begin});
   });
 }
 

@@ -21,8 +21,8 @@ Polynomial values_of_tails(Elements p, const Fr& x, const backend::Kernels& kern
     for (std::size_t i = begin; i < end; ++i) folded[i - begin] = p[i];
     for (std::size_t half = folded.size() / 2; half > 0; half /= 2) {
       const Fr& power = powers[static_cast<std::size_t>(std::countr_zero(half))];
-      kernels.fr.scale(&folded[half], &folded[half], &power, half);
-      kernels.fr.add(&folded[0], &folded[0], &folded[half], half);
+      tables_of(kernels).fr.scale(&folded[half], &folded[half], &power, half);
+      tables_of(kernels).fr.add(&folded[0], &folded[0], &folded[half], half);
     }
     tails[begin / kChunkSize] = folded[0];
   });

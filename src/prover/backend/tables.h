@@ -1,0 +1,34 @@
+#pragma once
+
+#include "prover/backend/addition_kernels.h"
+#include "prover/backend/field_kernels.h"
+#include "prover/backend/kernels.h"
+#include "prover/backend/ntt_kernels.h"
+#include "prover/backend/pairing_kernels.h"
+#include "prover/field/field.h"
+
+namespace zkp::prover::backend {
+
+// The functions of one backend for this curve. If a pointer is null, the modules `curve` and `poly`
+// use a general algorithm, which calls only `fr` and `fq`.
+struct KernelTables {
+  const FieldKernels<field::Fr>& fr;
+  const FieldKernels<field::Fq>& fq;
+  const AdditionKernel<kFqWords>* g1_addition = nullptr;
+  const AdditionKernel<kFq2Words>* g2_addition = nullptr;
+  const NttKernel* ntt = nullptr;
+  const PairingKernel* pairing = nullptr;
+};
+
+const KernelTables& tables_of(const Kernels& kernels);
+
+template <class Field>
+const FieldKernels<Field>& kernels_for(const Kernels& kernels) {
+  if constexpr (std::is_same_v<Field, field::Fr>) {
+    return tables_of(kernels).fr;
+  } else {
+    return tables_of(kernels).fq;
+  }
+}
+
+}  // namespace zkp::prover::backend

@@ -1,0 +1,54 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+// The curve BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
+//   Fr   r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
+//   Fq   q = 21888242871839275222246405745257275088696311157297823662689037894645226208583
+//   G1   all points of y^2 = x^3 + 3 over Fq
+//   G2   the subgroup of order r of y^2 = x^3 + 3 / (9 + u) over Fq2
+// Large numbers are in standard form, with the least significant word first. This header has only
+// data, so that files for special instruction sets can include it.
+namespace zkp::prover::curves::bn254 {
+
+// The scalar field, in which circuits compute.
+struct FrParams {
+  static constexpr const char* kName = "Fr";
+  static constexpr std::uint64_t kModulus[] = {0x43e1f593f0000001, 0x2833e84879b97091,
+                                               0xb85045b68181585d, 0x30644e72e131a029};
+  // snarkjs derives its roots of unity from this generator of the multiplicative group.
+  static constexpr std::uint64_t kGenerator = 5;
+  // 2^kTwoAdicity divides r - 1, and is the size of the largest NTT.
+  static constexpr std::size_t kTwoAdicity = 28;
+};
+
+// The base field, to which the coordinates of points belong.
+struct FqParams {
+  static constexpr const char* kName = "Fq";
+  static constexpr std::uint64_t kModulus[] = {0x3c208c16d87cfd47, 0x97816a916871ca8d,
+                                               0xb85045b68181585d, 0x30644e72e131a029};
+};
+
+// The parameter x of the family. q, r and the trace of Frobenius are polynomials in x.
+inline constexpr std::uint64_t kParameter = 4965661367192848881;
+// The curve is y^2 = x^3 + kB.
+inline constexpr std::uint64_t kB = 3;
+// The non-residue xi of the tower in field/extension.h is this number plus u.
+inline constexpr std::uint64_t kNonResidueRealPart = 9;
+
+// The generators are those of EIP-197: (x, y), and (x0 + x1 u, y0 + y1 u).
+inline constexpr std::uint64_t kG1Generator[2][4] = {{1}, {2}};
+inline constexpr std::uint64_t kG2Generator[4][4] = {
+    {0x46debd5cd992f6ed, 0x674322d4f75edadd, 0x426a00665e5c4479, 0x1800deef121f1e76},
+    {0x97e485b7aef312c2, 0xf1aa493335a9e712, 0x7260bfb731fb5d25, 0x198e9393920d483a},
+    {0x4ce6cc0166fa7daa, 0xe3d1e7690c43d37b, 0x4aab71808dcb408f, 0x12c85ea5db8c6deb},
+    {0x55acdadcd122975b, 0xbc4b313370b38ef3, 0xec9e99ad690c3395, 0x090689d0585ff075}};
+
+// These cube roots of 1 in Fq and Fr match: (beta x, y) is lambda times the point (x, y) of G1.
+inline constexpr std::uint64_t kBeta[4] = {0x5763473177fffffe, 0xd4f263f1acdb5c4f,
+                                           0x59e26bcea0d48bac, 0};
+inline constexpr std::uint64_t kLambda[4] = {0x8b17ea66b99c90dd, 0x5bfc41088d8daaa7,
+                                             0xb3c4d79d41a91758, 0};
+
+}  // namespace zkp::prover::curves::bn254
