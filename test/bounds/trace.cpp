@@ -1,6 +1,6 @@
-// Calls the kernels' own functions with the intrinsics of traced.h. Prints one line of JSON for each
-// function and choice of bounds. contracts.py has a function of the same name, which gives the inputs
-// and says what must hold for the outputs.
+// This program calls the kernels' own functions with the intrinsics of traced.h, and prints one
+// line of JSON for each function and choice of bounds. For each name, contracts.py has a function
+// that describes the inputs and states what must hold for the outputs.
 #include <algorithm>
 #include <cstdio>
 #include <utility>
@@ -73,7 +73,7 @@ void trace_canonical() {
              [] { return Arguments{Bound, output(canonical(input<Lanes<M, Bound>>()))}; });
   }
   for (const bool is_set : {false, true}) {
-    if (is_set && kSignedCarries) continue;  // which have no branch
+    if (is_set && kSignedCarries) continue;  // Signed carries need no branch.
     traced::is_any_lane_set = is_set;
     trace<M>("canonical",
              [] { return Arguments{Bound, output(canonical(input<Uncarried<M, Bound>>()))}; });

@@ -6,8 +6,8 @@
 #include <string>
 #include <type_traits>
 
-// In place of <immintrin.h> and <wasm_simd128.h>: intrinsics that compute nothing, but write down
-// their calls as JSON. A vector is a constant, or the number of the call that gave it.
+// This header replaces <immintrin.h> and <wasm_simd128.h> with intrinsics that compute nothing, but
+// record their calls as JSON. A vector is a constant, or the number of the call that returned it.
 
 using Traced = std::uint64_t __attribute__((vector_size(16)));
 using __m128i = Traced;
@@ -22,13 +22,13 @@ constexpr unsigned _MM_ROUND_NEAREST = 0, _MM_ROUND_TOWARD_ZERO = 0x6000;
 
 namespace traced {
 
-// The upper half of a word that stands for the result of a call. It is in no constant of a kernel.
+// This upper half marks a word as the result of a call. No constant of a kernel contains it.
 constexpr std::uint64_t kTag = 0x7ff5a5c3;
 
-inline std::string calls;  // each with a comma before it
+inline std::string calls;  // Each call is preceded by a comma.
 inline std::uint64_t call_count = 0;
 
-// A result is a string, and a constant a number.
+// Writes the result of a call as a string, and a constant as a number.
 template <class Number>
   requires std::is_integral_v<Number>
 std::string json(Number number) {
@@ -58,7 +58,7 @@ struct Result {
 };
 inline std::string json(Result result) { return json(result.word); }
 
-// tracing.py replaces the name of each intrinsic by one of these.
+// tracing.py replaces the name of each intrinsic by an object of this type.
 struct Intrinsic {
   const char* name;
 

@@ -1,6 +1,6 @@
-// Computes in the fields and groups for noble.test.mjs, with the backend that ZKP_KERNELS names.
-// Each line of the input is an operation and its arguments, and gets one line with the result.
-// Values are sequences of decimal numbers, and a list begins with its length.
+// This program computes in the fields and groups for noble.test.mjs, with the backend that
+// ZKP_KERNELS names. Each line of the input is an operation and its arguments, and gets one line
+// with the result. Values are sequences of decimal numbers, and a list begins with its length.
 // `zkp-calculator backends` prints the name of each backend, and whether this CPU runs it.
 #include <cstdlib>
 #include <functional>

@@ -1,4 +1,4 @@
-// Batched affine additions with AVX2 and FMA.
+// This file compiles the batched affine additions for AVX2 and FMA.
 
 #if defined(__x86_64__)
 

@@ -1,4 +1,4 @@
-// Batched affine additions with AVX-512 IFMA.
+// This file compiles the batched affine additions for AVX-512 IFMA.
 
 #if defined(__x86_64__)
 

@@ -5,8 +5,8 @@
 
 #include "prover/curves/this_curve.h"
 
-// Batched additions of affine points, with one inversion for the whole batch.
-// This header defines no inline functions: see field_kernels.h.
+// These kernels add batches of affine points, with one field inversion for each batch. This header
+// defines no inline functions; field_kernels.h explains why.
 namespace zkp::prover::backend {
 
 // The number of 64-bit words in a coordinate of G1 and of G2.
@@ -19,15 +19,14 @@ struct PointWords {
   std::uint64_t word[2 * Words];
 };
 
-// *out[i] = ±*a[i] ± *b[i] for i < count.
-// Exact for all points of the curve, also for equal, opposite and infinite ones. An output
-// may be an input of the same addition, but not of another one.
+// Describes the additions *out[i] = ±*a[i] ± *b[i] for i < count. They are correct even for equal,
+// opposite and infinite points. An output may be an input of its own addition, but of no other.
 template <class Point>
 struct Additions {
   const Point* const* a;
   const Point* const* b;
   Point* const* out;
-  const std::uint8_t* negate;  // of each addition: kNegateA, kNegateB, both or 0
+  const std::uint8_t* negate;  // Each entry is kNegateA, kNegateB, both or 0.
   std::size_t count;
 };
 inline constexpr std::uint8_t kNegateA = 1;
@@ -36,8 +35,8 @@ inline constexpr std::uint8_t kNegateB = 2;
 template <std::size_t Words>
 struct AdditionKernel {
   std::size_t (*scratch_bytes)(std::size_t count);
-  // `scratch` has scratch_bytes(batch.count), aligned to 64. invert() replaces a nonzero element of
-  // Fq by its inverse. It must not use floating-point numbers, whose rounding mode is undefined.
+  // `scratch` holds scratch_bytes(batch.count) bytes and is aligned to 64. invert() inverts a
+  // nonzero element of Fq in place. It must not use floating point: the rounding mode is undefined.
   void (*add)(const Additions<PointWords<Words>>& batch, void* scratch,
               void (*invert)(std::uint64_t* element) noexcept);
 };

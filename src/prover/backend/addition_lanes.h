@@ -3,8 +3,8 @@
 #include "prover/backend/addition_kernels.h"
 #include "prover/backend/fq2_lanes.h"
 
-// Batched affine additions on the lanes of lanes.h, with one inversion for the whole batch. With
-// the same restriction on who may include it.
+// This header implements AdditionKernel with one addition in each lane. Like lanes.h, it may only
+// be included by files that are compiled for one vector instruction set.
 namespace zkp::prover::backend {
 namespace {
 
@@ -19,19 +19,20 @@ ZKP_LANES void set_half(const FqLanes<1>& value, std::size_t half, Vector (&word
   for (std::size_t k = 0; k < kWords; ++k) word[4 * half + k] = part[k];
 }
 
-// Upper bounds, as multiples of p: of a product of two values below 3 p, and of a slope.
+// The upper bounds, in multiples of p, of a product of two values below 3 p and of a slope.
 constexpr unsigned kProduct = kReduced<9>;
 constexpr unsigned kSlope = kProduct + 1;
 
-// A call, where that takes less time than it takes a WebAssembly engine to compile another copy.
+// Multiplies out of line. For rare uses, a call costs less than compiling another inlined copy
+// costs a WebAssembly engine.
 [[gnu::noinline]] FqFactor<kProduct> rare_product(const FqFactor<kProduct>& a,
                                                   const FqFactor<kProduct>& b) {
   return factor_of(product(a, b));
 }
 
-// The arithmetic of the coordinates of G1 (in Fq) and G2 (in Fq2).
-// rise / run = quotient(rise, run, 1 / divisor(run)), where the divisor is in Fq. Operand is the
-// form in which coordinates are multiplied.
+// G1Group and G2Group provide the arithmetic of coordinates in Fq and Fq2. A slope rise / run is
+// computed as quotient(rise, run, 1 / divisor(run)), where the divisor is always in Fq. Operand is
+// the form in which coordinates are multiplied.
 struct G1Group {
   using Point = PointWords<kFqWords>;
   template <unsigned Bound>
@@ -117,7 +118,7 @@ struct G2Group {
   }
   ZKP_LANES static Coordinate<1> zero() { return {nothing(), nothing()}; }
   ZKP_LANES static Coordinate<2> one() { return {backend::one(), nothing()}; }
-  // The norm: 1 / run = conjugate(run) / norm(run).
+  // The divisor is the norm, because 1 / run = conjugate(run) / norm(run).
   struct Divisor {
     FqFactor<kProduct> norm;
     ZKP_LANES FqFactor<kProduct> of(const Factor<2>& /*run*/) const { return norm; }
@@ -135,8 +136,8 @@ struct G2Group {
   }
 };
 
-// Several additions, one in each lane, between the two passes over the batch. Lanes have 1/16 of
-// the coordinates (lanes.h). The slope rise / run does not change with that factor.
+// Holds one addition per lane between the two passes over the batch. The lanes represent 1/16 of
+// the coordinates (see lanes.h), a factor that cancels in the slope rise / run.
 template <class Group>
 struct alignas(64) Work {
   template <unsigned Bound>
@@ -146,16 +147,17 @@ struct alignas(64) Work {
 
   typename Group::template Factor<2> run;
   [[no_unique_address]] typename Group::Divisor divisor;
-  FqFactor<kProduct>
-      product_before;          // of all previous divisors; in the second pass 1/4 of the inverse
-  typename Group::Slope rise;  // in the second pass 1/4 of the slope
+  // The product of all previous divisors. The second pass replaces it by 1/4 of the inverse.
+  FqFactor<kProduct> product_before;
+  typename Group::Slope rise;  // The second pass replaces this by 1/4 of the slope.
   Uncarried<2> x_sum;
   Coordinate<1> x_a;
   Uncarried<1> y_a;
-  Mask to_infinity, to_a, to_b;  // sums that are infinity, a or b; to_infinity has priority
+  // These masks mark the lanes whose sum is infinity, a or b. to_infinity takes priority.
+  Mask to_infinity, to_a, to_b;
 };
 
-// The last, incomplete group of a batch, padded with infinity + infinity.
+// Pads the last, incomplete group of a batch with additions of infinity to infinity.
 template <class Point>
 struct Padded {
   const Point* a[kLanes];
@@ -187,8 +189,8 @@ struct Adder {
     return (count + kLanes - 1) / kLanes * sizeof(Work<Group>);
   }
 
-  // Montgomery's trick: the first pass multiplies all divisors, and the second one, in reverse
-  // order, gets each inverse from the inverse of the product.
+  // Uses Montgomery's trick: the first pass multiplies all divisors, and the second pass, in
+  // reverse order, derives the inverse of each divisor from the inverse of the product.
   static void add_batch(const Additions<Point>& batch, void* scratch,
                         void (*invert)(std::uint64_t*) noexcept) {
     const ArithmeticMode mode;
@@ -217,10 +219,10 @@ struct Adder {
   }
 
  private:
-  // Groups that fit into the L1 cache.
+  // This many groups of kLanes additions fit into the L1 cache.
   static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 16;
 
-  // The points are prefetched so many groups before they are needed.
+  // Points are prefetched this many groups before they are needed.
   static constexpr std::size_t kAhead = 4;
 
   ZKP_LANES static void prefetch(const Additions<Point>& batch, std::size_t first) {
@@ -241,7 +243,7 @@ struct Adder {
     product_before = factor_of(product(product_before, work.divisor.of(work.run)));
   }
 
-  // Most steps of a scalar multiplication add points to themselves.
+  // Doublings have a fast path, because they are most of the steps of a scalar multiplication.
   ZKP_LANES static bool are_doublings(const Additions<Point>& at) {
     for (std::size_t i = 0; i < kLanes; ++i) {
       if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
@@ -249,7 +251,7 @@ struct Adder {
     return true;
   }
 
-  // Does nothing, and returns false, if a point is infinity.
+  // Does nothing and returns false if any of the points is infinity.
   [[gnu::noinline]] static bool set_doublings(const Additions<Point>& at, Work<Group>& work) {
     Coordinate<1> x, y;
     Group::load(at.a, x, y);
@@ -267,7 +269,7 @@ struct Adder {
     Coordinate<1> x_a, y_a, x_b, y_b;
     Group::load(at.a, x_a, y_a);
     Group::load(at.b, x_b, y_b);
-    const Mask infinite_a = Group::is_zero(y_a);  // no point has order 2, so no other has y = 0
+    const Mask infinite_a = Group::is_zero(y_a);  // Only infinity has y = 0: no point has order 2.
     const Mask infinite_b = Group::is_zero(y_b);
     const Mask same_x = Group::equal(x_a, x_b);
     work.x_a = x_a;
@@ -282,7 +284,7 @@ struct Adder {
     }
   }
 
-  // Equal points get the slope of the tangent. Where no slope is needed, run = 1.
+  // Gives equal points the slope of the tangent, and sets run = 1 in lanes that need no slope.
   [[gnu::noinline]] static void set_special(const Additions<Point>& at, Mask same_x,
                                             Mask infinite_a, Mask infinite_b, Work<Group>& work) {
     const Mask finite = ~(infinite_a | infinite_b);
@@ -297,7 +299,8 @@ struct Adder {
     work.run = selected(finite & ~work.to_infinity, work.run, one);
   }
 
-  // The slope 3 x^2 / (2 y). Lanes have x / 16 and y / 16, so the numerator is 3 * (4 * x / 16)^2.
+  // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / 16 and y / 16,
+  // the numerator is 3 * (4 * x / 16)^2.
   ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x) {
     const Coordinate<2> two_x = carried(sum(x, x));
     const auto squared = carried(square(carried(sum(two_x, two_x))));
@@ -318,10 +321,9 @@ struct Adder {
     return canonical(carried(negated_where(bits_of(negate, bit), y)));
   }
 
-  // With s = slope / 4, and all coordinates divided by 16:
+  // Runs the second pass. With s = slope / 4 and all coordinates divided by 16, the sum is
   //   x = s^2 - x_a - x_b, y = 4 s (x_a - x) - y_a
-  // One loop per step of the formula: its multiplications are independent, which hides their
-  // latency.
+  // Each step has its own loop, whose independent multiplications hide each other's latency.
   [[gnu::noinline]] static void finish(const Additions<Point>& at, std::size_t count,
                                        Work<Group>* works, FqFactor<kProduct>& inverse) {
     for (std::size_t i = count; i-- > 0;) {
@@ -361,8 +363,8 @@ struct Adder {
     y = selected(work.to_infinity, Group::zero(), y);
   }
 
-  // 1/4 of the inverse of each lane, with one scalar inversion: all lanes are multiplied to one
-  // product P. The inverse of a lane is 1 / P times the product of the other lanes.
+  // Returns 1/4 of the inverse of each lane, using a single scalar inversion. If P is the product
+  // of all lanes, the inverse of a lane is 1 / P times the product of the other lanes.
   [[gnu::noinline]] static FqFactor<kProduct> quarter_of_inverse(
       const FqFactor<kProduct>& lanes, void (*invert)(std::uint64_t*) noexcept) {
     FqFactor<kProduct> all = lanes;
@@ -373,9 +375,9 @@ struct Adder {
     partners = rare_product(partners, rotated);
     std::uint64_t element[kWords];
     first_lane(canonical(product(all, rotated)), element);
-    invert(element);  // the input 2^260 P = 2^256 (16 P) becomes 2^256 / (16 P) = 2^252 / P
+    invert(element);  // The input 2^260 P = 2^256 (16 P) becomes 2^256 / (16 P) = 2^252 / P.
     const FqFactor<kProduct> inverse =
-        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // 2^258 / P
+        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // This is 2^258 / P.
     return rare_product(inverse, partners);
   }
   template <int Places>

@@ -1,4 +1,4 @@
-// Batched affine additions with the FMA of WebAssembly's relaxed SIMD.
+// This file compiles the batched affine additions for the FMA of WebAssembly's relaxed SIMD.
 
 #if defined(__wasm_relaxed_simd__)
 

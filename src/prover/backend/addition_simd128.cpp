@@ -1,4 +1,4 @@
-// Batched affine additions with WebAssembly's SIMD.
+// This file compiles the batched affine additions for WebAssembly's SIMD.
 
 #if defined(__wasm_simd128__)
 

@@ -1,6 +1,5 @@
-// FieldKernels for x86-64 with BMI2 and ADX: mulx, and the two carry chains of adcx and adox.
-// The multiplication is in assembly, because compilers do not generate two interleaved carry
-// chains.
+// This file implements FieldKernels for x86-64 with BMI2 (mulx) and ADX (adcx and adox). It uses
+// assembly, because compilers do not generate two interleaved carry chains.
 
 #if defined(__x86_64__)
 
@@ -9,9 +8,9 @@
 namespace zkp::prover::backend {
 namespace {
 
-constexpr Word kZero = 0;  // an operand in memory, because all registers are in use
+constexpr Word kZero = 0;  // This operand is in memory, because all registers are in use.
 
-// value mod modulus. REQUIRES: value < 2 * modulus.
+// Returns value mod modulus. REQUIRES: value < 2 * modulus.
 template <class Modulus>
 [[gnu::always_inline]] inline Value reduce_once(const Value& value) {
   Value r = value;
@@ -73,13 +72,13 @@ template <class Modulus>
   return result;
 }
 
-// The modulus is moved to a register before mulx. With an operand in memory a multiplication takes
-// 17 % more time (Zen 4).
-// In both macros `t0` is the register of the lowest limb. Each reduction swaps it with `next`.
+// The modulus is moved to a register before mulx, because a multiplication takes 17 % longer on Zen
+// 4 with an operand in memory. In both macros, `t0` is the register that holds the lowest limb.
+// Each reduction swaps it with `next`.
 // clang-format off
 
-// (t0 .. t3, top) = (t0 .. t3) + a * rdx. The carry chain of OF adds the low halves, that of CF the
-// high halves.
+// Computes (t0 .. t3, top) = (t0 .. t3) + a * rdx. The carry chain of the flag OF adds the low
+// halves of the products, and the chain of CF adds the high halves.
 #define ZKP_ADD_PRODUCT(t0)        \
   "xorl %k[low], %k[low]\n\t"      \
   "mulx %[a0], %[low], %[top]\n\t" \
@@ -96,8 +95,8 @@ template <class Modulus>
   "adcxq %[zero], %[top]\n\t"      \
   "adoxq %[zero], %[top]\n\t"
 
-// (next, t1 .. t3) = ((t0 .. t3, top) + m * modulus) / 2^64, with the m that makes the division
-// exact.
+// Computes (next, t1 .. t3) = ((t0 .. t3, top) + m * modulus) / 2^64, where m is chosen to make the
+// division exact.
 #define ZKP_REDUCE(t0, next)            \
   "movq %[inverse], %%rdx\n\t"          \
   "imulq " t0 ", %%rdx\n\t"             \
@@ -122,9 +121,9 @@ template <class Modulus>
 
 // clang-format on
 
-// *out = *a * *b / 2^256 mod p, by the CIOS method; see montgomery_multiply() of field.h. `out` may
-// equal an input.
-// One assembly block, because it needs 13 registers and leaves none for values of the compiler.
+// Computes *out = *a * *b / 2^256 mod p by the CIOS method, like montgomery_multiply() in field.h.
+// `out` may equal an input. The code is a single assembly block, because it needs 13 registers and
+// leaves none for the compiler's values.
 template <class Modulus>
 [[gnu::always_inline]] inline void product(Value* out, const Value* a, const Value* b) {
   Word a0, a1, a2, a3, t0, t1, t2, t3, low, top;

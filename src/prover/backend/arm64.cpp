@@ -1,7 +1,7 @@
-// FieldKernels for ARM64.
-// In assembly, because compilers make the constants again in each multiplication, and turn carries
-// into numbers: clang 19 needs 179 instructions, and this 147. The multipliers are the bottleneck of
-// these CPUs, so squarings and reductions avoid every multiplication that they can.
+// This file implements FieldKernels for ARM64. It uses assembly, because compilers rebuild the
+// constants in each multiplication and turn carry flags into integers: clang 19 needs 179
+// instructions where this code needs 147. The multipliers are the bottleneck of these CPUs, so
+// squarings and reductions avoid every multiplication that they can.
 
 #if defined(__aarch64__)
 
@@ -10,8 +10,8 @@
 namespace zkp::prover::backend {
 namespace {
 
-// The constants in registers. The compiler does not know their values, so it cannot make them again
-// in each iteration of a loop.
+// Holds the constants in registers. The empty assembly statement hides their values from the
+// compiler, so that it cannot rebuild them in each iteration of a loop.
 template <class Modulus>
 struct Loaded {
   Word p0 = Modulus::kLimb[0], p1 = Modulus::kLimb[1], p2 = Modulus::kLimb[2],
@@ -22,10 +22,10 @@ struct Loaded {
   }
 };
 
-// The operands of Loaded in the assembly below.
+// Passes the modulus of a Loaded to the assembly below.
 #define ZKP_MODULUS(m) [p0] "r"((m).p0), [p1] "r"((m).p1), [p2] "r"((m).p2), [p3] "r"((m).p3)
 
-// (t0 .. t3) mod p, in (l0 .. l3). REQUIRES: the number is less than 2 p.
+// Computes (l0 .. l3) = (t0 .. t3) mod p. REQUIRES: (t0 .. t3) is less than 2 p.
 #define ZKP_REDUCE_ONCE              \
   "subs %[l0], %[t0], %[p0]\n\t"     \
   "sbcs %[l1], %[t1], %[p1]\n\t"     \
@@ -81,7 +81,7 @@ template <class Modulus>
   return {{l0, l1, l2, l3}};
 }
 
-// (t0 .. t3, top) += (a0 .. a3) * b
+// Computes (t0 .. t3, top) = (t0 .. t3) + (a0 .. a3) * b.
 #define ZKP_ADD_PRODUCT(b)       \
   "mul %[l0], %[a0], " b         \
   "\n\t"                         \
@@ -109,8 +109,8 @@ template <class Modulus>
   "adcs %[t3], %[t3], %[l2]\n\t" \
   "adc %[top], %[top], xzr\n\t"
 
-// (t0 .. t3) = ((t0 .. t3, top) + m * p) / 2^64, with the m that makes the division exact. The
-// lowest limb of the sum is 0, so it has a carry unless t0 is 0, and needs no multiplication.
+// Computes (t0 .. t3) = ((t0 .. t3, top) + m * p) / 2^64, where m makes the division exact. The
+// lowest limb of the sum is 0 and needs no multiplication: it has a carry unless t0 is 0.
 #define ZKP_REDUCE(top)             \
   "mul %[m], %[t0], %[inverse]\n\t" \
   "cmp %[t0], #1\n\t"               \
@@ -131,7 +131,7 @@ template <class Modulus>
   "adcs %[t2], %[t2], %[l2]\n\t"    \
   "adc %[t3], %[t3], %[l3]\n\t"
 
-// By the CIOS method; see montgomery_multiply() of field.h.
+// Multiplies by the CIOS method, like montgomery_multiply() in field.h.
 template <class Modulus>
 [[gnu::always_inline]] inline void product(Value* out, const Value* a, const Value* b) {
   const Loaded<Modulus> modulus;
@@ -168,8 +168,8 @@ template <class Modulus>
   *out = {{l0, l1, l2, l3}};
 }
 
-// The whole square first, with each product of two different limbs only once. The reduction of its
-// lower half is at most p, and the upper half less than p / 5.
+// Computes the full square first, multiplying each pair of different limbs only once. The lower
+// half reduces to at most p, and the upper half is less than p / 5.
 template <class Modulus>
 [[gnu::always_inline]] inline void square(Value* out, const Value* a) {
   const Loaded<Modulus> modulus;

@@ -1,4 +1,4 @@
-// FieldKernels with AVX2 and FMA.
+// This file compiles FieldKernels for AVX2 and FMA.
 
 #if defined(__x86_64__)
 

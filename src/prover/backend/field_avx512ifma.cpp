@@ -1,4 +1,4 @@
-// FieldKernels with AVX-512 IFMA.
+// This file compiles FieldKernels for AVX-512 IFMA.
 
 #if defined(__x86_64__)
 

@@ -5,8 +5,8 @@
 
 #include "prover/backend/tables.h"
 
-// The time per element of the operators of field.h, as latency ("dependent") and throughput
-// ("independent"), and of each backend's functions for arrays in the L1 cache.
+// This benchmark measures the latency ("dependent") and throughput ("independent") of the operators
+// in field.h, and the time per element of each backend's functions on arrays in the L1 cache.
 namespace zkp::prover::backend {
 namespace {
 
@@ -51,7 +51,7 @@ void register_batches(const std::string& prefix, const FieldKernels<Field>& kern
   add("add", [&](Field* a, Field* b, const Field*) { kernels.add(a, a, b, kCount); });
   add("subtract", [&](Field* a, Field* b, const Field*) { kernels.subtract(a, a, b, kCount); });
   add("multiply", [&](Field* a, Field* b, const Field*) { kernels.multiply(a, a, b, kCount); });
-  // In registers. An element takes 100 multiplications.
+  // This case multiplies each element 100 times, in registers.
   add("multiply_repeatedly",
       [&](Field* a, Field* b, const Field*) { kernels.multiply_repeatedly(a, a, b, 100, kCount); });
   add("square", [&](Field* a, Field*, const Field*) { kernels.square(a, a, kCount); });

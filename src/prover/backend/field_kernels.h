@@ -4,12 +4,11 @@
 
 #include "prover/curves/this_curve.h"
 
-// Arithmetic on arrays of field elements.
+// These kernels do arithmetic on arrays of field elements.
 //
-// A file that is compiled for one instruction set includes only headers like this one, which define
-// no inline functions.
-// Otherwise the linker could keep that file's copy of an inline function, and a CPU without these
-// instructions would run it.
+// A file that is compiled for a specific instruction set may only include headers that, like this
+// one, define no inline functions. Otherwise the linker could keep that file's copy of an inline
+// function, and a CPU without those instructions would run it.
 namespace zkp::prover::field {
 
 template <class Params>
@@ -32,16 +31,15 @@ struct FieldKernels {
   void (*subtract)(Field* out, const Field* a, const Field* b, std::size_t count);
   void (*multiply)(Field* out, const Field* a, const Field* b, std::size_t count);
   void (*square)(Field* out, const Field* a, std::size_t count);
-  // out[i] = a[i] * factor
+  // Computes out[i] = a[i] * factor.
   void (*scale)(Field* out, const Field* a, const Field* factor, std::size_t count);
-  // out[i] = a[i] * b[i]^times. Keeps the values in registers: measures the peak rate of
-  // multiplications.
+  // Computes out[i] = a[i] * b[i]^times in registers, to measure the peak rate of multiplications.
   void (*multiply_repeatedly)(Field* out, const Field* a, const Field* b, std::size_t times,
                               std::size_t count);
-  // Radix-2 butterflies of an NTT. Decimation in frequency:
+  // Computes the radix-2 butterflies of an NTT with decimation in frequency:
   //   (low, high) <- (low + high, (low - high) * twiddle)
   void (*butterfly_dif)(Field* low, Field* high, const Field* twiddles, std::size_t count);
-  // Decimation in time:
+  // Computes the butterflies with decimation in time:
   //   (low, high) <- (low + high * twiddle, low - high * twiddle)
   void (*butterfly_dit)(Field* low, Field* high, const Field* twiddles, std::size_t count);
 };

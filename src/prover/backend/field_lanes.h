@@ -3,11 +3,11 @@
 #include "prover/backend/field_kernels.h"
 #include "prover/backend/lanes.h"
 
-// FieldKernels on the lanes of lanes.h, with the same restriction on who may include it.
+// This header implements FieldKernels with lanes.h, whose include restriction applies here too.
 namespace zkp::prover::backend {
 namespace {
 
-// As many consecutive elements in memory as a vector has lanes.
+// A block of consecutive elements in memory, one for each lane.
 struct Block {
   std::uint64_t word[kLanes * kWords];
 };
@@ -17,8 +17,8 @@ struct Operations {
   using Mod = Modulus<Prime>;
   using Element = Lanes<Mod, 1>;
 
-  // The elements times 2^Shift. A multiplication loads one factor with Shift = 4, because memory
-  // has the Montgomery factor 2^256 and lanes.h divides by 2^260.
+  // Loads the elements times 2^Shift. A multiplication loads one factor with Shift = 4, because the
+  // Montgomery factor is 2^256 in memory, whereas lanes.h divides by 2^260.
   template <unsigned Shift = 0>
   ZKP_LANES static Lanes<Mod, 1 << Shift> load(const Block* block) {
     Vector word[kWords];
@@ -32,8 +32,7 @@ struct Operations {
     store_words(word, block);
   }
 
-  // Calls step(outputs, inputs) for each block of the arrays. An incomplete last block is copied to
-  // a complete one.
+  // Calls step(outputs, inputs) for each block of the arrays. A partial last block is padded.
   template <std::size_t Outs, std::size_t Ins, class Step>
   ZKP_LANES static void for_blocks(Field* const (&out)[Outs], const Field* const (&in)[Ins],
                                    std::size_t count, const Step& step) {
@@ -80,7 +79,7 @@ struct Operations {
     });
   }
 
-  // (4 a)^2 = 16 a^2
+  // Loads 4 a, so that the square has the factor 16 that a multiplication needs.
   static void square(Field* out, const Field* a, std::size_t count) {
     const ArithmeticMode mode;
     for_blocks<1, 1>({out}, {a}, count, [](Block* const* to, const Block* const* from) {
@@ -101,7 +100,7 @@ struct Operations {
   static void multiply_repeatedly(Field* out, const Field* a, const Field* b, std::size_t times,
                                   std::size_t count) {
     const ArithmeticMode mode;
-    constexpr std::size_t kBlocks = 4;  // interleaved, to hide the latency of a multiplication
+    constexpr std::size_t kBlocks = 4;  // Interleaved blocks hide the latency of a multiplication.
     auto* to = reinterpret_cast<Block*>(out);
     const auto* from = reinterpret_cast<const Block*>(a);
     const auto* factors = reinterpret_cast<const Block*>(b);

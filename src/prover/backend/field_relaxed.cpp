@@ -1,4 +1,4 @@
-// FieldKernels with the FMA of WebAssembly's relaxed SIMD.
+// This file compiles FieldKernels for the FMA of WebAssembly's relaxed SIMD.
 
 #if defined(__wasm_relaxed_simd__)
 

@@ -1,4 +1,4 @@
-// FieldKernels with WebAssembly's SIMD.
+// This file compiles FieldKernels for WebAssembly's SIMD.
 
 #if defined(__wasm_simd128__)
 

@@ -2,12 +2,12 @@
 
 #include "prover/backend/lane_constants.h"
 
-// The reduction of products_fma.h and products_simd128.h. Everything here has internal linkage.
+// This header has the constants of the reduction that products_fma.h and products_simd128.h use.
 namespace zkp::prover::backend {
 namespace {
 
-// Four lower limbs are folded at once: each is multiplied by 2^(52 (i - 4)) mod p. These four
-// constants add up to less than 1.584 p. One Montgomery step follows.
+// The reduction folds the four lowest limbs at once, by multiplying limb i by 2^(52 (i - 4)) mod p.
+// These four constants add up to less than 1.584 p. One Montgomery step follows.
 template <class Modulus>
 struct Folding {
   static constexpr std::size_t kCount = kLimbs - 1;
@@ -20,8 +20,7 @@ struct Folding {
   static_assert(less(times(kSum, 24), times(Modulus::kValue, 38)));  // 38 / 24 < 1.584
 };
 
-// The result of a reduction is less than this many p, for t < Times * p^2. 2^260 is more than
-// 84.64 p.
+// Reducing a value below Times * p^2 gives less than this many p, because 2^260 > 84.64 p.
 template <unsigned Times>
   requires(Times <= kMaxBound)
 constexpr unsigned kReduced = static_cast<unsigned>(2.584 + Times / 84.64) + 1;

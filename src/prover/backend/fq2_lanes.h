@@ -2,7 +2,7 @@
 
 #include "prover/backend/lanes.h"
 
-// Fq and Fq2 on the lanes of lanes.h, with the same restriction on who may include it.
+// This header implements Fq and Fq2 with lanes.h, whose include restriction applies here too.
 namespace zkp::prover::backend {
 namespace {
 
@@ -15,14 +15,14 @@ using FqUncarried = Uncarried<Fq, Bound>;
 template <unsigned Bound>
 using FqFactor = Factor<Fq, Bound>;
 
-// Elements c0 + c1 u of Fq2, with coefficients in one of these forms.
+// One element c0 + c1 u of Fq2 per lane, with coefficients in one of the forms above.
 template <template <unsigned> class Form, unsigned Bound>
 struct Fq2Form {
   Form<Bound> c0, c1;
 
   Fq2Form() = default;
   ZKP_LANES Fq2Form(const Form<Bound>& c0_, const Form<Bound>& c1_) : c0(c0_), c1(c1_) {}
-  // Converts like the coefficients.
+  // Allows the same conversions as the coefficients do.
   template <template <unsigned> class Other, unsigned Smaller>
   ZKP_LANES Fq2Form(const Fq2Form<Other, Smaller>& other) : c0(other.c0), c1(other.c1) {}
 };
@@ -52,11 +52,11 @@ ZKP_LANES Fq2Uncarried<(A + B) << Shift> difference(const Fq2Form<FormA, A>& a,
   return {difference<Shift>(a.c0, b.c0), difference<Shift>(a.c1, b.c1)};
 }
 
-// Karatsuba, with one reduction per coefficient (Aranha et al. 2011, section 3.1).
+// Uses Karatsuba's method with one reduction per coefficient (Aranha et al. 2011, section 3.1).
 template <unsigned A, unsigned B>
 ZKP_LANES Fq2Uncarried<kReduced<A * B> + 1> product(const Fq2Lanes<A>& a, const Fq2Lanes<B>& b) {
   static_assert(4 * A * B <= 2 * kMaxBound);
-  constexpr unsigned kBound = kReduced<A * B> + 1;  // at least kReduced<2 * A * B>
+  constexpr unsigned kBound = kReduced<A * B> + 1;  // This is at least kReduced<2 * A * B>.
   const Columns low = wide_product(a.c0, b.c0);
   const Columns high = wide_product(a.c1, b.c1);
   const Columns all = wide_product(factor_of(sum(a.c0, a.c1)), factor_of(sum(b.c0, b.c1)));

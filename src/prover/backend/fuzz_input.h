@@ -5,10 +5,9 @@
 #include "base/bytes.h"
 #include "prover/backend/testing_limbs.h"
 
-// Only fuzz targets include this.
 namespace zkp::prover::backend {
 
-// Reads numbers from a fuzzer's input. After its end come zeros.
+// Reads numbers from the input of a fuzz target. Reading past the end gives zeros.
 class FuzzInput {
  public:
   explicit FuzzInput(base::ByteView bytes) : rest_(bytes) {}
@@ -17,8 +16,8 @@ class FuzzInput {
 
   std::uint8_t byte() { return number<std::uint8_t>(); }
 
-  // Any element. Its first byte selects extreme ones: limbs of only zeros or ones, numbers close to
-  // 0 or p, and single bits.
+  // Reads a field element. The first byte can select an extreme value: an element whose limbs are
+  // all zeros or all ones, a number close to 0 or p, or a single bit.
   template <class Field>
   Field element() {
     const unsigned choice = byte();

@@ -2,22 +2,23 @@
 
 #include "prover/backend/vectors_avx2fma.h"
 
-// Products of two limbs for products_fma.h, with AVX2 and FMA.
+// This header multiplies two 52-bit limbs for products_fma.h, using AVX2 and FMA.
 //
-// Toward zero, the double 2^104 + a * b is 2^104 + high * 2^52, where high is the upper half of the
-// product of two 52-bit integers. A second FMA subtracts it from a * b, which leaves the lower half.
-// test/bounds/halves.gappa proves this for all limbs.
+// When rounded toward zero, the double 2^104 + a * b equals 2^104 + high * 2^52, where high is the
+// upper half of the product. A second FMA subtracts that part from a * b, which leaves the lower
+// half. test/bounds/halves.gappa proves this for all limbs.
 namespace zkp::prover::backend {
 namespace {
 
-// While it exists, floating-point operations of this thread round toward zero. It must exist during
-// all multiplications. Both changes take 10 ns.
-// The assembly statements also keep the compiler from moving operations that read or write memory
-// out of this time. So a function must load its inputs and store its results meanwhile.
+// Makes this thread round toward zero for the lifetime of the object, as all multiplications
+// require. Setting and restoring the mode take 10 ns together. The assembly statements only keep
+// the compiler from moving memory accesses out of that lifetime, so a function must load its inputs
+// and store its results while the object exists.
 class ArithmeticMode {
  public:
   ZKP_LANES ArithmeticMode() : previous_(_mm_getcsr()) {
-    const unsigned toward_zero = _MM_MASK_MASK | _MM_ROUND_TOWARD_ZERO;  // without exceptions
+    // This also masks exceptions.
+    const unsigned toward_zero = _MM_MASK_MASK | _MM_ROUND_TOWARD_ZERO;
     __asm__ volatile("ldmxcsr %0" : : "m"(toward_zero) : "memory");
   }
   ZKP_LANES ~ArithmeticMode() { __asm__ volatile("ldmxcsr %0" : : "m"(previous_) : "memory"); }
@@ -28,7 +29,7 @@ class ArithmeticMode {
   unsigned previous_;
 };
 
-// A limb of a factor: an integer from 0 to 2^52 - 1.
+// One limb of a factor: an integer from 0 to 2^52 - 1, as a double.
 struct FactorLimb {
   __m256d lanes;
 };
@@ -36,7 +37,7 @@ struct FactorLimb {
 constexpr double kHighUnit = 0x1p104;
 constexpr double kLowUnit = 0x1p52;
 
-// The lower 52 bits of `a`: as the fraction of a double in [2^52, 2^53), which is 2^52 too large.
+// Converts the lower 52 bits of `a`: makes them the fraction of a double, and subtracts 2^52.
 ZKP_LANES FactorLimb factor_limb(Vector a) {
   const Vector unit{_mm256_castpd_si256(_mm256_set1_pd(kLowUnit))};
   const Vector sum = (a & broadcast(kLimbMask)) | unit;
@@ -45,7 +46,7 @@ ZKP_LANES FactorLimb factor_limb(Vector a) {
 ZKP_LANES FactorLimb broadcast_factor(std::uint64_t limb) {
   return {_mm256_set1_pd(static_cast<double>(limb))};
 }
-// As tables store it, and back.
+// These functions convert a limb to and from the bits that tables store.
 ZKP_LANES Vector stored(FactorLimb a) { return {_mm256_castpd_si256(a.lanes)}; }
 ZKP_LANES FactorLimb restored(Vector a) { return {_mm256_castsi256_pd(a.lanes)}; }
 ZKP_LANES FactorLimb selected(Mask mask, FactorLimb where_set, FactorLimb elsewhere) {
@@ -59,10 +60,10 @@ ZKP_LANES FactorLimb rotated(FactorLimb a) {
       _mm256_permute4x64_pd(a.lanes, (kOrder >> 2 * Places | kOrder << (8 - 2 * Places)) & 255)};
 }
 
-// Both halves of a * b, as doubles: 2^104 + high * 2^52, and 2^52 + low.
-// All operations are exact, except that the first one rounds as described above: a * b < 2^104,
-// so the sum has the exponent 104 and its last bit the weight 2^52. The difference is a multiple of
-// 2^52, and at most 2^104. The last result is an integer below 2^53.
+// The halves of a * b are held as the doubles 2^104 + high * 2^52 and 2^52 + low. All operations
+// are exact, except that the first one rounds as described above: a * b < 2^104, so the sum has the
+// exponent 104 and its last bit the weight 2^52. The difference is a multiple of 2^52, and at most
+// 2^104. The last result is an integer below 2^53.
 struct Halves {
   __m256d high, low;
 };
@@ -72,14 +73,14 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
   return {high, _mm256_fmadd_pd(a.lanes, b.lanes, rest)};
 }
 
-// A lower half is at most so many times 2^51.
+// A lower half is at most this many times 2^51.
 constexpr unsigned kMaxLow = 2;
-// What a column gets in addition to a lower and to an upper half.
+// Adding a lower or an upper half to a column also adds these biases, the exponents of the doubles.
 constexpr std::uint64_t kLowBias = std::uint64_t{1023 + 52} << 52;
 constexpr std::uint64_t kHighBias = std::uint64_t{1023 + 104} << 52;
 
-// Adds a * b. The columns get all bits of both doubles, including the exponents.
-// The empty assembly statement keeps the compiler from reordering sums, which would need more
+// Adds a * b to two columns, which receive all bits of both doubles, including the exponents. The
+// empty assembly statement keeps the compiler from reordering the sums, which would need more
 // registers than there are.
 ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b) {
   const Halves product = halves(a, b);
@@ -88,7 +89,7 @@ ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b
   __asm__("" : "+x"(low.lanes), "+x"(high.lanes));
 }
 
-// The same for one half of the product.
+// These functions add only one half of the product.
 ZKP_LANES void add_low_half(Vector& low, FactorLimb a, FactorLimb b) {
   low = low + Vector{_mm256_castpd_si256(halves(a, b).low)};
   __asm__("" : "+x"(low.lanes));
@@ -98,7 +99,7 @@ ZKP_LANES void add_high_half(Vector& high, FactorLimb a, FactorLimb b) {
   __asm__("" : "+x"(high.lanes));
 }
 
-// The lower and the upper 52 bits of a * b.
+// These functions return the lower and the upper 52 bits of a * b.
 ZKP_LANES FactorLimb low_half(FactorLimb a, FactorLimb b) {
   return {_mm256_sub_pd(halves(a, b).low, _mm256_set1_pd(kLowUnit))};
 }

@@ -2,16 +2,16 @@
 
 #include "prover/backend/vectors_simd128.h"
 
-// Products of two limbs for products_fma.h, with the FMA of WebAssembly's relaxed SIMD. An engine
-// may also round twice in that instruction: kernels.cpp tests that it does not.
+// This header multiplies two 52-bit limbs for products_fma.h, using the FMA of WebAssembly's
+// relaxed SIMD. An engine may round twice in that instruction; kernels.cpp checks that it does not.
 //
-// Rounding is to the nearest number. The double 2^104 + a * b is 2^104 + h * 2^52, and the rest
-// l = a * b - h * 2^52 is between -2^51 and 2^51. The halves are h - 1 and l + 2^52.
+// WebAssembly rounds to nearest. The double 2^104 + a * b equals 2^104 + h * 2^52, and the
+// remainder l = a * b - h * 2^52 is between -2^51 and 2^51. The halves are h - 1 and l + 2^52.
 // test/bounds/halves.gappa proves this for all limbs.
 namespace zkp::prover::backend {
 namespace {
 
-// A limb of a factor: an integer from 0 to 2^52 - 1.
+// One limb of a factor: an integer from 0 to 2^52 - 1, as a double.
 struct FactorLimb {
   v128_t lanes;
 };
@@ -23,7 +23,7 @@ ZKP_LANES v128_t broadcast_double(double value) {
   return broadcast(__builtin_bit_cast(std::uint64_t, value)).lanes;
 }
 
-// The lower 52 bits of `a`: as the fraction of a double in [2^52, 2^53), which is 2^52 too large.
+// Converts the lower 52 bits of `a`: makes them the fraction of a double, and subtracts 2^52.
 ZKP_LANES FactorLimb factor_limb(Vector a) {
   const Vector unit{broadcast_double(kLowUnit)};
   return {wasm_f64x2_sub(((a & broadcast(kLimbMask)) | unit).lanes, unit.lanes)};
@@ -31,7 +31,7 @@ ZKP_LANES FactorLimb factor_limb(Vector a) {
 ZKP_LANES FactorLimb broadcast_factor(std::uint64_t limb) {
   return {broadcast_double(static_cast<double>(limb))};
 }
-// As tables store it, and back.
+// These functions convert a limb to and from the bits that tables store.
 ZKP_LANES Vector stored(FactorLimb a) { return {a.lanes}; }
 ZKP_LANES FactorLimb restored(Vector a) { return {a.lanes}; }
 ZKP_LANES FactorLimb selected(Mask mask, FactorLimb where_set, FactorLimb elsewhere) {
@@ -44,11 +44,10 @@ ZKP_LANES FactorLimb rotated(FactorLimb a) {
   return {wasm_i64x2_shuffle(a.lanes, a.lanes, 1, 0)};
 }
 
-// The bits of the doubles 2^104 + h * 2^52 and l - 1.5 * 2^52. The second one is between -2^53 and
-// -2^52, where the bits of a double count its magnitude. With + 1.5 * 2^52, the constant would need
-// 54 bits.
-// All operations are exact, except the first: the difference is a multiple of 2^51, and its
-// magnitude less than 2^104, because h <= 2^52 - 2.
+// Holds the bits of the doubles 2^104 + h * 2^52 and l - 1.5 * 2^52. The latter is between -2^53
+// and -2^52, where the bits of a double grow with its magnitude in steps of 1. With + 1.5 * 2^52
+// instead, the constant would need 54 bits. All operations but the first are exact: the difference
+// is a multiple of 2^51, and its magnitude is less than 2^104, because h <= 2^52 - 2.
 struct Halves {
   Vector high, low;
 };
@@ -58,15 +57,15 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
   return {{high}, {wasm_f64x2_relaxed_madd(a.lanes, b.lanes, rest)}};
 }
 
-// A lower half is at most so many times 2^51.
+// A lower half is at most this many times 2^51.
 constexpr unsigned kMaxLow = 3;
-// What a column gets in addition to a lower and to an upper half.
+// Adding a lower or an upper half to a column also adds these biases.
 constexpr std::uint64_t kLowBias =
     0 - __builtin_bit_cast(std::uint64_t, -1.5 * kLowUnit) - (std::uint64_t{1} << 52);
 constexpr std::uint64_t kHighBias = __builtin_bit_cast(std::uint64_t, kHighUnit) + 1;
 
-// Adds a * b, and one half of it. Without opaque(), the compiler reorders the sums, which would need
-// more registers than there are.
+// These functions add a * b, or one half of it, to columns. Without opaque(), the compiler would
+// reorder the sums, which would need more registers than there are.
 ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b) {
   const Halves product = halves(a, b);
   high.lanes = opaque((high + product.high).lanes);
@@ -79,7 +78,7 @@ ZKP_LANES void add_high_half(Vector& high, FactorLimb a, FactorLimb b) {
   high.lanes = opaque((high + halves(a, b).high).lanes);
 }
 
-// The lower and the upper 52 bits of a * b.
+// These functions return the lower and the upper 52 bits of a * b.
 ZKP_LANES FactorLimb low_half(FactorLimb a, FactorLimb b) {
   return factor_limb(broadcast(0 - kLowBias) - halves(a, b).low);
 }

@@ -24,11 +24,11 @@ struct Candidate {
   Kernels kernels;
   bool (*runs_on)(const CpuFeatures& cpu);
   const char* needs;
-  // Whether it is faster than those before it, where it runs.
+  // Returns whether the backend, on a CPU that supports it, is faster than those listed before it.
   bool (*is_fast_on)(const CpuFeatures& cpu) = [](const CpuFeatures&) { return true; };
 };
 
-// Slowest first.
+// The backends are listed from slowest to fastest.
 constexpr std::array kCandidates = {
     Candidate{{"portable", Backend::portable}, [](const CpuFeatures&) { return true; }, "nothing"},
 #if defined(__aarch64__)
@@ -65,9 +65,10 @@ std::string names() {
 }
 
 #if defined(__x86_64__)
-// The shortest of several runs of both, in turn. Other programs do not matter, because a run takes
-// about 1 us. `one` may take a quarter longer: where arrays take the same time, as on Skylake, a
-// proof with vectors is 1.3 times as fast, because it converts less often.
+// Times both backends in turn and compares their shortest runs. A run takes about 1 us, so other
+// programs do not disturb the result. `candidate` may take a quarter longer than `baseline`: where
+// both take the same time, as on Skylake, a proof with vectors is 1.3 times as fast, as it converts
+// less.
 bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
                             const FieldKernels<field::Fq>& other) {
   using Clock = std::chrono::steady_clock;
@@ -89,10 +90,10 @@ bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
 #endif
 
 #if defined(__wasm_relaxed_simd__)
-// (2^27 + 1)^2 = 2^54 + 2^28 + 1, and a double has no room for the 1. The standard lets an engine choose,
-// but not change its choice.
+// Tests the multiply-add with (2^27 + 1)^2 = 2^54 + 2^28 + 1, whose 1 is lost if the product is
+// rounded. The standard lets an engine choose whether to fuse, but not change its choice.
 bool is_fused() {
-  const volatile double factor = 0x1p27 + 1;  // so that the compiler does not decide
+  const volatile double factor = 0x1p27 + 1;  // volatile prevents constant folding.
   const v128_t rest = wasm_f64x2_relaxed_madd(wasm_f64x2_splat(factor), wasm_f64x2_splat(factor),
                                               wasm_f64x2_splat(-0x1p54 - 0x1p28));
   return wasm_i64x2_all_true(wasm_f64x2_eq(rest, wasm_f64x2_splat(1)));
@@ -113,7 +114,7 @@ CpuFeatures detect_cpu() {
       .avx512ifma = avx512 && __builtin_cpu_supports("avx512ifma"),
       .fast_ifma = true,
   };
-#if defined(ZKP_EMULATES_IFMA)  // see emulated/immintrin.h
+#if defined(ZKP_EMULATES_IFMA)  // See emulated/immintrin.h.
   cpu.avx512ifma = true;
   cpu.fast_ifma = false;
 #endif

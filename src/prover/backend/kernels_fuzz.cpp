@@ -1,22 +1,22 @@
 #include "prover/backend/fuzz_input.h"
 #include "prover/backend/testing_kernels.h"
 
-// Compares the field arithmetic of the backends with the operators of field.h.
+// This fuzz target compares the field arithmetic of the backends with the operators of field.h.
 namespace zkp::prover::backend {
 namespace {
 
 using field::Fq;
 using field::Fr;
 
-constexpr std::size_t kMax = 41;  // more than the 32 elements that are interleaved
+constexpr std::size_t kMax = 41;  // This exceeds the 32 elements that the kernels interleave.
 
 template <class Field>
 struct Operands {
   Field a, b, c;
 };
 
-// Reads the operands, or two of them and a result. So results are extreme, too. A result close to 0
-// or p is where conditional subtractions decide.
+// Reads three operands, or two operands and a result, so that results get extreme values too.
+// Conditional subtractions are most likely to go wrong for results close to 0 or p.
 template <class Field>
 Operands<Field> next_operands(FuzzInput& input) {
   const unsigned kind = input.byte();
@@ -27,7 +27,7 @@ Operands<Field> next_operands(FuzzInput& input) {
     case 0:
       return {x, y, z};
     case 1:
-      return {odd_one(x), other_factor(odd_one(x), y.limb), z};  // y: lower half of a * b
+      return {odd_one(x), other_factor(odd_one(x), y.limb), z};  // y is the lower half of a * b.
     case 2:
       return {x, y * x.inverse(), z};  // a * b = y
     case 3:

@@ -17,14 +17,14 @@ using field::Fr;
 using field::Uint256;
 using testing::HasSubstr;
 
-constexpr std::size_t kMaxCount = 41;  // more than the 32 elements that are interleaved
+constexpr std::size_t kMaxCount = 41;  // This exceeds the 32 elements that the kernels interleave.
 
-// Random elements, and values that cause carries in every limb.
+// Returns a mix of random elements and values that cause carries in every limb.
 template <class Field>
 std::vector<Field> values_for(std::size_t count, std::uint64_t seed) {
   std::vector<Field> edges = {Field::zero(), Field::one(), -Field::one(), Field{{1, 0, 0, 0}},
                               Field{Field::kRSquared}};
-  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // with the limbs of p - 1
+  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // These are the limbs of p - 1.
   edges.push_back(Field{top});
   edges.push_back(Field{{~0ULL, 0, 0, 0}});
   edges.push_back(Field{{~0ULL, ~0ULL, 0, 0}});
@@ -84,7 +84,7 @@ std::vector<Field> pointwise(const std::vector<Field>& a, const std::vector<Fiel
   return result;
 }
 
-// kernel(out, a, b, count) must give `expected`, also if `out` is one of the inputs.
+// Expects kernel(out, a, b, count) to give `expected`, even if `out` is one of the inputs.
 template <class Field, class Kernel>
 void expect_pairs(const Kernel& kernel, const std::vector<Field>& a, const std::vector<Field>& b,
                   const std::vector<Field>& expected) {
@@ -180,7 +180,7 @@ void EveryBackend::check_unaligned() {
   }
 }
 
-// Factors with extreme limbs, and factors whose product has them.
+// Checks factors with extreme limbs, and factors whose product has extreme limbs.
 template <class Field>
 void EveryBackend::check_extreme_limbs() {
   std::vector<Field> extremes;
@@ -214,7 +214,7 @@ TEST(OtherFactor, GivesTheWantedProduct) {
 
 #if defined(__x86_64__)
 // Results do not depend on the caller's rounding mode, and every function restores all of MXCSR,
-// also the flags of past exceptions, and which exceptions end the process.
+// including the exception flags and masks.
 TEST_P(EveryBackend, KeepsTheRoundingMode) {
   const FieldKernels<Fr>& kernels = table<Fr>();
   const std::vector<Fr> a = values_for<Fr>(kMaxCount, 1);

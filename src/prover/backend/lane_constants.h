@@ -5,21 +5,20 @@
 
 #include "prover/curves/this_curve.h"
 
-// Constants for arithmetic on the lanes of a vector; see lanes.h. Everything here has internal
-// linkage.
+// This header computes the constants for lanes.h. Everything in it has internal linkage.
 namespace zkp::prover::backend {
 namespace {
 
 #define ZKP_LANES [[gnu::always_inline, maybe_unused]] inline
-// Before a loop whose count the compiler knows.
+// Fully unrolls the following loop, whose count must be known at compile time.
 #ifdef __clang__
 #define ZKP_UNROLL _Pragma("clang loop unroll(full)")
 #else
 #define ZKP_UNROLL _Pragma("GCC unroll 16")
 #endif
 
-constexpr std::size_t kLimbs = 5;  // of 52 bits, in registers
-constexpr std::size_t kWords = 4;  // of 64 bits, in memory
+constexpr std::size_t kLimbs = 5;  // An element in registers has this many limbs of 52 bits.
+constexpr std::size_t kWords = 4;  // An element in memory has this many words of 64 bits.
 constexpr std::uint64_t kLimbMask = (std::uint64_t{1} << 52) - 1;
 
 struct Constant {
@@ -35,7 +34,7 @@ constexpr Constant split(const std::uint64_t (&words)[kWords]) {
            (words[2] >> 28 | words[3] << 36) & kLimbMask, words[3] >> 16}};
 }
 
-// factor * value. REQUIRES: the result is less than 2^260.
+// Returns factor * value. REQUIRES: The result is less than 2^260.
 constexpr Constant times(const Constant& value, std::uint64_t factor) {
   Constant result{};
   unsigned __int128 carry = 0;
@@ -65,7 +64,7 @@ constexpr Constant minus(const Constant& a, const Constant& b) {
   return result;
 }
 
-// A Constant as a sum or difference of limbs, without carries.
+// These functions add and subtract limb by limb, without carries.
 constexpr Constant limbwise_sum(const Constant& a, const Constant& b) {
   Constant result{};
   for (std::size_t i = 0; i < kLimbs; ++i) result.limb[i] = a.limb[i] + b.limb[i];
@@ -77,18 +76,18 @@ constexpr Constant limbwise_difference(const Constant& a, const Constant& b) {
   return result;
 }
 
-// Constants for arithmetic modulo a prime p < 2^254.
+// The constants for arithmetic modulo a prime p < 2^254.
 template <class Prime>
 struct Modulus {
   static_assert(sizeof(Prime::kModulus) == 8 * kWords && Prime::kModulus[kWords - 1] >> 62 == 0);
   static constexpr Constant kValue = split(Prime::kModulus);
-  // -p^-1 mod 2^52, by Newton's iteration.
+  // This is -p^-1 mod 2^52, computed by Newton's iteration.
   static constexpr std::uint64_t kInverse = [] {
     std::uint64_t inverse = 1;
     for (int i = 0; i < 6; ++i) inverse *= 2 - Prime::kModulus[0] * inverse;
     return (0 - inverse) & kLimbMask;
   }();
-  // value / 2^52 mod p, for value < p: adds the multiple of p that makes the division exact.
+  // Returns value / 2^52 mod p for value < p, by adding the multiple of p that makes it divisible.
   static constexpr Constant divided_by_limb(const Constant& value) {
     const auto quotient = value.limb[0] * kInverse & kLimbMask;
     Constant result{};
@@ -101,10 +100,10 @@ struct Modulus {
     result.limb[kLimbs - 1] = static_cast<std::uint64_t>(carry);
     return result;
   }
-  // 2^-52 mod p. Reduction by one limb adds this multiple of the limb.
+  // This is 2^-52 mod p. To remove the lowest limb, a reduction adds this multiple of it.
   static constexpr Constant kFold = divided_by_limb({{1, 0, 0, 0, 0}});
-  // Entry i is the greatest multiple of p that is at most i * 2^254, but entry 15 is 0. One table
-  // per limb.
+  // Entry i is the greatest multiple of p that is at most i * 2^254, except that entry 15 is 0.
+  // Each limb of the entries has its own table.
   struct Multiples {
     Table limb[kLimbs];
   };
@@ -128,8 +127,8 @@ struct Modulus {
   }
 };
 
-// The largest N with N * p <= 2^260. Also the limit for the product of the bounds of two factors,
-// since a * b / 2^260 is then at most p.
+// This is the largest N with N * p <= 2^260. It also limits the product of the bounds of two
+// factors, so that a * b / 2^260 is at most p.
 constexpr unsigned kMaxBound = 84;
 
 }  // namespace

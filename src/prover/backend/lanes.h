@@ -12,12 +12,12 @@
 #include "prover/backend/products_fma.h"
 #endif
 
-// Arithmetic on several field elements at once, one element in each 64-bit lane of a vector.
-// Only files that are compiled for one instruction set with vectors may include this. Everything
-// here has internal linkage. An ArithmeticMode must exist while it is used.
+// This header computes with several field elements at once, one in each 64-bit lane of a vector.
+// Only files that are compiled for one vector instruction set may include it, and everything in it
+// has internal linkage. An ArithmeticMode must exist while its functions run.
 //
-// Representation: five limbs of 52 bits, in Montgomery form with the factor 2^260. Elements in
-// memory have the factor 2^256 (field.h), so a vector that was just loaded represents 1/16 of the
+// An element has five limbs of 52 bits, in Montgomery form with the factor 2^260. Elements in
+// memory have the factor 2^256 (field.h), so a freshly loaded vector represents 1/16 of the
 // element. Homogeneous formulas give the right result anyway; others multiply by a power of two.
 //
 // Every value in a Lanes<Modulus, N> is less than N * p. The bound is part of the type, so a
@@ -29,9 +29,9 @@ namespace {
 template <class Modulus, unsigned Bound>
 struct Lanes {
   static_assert(Bound >= 1 && Bound <= kMaxBound);
-  Vector limb[kLimbs];  // each below 2^52
+  Vector limb[kLimbs];  // Each limb is less than 2^52.
 
-  // To a larger bound.
+  // Converts to a type with a larger bound.
   template <unsigned Larger>
     requires(Larger > Bound)
   ZKP_LANES operator Lanes<Modulus, Larger>() const {
@@ -81,7 +81,7 @@ ZKP_LANES Lanes<Modulus, Bound> broadcast(const Constant& value) {
   return lanes;
 }
 
-// Both propagate the carries. REQUIRES: the value is not negative.
+// carried() and factor_of() propagate the carries. REQUIRES: The value is not negative.
 template <class Modulus, unsigned Bound>
 ZKP_LANES Lanes<Modulus, Bound> carried(const Uncarried<Modulus, Bound>& value) {
   Lanes<Modulus, Bound> result;
@@ -113,8 +113,9 @@ ZKP_LANES Uncarried<Modulus, A + B> sum(const FormA<Modulus, A>& a, const FormB<
   return result;
 }
 
-// (a - b) * 2^Shift, plus a multiple of p that makes it positive. REQUIRES: neither a nor b is itself such
-// a difference, whose limbs could be larger than the loan. With Shift > 2, both are carried.
+// Returns (a - b + k p) * 2^Shift, where k p makes it positive. No unsigned limb underflows.
+// REQUIRES: Neither a nor b is itself such a difference, whose limbs could exceed the loan. If
+// Shift > 2, the carries of both have been propagated.
 template <unsigned Shift = 0, class Modulus, unsigned A, unsigned B,
           template <class, unsigned> class FormA, template <class, unsigned> class FormB>
 ZKP_LANES Uncarried<Modulus, (A + B) << Shift> difference(const FormA<Modulus, A>& a,
@@ -128,8 +129,8 @@ ZKP_LANES Uncarried<Modulus, (A + B) << Shift> difference(const FormA<Modulus, A
   return result;
 }
 
-// p - value in the lanes of the mask, `value` in the others. For 0 this is p, which is not less
-// than the type's bound: callers must not need that result to be canonical.
+// Returns p - value in the lanes of the mask, and `value` in the others. Negating 0 gives p, which
+// is not less than the type's bound, so callers must not rely on that result being canonical.
 template <class Modulus>
 ZKP_LANES Uncarried<Modulus, 1> negated_where(Mask mask, const Lanes<Modulus, 1>& value) {
   constexpr Constant kValue = limbwise_sum(Modulus::kValue, kLoan);
@@ -166,8 +167,8 @@ ZKP_LANES Mask equal(const Lanes<Modulus, 1>& a, const Lanes<Modulus, 1>& b) {
 // test/bounds proves canonical() for each bound up to this one.
 inline constexpr unsigned kMaxCanonicalBound = 16;
 
-// The value mod p. Subtracts Bound / 2 * p where the result is not negative, then a quarter, and so
-// on.
+// Returns the value mod p. It subtracts Bound / 2 * p in the lanes that stay non-negative, then
+// Bound / 4 * p, and so on.
 template <class Modulus, unsigned Bound>
 ZKP_LANES Lanes<Modulus, 1> canonical(const Lanes<Modulus, Bound>& value) {
   static_assert(Bound <= kMaxCanonicalBound && (kSignedCarries || std::has_single_bit(Bound)));
@@ -190,10 +191,11 @@ ZKP_LANES Lanes<Modulus, 1> canonical(const Lanes<Modulus, Bound>& value) {
   }
 }
 
-// The same in less time where carries are unsigned: compares only the top limbs, and propagates the
-// carries once. `top` differs from the value's top limb, because of carries, by at most 1 plus one
-// for each earlier step. So a multiple of p is subtracted only if the result is positive, and the
-// last result is less than p + 2^211. It is compared exactly if its top limb is that of p.
+// Computes canonical() faster for backends with unsigned carries, by comparing only the top limbs
+// and propagating the carries once. Pending carries make `top` differ from the true top limb by at
+// most 1, plus 1 for each earlier step. So a multiple of p is subtracted only if the result is
+// positive, and the last result is less than p + 2^211. That result is compared with p exactly if
+// its top limb reaches the top limb of p.
 template <class Modulus, unsigned Bound, unsigned Step = 1>
 ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& value, Vector top) {
   if constexpr (Bound == 1) {
@@ -265,7 +267,7 @@ ZKP_LANES Uncarried<Modulus, Bound> upper_half(const Columns& t) {
   return result;
 }
 
-// t / 2^260 + Raise * p. REQUIRES: the result is in [0, Bound * p).
+// Returns t / 2^260 + Raise * p. REQUIRES: The result is in [0, Bound * p).
 template <class Modulus, unsigned Bound, unsigned Raise = 0>
 ZKP_LANES Uncarried<Modulus, Bound> reduced(Columns t) {
   constexpr Constant kRaise = times(Modulus::kValue, Raise);
@@ -279,7 +281,7 @@ ZKP_LANES Uncarried<Modulus, Bound> reduced(Columns t) {
   return result;
 }
 
-// Montgomery multiplication: a * b / 2^260.
+// Returns the Montgomery product a * b / 2^260.
 template <class Modulus, unsigned A, unsigned B, template <class, unsigned> class FormA,
           template <class, unsigned> class FormB>
 ZKP_LANES Uncarried<Modulus, kReduced<A * B>> product(const FormA<Modulus, A>& a,
@@ -295,7 +297,7 @@ ZKP_LANES Uncarried<Modulus, kReduced<A * A>> square(const Form<Modulus, A>& a) 
   return reduced<Modulus, kReduced<A * A>>(wide_square<Modulus, A>(a));
 }
 
-// From 64-bit words, multiplied by 2^Shift.
+// Converts 64-bit words to limbs, and multiplies the value by 2^Shift.
 template <class Modulus, unsigned Shift = 0>
 ZKP_LANES Lanes<Modulus, 1 << Shift> from_words(const Vector (&word)[kWords]) {
   const Vector mask = broadcast(kLimbMask);
@@ -308,7 +310,7 @@ ZKP_LANES Lanes<Modulus, 1 << Shift> from_words(const Vector (&word)[kWords]) {
   return lanes;
 }
 
-// To 64-bit words. 5 p is less than 2^256.
+// Converts limbs to 64-bit words. The value fits, because 5 p is less than 2^256.
 template <class Modulus, unsigned Bound>
   requires(Bound <= 5)
 ZKP_LANES void to_words(const Lanes<Modulus, Bound>& lanes, Vector (&word)[kWords]) {

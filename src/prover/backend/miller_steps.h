@@ -4,22 +4,21 @@
 
 #include "prover/field/extension.h"
 
-// The Miller loop of the optimal ate pairing, as templates over an implementation of Fq2.
-// `curve` runs it on one pair at a time, and the SIMD backend on one pair in each lane.
+// These templates implement the Miller loop of the optimal ate pairing for any implementation of
+// Fq2. `curve` runs them on one pair at a time, and the SIMD backend on one pair per lane.
 namespace zkp::prover::backend {
 
-// The multiple of a point Q of the twist that the loop has reached, in homogeneous coordinates
-// (x / z, y / z).
-// Each step updates it and returns the line function, up to a factor in Fq2. The caller multiplies
-// `constant` by the y and `slope` by the x coordinate of the point of G1.
-// Formulas: Costello, Lange, Naehrig 2010, section 5. The doubling omits their divisions by 2, so
-// all coordinates are 4 times theirs.
-// add_step() does not work for equal or opposite points. z is then 0, and stays 0.
+// The multiple of a point Q on the twist that the loop has reached, in homogeneous coordinates (x /
+// z, y / z). Each step updates it and returns the line function, up to a factor in Fq2. The caller
+// multiplies `constant` by the y coordinate of the G1 point, and `slope` by its x coordinate.
+// The formulas are from Costello, Lange, Naehrig 2010, section 5. The doubling omits their
+// divisions by 2, so its coordinates are 4 times those of the paper. add_step() does not work for
+// equal or opposite points: z becomes 0 and stays 0.
 template <class Fq2>
 struct MultipleOf {
   Fq2 x, y, z;
 
-  // three_b = 3 b for the twist y^2 = x^3 + b.
+  // Doubles the point. `three_b` is 3 b for the twist y^2 = x^3 + b.
   field::LineOf<Fq2> double_step(const Fq2& three_b) {
     const Fq2 xx = x.squared();
     const Fq2 b = y.squared();
@@ -48,15 +47,15 @@ struct MultipleOf {
   }
 };
 
-// The points that the loop adds to the multiple of Q: Q or -Q, and at the end psi(Q) and -psi^2(Q);
-// see curve/frobenius.h.
+// The loop adds these points to the multiple of Q: Q or -Q, and finally psi(Q) and -psi^2(Q), with
+// psi from curve/frobenius.h.
 enum class Addend { point, opposite, frobenius, opposite_frobenius_twice };
 inline constexpr std::size_t kAddends = 4;
 
-// The product of the Miller loops of all pairs (Vercauteren 2010, section IV.B, for BN curves).
-// `digits` are the signed digits of 6 x + 2, least significant first. steps.double_all(value) and
-// steps.add_all(value, addend) do one step of every pair, and multiply `value` by the line
-// functions. REQUIRES: the last digit is 1.
+// Returns the product of the Miller loops of all pairs (Vercauteren 2010, section IV.B, for BN
+// curves). `digits` are the signed digits of 6 x + 2, least significant first.
+// steps.double_all(value) and steps.add_all(value, addend) do one step of every pair, and multiply
+// `value` by the line functions. REQUIRES: The last digit is 1.
 template <class Fq12, class Steps>
 Fq12 run_miller_loop(const signed char* digits, std::size_t digit_count, Steps& steps) {
   Fq12 value = Fq12::one();

@@ -1,4 +1,4 @@
-// NTTs with AVX2 and FMA.
+// This file compiles the NTT kernel for AVX2 and FMA.
 
 #if defined(__x86_64__)
 

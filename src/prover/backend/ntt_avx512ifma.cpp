@@ -1,4 +1,4 @@
-// NTTs with AVX-512 IFMA.
+// This file compiles the NTT kernel for AVX-512 IFMA.
 
 #if defined(__x86_64__)
 

@@ -2,8 +2,8 @@
 
 #include "prover/backend/ntt_layers.h"
 
-// NttKernel on the lanes of lanes.h, with the same restriction on who may include it. Each lane has
-// a column or a row.
+// This header implements NttKernel with lanes.h, whose include restriction applies here too. Each
+// lane holds one column or one row of the matrix.
 namespace zkp::prover::backend {
 namespace {
 
@@ -24,7 +24,7 @@ ZKP_LANES void to_words(const Value& value, Vector (&word)[kWords]) {
   }
 }
 
-// Several columns of the matrix, in the lanes' order of load_words().
+// Loads kLanes columns of the matrix, in the lane order of load_words().
 void load_columns(const NttPlan& plan, const ElementWords* from, Value* values) {
   for (std::size_t i = 0; i < plan.rows; ++i) {
     Vector word[kWords];
@@ -46,7 +46,7 @@ struct Pair {
   std::uint64_t word[2 * kWords];
 };
 
-// Several rows, two columns at a time. The value in column plan.fine * c + f is multiplied by
+// Loads kLanes rows, two columns at a time. The value in column plan.fine * c + f is multiplied by
 // coarse[c] * fine[f].
 void load_rows(const NttPlan& plan, const LaneTwiddle* coarse, const LaneTwiddle* fine,
                std::size_t lane, const ElementWords* from, Value* values) {
@@ -82,7 +82,7 @@ ZKP_LANES void store_rows(const NttPlan& plan, const Twisted& twisted, ElementWo
   }
 }
 
-// Elements in memory, f * 2^256, to f * 2^260 mod p. Element i goes to lane i.
+// Converts elements from f * 2^256 in memory to f * 2^260 mod p. Element i goes to lane i.
 ZKP_LANES Lanes<Fr, 1> shifted_numbers(const ElementWords* elements) {
   alignas(64) std::uint64_t words[kWords][kLanes];
   for (std::size_t i = 0; i < kLanes; ++i) {
@@ -93,7 +93,7 @@ ZKP_LANES Lanes<Fr, 1> shifted_numbers(const ElementWords* elements) {
   return canonical(from_words<Fr, 4>(word));
 }
 
-// f * 2^(52 * Limb) mod p, from f * 2^260.
+// Returns f * 2^(52 * Limb) mod p, given f * 2^260.
 template <std::size_t Limb>
 ZKP_LANES Lanes<Fr, 1> multiple_of(const Lanes<Fr, 1>& shifted) {
   if constexpr (Limb == kLimbs) {
@@ -124,7 +124,7 @@ void make_twiddles(const ElementWords* elements, std::size_t blocks, Twiddle* ou
   }
 }
 
-// f * 2^260 = quotient * p + rest, so quotient = -rest / p mod 2^260.
+// Since f * 2^260 = quotient * p + rest, the quotient is -rest / p mod 2^260.
 void make_lane_twiddles(const ElementWords* elements, std::size_t blocks, LaneTwiddle* out) {
   const ArithmeticMode mode;
   for (std::size_t i = 0; i < blocks * kNttLanes; i += kLanes) {
@@ -183,7 +183,7 @@ void dif_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* 
 }
 
 // Transforms eight rows, lets multiply(strip, lane) change the coefficients, and transforms back.
-// `twiddles` are those of the block, and `fine` those among them that are for the way back.
+// `twiddles` are the block's factors, and `fine` points to the fine ones for the inverse transform.
 template <class Multiply>
 ZKP_LANES void there_and_back(const NttPlan& plan, ElementWords* values,
                               const LaneTwiddle* twiddles, const LaneTwiddle* fine, Value* strip,
@@ -216,7 +216,7 @@ void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void
                  static_cast<Value*>(scratch), multiply);
 }
 
-// Column i of row k has the coefficient of the degree n - k - rows * rev(i), mod n.
+// Column i of row k holds the coefficient of degree n - k - rows * rev(i), mod n.
 void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
   const LaneTwiddle* const twiddles =
       plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
@@ -234,7 +234,7 @@ void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row,
                  static_cast<Value*>(scratch), multiply);
 }
 
-// d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in Montgomery form, and
+// The value d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in Montgomery form, and
 // 16 * d / 2^260 = d / 2^256 in standard form.
 void multiply_subtract(const ElementWords* a, const ElementWords* b, const ElementWords* c,
                        std::size_t count, ElementWords* out) {

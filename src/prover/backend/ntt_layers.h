@@ -2,15 +2,14 @@
 
 #include "prover/backend/ntt_values.h"
 
-// The layers of butterflies of an NTT, with the same restriction as lanes.h on who may include it.
+// This header has the butterfly layers of an NTT. The include restriction of lanes.h applies.
 namespace zkp::prover::backend {
 namespace {
 
-struct One {};  // the factor 1
+struct One {};  // This type stands for the twiddle factor 1.
 ZKP_LANES Value product(const Value& value, const One& /*factor*/) { return reduced(value); }
 
-// A layer of butterflies. It increases the bound of the values by kProductBound, unless Reduce is
-// set.
+// Applies one butterfly. Unless Reduce is set, the bound of the values grows by kProductBound.
 template <bool Reduce, class Factor>
 ZKP_LANES void layer(Value& x0, Value& x1, const Factor& factor) {
   Value a0 = Reduce ? reduced(x0) : x0;
@@ -39,8 +38,8 @@ ZKP_LANES void two_layers(Value& x0, Value& x1, Value& x2, Value& x3, const Fact
   x3 = a3;
 }
 
-// The first layers, where all factors but the last are 1. Values below Bound * p become values
-// below 2 * (Bound + kLaneProductBound) * p.
+// These functions apply the first layers, in which all twiddle factors but `high` are 1. Values
+// below Bound * p become values below 2 * (Bound + kLaneProductBound) * p.
 ZKP_LANES void first_layer(Value& x0, Value& x1) { cross<kLaneProductBound>(x0, x1); }
 ZKP_LANES void first_two_layers(Value& x0, Value& x1, Value& x2, Value& x3, const Twiddle& high) {
   cross<kLaneProductBound>(x0, x2);
@@ -50,24 +49,23 @@ ZKP_LANES void first_two_layers(Value& x0, Value& x1, Value& x2, Value& x3, cons
   cross<kProductBound>(x2, x3);
 }
 
-// How many steps of two layers are possible before a reduction, if the values are below Bound * p
-// at first.
+// Values below Bound * p can go through this many steps of two layers before they need a reduction.
 template <unsigned Bound>
 constexpr std::size_t kSteps =
     1 + (kMaxBound - 2 * (Bound + kLaneProductBound)) / (2 * kProductBound);
-static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // the steps for 2^14 values
+static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // 2^14 values take 7 steps.
 static_assert(kReducedBound + 4 * 2 * kProductBound <= kMaxBound);
-static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth);  // limbs below 2^64
+static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth);  // Limbs stay below 2^64.
 
-// Several NTTs at once, one in each lane. Radix 4, with one radix-2 layer if log2(size) is odd;
-// recursive, so that small blocks stay in the cache. Step number `steps` reduces the values. That
-// is enough for the four steps that can follow.
+// Runs one NTT in each lane, with radix 4 and one radix-2 layer if log2(size) is odd. The recursion
+// keeps small blocks in the cache. Step number `steps` reduces the values, which leaves room for
+// the four steps that can follow.
 struct LaneNtts {
   Value* values;
   const Twiddle* twiddles;
   std::size_t steps;
 
-  // Decimation in frequency: natural to bit-reversed order.
+  // Transforms by decimation in frequency, from natural to bit-reversed order.
   void dif(std::size_t size) const {
     if (__builtin_ctzll(size) % 2 == 0) {
       dif_first_two_layers(size);
@@ -78,7 +76,7 @@ struct LaneNtts {
     }
   }
 
-  // Decimation in time: bit-reversed to natural order.
+  // Transforms by decimation in time, from bit-reversed to natural order.
   void dit(std::size_t size, std::size_t block = 0) const {
     Value* const x = values + block * size;
     if (size == 4) return first_two_layers(x[0], x[2], x[1], x[3], twiddles[3]);
@@ -105,7 +103,7 @@ struct LaneNtts {
       first_two_layers(x[j], x[q + j], x[2 * q + j], x[3 * q + j], twiddles[1]);
     }
   }
-  // Block number `block` of `size` values. REQUIRES: `size` is a power of four.
+  // Transforms block number `block`, which has `size` values. REQUIRES: `size` is a power of four.
   void dif_block(std::size_t size, std::size_t block, std::size_t step) const {
     if (size == 1) return;
     Value* const x = values + block * size;

@@ -1,4 +1,4 @@
-// NTTs with the FMA of WebAssembly's relaxed SIMD.
+// This file compiles the NTT kernel for the FMA of WebAssembly's relaxed SIMD.
 
 #if defined(__wasm_relaxed_simd__)
 

@@ -3,8 +3,8 @@
 #include "prover/backend/lanes.h"
 #include "prover/backend/ntt_kernels.h"
 
-// The values and twiddle factors of an NTT on the lanes of lanes.h, with the same restriction on who
-// may include it. test/bounds proves the bounds of the products, of reduced() and of cross().
+// This header has the arithmetic of an NTT's values and twiddle factors. The include restriction of
+// lanes.h applies. test/bounds proves the bounds of the products, reduced() and cross().
 namespace zkp::prover::backend {
 namespace {
 
@@ -16,7 +16,7 @@ struct Value {
   Vector limb[kLimbs];
 };
 
-// Upper bounds of results, as multiples of p.
+// These are upper bounds, in multiples of p, for the results of the functions named beside them.
 constexpr unsigned kReducedBound = 2;  // reduced(Value)
 constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
 constexpr unsigned kLaneProductBound =
@@ -24,10 +24,10 @@ constexpr unsigned kLaneProductBound =
 
 constexpr Constant kNegativeP = minus(Constant{}, Fr::kValue);
 
-// -p^-1 mod 2^260
+// This is -p^-1 mod 2^260.
 constexpr Constant kNegativeInverse = [] {
   Constant inverse{};
-  std::uint64_t sum[2 * kLimbs + 1] = {1};  // 1 + inverse * p
+  std::uint64_t sum[2 * kLimbs + 1] = {1};  // This accumulates 1 + inverse * p.
   for (std::size_t i = 0; i < kLimbs; ++i) {
     inverse.limb[i] = (sum[i] * Fr::kInverse) & kLimbMask;
     unsigned __int128 carry = 0;
@@ -41,7 +41,7 @@ constexpr Constant kNegativeInverse = [] {
   return inverse;
 }();
 
-// floor(2^300 / p)
+// This is floor(2^300 / p).
 constexpr std::uint64_t kReciprocal = [] {
   std::uint64_t quotient = 0;
   Constant rest{{1, 0, 0, 0, 0}};
@@ -61,7 +61,7 @@ ZKP_LANES void propagate(Vector (&limb)[kLimbs]) {
   for (std::size_t i = 0; i + 1 < kLimbs; ++i) limb[i + 1] = limb[i + 1] + carry_of(limb[i]);
 }
 
-// sum += a * b mod 2^260, where b(j) is limb j of b.
+// Computes sum += a * b mod 2^260, where b(j) is limb j of b.
 template <class FactorB>
 ZKP_LANES void add_lower_half(Vector (&sum)[kLimbs], const FactorLimb (&a)[kLimbs],
                               const FactorB& b) {
@@ -74,7 +74,7 @@ ZKP_LANES void add_lower_half(Vector (&sum)[kLimbs], const FactorLimb (&a)[kLimb
     add_low_half(sum[kLimbs - 1], a[i], b(kLimbs - 1 - i));
   }
 }
-// What `sum` has first, before this number of products is added.
+// The initial value of `sum` that cancels the biases of this many calls of add_lower_half().
 template <std::size_t Products>
 constexpr Exponents kLowerHalf = [] {
   Exponents exponents{};
@@ -87,8 +87,8 @@ constexpr Exponents kLowerHalf = [] {
   return exponents;
 }();
 
-// value * f: the sum of value.limb[i] * factor.multiple[i], and one Montgomery step. The sum is
-// less than 5 * 2^52 p, and the step adds at most 2^52 p.
+// Returns value * f as the sum of value.limb[i] * factor.multiple[i], followed by one Montgomery
+// step. The sum is less than 5 * 2^52 p, and the step adds at most 2^52 p.
 ZKP_LANES Value product(Value value, const Twiddle& factor) {
   static constexpr Exponents kExponents = [] {
     Exponents exponents{};
@@ -123,7 +123,7 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
   return result;
 }
 
-// A LaneTwiddle for the lanes from `first` on.
+// A view of the kLanes lanes of a LaneTwiddle that start at `first`.
 struct PartOfTwiddle {
   const LaneTwiddle& twiddle;
   std::size_t first;
@@ -136,9 +136,9 @@ struct PartOfTwiddle {
   }
 };
 
-// value * number - q * p, with q = value * quotient / 2^260 (Shoup). Only the upper five columns of
-// the product are computed for q. The carry that is missing makes q too small by five lower halves and
-// at most 4, and the rounding of `quotient` by 1 more.
+// Returns value * number - q * p, with q = value * quotient / 2^260 (Shoup's method). Only the
+// upper five columns of that product are computed. The missing carry makes q too small by five
+// lower halves plus at most 4, and the rounding of `quotient` by 1 more.
 ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
   static constexpr Exponents kUpperHalf = [] {
     Exponents exponents{};
@@ -204,12 +204,12 @@ ZKP_LANES Lanes<Fr, kReducedBound> carried(Value value) {
 }
 
 // The limbs of a product are sums of at most 18 halves. Without signed carries, the loan must be
-// larger than those of two products, and cross() adds less than this to a limb.
+// larger than the limbs of two products. cross() adds less than kMaxGrowth to a limb.
 constexpr std::uint64_t kMaxGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
 static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMaxLow} << 51));
 
-// (a, b) <- (a + b, a - b + Bound * p). REQUIRES: b is below Bound * p, and is the result of a
-// product, or the sum of two.
+// Computes (a, b) <- (a + b, a - b + Bound * p).
+// REQUIRES: b is less than Bound * p, and is a product or the sum of two products.
 template <unsigned Bound>
 ZKP_LANES void cross(Value& a, Value& b) {
   constexpr Constant kMultiple = limbwise_sum(times(Fr::kValue, Bound), kLoan);

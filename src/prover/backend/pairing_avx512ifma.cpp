@@ -1,4 +1,4 @@
-// Miller loops and scalar multiplications in G1 with AVX-512 IFMA, one in each lane.
+// This file implements PairingKernel with AVX-512 IFMA. Each lane has its own pair or point.
 
 #if defined(__x86_64__)
 
@@ -16,9 +16,9 @@ static_assert(this_curve::kNonResidueRealPart == 9, "this Miller loop is that of
 constexpr unsigned kMaxLoweredBound = 19;
 
 // Subtracts a multiple of p that depends only on the bits of weight 2^254 and above. The result is
-// less than 2.3 p. This costs less than canonical(), and the cost does not depend on the bound.
-// The carries that are not yet propagated change these bits by at most 1. That is harmless: except
-// for 0, no entry of kMultiples is close to i * 2^254, and entry 15 stands for -1. REQUIRES: the
+// less than 2.3 p. This costs less than canonical(), and the cost does not depend on the bound. The
+// carries that are not yet propagated change these bits by at most 1. That is harmless: apart from
+// entry 0, no entry of kMultiples is close to i * 2^254, and entry 15 stands for -1. REQUIRES: The
 // value is not negative.
 template <class Modulus, unsigned Bound, template <class, unsigned> class Form>
 ZKP_LANES Lanes<Modulus, 3> lowered(const Form<Modulus, Bound>& value) {
@@ -32,7 +32,7 @@ ZKP_LANES Lanes<Modulus, 3> lowered(const Form<Modulus, Bound>& value) {
 }
 
 // The templates of extension.h need one type for all elements, so every result is lowered to the
-// same bound. Multiplications are not inlined, because there are too many.
+// same bound. Multiplications are not inlined, because there are too many of them.
 using Element = FqLanes<3>;
 
 Element operator+(const Element& a, const Element& b) { return lowered(sum(a, b)); }
@@ -70,7 +70,7 @@ struct Fq2 : Fq2Lanes<3> {
 using Fq12 = field::Fq12Of<Fq2>;
 using Line = field::LineOf<Fq2>;
 
-// Loads the same word of eight structs that are Stride bytes apart.
+// Returns the offsets for gathering the same word from eight structs that are Stride bytes apart.
 template <long long Stride>
 __m512i offsets() {
   return _mm512_setr_epi64(0, Stride, 2 * Stride, 3 * Stride, 4 * Stride, 5 * Stride, 6 * Stride,
@@ -81,7 +81,7 @@ Vector gathered(const std::uint64_t* first) {
   return {_mm512_i64gather_epi64(offsets<Stride>(), first, 1)};
 }
 
-// From the Montgomery factor 2^256 in memory to 2^260, and back.
+// load() and store() convert between the Montgomery factors 2^256 in memory and 2^260 in lanes.
 template <long long Stride>
 Element load(const std::uint64_t* first) {
   Vector word[kWords];
@@ -169,13 +169,13 @@ void miller_loop(const signed char* digits, std::size_t digit_count, const std::
   for (std::size_t i = 0; i < count; i += kLanes) store_multiples(loaded[i / kLanes], pairs + i);
 }
 
-// Eight points of G1 in Jacobian coordinates, one in each lane. z = 0 is infinity.
-// Formulas: Bernstein and Lange, Explicit-Formulas Database, short Weierstrass with a = 0.
+// Eight points of G1 in Jacobian coordinates, one in each lane. z = 0 is infinity. The formulas are
+// from Bernstein and Lange's Explicit-Formulas Database (short Weierstrass, a = 0).
 struct Points {
   Element x, y, z;
 };
 
-Points doubled(const Points& p) {  // dbl-2009-l
+Points doubled(const Points& p) {  // This is formula dbl-2009-l.
   const Element a = squared(p.x);
   const Element b = squared(p.y);
   const Element c = squared(b);
@@ -188,8 +188,8 @@ Points doubled(const Points& p) {  // dbl-2009-l
   return {x, lowered(difference(e * (d - x), sum(c4, c4))), yz + yz};
 }
 
-// REQUIRES: p is neither infinity nor +- q.
-Points plus(const Points& p, const Element& qx, const Element& qy) {  // madd-2004-hmv
+// Adds by the formula madd-2004-hmv. REQUIRES: p is not infinity, q or -q.
+Points plus(const Points& p, const Element& qx, const Element& qy) {
   const Element zz = squared(p.z);
   const Element h = qx * zz - p.x;
   const Element r = qy * (p.z * zz) - p.y;
@@ -205,9 +205,9 @@ Points selected(Mask mask, const Points& where_set, const Points& elsewhere) {
           selected(mask, where_set.z, elsewhere.z)};
 }
 
-// Double and add, for both halves of the scalar at once. Each step adds nothing, P, lambda P, or
-// P + lambda P = -lambda^2 P. The multiple before an addition is even, so it never equals the
-// added point or its negative.
+// Runs double-and-add on both halves of the scalar at once. Each step adds nothing, P, lambda P, or
+// P + lambda P = -lambda^2 P. The multiple before an addition is even, so it never equals the added
+// point or its negative.
 void multiply(const std::uint64_t* beta, LaneMultiplication* multiplications) {
   constexpr long long kStride = sizeof(LaneMultiplication);
   const Element x = load<kStride>(multiplications->point.word);

@@ -1,8 +1,8 @@
 #include "prover/backend/field_kernels.h"
 #include "prover/field/field.h"
 
-// FieldKernels for any CPU, with the operators of field.h. The reference for the tests of all other
-// backends.
+// This file implements FieldKernels for any CPU, using the operators of field.h. Tests compare all
+// other backends with it.
 namespace zkp::prover::backend {
 namespace {
 

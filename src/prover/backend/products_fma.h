@@ -7,17 +7,17 @@
 #endif
 #include "prover/backend/folding.h"
 
-// The multiplications of lanes.h with fused multiply-add (FMA).
+// This header implements the multiplications of lanes.h with fused multiply-add (FMA).
 //
-// These instruction sets have no multiplication of 52-bit integers, but FMA multiplies doubles, whose
-// significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product of two limbs into
-// high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52.
-// test/bounds proves that no column overflows, and that the reductions are right.
+// AVX2 and relaxed SIMD have no multiplication of 52-bit integers, but FMA multiplies doubles,
+// whose significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product of two
+// limbs into high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52. test/bounds
+// proves that no column overflows, and that the reductions are right.
 namespace zkp::prover::backend {
 namespace {
 
-// An NTT reduces a product when this many columns are complete. The others follow while the CPU
-// waits for the quotient.
+// An NTT starts to reduce a product once this many columns are complete. The other columns are
+// computed while the CPU waits for the quotient.
 constexpr std::size_t kEarlyColumns = 2;
 
 // A product before reduction: column i has the weight 2^(52 i). Carries are not yet propagated.
@@ -26,7 +26,8 @@ struct Columns {
   Vector column[2 * kLimbs];
 };
 
-// What to add to each column so that the exponents of these products cancel.
+// Each half of a product adds a bias to its column, because it includes the exponent bits of a
+// double. This struct collects the value to add to each column so that the biases cancel.
 struct Exponents {
   std::uint64_t column[2 * kLimbs];
 
@@ -42,13 +43,14 @@ struct Exponents {
   }
 };
 
-// The lower 52 bits of a column that still lacks one lower half, but not what cancels its bias.
+// Returns the lower 52 bits of a column that still lacks one lower half, although the bias of that
+// half has already been subtracted.
 ZKP_LANES FactorLimb before_last_product(Vector column) {
   constexpr std::uint64_t kBits = kLowBias & kLimbMask;
   return factor_limb(kBits == 0 ? column : column + broadcast(kBits));
 }
 
-// A limb of a constant.
+// Returns one limb of a constant in all lanes.
 template <Constant Value>
 ZKP_LANES FactorLimb constant_factor(std::size_t limb) {
   static constexpr Constant kDoubles = [] {
@@ -61,7 +63,7 @@ ZKP_LANES FactorLimb constant_factor(std::size_t limb) {
   return restored(broadcast_entry(kDoubles.limb[limb]));
 }
 
-// What the columns of a * b have before the products are added.
+// The initial columns that cancel the biases of a * b.
 constexpr Exponents kOfProduct = [] {
   Exponents exponents{};
   for (std::size_t i = 0; i < kLimbs; ++i) {
@@ -81,7 +83,8 @@ ZKP_LANES void add_products(Columns& t, const FactorLimb (&a)[kLimbs],
   if constexpr (First + 1 < End) add_products<First + 1, End>(t, a, b);
 }
 
-// a * b, and a^2. The largest column has four lower and five upper halves, less than 2^56.
+// These functions return a * b and a^2. No column has more than four lower and five upper halves,
+// or five lower and four upper ones, so each is less than 2^56.
 ZKP_LANES Columns column_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
   Columns t;
   for (std::size_t i = 0; i < 2 * kLimbs; ++i) t.column[i] = broadcast_entry(kOfProduct.column[i]);
@@ -119,14 +122,14 @@ ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
   return t;
 }
 
-// The steps of a reduction, in this order. The upper five columns become t / 2^260 mod p, less than
-// t / 2^260 + 2.584 p: see Folding.
-// The largest column gets ten lower and upper halves, so results are below 2^59 too.
+// The methods are the steps of a reduction, in order. The upper five columns become
+// t / 2^260 mod p, a value below t / 2^260 + 2.584 p (see Folding). The largest column receives ten
+// lower and upper halves, so the resulting columns are below 2^59 too.
 template <class Modulus>
 struct Reduction {
   static constexpr std::size_t kFolded = Folding<Modulus>::kCount;
 
-  // What to add to the columns before fold().
+  // These values must be added to the columns before fold().
   static constexpr Exponents kExponents = [] {
     Exponents exponents{};
     for (std::size_t j = 0; j < kLimbs; ++j) exponents.remove(kFolded + j, kFolded + 1);
@@ -137,14 +140,14 @@ struct Reduction {
   FactorLimb limb[kFolded];
   FactorLimb quotient;
 
-  // Needs the complete columns 0 to 3.
+  // REQUIRES: Columns 0 to 3 are complete.
   ZKP_LANES void take_limbs() {
     for (std::size_t i = 0; i < kFolded; ++i) {
       limb[i] = factor_limb(t.column[i]);
       t.column[i + 1] = t.column[i + 1] + carry_of(t.column[i]);
     }
   }
-  // For each j below kLimbs.
+  // The caller runs this step for each j < kLimbs.
   ZKP_LANES void fold(std::size_t j) {
     using Factors = Folding<Modulus>;
     Vector& low = t.column[kFolded + j];
@@ -154,7 +157,7 @@ struct Reduction {
     add_product(low, high, limb[2], constant_factor<Factors::kFold2>(j));
     add_product(low, high, limb[3], constant_factor<Factors::kFold3>(j));
   }
-  // Needs the complete column 4, and fold(0).
+  // REQUIRES: Column 4 is complete, and fold(0) has run.
   ZKP_LANES void take_quotient() {
     quotient =
         low_half(before_last_product(t.column[kFolded]), broadcast_factor(Modulus::kInverse));
@@ -182,8 +185,8 @@ ZKP_LANES void reduce(Columns& t) {
   reduction.add_multiple();
 }
 
-// column_product() and reduce(), in the order that takes the least time: each step finds its inputs
-// ready. This was measured on Zen 3.
+// Combines column_product() and reduce() in the order that was fastest on Zen 3, in which each step
+// finds its inputs ready.
 template <class Modulus>
 ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
   static constexpr Exponents kOfBoth = [] {

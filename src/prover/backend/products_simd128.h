@@ -3,24 +3,23 @@
 #include "prover/backend/folding.h"
 #include "prover/backend/vectors_simd128.h"
 
-// The multiplications of lanes.h with WebAssembly's SIMD, which multiplies integers of 32 bits.
+// This header implements the multiplications of lanes.h with the 32-bit ones of WebAssembly's SIMD.
 //
 // A limb has two halves of 26 bits. By Karatsuba's method, the product of two limbs takes three
-// multiplications, and the subtractions are done once for a whole column.
-// test/bounds proves that no column overflows, and that the reduction is right.
+// multiplications, and the subtractions are done once per column. test/bounds proves that no column
+// overflows, and that the reduction is right.
 namespace zkp::prover::backend {
 namespace {
 
 constexpr unsigned kHalfBits = 26;
 constexpr std::uint64_t kHalfMask = (std::uint64_t{1} << kHalfBits) - 1;
 
-// A limb of a factor, as four integers of 32 bits: the lower halves of both lanes, then the upper
-// ones.
+// A limb of a factor as four 32-bit integers: the lower halves of both lanes, then the upper ones.
 struct FactorLimb {
   v128_t halves;
 };
 
-// Of the lower 52 bits of `a`.
+// Converts the lower 52 bits of `a`.
 ZKP_LANES FactorLimb factor_limb(Vector a) {
   const v128_t both = wasm_i32x4_shuffle(a.lanes, shifted_right<kHalfBits>(a).lanes, 0, 2, 4, 6);
   return {wasm_v128_and(both, broadcast(kHalfMask << 32 | kHalfMask).lanes)};
@@ -36,8 +35,8 @@ ZKP_LANES FactorLimb rotated(FactorLimb a) {
   return {wasm_i32x4_shuffle(a.halves, a.halves, 1, 0, 3, 2)};
 }
 
-// In assembly, because Clang would replace these by extensions and i64x2.mul, which takes seven
-// instructions on x86-64.
+// These two functions use assembly, because Clang would replace the intrinsics by extensions and
+// i64x2.mul, which takes seven instructions on x86-64.
 ZKP_LANES Vector low_times_low(v128_t a, v128_t b) {
   v128_t product;
   __asm__("local.get %1\nlocal.get %2\ni64x2.extmul_low_i32x4_u\nlocal.set %0"
@@ -56,7 +55,7 @@ ZKP_LANES v128_t sum_of_halves(FactorLimb a) {
   return wasm_i32x4_add(a.halves, wasm_i32x4_shuffle(a.halves, a.halves, 2, 3, 0, 1));
 }
 
-// Each limb as a FactorLimb, and its sum_of_halves().
+// Stores each limb of a constant in the layout of FactorLimb, along with its sum_of_halves().
 struct StoredConstant {
   alignas(16) std::uint32_t halves[kLimbs][4] = {}, sums[kLimbs][4] = {};
 
@@ -77,7 +76,7 @@ struct StoredConstant {
 class Products {
  public:
   ZKP_LANES void add(FactorLimb a, FactorLimb b) { add(a, b.halves, sum_of_halves(b)); }
-  // a times a limb of a constant, which is loaded for each use: see broadcast_entry().
+  // Adds `a` times a limb of a constant, which is loaded for each use: see broadcast_entry().
   template <Constant Value>
   ZKP_LANES void add(FactorLimb a, std::size_t limb) {
     static constexpr StoredConstant kStored(Value);
@@ -109,7 +108,7 @@ struct Columns {
   Vector column[2 * kLimbs];
 };
 
-// a * b, and a^2. Columns are less than 12 * 2^52.
+// These functions return a * b and a^2. Each column is less than 12 * 2^52.
 ZKP_LANES Columns column_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
   Columns t = {};
   ZKP_UNROLL
@@ -139,7 +138,7 @@ ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
   return t;
 }
 
-// The upper five columns become t / 2^260 mod p, less than t / 2^260 + 2.584 p: see Folding.
+// Sets the upper five columns to t / 2^260 mod p, a value below t / 2^260 + 2.584 p (see Folding).
 template <class Modulus>
 ZKP_LANES void reduce(Columns& t) {
   using Factors = Folding<Modulus>;

@@ -5,8 +5,8 @@
 
 #include "prover/backend/field_kernels.h"
 
-// FieldKernels that process one element at a time, for CPUs with their own assembly for that.
-// Everything here has internal linkage, because some of these files are compiled for special CPUs.
+// This header builds FieldKernels from a backend's assembly for single elements. Everything in it
+// has internal linkage, because some of the files that include it are compiled for specific CPUs.
 namespace zkp::prover::backend {
 namespace {
 
@@ -17,7 +17,7 @@ struct Value {
   Word limb[4];
 };
 
-// -modulus^-1 mod 2^64, by Newton's iteration.
+// Returns -modulus^-1 mod 2^64, computed by Newton's iteration.
 constexpr Word negated_inverse(Word modulus) {
   Word inverse = 1;
   for (int i = 0; i < 6; ++i) inverse *= 2 - modulus * inverse;
@@ -33,17 +33,17 @@ struct Prime {
   static constexpr Word kInverse = negated_inverse(kLimb[0]);
 };
 
-// Each file that includes this defines these functions. `out` may equal an input.
+// Each file that includes this header defines these functions. `out` may equal an input.
 template <class Modulus>
 Value sum(const Value& a, const Value& b);
 template <class Modulus>
 Value difference(const Value& a, const Value& b);
 template <class Modulus>
-void product(Value* out, const Value* a, const Value* b);  // a * b / 2^256
+void product(Value* out, const Value* a, const Value* b);  // *out = a * b / 2^256
 template <class Modulus>
-void square(Value* out, const Value* a);  // a^2 / 2^256
+void square(Value* out, const Value* a);  // *out = a^2 / 2^256
 
-// PrimeField is a struct of four limbs.
+// These casts rely on PrimeField being a struct of four limbs.
 template <class Field>
 Value* limbs_of(Field* elements) {
   return reinterpret_cast<Value*>(elements);
@@ -87,7 +87,7 @@ struct Operations {
 
   static void multiply_repeatedly(Field* out, const Field* a, const Field* b, std::size_t times,
                                   std::size_t count) {
-    constexpr std::size_t kAtOnce = 8;  // interleaved, to hide the latency of a multiplication
+    constexpr std::size_t kAtOnce = 8;  // Interleaving hides the latency of a multiplication.
     for (std::size_t done = 0; done < count; done += kAtOnce) {
       const std::size_t end = done + kAtOnce < count ? done + kAtOnce : count;
       Value result[kAtOnce], factor[kAtOnce];

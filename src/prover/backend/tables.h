@@ -9,8 +9,8 @@
 
 namespace zkp::prover::backend {
 
-// The functions of one backend for this curve. If a pointer is null, the modules `curve` and `poly`
-// use a general algorithm, which calls only `fr` and `fq`.
+// The functions of one backend for the curve being compiled. If a pointer is null, the modules
+// `curve` and `poly` fall back to a generic algorithm, which calls only `fr` and `fq`.
 struct KernelTables {
   const FieldKernels<field::Fr>& fr;
   const FieldKernels<field::Fq>& fq;

@@ -11,11 +11,11 @@
 #include <immintrin.h>
 #endif
 
-// What fuzz targets share that compare backends. Only tests include this.
+// This header supports the fuzz targets that compare backends. Only tests include it.
 namespace zkp::prover::backend {
 
-// All backends that run here, or only the one that ZKP_KERNELS names: then the slowest one does not
-// take most of the time.
+// Returns all backends that run on this CPU, or only the backend that ZKP_KERNELS names, which
+// keeps the slowest backend from taking most of the time.
 inline std::vector<const Kernels*> tested_kernels() {
   const char* const name = std::getenv("ZKP_KERNELS");
   std::vector<const Kernels*> tested;
@@ -28,8 +28,8 @@ inline std::vector<const Kernels*> tested_kernels() {
   return tested;
 }
 
-// While it exists, this thread has other floating-point settings than usual: each of the four
-// rounding modes, with and without denormal numbers. Kernels must work with them, and keep them.
+// Gives this thread unusual floating-point settings for the lifetime of the object: any of the four
+// rounding modes, with or without denormals. Kernels must tolerate and preserve these settings.
 class FloatingPointSettings {
  public:
   explicit FloatingPointSettings(unsigned choice) {

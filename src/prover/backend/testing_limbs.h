@@ -2,8 +2,8 @@
 
 #include "prover/field/field.h"
 
-// Factors whose multiplication has extreme numbers inside, when it uses limbs of 52 bits (lanes.h).
-// Only tests include this.
+// These functions give tests factors that cause extreme intermediate values in a multiplication
+// with 52-bit limbs (lanes.h).
 namespace zkp::prover::backend {
 
 // Bit i of `pattern` says whether limb i of the element times 2^shift has only ones or only zeros.
@@ -19,7 +19,7 @@ Field with_extreme_limbs(unsigned pattern, std::size_t shift) {
   return element;
 }
 
-// a * b mod 2^256
+// Returns a * b mod 2^256.
 inline field::Uint256 lower_half(const field::Uint256& a, const field::Uint256& b) {
   field::Uint256 product{};
   for (std::size_t i = 0; i < 4; ++i) {
@@ -31,11 +31,11 @@ inline field::Uint256 lower_half(const field::Uint256& a, const field::Uint256& 
   return product;
 }
 
-// The element b for which the integer a * b has the lower 252 bits of `product`. A reduction starts
-// with these bits. REQUIRES: a is odd.
+// Returns an element b such that the integers a * b and `product` agree in their lower 252 bits,
+// which are the bits that a reduction starts with. REQUIRES: a is odd.
 template <class Field>
 Field other_factor(const Field& a, const field::Uint256& product) {
-  field::Uint256 inverse = {1, 0, 0, 0};  // of a, mod 2^256, by Newton's iteration
+  field::Uint256 inverse = {1, 0, 0, 0};  // Newton's iteration finds a^-1 mod 2^256.
   for (int i = 0; i < 8; ++i) {
     field::Uint256 two_minus_product = {2, 0, 0, 0};
     const field::Uint256 identity = lower_half(a.limb, inverse);
@@ -50,7 +50,7 @@ Field other_factor(const Field& a, const field::Uint256& product) {
   return b;
 }
 
-// `element` if it is odd, else another odd element.
+// Returns `element` if it is odd, and another odd element otherwise.
 template <class Field>
 Field odd_one(const Field& element) {
   if (element.limb[0] % 2 != 0) return element;

@@ -6,26 +6,25 @@
 
 #include "prover/backend/lane_constants.h"
 
-// The vectors of lanes.h with AVX2 and FMA. Four lanes.
+// This header implements the vectors of lanes.h with AVX2 and FMA.
 namespace zkp::prover::backend {
 namespace {
 
 constexpr std::size_t kLanes = 4;
 
-// AVX2 has no arithmetic shift of 64-bit integers, so all limbs but the last must be positive.
-// Subtractions add this number, which is 0, but in which each limb borrows from the next one.
-// Subtrahends have limbs below 2^58 in columns, and below 2^59 in difference(), which adds it
+// AVX2 has no arithmetic shift of 64-bit integers, so no limb but the last may be negative.
+// Subtractions therefore add kLoan, a form of 0 in which each limb borrows from the next one.
+// Subtrahends have limbs below 2^58 in columns, and below 2^59 in difference(), which borrows
 // twice.
 constexpr bool kSignedCarries = false;
 constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
                              (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,
                              std::uint64_t{0} - 64}};
 
-// Four lanes of 64 bits.
 struct Vector {
   __m256i lanes;
 };
-// All bits of a lane are equal.
+// Each lane of a mask is all zeros or all ones.
 struct Mask {
   __m256i lanes = {};
 
@@ -49,7 +48,7 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector a) {
   return {_mm256_srli_epi64(a.lanes, Bits)};
 }
-// The lower 64 bits of (high, low) >> Bits.
+// Returns the lower 64 bits of (high, low) >> Bits.
 template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return shifted_right<Bits>(low) | shifted_left<64 - Bits>(high);
@@ -63,7 +62,7 @@ ZKP_LANES Mask equal(Vector a, Vector b) { return {_mm256_cmpeq_epi64(a.lanes, b
 ZKP_LANES Mask is_negative(Vector a) {
   return {_mm256_cmpgt_epi64(_mm256_setzero_si256(), a.lanes)};
 }
-// The lanes i for which byte[i] has the bit `bit`.
+// Returns the mask of the lanes i in which byte[i] & bit is not 0.
 ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
   std::uint32_t bytes;
   __builtin_memcpy(&bytes, byte, sizeof bytes);
@@ -74,12 +73,12 @@ ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
 ZKP_LANES Vector selected(Mask mask, Vector where_set, Vector elsewhere) {
   return {_mm256_blendv_epi8(elsewhere.lanes, where_set.lanes, mask.lanes)};
 }
-// `a` in the lanes of the mask, 0 in the others.
+// Returns `a` in the lanes of the mask, and 0 in the others.
 ZKP_LANES Vector where(Mask mask, Vector a) { return {_mm256_and_si256(mask.lanes, a.lanes)}; }
 ZKP_LANES std::uint64_t first_lane(Vector a) {
   return static_cast<std::uint64_t>(_mm_cvtsi128_si64(_mm256_castsi256_si128(a.lanes)));
 }
-// REQUIRES: the address is a multiple of 32.
+// REQUIRES: The address is a multiple of 32.
 ZKP_LANES Vector load(const std::uint64_t* from) {
   return {_mm256_load_si256(reinterpret_cast<const __m256i*>(from))};
 }
@@ -87,7 +86,7 @@ ZKP_LANES void store(Vector a, std::uint64_t* to) {
   _mm256_store_si256(reinterpret_cast<__m256i*>(to), a.lanes);
 }
 
-// From four consecutive words of each element, to one vector per word; and back.
+// These functions transpose four words of each element to one vector per word, and back.
 ZKP_LANES void load_rows(const std::uint64_t* const (&row)[kLanes], Vector (&word)[kWords]) {
   const auto halves_of = [&row](std::size_t i, std::size_t from) {
     const __m128i low = _mm_loadu_si128(reinterpret_cast<const __m128i*>(row[i] + from));
@@ -113,7 +112,7 @@ ZKP_LANES void store_rows(const Vector (&word)[kWords], std::uint64_t* const (&r
   }
 }
 
-// Loads and stores four consecutive elements: word[i] has word i of each.
+// These functions load and store four consecutive elements. word[i] holds word i of each element.
 ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
   const auto* const from = static_cast<const std::uint64_t*>(elements);
   load_rows({from, from + kWords, from + 2 * kWords, from + 3 * kWords}, word);
@@ -123,7 +122,7 @@ ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
   store_rows(word, {to, to + kWords, to + 2 * kWords, to + 3 * kWords});
 }
 
-// Eight words of each point, from the word `offset` on, to one vector per word; and back.
+// Loads eight words of each point, starting at word `offset`, into one vector per word.
 template <class Point>
 ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
   for (std::size_t half = 0; half < 2; ++half) {

@@ -6,21 +6,20 @@
 
 #include "prover/backend/lane_constants.h"
 
-// The vectors of lanes.h with AVX-512 IFMA, which multiplies 52-bit integers. Eight lanes.
-// test/bounds proves that no column overflows, and that the reduction is right.
+// This header implements the vectors of lanes.h with AVX-512 IFMA, which multiplies 52-bit
+// integers. test/bounds proves that no column overflows, and that the reduction is right.
 namespace zkp::prover::backend {
 namespace {
 
 constexpr std::size_t kLanes = 8;
 
-// So subtractions need no loan, unlike in vectors_avx2fma.h.
+// Limbs may be negative, so subtractions need no loan, unlike those of vectors_avx2fma.h.
 constexpr bool kSignedCarries = true;
 constexpr Constant kLoan{};
 
-// Nothing has to be switched on.
+// Integer multiplications need no rounding mode.
 struct [[maybe_unused]] ArithmeticMode {};
 
-// Eight lanes of 64 bits.
 struct Vector {
   __m512i lanes;
 };
@@ -47,14 +46,13 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector a) {
   return {_mm512_srli_epi64(a.lanes, Bits)};
 }
-// The lower 64 bits of (high, low) >> Bits.
+// Returns the lower 64 bits of (high, low) >> Bits.
 template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return {_mm512_shrdi_epi64(low.lanes, high.lanes, Bits)};
 }
 ZKP_LANES Vector carry_of(Vector column) { return {_mm512_srai_epi64(column.lanes, 52)}; }
-// sum + the lower (low_product) or upper (high_product) 52 bits of a * b, for the lower 52 bits of
-// a and b.
+// These functions multiply the lower 52 bits of a and b, and add one half of the product to `sum`.
 ZKP_LANES Vector low_product(Vector sum, Vector a, Vector b) {
   return {_mm512_madd52lo_epu64(sum.lanes, a.lanes, b.lanes)};
 }
@@ -67,7 +65,7 @@ ZKP_LANES Mask operator|(Mask a, Mask b) { return {_kor_mask8(a.lanes, b.lanes)}
 ZKP_LANES Mask operator~(Mask a) { return {_knot_mask8(a.lanes)}; }
 ZKP_LANES Mask equal(Vector a, Vector b) { return {_mm512_cmpeq_epi64_mask(a.lanes, b.lanes)}; }
 ZKP_LANES Mask is_negative(Vector a) { return {_mm512_movepi64_mask(a.lanes)}; }
-// The lanes i for which byte[i] has the bit `bit`.
+// Returns the mask of the lanes i in which byte[i] & bit is not 0.
 ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
   const __m512i wide =
       _mm512_cvtepu8_epi64(_mm_loadl_epi64(reinterpret_cast<const __m128i*>(byte)));
@@ -76,21 +74,21 @@ ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
 ZKP_LANES Vector selected(Mask mask, Vector where_set, Vector elsewhere) {
   return {_mm512_mask_mov_epi64(elsewhere.lanes, mask.lanes, where_set.lanes)};
 }
-// table.entry[index % 16] in each lane.
+// Returns table.entry[index % 16] in each lane.
 ZKP_LANES Vector looked_up(const Table& table, Vector index) {
   const __m512i low = _mm512_load_si512(table.entry);
   const __m512i high = _mm512_load_si512(table.entry + kLanes);
   return {_mm512_permutex2var_epi64(low, index.lanes, high)};
 }
 
-// `a` in the lanes of the mask, 0 in the others.
+// Returns `a` in the lanes of the mask, and 0 in the others.
 ZKP_LANES Vector where(Mask mask, Vector a) {
   return {_mm512_maskz_mov_epi64(mask.lanes, a.lanes)};
 }
 ZKP_LANES std::uint64_t first_lane(Vector a) {
   return static_cast<std::uint64_t>(_mm_cvtsi128_si64(_mm512_castsi512_si128(a.lanes)));
 }
-// REQUIRES: the address is a multiple of 64.
+// REQUIRES: The address is a multiple of 64.
 ZKP_LANES Vector load(const std::uint64_t* from) { return {_mm512_load_si512(from)}; }
 ZKP_LANES void store(Vector a, std::uint64_t* to) { _mm512_store_si512(to, a.lanes); }
 // Lane i gets the value of lane (i + Places) % 8.
@@ -103,13 +101,13 @@ ZKP_LANES Vector rotated(Vector a) {
 using FactorLimb = Vector;
 ZKP_LANES FactorLimb factor_limb(Vector a) { return a; }
 ZKP_LANES FactorLimb broadcast_factor(std::uint64_t limb) { return broadcast(limb); }
-// As tables store it, and back.
+// These functions convert a limb to and from the bits that tables store.
 ZKP_LANES Vector stored(FactorLimb a) { return a; }
 ZKP_LANES FactorLimb restored(Vector a) { return a; }
 
-// A lower half is at most so many times 2^51.
+// A lower half is at most this many times 2^51.
 constexpr unsigned kMaxLow = 2;
-// Adds a * b, or one half of it.
+// These functions add a * b, or one half of it, to columns.
 ZKP_LANES void add_low_half(Vector& low, FactorLimb a, FactorLimb b) {
   low = low_product(low, a, b);
 }
@@ -123,7 +121,7 @@ ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b
 // An NTT reduces a product when all columns are complete; see products_fma.h.
 constexpr std::size_t kEarlyColumns = kLimbs;
 
-// Integers have no exponents, unlike the doubles of products_fma.h.
+// Integer products have no exponent bits to cancel, unlike the doubles of products_fma.h.
 struct Exponents {
   std::uint64_t column[2 * kLimbs];
 
@@ -139,13 +137,13 @@ ZKP_LANES FactorLimb constant_factor(std::size_t limb) {
 ZKP_LANES FactorLimb low_half(FactorLimb a, FactorLimb b) { return low_product(zero(), a, b); }
 ZKP_LANES FactorLimb high_half(FactorLimb a, FactorLimb b) { return high_product(zero(), a, b); }
 
-// A product before reduction: column i has the weight 2^(52 i). Signed, with carries not yet
-// propagated.
+// A product before reduction: column i has the weight 2^(52 i). Columns are signed, and their
+// carries are not yet propagated.
 struct Columns {
   Vector column[2 * kLimbs];
 };
 
-// a * b, and a^2.
+// These functions return a * b and a^2.
 ZKP_LANES Columns column_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
   Columns t;
   for (Vector& column : t.column) column = zero();
@@ -174,9 +172,9 @@ ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
   return t;
 }
 
-// The upper five columns become t / 2^260 mod p, less than t / 2^260 + p + 2^202.
-// The lowest three limbs are folded with kFold, which needs no multiplication for the quotient. Two
-// Montgomery steps follow.
+// Sets the upper five columns to t / 2^260 mod p, a value below t / 2^260 + p + 2^202. The lowest
+// three limbs are folded with kFold, which needs no multiplication for the quotient. Two Montgomery
+// steps follow.
 template <class Modulus>
 ZKP_LANES void reduce(Columns& t) {
   constexpr std::size_t kFolded = 3;
@@ -205,13 +203,13 @@ ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLim
   reduce<Modulus>(t);
   return t;
 }
-// The result of a reduction is less than this many p, for t < Times * p^2.
+// Reducing a value below Times * p^2 gives less than this many p.
 template <unsigned Times>
   requires(Times <= kMaxBound)
 constexpr unsigned kReduced = 2;
 
-// Loads and stores eight consecutive elements: word[i] has word i of each. The order of the
-// elements in the lanes is 0, 2, 1, 3, 4, 6, 5, 7.
+// These functions load and store eight consecutive elements. word[i] holds word i of each element.
+// The lanes hold the elements in the order 0, 2, 1, 3, 4, 6, 5, 7.
 ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
   const auto* const from = static_cast<const char*>(elements);
   const __m512i pair0 = _mm512_loadu_si512(from);
@@ -232,7 +230,7 @@ ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
   auto* const to = static_cast<char*>(elements);
   const __m512i first = _mm512_setr_epi64(0, 1, 8, 9, 2, 3, 10, 11);
   const __m512i second = _mm512_setr_epi64(4, 5, 12, 13, 6, 7, 14, 15);
-  // Words 0 and 1, or 2 and 3, of the elements 0, 1, 4, 5 or 2, 3, 6, 7.
+  // Each vector gets words 0 and 1, or 2 and 3, of the elements 0, 1, 4, 5 or 2, 3, 6, 7.
   const __m512i low0 = _mm512_unpacklo_epi64(word[0].lanes, word[1].lanes);
   const __m512i low1 = _mm512_unpackhi_epi64(word[0].lanes, word[1].lanes);
   const __m512i high0 = _mm512_unpacklo_epi64(word[2].lanes, word[3].lanes);
@@ -262,7 +260,7 @@ ZKP_LANES void transpose(__m512i (&row)[8]) {
   }
 }
 
-// Eight words of each point, from the word `offset` on, to one vector per word; and back.
+// Loads eight words of each point, starting at word `offset`, into one vector per word.
 template <class Point>
 ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
   __m512i row[kLanes];

@@ -6,48 +6,46 @@
 
 #include "prover/backend/lane_constants.h"
 
-// The vectors of lanes.h with WebAssembly's SIMD. Two lanes.
+// This header implements the vectors of lanes.h with WebAssembly's SIMD.
 namespace zkp::prover::backend {
 namespace {
 
 constexpr std::size_t kLanes = 2;
 
-// On x86-64, an arithmetic shift of 64-bit integers becomes several instructions. So limbs are
-// positive, as in vectors_avx2fma.h.
+// On x86-64, an arithmetic shift of 64-bit integers becomes several instructions. So limbs are kept
+// non-negative with a loan, as in vectors_avx2fma.h.
 constexpr bool kSignedCarries = false;
 constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
                              (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,
                              std::uint64_t{0} - 64}};
 
-// WebAssembly always rounds to the nearest number.
+// WebAssembly has no rounding mode to set: it always rounds to nearest.
 struct [[maybe_unused]] ArithmeticMode {};
 
-// Two lanes of 64 bits.
 struct Vector {
   v128_t lanes;
 };
-// All bits of a lane are equal.
+// Each lane of a mask is all zeros or all ones.
 struct Mask {
   v128_t lanes = {};
 
   [[nodiscard]] ZKP_LANES bool any() const { return wasm_v128_any_true(lanes); }
 };
 
-// The same value. The compiler computes it here, and knows nothing about it.
+// Returns its argument, but forces the compiler to compute it here and hides it from the optimizer.
 ZKP_LANES v128_t opaque(v128_t value) {
   __asm__ volatile("" : "+r"(value));
   return value;
 }
 
 ZKP_LANES Vector zero() { return {wasm_u64x2_splat(0)}; }
-// In assembly, so that it does not become v128.const. V8 builds that anew for each use, with three
-// instructions.
+// Uses assembly to avoid v128.const, which V8 rebuilds for each use with three instructions.
 ZKP_LANES Vector broadcast(std::uint64_t value) {
   v128_t lanes;
   __asm__("local.get %1\ni64x2.splat\nlocal.set %0" : "=r"(lanes) : "r"(value));
   return {lanes};
 }
-// An entry of a table. It is loaded for each use, which is faster than to build or keep it.
+// Loads an entry of a table anew for each use, which is faster than building or keeping the vector.
 ZKP_LANES Vector broadcast_entry(const std::uint64_t& entry) {
   const volatile std::uint64_t& unknown = entry;
   return {wasm_u64x2_splat(unknown)};
@@ -64,7 +62,7 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector a) {
   return {wasm_u64x2_shr(a.lanes, Bits)};
 }
-// The lower 64 bits of (high, low) >> Bits.
+// Returns the lower 64 bits of (high, low) >> Bits.
 template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return shifted_right<Bits>(low) | shifted_left<64 - Bits>(high);
@@ -76,7 +74,7 @@ ZKP_LANES Mask operator|(Mask a, Mask b) { return {wasm_v128_or(a.lanes, b.lanes
 ZKP_LANES Mask operator~(Mask a) { return {wasm_v128_not(a.lanes)}; }
 ZKP_LANES Mask equal(Vector a, Vector b) { return {wasm_i64x2_eq(a.lanes, b.lanes)}; }
 ZKP_LANES Mask is_negative(Vector a) { return {wasm_i64x2_lt(a.lanes, zero().lanes)}; }
-// The lanes i for which byte[i] has the bit `bit`.
+// Returns the mask of the lanes i in which byte[i] & bit is not 0.
 ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
   const v128_t bytes = wasm_v128_load16_splat(byte);
   const v128_t wanted = wasm_u64x2_make(bit, std::uint64_t{bit} << 8);
@@ -85,13 +83,13 @@ ZKP_LANES Mask bits_of(const std::uint8_t* byte, std::uint8_t bit) {
 ZKP_LANES Vector selected(Mask mask, Vector where_set, Vector elsewhere) {
   return {wasm_v128_bitselect(where_set.lanes, elsewhere.lanes, mask.lanes)};
 }
-// `a` in the lanes of the mask, 0 in the others.
+// Returns `a` in the lanes of the mask, and 0 in the others.
 ZKP_LANES Vector where(Mask mask, Vector a) { return {wasm_v128_and(mask.lanes, a.lanes)}; }
 ZKP_LANES std::uint64_t first_lane(Vector a) { return wasm_u64x2_extract_lane(a.lanes, 0); }
 ZKP_LANES Vector load(const std::uint64_t* from) { return {wasm_v128_load(from)}; }
 ZKP_LANES void store(Vector a, std::uint64_t* to) { wasm_v128_store(to, a.lanes); }
 
-// From consecutive words of two elements, to one vector per word; and back.
+// These functions transpose consecutive words of two elements to one vector per word, and back.
 template <std::size_t Count>
 ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second,
                          Vector (&word)[Count]) {
@@ -111,7 +109,7 @@ ZKP_LANES void store_rows(const Vector (&word)[Count], std::uint64_t* first,
   }
 }
 
-// Loads and stores two consecutive elements: word[i] has word i of each.
+// These functions load and store two consecutive elements. word[i] holds word i of each element.
 ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
   const auto* const from = static_cast<const std::uint64_t*>(elements);
   load_rows(from, from + kWords, word);
@@ -121,7 +119,7 @@ ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
   store_rows(word, to, to + kWords);
 }
 
-// Eight words of each point, from the word `offset` on, to one vector per word; and back.
+// Loads eight words of each point, starting at word `offset`, into one vector per word.
 template <class Point>
 ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
   load_rows(points[0]->word + offset, points[1]->word + offset, word);

@@ -7,9 +7,9 @@
 
 namespace zkp::prover::curve {
 
-// Collects independent additions of affine points into batches, which share one inversion: about
-// six multiplications per addition. Exact for all points, also for equal, opposite and infinite
-// ones. For one thread at a time.
+// Collects independent additions of affine points into batches with one inversion each, so that an
+// addition costs about six multiplications. It handles all points, including equal, opposite and
+// infinite ones. It is not thread-safe.
 template <class Params>
 class AffineAdder {
  public:
@@ -19,8 +19,8 @@ class AffineAdder {
   explicit AffineAdder(const backend::Kernels& kernels)
       : batch_adder_(make_batch_adder<Params>(kernels, kCapacity)) {}
 
-  // *out = ±a ± b, as `negate` says (kNegateA, kNegateB). The result is there when flush() returns.
-  // Until then a and b must not change, and nothing may read *out, not even another addition. *out
+  // Queues *out = ±a ± b, with the signs given by `negate` (kNegateA, kNegateB). Until flush()
+  // returns, a and b must not change, and nothing may read *out, not even another addition. *out
   // may be an input of this addition, but of no other.
   [[gnu::always_inline]] void add(Affine* out, const Affine& a, const Affine& b,
                                   std::uint8_t negate = 0) {

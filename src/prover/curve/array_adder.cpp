@@ -1,10 +1,11 @@
 #include "prover/curve/array_arithmetic.h"
 #include "prover/curve/batch_adder.h"
 
+// This file implements BatchAdder with field arithmetic on arrays, for backends without vectors.
 namespace zkp::prover::curve {
 namespace {
 
-// -value if `negate`, else value. Without a branch, which would be mispredicted half of the time.
+// Returns -value if `negate` is set. It avoids a branch, which would often be mispredicted.
 Fq negated_if(bool negate, const Fq& value) {
   const Fq opposite = -value;
   const std::uint64_t mask = std::uint64_t{0} - static_cast<std::uint64_t>(negate);
@@ -50,7 +51,7 @@ class ArrayAdder final : public BatchAdder<Params> {
   using Math = ArrayArithmetic<Coordinate>;
   using Array = typename Math::Array;
 
-  // A sum that needs no slope: infinity, or one of the points.
+  // A sum that needs no slope, because it is infinity or one of the two points.
   struct Settled {
     Affine* out;
     Affine sum;
@@ -74,8 +75,8 @@ class ArrayAdder final : public BatchAdder<Params> {
     Math::set(run_, i, run);
   }
 
-  // False if a == b, which needs the slope of the tangent. REQUIRES: a.x == b.x, or a point is
-  // infinity.
+  // Records a sum that needs no slope. Returns false instead if a == b, which needs the tangent.
+  // REQUIRES: a.x == b.x, or one of the points is infinity.
   bool settle(Affine* out, const Affine& a, const Affine& b) {
     if (a.is_infinity() || b.is_infinity()) {
       settled_.push_back({out, a.is_infinity() ? b : a});
@@ -87,7 +88,7 @@ class ArrayAdder final : public BatchAdder<Params> {
     return true;
   }
 
-  // slope = rise / run; x3 = slope^2 - x - x_other; y3 = slope (x - x3) - y.
+  // Computes slope = rise / run, x3 = slope^2 - x - x_other, and y3 = slope (x - x3) - y.
   void finish() {
     if (count_ > 0) {
       math_.invert(run_, count_);

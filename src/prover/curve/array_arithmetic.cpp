@@ -4,9 +4,9 @@
 
 namespace zkp::prover::curve {
 
-// Montgomery's trick as a binary tree, so that every level is one call of a kernel: multiplies the
-// halves element by element, inverts the products recursively, and multiplies these with the other
-// half. REQUIRES: `scratch` has 2 * count elements.
+// Applies Montgomery's trick as a binary tree, so that each level can use the array kernels. It
+// multiplies the two halves element by element, inverts the products recursively, and multiplies
+// those inverses by the opposite half. REQUIRES: `scratch` has 2 * count elements.
 void ArrayArithmetic<Fq>::invert_halves(Fq* values, std::size_t count, Fq* scratch) const {
   constexpr std::size_t kFew = 8;
   if (count <= kFew) {
@@ -27,7 +27,7 @@ void ArrayArithmetic<Fq>::invert_halves(Fq* values, std::size_t count, Fq* scrat
   if (count % 2 != 0) values[count - 1] = products[half];
 }
 
-// Karatsuba, as in fq2.h.
+// Uses Karatsuba's method, like fq2.h.
 void ArrayArithmetic<Fq2>::multiply(Array& out, const Array& a, const Array& b, std::size_t count) {
   kernels_.multiply(low_.data(), a.c0.data(), b.c0.data(), count);
   kernels_.multiply(high_.data(), a.c1.data(), b.c1.data(), count);
@@ -47,7 +47,7 @@ void ArrayArithmetic<Fq2>::square(Array& out, const Array& a, std::size_t count)
   kernels_.add(out.c1.data(), high_.data(), high_.data(), count);
 }
 
-// conjugate / norm. Inverting only the norms, in Fq, takes 7 multiplications instead of 9.
+// The inverse is conjugate / norm. Inverting only the norms, in Fq, takes 7 multiplications, not 9.
 void ArrayArithmetic<Fq2>::invert(Array& values, std::size_t count) {
   kernels_.square(low_.data(), values.c0.data(), count);
   kernels_.square(high_.data(), values.c1.data(), count);

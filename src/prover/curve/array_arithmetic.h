@@ -7,9 +7,8 @@
 
 namespace zkp::prover::curve {
 
-// Arithmetic on arrays of coordinates (Fq for G1, Fq2 for G2), by the backend's functions for Fq.
-// All functions work on the first `count` elements. `out` may be an input. For one thread at a
-// time.
+// Does arithmetic on arrays of coordinates (Fq for G1, Fq2 for G2) with the backend's Fq kernels.
+// Functions work on the first `count` elements; `out` may be an input. It is not thread-safe.
 template <class Coordinate>
 class ArrayArithmetic;
 
@@ -35,8 +34,8 @@ class ArrayArithmetic<Fq> {
   void square(Array& out, const Array& a, std::size_t count) const {
     kernels_.square(out.data(), a.data(), count);
   }
-  // Replaces every element by its inverse: one inversion, and three multiplications per element.
-  // REQUIRES: no element is 0.
+  // Inverts all elements, with one inversion in total and three multiplications per element.
+  // REQUIRES: No element is 0.
   void invert(Array& values, std::size_t count) {
     invert_halves(values.data(), count, scratch_.data());
   }
@@ -77,7 +76,7 @@ class ArrayArithmetic<Fq2> {
   }
   void multiply(Array& out, const Array& a, const Array& b, std::size_t count);
   void square(Array& out, const Array& a, std::size_t count);
-  // REQUIRES: no element is 0.
+  // REQUIRES: No element is 0.
   void invert(Array& values, std::size_t count);
 
  private:

@@ -27,7 +27,7 @@ const auto* addition_kernel(const backend::Kernels& kernels) {
   }
 }
 
-// Calls an AdditionKernel.
+// Adapts a backend's AdditionKernel to the BatchAdder interface.
 template <class Params>
 class KernelAdder final : public BatchAdder<Params> {
  public:

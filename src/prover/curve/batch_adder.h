@@ -12,7 +12,7 @@ using backend::Additions;
 using backend::kNegateA;
 using backend::kNegateB;
 
-// Adds batches of affine points, with one inversion per batch. For one thread at a time.
+// Adds batches of affine points, with one inversion per batch. It is not thread-safe.
 template <class Params>
 class BatchAdder {
  public:
@@ -21,12 +21,12 @@ class BatchAdder {
   virtual void add(const Additions<AffinePoint<Params>>& batch) = 0;
 };
 
-// The fastest adder of this backend. REQUIRES: `kernels` outlives it.
+// Returns the fastest adder of this backend. REQUIRES: `kernels` outlives the adder.
 template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_batch_adder(const backend::Kernels& kernels,
                                                      std::size_t capacity);
 
-// An adder that needs only tables_of(kernels).fq.
+// Returns an adder that needs only the backend's field kernels.
 template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_array_adder(const backend::Kernels& kernels,
                                                      std::size_t capacity);

@@ -3,11 +3,11 @@
 #include "prover/curve/batch_adder.h"
 #include "prover/curve/testing_points.h"
 
-// Compares the batched additions of the backends with additions in Jacobian coordinates.
+// This fuzz target compares the backends' batched additions with additions in Jacobian coordinates.
 //
 // The points need not be on the curve: through any two points with different x there is a curve
 // y^2 = x^3 + a x + b, and the formula for their sum contains neither a nor b. So the input can
-// choose all coordinates, and also those of the sum.
+// choose all coordinates, or those of the sum.
 namespace zkp::prover::curve {
 namespace {
 
@@ -21,7 +21,7 @@ template <>
 G1Affine next_point(FuzzInput& input) {
   const auto x = input.element<Fq>();
   const auto y = input.element<Fq>();
-  return {x, y.is_zero() ? Fq::one() : y};  // no point of the curve has y = 0
+  return {x, y.is_zero() ? Fq::one() : y};  // No point of the curve has y = 0.
 }
 template <>
 G2Affine next_point(FuzzInput& input) {
@@ -40,13 +40,13 @@ struct Batch {
     while (!input.at_end() && a.size() < kMax) {
       const unsigned kind = input.byte();
       negate.push_back(kind & 3);
-      if ((kind >> 2 & 3) == 0) {  // equal, opposite or infinite points
+      if ((kind >> 2 & 3) == 0) {  // This gives equal, opposite or infinite points.
         a.push_back(multiples[input.byte() % multiples.size()]);
         b.push_back(multiples[input.byte() % multiples.size()]);
       } else {
         a.push_back(next_point<Params>(input));
         b.push_back(next_point<Params>(input));
-        if ((kind >> 4 & 1) != 0) {  // what was read is the sum
+        if ((kind >> 4 & 1) != 0) {  // Treat the second point as the sum, and solve for b.
           const Affine other = plus(b.back(), -signed_by(a.back(), kNegateA));
           b.back() = signed_by(other, kNegateB);
         }
@@ -56,7 +56,7 @@ struct Batch {
     }
   }
 
-  // With the sign that `bit` gives to the last addition.
+  // Negates the point if the last addition has the flag `bit`.
   [[nodiscard]] Affine signed_by(const Affine& point, std::uint8_t bit) const {
     return (negate.back() & bit) != 0 ? -point : point;
   }

@@ -11,19 +11,19 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr std::size_t kMaxCount = 40;  // more than four times the lanes of a vector
+constexpr std::size_t kMaxCount = 40;  // This is more than four times the lanes of a vector.
 
-// A batch with its memory.
+// A batch of additions, which owns its points.
 template <class Params>
 struct Sums {
   using Affine = AffinePoint<Params>;
 
-  std::vector<Affine> values;  // all a, all b, and space for the sums
+  std::vector<Affine> values;  // This holds all a, then all b, then room for the sums.
   std::vector<const Affine*> a, b;
   std::vector<Affine*> out;
   std::vector<std::uint8_t> negate;
 
-  // Which memory the sums are written to.
+  // Selects where the sums are written.
   enum class To { elsewhere, a, b };
 
   Sums(std::vector<Affine> points, std::vector<std::uint8_t> signs, To to)
@@ -63,7 +63,7 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
     }
   }
 
-  // Every batch size, with random points, and all values of To.
+  // Checks every batch size with random points and each destination.
   template <class Params>
   void check_every_count() {
     const auto points = points_for_tests(Params{});
@@ -89,7 +89,7 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
     }
   }
 
-  // All pairs of small multiples, with all signs: every special case in every lane.
+  // Checks all pairs of small multiples with all signs, which covers the special cases.
   template <class Params>
   void check_every_pair() {
     const auto all = points_for_tests(Params{});

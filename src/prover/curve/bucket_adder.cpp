@@ -7,7 +7,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-// Grows in large steps, because new memory must be cleared, and old memory wiped.
+// Grows the buffer in large steps, because new memory must be cleared and old memory wiped.
 template <class T>
 T* room_for(std::size_t count, base::SecretVector<T>& buffer) {
   if (buffer.size() < count) buffer = base::SecretVector<T>(std::bit_ceil(count));
@@ -45,11 +45,11 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
   adder_.flush();
 }
 
-// A counting sort. All buckets with many entries count as equally large.
+// Sorts the buckets by counting. All buckets with at least kMany entries count as equally large.
 template <class Params>
 void BucketAdder<Params>::order_by_size(std::span<const std::uint32_t> start) {
   constexpr std::uint32_t kMany = 64;
-  std::array<std::uint32_t, kMany + 2> place{};  // of the next bucket of each size
+  std::array<std::uint32_t, kMany + 2> place{};  // This is the next position for each size.
   const auto size_of = [&](std::size_t bucket) {
     return std::min(start[bucket + 1] - start[bucket], kMany);
   };
@@ -73,7 +73,7 @@ void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
     *unfinished++ = {bucket, pairs};
     const Entry* entry = &entries[start[bucket]];
     for (std::uint32_t i = pairs; i > 0; --i, entry += 2) {
-      const auto negate =  // bit 31 is kNegative
+      const auto negate =  // Bit 31 is kNegative.
           static_cast<std::uint8_t>((entry[0] >> 31) * kNegateA | (entry[1] >> 31) * kNegateB);
       adder_.add(out++, points[entry[0] & ~kNegative], points[entry[1] & ~kNegative], negate);
     }
@@ -111,7 +111,7 @@ base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
   Affine* old = held + buckets.size() / 4;
   std::size_t bit_count = 0;
   for (std::size_t k = 0; k < log; ++k) {
-    const bool one_left = k + 1 == log;  // of each tree
+    const bool one_left = k + 1 == log;  // Each tree of additions is down to one point.
     const std::size_t odd_count = one_left ? buckets.size() / 2 : buckets.size() / 4;
     const std::size_t old_count = one_left ? bit_count : bit_count / 2;
     for (std::size_t i = 0; i < buckets.size() / 2; ++i) {

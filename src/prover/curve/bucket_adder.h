@@ -5,7 +5,7 @@
 
 namespace zkp::prover::curve {
 
-// The additions of Pippenger's bucket method. For one thread at a time.
+// Performs the additions of Pippenger's bucket method in batches. It is not thread-safe.
 template <class Params>
 class BucketAdder {
  public:
@@ -13,15 +13,15 @@ class BucketAdder {
 
   explicit BucketAdder(const backend::Kernels& kernels) : adder_(kernels) {}
 
-  // buckets[i] += the points of entries[start[i]] to entries[start[i + 1] - 1]. `empty` says that all
-  // buckets are infinity, which saves additions.
+  // Adds the points of entries[start[i]] through entries[start[i + 1] - 1] to buckets[i]. Setting
+  // `empty` promises that all buckets are infinity, which saves additions.
   // REQUIRES: start.size() == buckets.size() + 1.
   void add_entries(std::span<const std::uint32_t> start, std::span<const Entry> entries,
                    std::span<const Affine> points, std::span<Affine> buckets, bool empty);
 
-  // `buckets` has rows of 2^log buckets, which are numbered from 0 in each row. For k < log,
-  // element k * rows + row of the result is the sum of the buckets whose number has bit k.
-  // Element log * rows + row is the sum of the whole row.
+  // Treats `buckets` as rows of 2^log buckets, numbered from 0 in each row. For k < log, element
+  // k * rows + row of the result is the sum of the row's buckets whose number has bit k set.
+  // Element log * rows + row is the sum of the entire row.
   base::SecretVector<Affine> sum_by_bits(std::span<const Affine> buckets, std::size_t log);
 
  private:
@@ -36,11 +36,11 @@ class BucketAdder {
   void add_pairs_of_buffer();
 
   AffineAdder<Params> adder_;
-  // The buckets by their number of entries. So the CPU predicts how often loops over entries run.
+  // The buckets sorted by their number of entries, so that the CPU can predict the loop counts.
   base::SecretVector<std::uint32_t> order_;
   std::size_t bucket_count_ = 0;
   base::SecretVector<Affine> buffer_, next_;
-  std::size_t left_ = 0;  // points in buffer_
+  std::size_t left_ = 0;  // This many points are in buffer_.
   base::SecretVector<Unfinished> unfinished_;
   std::size_t unfinished_count_ = 0;
 };

@@ -4,15 +4,15 @@
 
 #include "prover/curve/point.h"
 
-// The endomorphism (x, y) -> (beta * x, y) of G1, which is the multiplication by lambda (Gallant,
-// Lambert, Vanstone 2001, "GLV").
+// The endomorphism (x, y) -> (beta * x, y) multiplies a point of G1 by lambda (Gallant, Lambert,
+// Vanstone 2001, "GLV"). Splitting a scalar accordingly halves the doublings of a multiplication.
 namespace zkp::prover::curve {
 
-// Matching cube roots of 1 in Fq and Fr.
+// These are matching cube roots of 1 in Fq and Fr.
 inline constexpr Fq kBeta = field::constant<Fq>(this_curve::kBeta);
 inline constexpr Fr kLambda = field::constant<Fr>(this_curve::kLambda);
 
-// On the twist, the other cube root belongs to lambda. REQUIRES: the point is in its group.
+// On the twist, lambda corresponds to beta^2 instead. REQUIRES: The point is in G1 or G2.
 inline G1Affine times_lambda(const G1Affine& p) { return {p.x * kBeta, p.y}; }
 inline G2Affine times_lambda(const G2Affine& p) {
   constexpr Fq kOther = kBeta * kBeta;
@@ -28,13 +28,13 @@ struct HalfScalars {
   HalfScalar first, second;
 };
 
-// scalar = first + second * lambda. If there are short halves, these are the result. Those of a
-// fourth root of 1 have 64 bits.
+// Returns halves with scalar = first + second * lambda. If unusually short halves exist, it finds
+// them. On BN254, the halves of a fourth root of 1 have 64 bits.
 HalfScalars split(const Fr& scalar);
 
-// scalar = a + b * lambda + (c + d * lambda) * q, with |a|, |b|, |c|, |d| < 2^65. For G2, where the
-// multiplication by q is cheap too: see frobenius.h (Galbraith, Lin, Scott 2009, "GLS"). A fourth
-// root of 1 has parts of one bit.
+// Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q. This suits G2, where
+// multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). On BN254, each
+// magnitude is below 2^65, and the parts of a fourth root of 1 have one bit.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
 
 }  // namespace zkp::prover::curve

@@ -4,21 +4,22 @@
 
 #include "prover/curve/msm_buffers.h"
 
+// This is the parallel step of Pippenger's method that msm() and table_msm() have in common.
 namespace zkp::prover::curve {
 
-// Entries of one task: enough for full batches, and their points fit into the L2 cache.
+// One task adds at most this many entries: they fill batches, and their points fit in the L2 cache.
 inline constexpr std::size_t kMaxGroupEntries = 16384;
 
 struct FillOptions {
   MsmBuffers& buffers;
   const std::stop_token& stop;
-  bool empty;  // all buckets are infinity
+  bool empty;  // All buckets are infinity at the start.
   std::size_t group_entries = kMaxGroupEntries;
 };
 
-// Adds the points of the sorted entries to their buckets, on the threads of the calling tbb arena.
-// Meanwhile the calling thread begins no other work, so the arguments may be in its buffers. After a
-// stop request the buckets are undefined.
+// Adds the points of the sorted entries to their buckets, on the threads of the calling oneTBB
+// arena. The calling thread starts no other work meanwhile, so the arguments may live in its
+// MsmBuffers. After a stop request, the buckets are undefined.
 template <class Params>
 void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
                   std::span<const AffinePoint<Params>> points, const FillOptions& options);

@@ -4,10 +4,10 @@
 
 namespace zkp::prover::curve {
 
-// value^(2 x (6 x^2 + 3 x + 1) * (q^12 - 1) / r), where x is the parameter of the curve.
-// The cofactor is prime to r, so the result is 1 exactly if value^((q^12 - 1) / r) is 1.
-// libsnark, ffjavascript and gnark use the same exponent, so values can be compared.
-// REQUIRES: value is not 0.
+// Returns value^(k (q^12 - 1) / r), the last step of a pairing. The curve's factor k is coprime to
+// r, so the result is 1 exactly if value^((q^12 - 1) / r) is 1. BN254 has k = 2 x (6 x^2 + 3 x + 1)
+// for its parameter x, as in libsnark, ffjavascript and gnark, so values can be compared.
+// REQUIRES: `value` is not 0.
 Fq12 final_exponentiation(const Fq12& value);
 
 }  // namespace zkp::prover::curve

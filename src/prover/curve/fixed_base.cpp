@@ -4,17 +4,18 @@
 #include "prover/curve/msm_scalars.h"
 #include "prover/parallel/loops.h"
 
+// This file implements multiply_fixed_base() of msm.h.
 namespace zkp::prover::curve {
 namespace {
 
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kChunk = 1024;  // scalars of one task
+constexpr std::size_t kChunk = 1024;  // One task handles this many scalars.
 
-// The windows with the fewest additions, for the table and the multiplications together.
+// Returns the windows that minimize the additions for the table and the multiplications together.
 Windows windows_for(std::size_t scalars) {
-  constexpr std::size_t kMaxBits = 13;  // a table of 4096 points a window
+  constexpr std::size_t kMaxBits = 13;  // The table then has 4096 points per window.
   Windows best = windows_of(2, kMaxScalarBits);
   const auto additions = [scalars](const Windows& windows) {
     return windows.count * (scalars + windows.buckets());
@@ -26,7 +27,7 @@ Windows windows_for(std::size_t scalars) {
   return best;
 }
 
-// table[w * buckets + d - 1] = d * 2^(w * bits) * base, for d = 1 to the number of buckets.
+// Returns table[w * buckets + d - 1] = d * 2^(w * bits) * base, for d from 1 to `buckets`.
 template <class Params>
 std::vector<AffinePoint<Params>> multiples_of(const AffinePoint<Params>& base,
                                               const Windows& windows, AffineAdder<Params>& adder) {
@@ -53,7 +54,7 @@ std::vector<AffinePoint<Params>> multiples_of(const AffinePoint<Params>& base,
   return table;
 }
 
-// out[i] = scalars[i] * base. `scalars` has at most kChunk elements.
+// Computes out[i] = scalars[i] * base for at most kChunk scalars.
 template <class Params>
 void multiply_chunk(std::span<const AffinePoint<Params>> table, const Windows& windows,
                     std::span<const Fr> scalars, std::span<AffinePoint<Params>> out,

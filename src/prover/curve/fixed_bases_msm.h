@@ -7,13 +7,13 @@
 
 namespace zkp::prover::curve {
 
-// MSMs in G1 whose points are always the same, by the comb method (Lim, Lee 1994). Each point has a
-// table of 4 KiB. More than 64 points get no tables, and every call is an msm(). Immutable, for any
-// number of threads. Variable time.
+// Computes MSMs in G1 over a fixed list of points by the comb method (Lim, Lee 1994), with a table
+// of 64 multiples (4 KiB on BN254) per point. For more than 64 points, it builds no tables and
+// calls msm(). It is immutable and thread-safe, and runs in variable time.
 class FixedBasesMsm {
  public:
   explicit FixedBasesMsm(std::span<const G1Affine> points);
-  // The sum of scalars[i] * points[i]. REQUIRES: scalars.size() == points.size().
+  // Returns the sum of scalars[i] * points[i]. REQUIRES: scalars.size() == points.size().
   [[nodiscard]] G1 operator()(std::span<const Fr> scalars) const;
 
  private:

@@ -4,8 +4,8 @@
 
 namespace zkp::prover::curve {
 
-// The endomorphism psi of the twist: untwist, q-power Frobenius map, twist. psi(P) = q * P for P in
-// G2.
+// Applies the endomorphism psi of the twist, which untwists, applies the q-power Frobenius map, and
+// twists again. For P in G2, psi(P) = q * P.
 G2Affine frobenius(const G2Affine& p);
 G2 frobenius(const G2& p);
 

@@ -6,17 +6,18 @@
 #include "prover/backend/tables.h"
 #include "prover/curve/pairing.h"
 
+// The Miller loop is the first step of a pairing; final_exponentiation() is the second.
 namespace zkp::prover::curve {
 
 using field::Line;
 using field::MonicLine;
 
-// The line functions of a fixed point of G2, computed once. Each is divided by its constant, so
+// The precomputed line functions of a fixed point of G2. Each is divided by its constant term, so
 // that its value at a point (x, y) of G1 is 1 + slope * x / y * w + offset / y * w^3.
 struct PreparedG2 {
   std::vector<MonicLine> lines;
 };
-// REQUIRES: the point is in G2.
+// REQUIRES: The point is in G2.
 PreparedG2 prepare(const G2Affine& point);
 
 struct PreparedPair {
@@ -25,19 +26,19 @@ struct PreparedPair {
 };
 
 struct MillerLoop {
-  // Defined only up to factors that final_exponentiation() removes.
+  // This is defined only up to factors that final_exponentiation() removes.
   Fq12 value;
-  // True if g2 is in G2 for every pair without infinity.
+  // This is true if g2 is in G2 for every pair that does not contain infinity.
   bool g2_in_subgroup;
 };
 
-// The product of the Miller loops of all pairs, which share the squarings. A pair with infinity
-// contributes 1. The subgroup check of `pairs` is a by-product. REQUIRES: all points are on their
-// curves.
+// Returns the product of the Miller loops of all pairs, squaring once for all of them. A pair that
+// contains infinity contributes 1. The subgroup check of `pairs` is a by-product.
+// REQUIRES: All points are on their curves.
 MillerLoop miller_loop(std::span<const PointPair> pairs,
                        std::span<const PreparedPair> prepared = {});
 
-// The same, but faster for many pairs if the backend has a PairingKernel.
+// Works like miller_loop(), but is faster for many pairs if the backend has a PairingKernel.
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::curve

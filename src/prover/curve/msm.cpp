@@ -10,17 +10,17 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// A block is as many windows as have this many entries together, so that batches are full.
+// Windows are processed in blocks of about this many entries, so that the batches are full.
 constexpr std::size_t kBlockEntries = 32768;
 
-// Points that are copied at once.
+// The points are copied in chunks of this size.
 template <class Affine>
 constexpr std::size_t kChunkPoints = (std::size_t{8} << 20) / sizeof(Affine);
 
 // With fewer points the batches are so small that inversions dominate.
 constexpr std::size_t kFewPoints = 64;
 
-// Double and add, with doublings that all points share (Straus 1964).
+// Runs double-and-add with one chain of doublings for all points (Straus 1964).
 template <class Params>
 JacobianPoint<Params> straus(base::UnalignedSpan<AffinePoint<Params>> points,
                              std::span<const field::Uint256> scalars) {
@@ -40,9 +40,9 @@ JacobianPoint<Params> straus(base::UnalignedSpan<AffinePoint<Params>> points,
   return total;
 }
 
-// Pippenger's bucket method with signed digits (Bernstein, Doumen, Lange, Oosterwijk 2012, section
-// 4). Points are read in the order of the buckets, once per window, so they are copied to a chunk
-// that fits into the L3 cache. Groups of buckets are the unit of parallel work.
+// Implements Pippenger's bucket method with signed digits (Bernstein, Doumen, Lange, Oosterwijk
+// 2012, section 4). Points are read in the order of the buckets, once per window, so they are
+// copied to a chunk that fits into the L3 cache. Groups of buckets are the unit of parallel work.
 template <class Params>
 class Msm {
  public:
@@ -107,7 +107,7 @@ class Msm {
     return std::min(block_, scalars_.windows().count - block * block_);
   }
 
-  // With one chunk, a block needs its buckets only while a thread works on it.
+  // If there is only one chunk, a block needs its buckets only while a thread works on it.
   [[nodiscard]] bool has_one_chunk() const { return scalars_.terms().size() <= kChunk; }
   [[nodiscard]] std::span<Affine> buckets_of_block(std::size_t block) const {
     const std::size_t buckets = scalars_.windows().buckets();
@@ -126,7 +126,7 @@ class Msm {
     if (first_term + kChunk >= scalars_.terms().size()) sum_buckets(block, buckets);
   }
 
-  // Bucket k of a window has the points with the digit k + 1.
+  // Bucket k of a window holds the sum of the points with the digit k + 1.
   void sum_buckets(std::size_t block, std::span<const Affine> buckets) {
     const std::size_t bits = scalars_.windows().bits;
     const std::size_t window_count = windows_of_block(block);
@@ -144,11 +144,11 @@ class Msm {
   base::UnalignedSpan<Affine> points_;
   MsmScalars scalars_;
   MsmBuffers& buffers_;
-  base::LargeArray<Affine> chunk_;  // the points of the terms that are being added
+  base::LargeArray<Affine> chunk_;  // These are the points of the current chunk of terms.
   const MsmOptions& options_;
-  std::size_t block_;  // windows per block
+  std::size_t block_;  // A block has this many windows.
   base::LargeArray<Affine> buckets_;
-  base::SecretVector<Point> by_weight_;  // the result is the sum of 2^i * by_weight_[i]
+  base::SecretVector<Point> by_weight_;  // The result is the sum of 2^i * by_weight_[i].
 };
 
 template <class Params>
@@ -199,7 +199,7 @@ std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t sorted = std::clamp(point_count, kBlockEntries, kChunkPoints<G1Affine>);
   const std::size_t buckets = MsmScalars::windows_for(point_count).buckets();
   const std::size_t kept_buckets = point_count <= kChunkPoints<G1Affine> ? buckets : 0;
-  // Of BucketAdder: for the sums of a group, or those of a window.
+  // A BucketAdder holds either the sums of a group or the sums of a window.
   const std::size_t sums = std::max(kMaxGroupEntries, 3 * buckets / 2);
   return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);
 }

@@ -35,7 +35,7 @@ std::vector<Uint256> scalars_of(std::size_t count, bool mostly_bits) {
   return scalars;
 }
 
-// Arguments: log2 of the number of points; threads; 1 if 15 of 16 scalars are 0 or 1.
+// The arguments are log2 of the point count, the thread count, and 1 to make 15/16 of scalars bits.
 template <class Affine>
 void msm_of(benchmark::State& state, const Affine& base) {
   const auto count = std::size_t{1} << state.range(0);

@@ -7,8 +7,8 @@
 
 namespace zkp::prover::curve {
 
-// The buffers of each thread that works on MSMs. With the same buffers for all MSMs of a proof, a
-// thread does not keep some for each.
+// The per-thread buffers for MSMs. All MSMs of a proof use the same MsmBuffers, so that a thread
+// does not keep separate buffers for each MSM.
 struct MsmBuffers {
   template <class Params>
   using Adders = parallel::PerThread<BucketAdder<Params>>;
@@ -26,7 +26,7 @@ struct MsmBuffers {
     }
   }
 
-  // This thread's buckets, all infinity. They are valid until it calls this again.
+  // Returns this thread's buckets, all set to infinity. They are valid until its next call.
   template <class Params>
   std::span<AffinePoint<Params>> empty_buckets(std::size_t count) {
     using Buckets = base::SecretVector<AffinePoint<Params>>;

@@ -1,9 +1,9 @@
 #include "prover/backend/testing_kernels.h"
 #include "prover/curve/msm.h"
 
-// Compares the MSMs of the backends with the discrete logarithm of the result.
-// A term takes 33 bytes of input: one for the point, a small multiple of the generator or its
-// negative, and 32 for the scalar.
+// This fuzz target checks each backend's MSM against the known discrete logarithm of the result. A
+// term takes 33 bytes of input: one selects a small multiple of the generator or its negative, and
+// 32 are the scalar.
 namespace zkp::prover::curve {
 namespace {
 
@@ -19,7 +19,7 @@ const std::vector<G1Affine>& multiples() {
   return kTable;
 }
 
-// The number modulo r. 2^256 is less than 6 r.
+// Reduces the number modulo r. Six subtractions suffice if 2^256 < 6 r, as on BN254.
 field::Uint256 scalar_of(std::span<const std::uint8_t> bytes) {
   field::Uint256 value{};
   for (std::size_t i = 0; i < bytes.size(); ++i) {
@@ -32,7 +32,7 @@ field::Uint256 scalar_of(std::span<const std::uint8_t> bytes) {
 void check(std::span<const std::uint8_t> data) {
   std::vector<G1Affine> points;
   std::vector<field::Uint256> scalars;
-  Fr logarithm = Fr::zero();  // of the result
+  Fr logarithm = Fr::zero();  // The result must be this multiple of the generator.
   while (!data.empty() && points.size() < kMaxTerms) {
     const std::size_t multiple = data[0] % kMultiples;
     const bool negative = data[0] >= 128;

@@ -22,9 +22,9 @@ Uint256 minus(const Uint256& a, const Uint256& b) {
   return difference;
 }
 
-// One addition for each digit other than 0, except for the first one of each bucket, and two for each
-// bucket. A bucket also costs the time of one addition for cache misses. Each window costs a constant,
-// because its last batches are not full, and a time per term, for sorting.
+// Counts one addition for each nonzero digit except the first in each bucket, and two for each
+// bucket. Cache misses cost each bucket the time of one more addition. Each window has a fixed
+// cost, because its last batches are not full, and a cost per term for sorting.
 MsmCost cost_of(const Windows& windows, std::size_t terms, std::size_t total_bits) {
   constexpr double kWindowCost = 1000;
   constexpr double kBucketCost = 1;
@@ -48,19 +48,19 @@ Windows cheapest_windows(std::size_t max_bits, std::size_t terms, std::size_t to
   return cheapest;
 }
 
-// The scalars that one task reads, in some 50 µs.
+// One task reads this many scalars, which takes about 50 µs.
 constexpr std::size_t kScalarsPerTask = 4096;
 
-// Of a signed scalar. 0 bits: it is left out.
+// The length and sign of a scalar. A scalar with 0 bits is omitted.
 struct Length {
   std::uint8_t bits;
   bool negative;
 };
 
-// What the scalars of one task add to the MSM. `units` are 1 or -1, `longs` are longer.
+// The totals over the scalars of one task. Units are the scalars 1 and -1; longs are longer.
 struct TaskTotals {
   std::size_t longs = 0, units = 0, total_bits = 0, max_bits = 0;
-  std::size_t first_long = 0, first_unit = 0;  // after those of the previous tasks
+  std::size_t first_long = 0, first_unit = 0;  // These offsets follow the terms of earlier tasks.
 
   void add(std::size_t bits) {
     if (bits == 1) ++units;
@@ -93,11 +93,12 @@ Uint256 recode(const Uint256& magnitude, const Windows& windows) {
 
 SignedScalar signed_of(const Uint256& scalar) {
   if (scalar[3] == 0)
-    return {scalar, field::bit_length(scalar), false};  // most wires of many circuits
+    // In many circuits, most wires are this small.
+    return {scalar, field::bit_length(scalar), false};
   ZKP_ASSERT(field::less_than(scalar, Fr::kModulus));
   Uint256 magnitude = minus(Fr::kModulus, scalar);
   const bool negative = field::less_than(magnitude, scalar);
-  // Without a branch, which would be mispredicted half of the time.
+  // Select without a branch, which would be mispredicted half of the time.
   const std::uint64_t keep = std::uint64_t{0} - static_cast<std::uint64_t>(negative);
   for (std::size_t i = 0; i < 4; ++i) magnitude[i] ^= (magnitude[i] ^ scalar[i]) & ~keep;
   return {magnitude, field::bit_length(magnitude), negative};
@@ -161,7 +162,7 @@ void MsmScalars::begin_chunk(std::size_t first_term, std::size_t count) {
     digits_ = base::SecretVector<std::int32_t>(
         base::large_vector<std::int32_t>(windows_.count * chunk_long_count_));
   }
-  constexpr std::size_t kRecodedAtOnce = 1024;  // they fit into the L1 cache
+  constexpr std::size_t kRecodedAtOnce = 1024;  // This many scalars fit into the L1 cache.
   const std::span<const Entry> terms = terms_.reveal().subspan(first_term, chunk_long_count_);
   std::int32_t* const digits = digits_.reveal_mutable().data();
   parallel::for_chunks(terms.size(), kRecodedAtOnce, [&](std::size_t begin, std::size_t end) {
@@ -177,7 +178,7 @@ void MsmScalars::begin_chunk(std::size_t first_term, std::size_t count) {
   });
 }
 
-// Counting sort. Fills every bucket from its end.
+// Uses a counting sort that fills each bucket from its end.
 void MsmScalars::sort(std::size_t first_window, std::size_t window_count,
                       SortedEntries& sorted) const {
   const std::size_t unit_count = first_window == 0 ? chunk_unit_count_ : 0;

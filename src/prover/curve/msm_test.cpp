@@ -11,7 +11,7 @@ namespace {
 
 using field::Uint256;
 
-// All tests run in G1 and G2, and with every backend.
+// The input of an MSM. All tests run in G1 and G2, and with every backend.
 template <class Params>
 struct Case {
   std::vector<AffinePoint<Params>> points;
@@ -32,7 +32,7 @@ AffinePoint<Params> generator() {
   }
 }
 
-// 0, G, 2 G ... 15 G and their negatives, so that equal and opposite points occur often.
+// Returns 0, G, 2 G ... 15 G and their negatives, so that equal and opposite points occur often.
 template <class Params>
 const std::vector<AffinePoint<Params>>& small_multiples() {
   static const auto kMultiples = [] {
@@ -58,7 +58,7 @@ Uint256 minus_small(std::uint64_t value) {
   return (Fr::zero() - Fr::from_u64(value)).to_standard();
 }
 
-// Extreme scalars for the digits, the windows and the sign.
+// Returns a scalar that is an edge case for the digits, the windows or the sign.
 Uint256 edge_scalar(std::uint64_t choice, base::Random& random) {
   switch (choice % 10) {
     case 0:
@@ -107,7 +107,7 @@ class MsmTest : public testing::Test {};
 using BothGroups = testing::Types<G1Params, G2Params>;
 TYPED_TEST_SUITE(MsmTest, BothGroups);
 
-// An MSM of small multiples of the generator, and the discrete logarithm of its result.
+// Returns an MSM of small multiples of the generator, and its result.
 template <class Params>
 std::pair<Case<Params>, JacobianPoint<Params>> adversarial_sum(std::size_t count,
                                                                base::Random& random) {
@@ -157,7 +157,7 @@ TYPED_TEST(MsmTest, AgreesWithNaiveOnRandomInputsOfEveryClassOfSize) {
   }
 }
 
-// The result is known: all points are equal, or all points are multiples of one.
+// The points are known multiples of the generator, so the result is known too.
 TYPED_TEST(MsmTest, OfManyPointsIsExact) {
   using Point = JacobianPoint<TypeParam>;
   base::SeededRandom random(11);
@@ -190,10 +190,10 @@ TYPED_TEST(MsmTest, OfOneLongBucketIsExact) {
   }
 }
 
-// More than two chunks of 8 MiB. The second one has scalars of 1 and others.
+// The points fill more than two chunks of 8 MiB. The second chunk has scalars of 1 among others.
 TYPED_TEST(MsmTest, ReadsPointsAtAnyAddressInChunks) {
   using Affine = AffinePoint<TypeParam>;
-  const auto& multiples = small_multiples<TypeParam>();  // 0 G to 15 G come first
+  const auto& multiples = small_multiples<TypeParam>();  // The multiples 0 G to 15 G come first.
   const std::size_t count = (std::size_t{20} << 20) / sizeof(Affine);
   base::SeededRandom random(5);
   base::Bytes bytes(1 + count * sizeof(Affine));
@@ -247,7 +247,7 @@ TYPED_TEST(MsmTest, EndsSoonWhenStopped) {
   }
   std::stop_source stop;
   std::thread stopper([&] { stop.request_stop(); });
-  for (int i = 0; i < 1000; ++i) {  // takes far longer than the start of a thread
+  for (int i = 0; i < 1000; ++i) {  // This loop takes far longer than starting a thread.
     const auto result =
         msm(sum.points, sum.scalars, backend::portable_kernels(), {.stop = stop.get_token()});
     if (result.ok()) continue;
@@ -301,7 +301,8 @@ TYPED_TEST(MsmTest, FixedBaseOfManyScalarsAndOfInfinity) {
   }
 }
 
-// The points (i + 1)^3 G and the scalars s_i = 3 s_(i-1)^2 + 7 with s_0 = 10, i = 0 to 299.
+// Returns the MSM of the points (i + 1)^3 G and the scalars s_i = 3 s_(i-1)^2 + 7 with s_0 = 10,
+// for i = 0 to 299.
 template <class Params>
 AffinePoint<Params> sum_for_known_answer() {
   using Point = JacobianPoint<Params>;
@@ -330,7 +331,7 @@ TEST(Msm, ReportsProgressOfLargeOnes) {
 }
 
 TEST(Msm, ReadsNoFurtherPointsAfterAStop) {
-  constexpr std::size_t kCount = 400'000;  // in four chunks
+  constexpr std::size_t kCount = 400'000;  // These points fill four chunks.
   const std::vector<G1Affine> points(kCount, g1_generator());
   const std::vector<Uint256> scalars(kCount, Uint256{3, 0, 0, 0});
   std::stop_source stop;
@@ -345,7 +346,7 @@ TEST(Msm, ReadsNoFurtherPointsAfterAStop) {
   EXPECT_EQ(chunks, 1);
 }
 
-// ffjavascript 0.3.1: G1.multiExpAffine(points, scalars).
+// The expected value is from G1.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
 TEST(Msm, InG1IsThatOfFfjavascript) {
   const G1Affine sum = sum_for_known_answer<G1Params>();
   EXPECT_EQ(sum.x.to_decimal(),
@@ -354,7 +355,7 @@ TEST(Msm, InG1IsThatOfFfjavascript) {
             "13793737265940636356127036213309575874730588426888999381073397659027373045859");
 }
 
-// ffjavascript 0.3.1: G2.multiExpAffine(points, scalars).
+// The expected value is from G2.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
 TEST(Msm, InG2IsThatOfFfjavascript) {
   const G2Affine sum = sum_for_known_answer<G2Params>();
   EXPECT_EQ(sum.x.c0.to_decimal(),

@@ -10,7 +10,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-// How the factors of a group are taken apart. Digits are 0 or odd, and below 2^(kDigitWidth - 1).
+// Says how factors are split in each group. Digits are 0 or odd, and below 2^(kDigitWidth - 1).
 template <class Params>
 struct Parts;
 template <>
@@ -21,7 +21,7 @@ struct Parts<G1Params> {
     const HalfScalars halves = split(factor);
     return {halves.first, halves.second};
   }
-  // The point that `part` multiplies, from that of the part without its lowest set bit.
+  // Derives the base point of `part` from that of the part whose number lacks the lowest set bit.
   static G1Affine base(std::size_t /*part*/, const G1Affine& first) { return times_lambda(first); }
 };
 template <>
@@ -51,15 +51,14 @@ std::size_t trailing_zeros(field::Wide value) {
 
 }  // namespace
 
-// The digits are those of signed_digits.h, made without a branch for each, which would often be
-// mispredicted.
+// Computes the same digits as signed_digits.h, but without an unpredictable branch per digit.
 template <class Params>
 Multiplier<Params>::Chain Multiplier<Params>::chain_of(const Fr& factor) {
   using Split = Parts<Params>;
   static_assert(Split::kCount * kMultiples<Params> == kTablePoints);
   constexpr int kHalfPeriod = 1 << (Split::kDigitWidth - 1);
   const auto parts = Split::of(factor);
-  std::array<std::array<std::uint8_t, Split::kCount>, Split::kDigits> additions{};  // 0: none
+  std::array<std::array<std::uint8_t, Split::kCount>, Split::kDigits> additions{};  // 0 is no step.
   std::size_t digits = 0;
   Chain chain{};
   for (std::size_t part = 0; part < Split::kCount; ++part) {
@@ -106,7 +105,7 @@ void Multiplier<Params>::multiply(std::span<Affine> points, std::span<const Fr> 
   run_chains(points);
 }
 
-// Overwrites the points.
+// Uses `points` as scratch space.
 template <class Params>
 void Multiplier<Params>::fill_tables(std::span<Affine> points) {
   const std::span<const Chain> chains = chains_.reveal();
@@ -131,7 +130,7 @@ void Multiplier<Params>::fill_tables(std::span<Affine> points) {
   }
 }
 
-// The doublings of a batch come first: the kernels are fastest if all lanes do the same.
+// Puts the doublings of a batch first, because the kernels are fastest if all lanes do the same.
 template <class Params>
 void Multiplier<Params>::run_chains(std::span<Affine> points) {
   const std::span<const Chain> chains = chains_.reveal();
@@ -155,7 +154,7 @@ void Multiplier<Params>::run_chains(std::span<Affine> points) {
     std::size_t front = 0, back = running.size();
     for (const std::size_t i : running) {
       const std::uint8_t step = chains[i].steps[at];
-      // Without branches, which would often be mispredicted.
+      // Select without branches, which would often be mispredicted.
       const std::size_t doubles = step / kDouble;
       const std::array<const Affine*, 2> operand = {&addend(i, step), &points[i]};
       const std::array<std::size_t, 2> place = {back - 1, front};

@@ -9,34 +9,34 @@
 
 namespace zkp::prover::curve {
 
-// Multiplies many points, each by its own factor. Every step is one batch of affine additions and
-// doublings, with one for each point. A random factor takes about 180 steps in G1 and 120 in G2,
-// and 1 or -1 none.
-// Variable time. For one thread at a time.
+// Multiplies many points, each by its own factor. Each step is one batch with an affine addition or
+// doubling for every point. On BN254, a random factor takes about 180 steps in G1 and 120 in G2; 1
+// and -1 take none. It runs in variable time and is not thread-safe.
 template <class Params>
 class Multiplier {
  public:
   using Affine = AffinePoint<Params>;
 
-  // Points of one call. They share the inversions, and their tables fit into the L2 cache.
+  // One call takes at most this many points, so that their tables fit into the L2 cache.
   static constexpr std::size_t kCapacity = (std::size_t{32} << 10) / sizeof(Affine);
 
   // REQUIRES: `kernels` outlives this object.
   explicit Multiplier(const backend::Kernels& kernels)
       : adder_(make_batch_adder<Params>(kernels, kCapacity)) {}
 
-  // points[i] = factors[i] * points[i].
-  // REQUIRES: as many factors as points, at most kCapacity. The points are in G1 or G2.
+  // Sets points[i] = factors[i] * points[i].
+  // REQUIRES: There are as many factors as points, at most kCapacity. The points are in G1 or G2.
   void multiply(std::span<Affine> points, std::span<const Fr> factors);
 
  private:
-  // Double and add from the highest digits of all parts of a factor (endomorphism.h), in their NAF.
+  // The double-and-add steps for one factor. They follow the non-adjacent forms of all parts of the
+  // factor (endomorphism.h), starting from the highest digit.
   struct Chain {
-    // Each is kDouble, or kAdd and an index into the point's table, with kSubtract for a negative digit.
+    // A step is kDouble, or kAdd plus a table index, plus kSubtract if the digit is negative.
     std::array<std::uint8_t, 192> steps;
-    std::uint8_t length;     // 0 for the factor 0
-    std::uint8_t multiples;  // the steps need so many of P, 3 P, 5 P ...
-    std::uint8_t parts;      // and so many of P, lambda P, q P, lambda q P
+    std::uint8_t length;     // The factor 0 has no steps.
+    std::uint8_t multiples;  // The steps use this many of P, 3 P, 5 P ...
+    std::uint8_t parts;      // The steps use this many of P, lambda P, q P, lambda q P.
   };
   static Chain chain_of(const Fr& factor);
 
@@ -48,7 +48,7 @@ class Multiplier {
 
   std::unique_ptr<BatchAdder<Params>> adder_;
   base::SecretVector<Chain> chains_;
-  std::vector<Affine> tables_;  // of each point: the odd multiples for each part
+  std::vector<Affine> tables_;  // Each point has a table of odd multiples for each part.
   std::array<const Affine*, kCapacity> a_, b_;
   std::array<Affine*, kCapacity> out_;
   std::array<std::uint8_t, kCapacity> negate_;

@@ -30,7 +30,7 @@ void final_exponentiation_alone(benchmark::State& state) {
 }
 BENCHMARK(final_exponentiation_alone)->Unit(benchmark::kMicrosecond);
 
-// One pair, and some prepared pairs.
+// Measures one ordinary pair together with a given number of precomputed pairs.
 void miller_loop_alone(benchmark::State& state) {
   const std::vector<PointPair> pairs = pairs_of(1);
   const PreparedG2 point = prepare(pairs[0].g2);
@@ -40,7 +40,7 @@ void miller_loop_alone(benchmark::State& state) {
 }
 BENCHMARK(miller_loop_alone)->Arg(0)->Arg(2)->Unit(benchmark::kMicrosecond);
 
-// The last argument of these is 0 for `portable`, and 1 for the fastest backend.
+// The last argument of the next benchmarks is 0 for `portable`, and 1 for the fastest backend.
 const backend::Kernels& kernels_of(std::int64_t argument) {
   return argument == 0 ? backend::portable_kernels()
                        : **backend::choose_kernels(backend::detect_cpu(), "");

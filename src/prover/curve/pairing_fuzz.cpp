@@ -4,9 +4,9 @@
 #include "prover/curve/short_scalar.h"
 #include "prover/curve/testing_points.h"
 
-// Compares Miller loops and scalar multiplications of the backends with `portable`.
-// A pair takes 49 bytes of input: a multiple of the generator of G2, the limbs of an x coordinate
-// of G1, and a scalar.
+// This fuzz target compares the Miller loops and scalar multiplications of the backends with
+// `portable`. A pair takes 49 bytes of input: a multiple of the generator of G2, the limbs of an x
+// coordinate of G1, and a scalar.
 namespace zkp::prover::curve {
 namespace {
 

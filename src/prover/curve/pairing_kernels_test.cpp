@@ -43,7 +43,7 @@ Fq2 any_fq2() {
   const Fq c0 = any_fq();
   return {c0, any_fq()};
 }
-// The reference: one pair, without lanes.
+// The reference implementation, which handles one pair without lanes.
 struct OnePair {
   LanePair pair;
   Fq2 three_b;

@@ -48,7 +48,7 @@ Fq12 random_fq12(std::uint64_t seed) {
   return {fq6(), fq6()};
 }
 
-// The cofactor 2 q - r of the twist; and the same without its least prime factor.
+// These are the cofactor 2 q - r of BN254's twist, and its quotient by its smallest prime factor.
 constexpr field::Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
                                       0x30644e72e131a029};
 constexpr field::Uint256 kCofactorBy10069 = {0x6c3cd334915f1659, 0x207142f7671af448,
@@ -69,7 +69,7 @@ Fq12 from_decimals(const std::array<const char*, 12>& text) {
   return {{{c[0], c[1]}, {c[2], c[3]}, {c[4], c[5]}}, {{c[6], c[7]}, {c[8], c[9]}, {c[10], c[11]}}};
 }
 
-// ffjavascript 0.3.1: Gt.toObject(pairing(G1.g, G2.g)).
+// The expected value is from Gt.toObject(pairing(G1.g, G2.g)) of ffjavascript 0.3.1.
 TEST(Pairing, OfTheGeneratorsIsThatOfFfjavascript) {
   const Fq12 want = from_decimals(
       {"17264119758069723980713015158403419364912226240334615592005620718956030922389",
@@ -87,7 +87,7 @@ TEST(Pairing, OfTheGeneratorsIsThatOfFfjavascript) {
   EXPECT_EQ(pairing(g1_generator(), g2_generator()), want);
 }
 
-// ffjavascript 0.3.1: Gt.toObject(pairing(123456789 G1.g, 987654321 G2.g)).
+// The expected value is Gt.toObject(pairing(123456789 G1.g, 987654321 G2.g)) in ffjavascript 0.3.1.
 TEST(Pairing, OfMultiplesIsThatOfFfjavascript) {
   const Fq12 want = from_decimals(
       {"20549864742343039486857498197502924499268419402171026104815567195686332962891",
@@ -129,7 +129,7 @@ TEST(Pairing, OfInfinityIsOne) {
   EXPECT_TRUE(pairing(g1_generator(), G2Affine::infinity()).is_one());
 }
 
-// Some pairs contain infinity.
+// Returns random pairs, some of which contain infinity.
 std::vector<PointPair> pairs_of(std::uint64_t seed, std::size_t count) {
   std::vector<PointPair> pairs(count);
   for (std::size_t i = 0; i < count; ++i) {
@@ -195,7 +195,7 @@ TEST_P(EveryBackendPairs, ManyPairsNeedSeveralCalls) {
             power(pairing(g1_generator(), g2_generator()), {300, 0, 0, 0}));
 }
 
-// Points of the twist outside of G2: a random one, and one of the least order, 10069.
+// Tries two points of the twist outside G2: a random one, and one of BN254's smallest order, 10069.
 TEST_P(EveryBackendPairs, TheLoopTellsWhetherAPointIsInTheSubgroup) {
   base::SeededRandom random(1);
   const G2Affine anywhere = curve_point(random);

@@ -112,7 +112,8 @@ std::vector<AffinePoint<Params>> to_affine_batch(std::span<const JacobianPoint<P
   std::ranges::transform(points, inverses.begin(), [](const auto& point) { return point.z; });
   field::invert_batch<Coordinate>(inverses, scratch);
   std::vector<AffinePoint<Params>> affine(points.size());
-  for (std::size_t i = 0; i < points.size(); ++i) {  // z = 0 has the "inverse" 0: infinity's (0, 0)
+  // invert_batch() maps z = 0 to 0, so infinity becomes (0, 0).
+  for (std::size_t i = 0; i < points.size(); ++i) {
     const Coordinate square = inverses[i].squared();
     affine[i] = {points[i].x * square, points[i].y * square * inverses[i]};
   }

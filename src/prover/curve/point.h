@@ -5,9 +5,9 @@
 
 #include "prover/field/fq2.h"
 
-// The two groups of the pairing, which both have the prime order r. G1 consists of points of the
-// curve y^2 = x^3 + b over Fq, and G2 of points of its twist over Fq2. Other points may lie on
-// these curves too; see is_in_subgroup().
+// This header defines the two groups of the pairing, which both have the prime order r. G1 consists
+// of points of the curve y^2 = x^3 + b over Fq, and G2 of points of its twist over Fq2. Other
+// points may lie on these curves too; see is_in_subgroup().
 namespace zkp::prover::curve {
 
 using field::Fq;
@@ -25,9 +25,8 @@ struct G2Params {
   static Coordinate b();
 };
 
-// Affine coordinates. Infinity is (0, 0), which is on neither curve. snarkjs' files use the same
-// convention.
-// A point has no padding, so that files can be mapped, and is aligned as well as its size allows.
+// A point in affine coordinates. As in snarkjs' files, infinity is (0, 0), which is on neither
+// curve. A point has no padding, so files can be mapped, and is aligned as far as its size allows.
 template <class Params>
 struct alignas(std::gcd(2 * sizeof(typename Params::Coordinate), 64)) AffinePoint {
   using Coordinate = typename Params::Coordinate;
@@ -37,11 +36,11 @@ struct alignas(std::gcd(2 * sizeof(typename Params::Coordinate), 64)) AffinePoin
   [[nodiscard]] constexpr bool is_infinity() const { return x.is_zero() && y.is_zero(); }
   friend constexpr bool operator==(const AffinePoint&, const AffinePoint&) = default;
   friend constexpr AffinePoint operator-(const AffinePoint& p) { return {p.x, -p.y}; }
-  [[nodiscard]] bool is_on_curve() const;  // true for infinity
+  [[nodiscard]] bool is_on_curve() const;  // This is true for infinity.
 };
 
-// Jacobian coordinates of the point (x / z^2, y / z^3). Infinity has z = 0.
-// Formulas: Bernstein and Lange, Explicit-Formulas Database, short Weierstrass with a = 0.
+// The point (x / z^2, y / z^3) in Jacobian coordinates. Infinity has z = 0. The formulas are named
+// as in Bernstein and Lange's Explicit-Formulas Database (short Weierstrass curves with a = 0).
 template <class Params>
 struct JacobianPoint {
   using Coordinate = typename Params::Coordinate;
@@ -53,14 +52,14 @@ struct JacobianPoint {
   }
   static JacobianPoint from_affine(const Affine& p);
   [[nodiscard]] bool is_infinity() const { return z.is_zero(); }
-  [[nodiscard]] Affine to_affine() const;       // one inversion
+  [[nodiscard]] Affine to_affine() const;       // This takes one inversion.
   [[nodiscard]] JacobianPoint doubled() const;  // dbl-2009-l
   friend JacobianPoint operator+(const JacobianPoint& a, const JacobianPoint& b) {
     return a.plus(b);
   }
   friend JacobianPoint operator+(const JacobianPoint& a, const Affine& b) { return a.plus(b); }
   friend JacobianPoint operator-(const JacobianPoint& p) { return {p.x, -p.y, p.z}; }
-  // scalar * this. Variable time.
+  // Multiplies in variable time.
   friend JacobianPoint operator*(const JacobianPoint& p, const Fr& scalar) {
     return p.times(scalar.to_standard());
   }
@@ -68,7 +67,7 @@ struct JacobianPoint {
   friend bool operator==(const JacobianPoint& a, const JacobianPoint& b) { return a.equals(b); }
 
   [[nodiscard]] JacobianPoint plus(const JacobianPoint& other) const;  // add-2007-bl
-  [[nodiscard]] JacobianPoint plus(const Affine& other) const;         // mixed, madd-2007-bl
+  [[nodiscard]] JacobianPoint plus(const Affine& other) const;         // madd-2007-bl
   [[nodiscard]] JacobianPoint times(const field::Uint256& scalar) const;
   [[nodiscard]] bool equals(const JacobianPoint& other) const;
 };
@@ -81,7 +80,7 @@ using G2 = JacobianPoint<G2Params>;
 const G1Affine& g1_generator();
 const G2Affine& g2_generator();
 
-// True if p is in G1 or G2, including infinity. No precondition.
+// Returns whether p is in G1 or G2, which include infinity. p need not be on the curve.
 bool is_in_subgroup(const G1Affine& p);
 bool is_in_subgroup(const G2Affine& p);
 

@@ -24,8 +24,7 @@ Fr random_scalar() {
   return Fr::random(random);
 }
 
-// A multiple of the generator with z != 1. Often a small one, so that equal and opposite points
-// occur.
+// Returns a multiple of the generator, often a small one, so that equal and opposite points occur.
 template <class Params>
 JacobianPoint<Params> random_point() {
   const bool small = *rc::gen::arbitrary<bool>();
@@ -108,10 +107,11 @@ TYPED_TEST(PointTest, OffTheCurveIsNoticed) {
   EXPECT_FALSE(is_in_subgroup(point));
 }
 
-// 2^200 + 7
+// This is 2^200 + 7.
 const Fr kLongScalar = Fr::from_standard({7, 0, 0, 256});
 
-// ffjavascript 0.3.1: G1.toObject(G1.toAffine(G1.timesScalar(G1.g, 3n))), and for 2n ** 200n + 7n.
+// The expected values are from G1.toObject(G1.toAffine(G1.timesScalar(G1.g, k))) of ffjavascript
+// 0.3.1, for k = 3 and k = 2^200 + 7.
 TEST(Point, MultiplesInG1AreThoseOfFfjavascript) {
   const G1Affine three = (generator<G1Params>() * Fr::from_u64(3)).to_affine();
   EXPECT_EQ(three.x.to_decimal(),
@@ -125,7 +125,7 @@ TEST(Point, MultiplesInG1AreThoseOfFfjavascript) {
             "6347696951164265218192582549934438897766218865956631911142711642974543267851");
 }
 
-// The same calls for G2.
+// The expected values are from the same calls in G2.
 TEST(Point, MultiplesInG2AreThoseOfFfjavascript) {
   const G2Affine three = (generator<G2Params>() * Fr::from_u64(3)).to_affine();
   EXPECT_EQ(three.x.c0.to_decimal(),
@@ -152,15 +152,15 @@ G2Affine random_curve_point() {
   return curve_point(random);
 }
 
-// The cofactor 2 q - r of the twist.
+// Multiplies by 2 q - r, which is the cofactor of the twist of a BN curve.
 G2 times_cofactor(const G2& p) { return p.times(Fq::kModulus).doubled() + -p.times(Fr::kModulus); }
 
 TEST(SubgroupOfG2, CheckIsThatByMultiplicationWithR) {
   EXPECT_TRUE(rc::check([] {
     const G2 inside = generator<G2Params>() * random_scalar();
     const G2 anywhere = G2::from_affine(random_curve_point());
-    const G2 cleared = times_cofactor(anywhere);            // of order r
-    const G2 cofactor_part = anywhere.times(Fr::kModulus);  // of an order that divides 2 q - r
+    const G2 cleared = times_cofactor(anywhere);            // This has order r.
+    const G2 cofactor_part = anywhere.times(Fr::kModulus);  // Its order divides 2 q - r.
     for (const G2& point : {inside, anywhere, cleared, cofactor_part, inside + cofactor_part}) {
       RC_ASSERT(point.to_affine().is_on_curve());
       RC_ASSERT(is_in_subgroup(point.to_affine()) == point.times(Fr::kModulus).is_infinity());

@@ -29,7 +29,7 @@ base::Status scale_chunks(std::span<AffinePoint<Params>> points,
   return {};
 }
 
-// sums[multiples[i].sum] += products[i]. Each sum is a bucket, as in an MSM.
+// Computes sums[multiples[i].sum] += products[i], treating each sum as a bucket of an MSM.
 void add_products(std::span<G1Affine> sums, std::span<const Multiple> multiples,
                   std::span<const G1Affine> products, BucketAdder<G1Params>& adder) {
   const auto sum_of = [&](Entry entry) { return multiples[entry].sum; };

@@ -10,7 +10,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr Fr kQ = Fr::from_u64(6) * Fr::from_u64(kBnParameter).squared();  // mod r
+constexpr Fr kQ = Fr::from_u64(6) * Fr::from_u64(kBnParameter).squared();  // This is q mod r.
 
 std::vector<Fr> factors() {
   base::SeededRandom random(1);
@@ -53,7 +53,7 @@ TEST(Split, MakesTheFourthRootsCheap) {
 
 TEST(Scale, IsAMultiplicationOfEachPoint) {
   const std::vector<G1Affine> points = points_for_tests(G1Params{});
-  ASSERT_GT(points.size(), 512U);  // more than a chunk
+  ASSERT_GT(points.size(), 512U);  // The points fill more than one chunk.
   for (const Fr& factor : factors()) {
     std::vector<G1Affine> want;
     for (const G1Affine& point : points) {
@@ -110,7 +110,8 @@ TEST(AddMultiples, IsASparseMatrixTimesPoints) {
   std::vector<G1> want(sums.size());
   std::ranges::transform(sums, want.begin(), G1::from_affine);
   std::vector<Multiple> multiples;
-  for (std::size_t i = 0; i < 33'000; ++i) {  // more than it takes at once; none for the last sum
+  // There are more multiples than add_multiples() takes at once, and none for the last sum.
+  for (std::size_t i = 0; i < 33'000; ++i) {
     const Multiple& next = multiples.emplace_back(
         Multiple{std::uint32_t(random.next_u64() % 5), std::uint32_t(random.next_u64() % 17),
                  i % 1000 < 2 ? all[random.next_u64() % all.size()] : Fr::one()});

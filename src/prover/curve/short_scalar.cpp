@@ -12,7 +12,7 @@ namespace {
 using backend::kPairingLanes;
 
 G1 multiple(const G1Affine& point, const ShortScalar& scalar) {
-  // P, lambda P and P + lambda P = -lambda^2 P.
+  // The addends are P, lambda P and P + lambda P = -lambda^2 P.
   const Fq beta_x = point.x * kBeta;
   const std::array<G1Affine, 3> addends = {{point, {beta_x, point.y}, {beta_x * kBeta, -point.y}}};
   G1 result = G1::infinity();
@@ -24,7 +24,7 @@ G1 multiple(const G1Affine& point, const ShortScalar& scalar) {
   return result;
 }
 
-// REQUIRES: at most kPairingLanes points.
+// REQUIRES: There are at most kPairingLanes points.
 void multiply_in_lanes(std::span<const G1Affine> points, std::span<const ShortScalar> scalars,
                        const backend::PairingKernel& kernel, G1* results) {
   std::array<backend::LaneMultiplication, kPairingLanes> lanes;

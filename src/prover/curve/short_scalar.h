@@ -7,11 +7,11 @@
 #include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
-// Multiplication of points of G1 by random scalars of 128 bits. The endomorphism of endomorphism.h
-// halves the doublings.
+// This header multiplies points of G1 by random 128-bit scalars, which batch verification needs.
+// The endomorphism of endomorphism.h halves the number of doublings.
 namespace zkp::prover::curve {
 
-// The scalar first + second * lambda. All 2^128 of them are different modulo r: if two were equal,
+// The scalar first + second * lambda. All 2^128 such scalars differ modulo r: if two were equal,
 // the norm a^2 - a b + b^2 < 2^130 of their difference a + b * lambda would be a multiple of r.
 struct ShortScalar {
   std::uint64_t first, second;
@@ -19,7 +19,7 @@ struct ShortScalar {
   [[nodiscard]] Fr value() const;
 };
 
-// scalars[i] * points[i]. REQUIRES: points.size() == scalars.size(), and no point is infinity.
+// Returns each scalars[i] * points[i]. REQUIRES: The sizes are equal, and no point is infinity.
 std::vector<G1> multiply_batch(std::span<const G1Affine> points,
                                std::span<const ShortScalar> scalars,
                                const backend::Kernels& kernels);

@@ -6,7 +6,7 @@
 namespace zkp::prover::curve {
 namespace {
 
-// A point of the order 10069, the least prime factor of the cofactor.
+// Returns a point of order 10069, the smallest prime factor of the cofactor of BN254's twist.
 G2Affine point_of_least_order(base::Random& random) {
   constexpr field::Uint256 kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
                                     0x13af7a58fce69};  // (2 q - r) / 10069

@@ -11,7 +11,7 @@ namespace {
 
 using field::Uint256;
 
-// As cost_of() in msm_scalars.cpp. An addition costs more, because its points are not in the cache.
+// Works like cost_of() in msm_scalars.cpp. An addition costs more, as its points are not cached.
 double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_bits) {
   constexpr double kDigitCost = 1.1;
   constexpr double kBucketCost = 2.2;
@@ -21,7 +21,7 @@ double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_
          kFixedCost;
 }
 
-// A counting sort of the digits of all windows. Each thread takes a slice of the terms. The entries
+// Sorts the digits of all windows by counting. Each thread takes a slice of the terms. The entries
 // are indices into the table.
 class DigitSorter {
  public:
@@ -65,7 +65,7 @@ class DigitSorter {
     return &places_.reveal_mutable()[slice * windows_.buckets()];
   }
 
-  // Calls use(place, entry) for each digit other than 0, with the place of its slice and bucket.
+  // Calls use(place, entry) for each nonzero digit, with the place of its slice and bucket.
   template <class Use>
   void for_digits(const Use& use) {
     parallel::for_each(slices_, [&](std::size_t slice) {
@@ -90,11 +90,11 @@ class DigitSorter {
   const Windows windows_;
   const std::size_t slices_;
   base::SecretVector<Uint256> recoded_;
-  base::SecretVector<std::uint32_t> places_;  // counts, and then where the next entry goes
+  base::SecretVector<std::uint32_t> places_;  // This holds counts, and then the next positions.
 };
 
-// The sum of (k + 1) * buckets[k]. Each task takes a row of the buckets, and the sums of the rows
-// are the buckets for the higher bits of k.
+// Returns the sum of (k + 1) * buckets[k]. Each task takes a row of the buckets, and the sums of
+// the rows are the buckets for the higher bits of k.
 template <class Params>
 JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> buckets, std::size_t log,
                                      MsmBuffers& buffers) {
@@ -107,7 +107,7 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
         buffers.adder<Params>().sum_by_bits(buckets.subspan(begin, end - begin), row_log);
   });
   Point rows = Point::infinity(), total = Point::infinity();
-  // After an exception in another part of a proof, tbb leaves out tasks.
+  // After an exception in another part of a proof, oneTBB skips tasks.
   if (std::ranges::any_of(by_bit, [](const auto& sums) { return sums.empty(); })) return total;
   for (std::size_t row = by_bit.size(); row-- > 0;) {
     total = total + rows;
@@ -121,7 +121,7 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
 }
 
 // Each point of a table is read once, so larger groups than these only need more memory. With many
-// threads, small groups let all of them end at about the same time.
+// threads, small groups let all threads finish at about the same time.
 std::size_t group_entries(std::size_t entries) {
   constexpr std::size_t kMin = 4096, kMax = 8192, kGroupsPerThread = 8;
   return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kMin, kMax);

@@ -17,7 +17,7 @@ struct KnownTable {
              const backend::Kernels& kernels)
       : generator(its_generator), window_bits(bits) {
     base::SeededRandom random(count);
-    for (std::size_t i = 0; i < count; ++i) {  // some are infinity, equal or opposite
+    for (std::size_t i = 0; i < count; ++i) {  // Some points are infinity, equal or opposite.
       logs.push_back(i % 3 == 0 ? Fr::from_u64(i % 7) - Fr::from_u64(3) : Fr::random(random));
     }
     points = multiply_fixed_base(generator, logs, kernels).value();
@@ -48,7 +48,7 @@ const backend::Kernels& fastest() { return *backend::tested_kernels().back(); }
 
 TEST(TableMsm, IsTheSumOfMultiplesInBothGroups) {
   base::SeededRandom random(1);
-  const Fr half = Fr::from_u64(2).inverse();  // the largest magnitude
+  const Fr half = Fr::from_u64(2).inverse();  // This has the largest magnitude.
   const std::array edges = {Fr::zero(), Fr::one(), -Fr::one(), half, -half};
   const auto mixed = [&](std::size_t i) { return i % 8 < 5 ? edges[i % 8] : Fr::random(random); };
   for (const backend::Kernels* kernels : backend::tested_kernels()) {
@@ -70,7 +70,7 @@ TEST(TableMsm, TakesEachWidth) {
 TEST(TableMsm, TakesAnyScalarsOnAnyNumberOfThreads) {
   const KnownTable table(g1_generator(), 1500, 13, fastest());
   base::SeededRandom random(3);
-  Fr ones;  // each digit is 1, so one bucket gets all entries
+  Fr ones;  // Each digit is 1, so one bucket gets all entries.
   for (std::size_t i = 0; i < 19; ++i) ones = ones * Fr::from_u64(1 << 13) + Fr::one();
   for (const int threads : {1, 3}) {
     tbb::task_arena(threads).execute([&] {

@@ -6,10 +6,10 @@
 #include "prover/curve/point.h"
 #include "prover/field/square_root.h"
 
-// Points for tests.
+// These functions make points for tests.
 namespace zkp::prover::curve {
 
-// The first point of G1 whose x is `from`, from + 1 and so on.
+// Returns the first point of the curve whose x is one of `from`, from + 1 and so on.
 inline G1Affine point_at_or_after(Fq from) {
   for (Fq x = from;; x += Fq::one()) {
     const Fq square = x.squared() * x + G1Params::b();
@@ -17,7 +17,7 @@ inline G1Affine point_at_or_after(Fq from) {
   }
 }
 
-// Infinity, 8 small multiples of the generator and their negatives. Equal points occur often.
+// Returns infinity, 8 small multiples of the generator and their negatives, so that sums collide.
 template <class Params>
 std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& generator) {
   std::vector<JacobianPoint<Params>> points = {JacobianPoint<Params>::infinity()};
@@ -28,7 +28,8 @@ std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& gen
 
 inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
   std::vector<G1Affine> points = points_that_meet(g1_generator());
-  for (std::size_t bit = 0; bit < Fq::kBits; ++bit) {  // limbs of all zeros and all ones, as stored
+  // These points have x coordinates whose stored limbs are mostly all zeros or all ones.
+  for (std::size_t bit = 0; bit < Fq::kBits; ++bit) {
     Fq::Integer limbs{};
     limbs[bit / 64] = std::uint64_t{1} << (bit % 64);
     points.push_back(point_at_or_after(Fq{field::reduce_once(limbs, Fq::kModulus)}));
@@ -41,8 +42,8 @@ inline std::vector<G2Affine> points_for_tests(const G2Params& /*group*/) {
   return points_that_meet(g2_generator());
 }
 
-// A point of the twist with this x coordinate, or infinity if there is none. For a random x it is
-// almost certainly not in G2.
+// Returns a point of the twist with this x coordinate, or infinity if there is none. For a random
+// x, the point is almost certainly not in G2.
 inline G2Affine curve_point(const Fq2& x) {
   const Fq2 square = x.squared() * x + G2Params::b();
   if (const auto y = square_root(square)) return {x, *y};

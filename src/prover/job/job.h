@@ -8,12 +8,12 @@
 
 namespace zkp::prover {
 
-// Receives the finished fraction of a long operation, from 0 to 1, and the name of the finished
-// stage. Called by the working threads, one call at a time, at most a few hundred times. May be
-// empty.
+// An optional callback that receives the finished fraction of a long operation, from 0 to 1, and
+// the name of the finished stage. Any thread may call it, but only one at a time, and at most a few
+// hundred times.
 using Progress = std::function<void(double fraction, const char* stage)>;
 
-// What a long operation works with, and how it is watched and stopped.
+// The context of a long operation: its kernels and randomness, and the means to stop and watch it.
 struct Job {
   const backend::Kernels& kernels;
   base::Random& random;

@@ -6,10 +6,10 @@
 
 namespace zkp::prover {
 
-// Sums up the progress of several threads, and reports it to the listener. Thread-safe.
+// Adds up the progress of several threads, and reports it to a callback. It is thread-safe.
 class ProgressMeter {
  public:
-  // `total` is the whole work, in the unit of add(). REQUIRES: total > 0.
+  // `total` is the amount of all work, in the unit of add(). REQUIRES: total > 0.
   ProgressMeter(const Progress& progress, double total) : progress_(progress), total_(total) {}
 
   void add(double work, const char* stage) {

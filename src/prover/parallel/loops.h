@@ -9,8 +9,8 @@
 #include "prover/parallel/runtime.h"
 #include "prover/parallel/scaling.h"
 
-// The parallel loops of a proof. They run on the threads of the calling tbb arena, and
-// measure_scaling() knows them.
+// These are the parallel loops of a proof. They run on the threads of the calling oneTBB arena,
+// except under measure_scaling(), which runs and times their tasks one by one.
 namespace zkp::prover::parallel {
 
 // Calls function(i) for each i < count.
@@ -30,7 +30,7 @@ void for_chunks(std::size_t count, std::size_t chunk, const Function& function) 
            [&](std::size_t i) { function(i * chunk, std::min((i + 1) * chunk, count)); });
 }
 
-// Calls function(i) for each i < count as a task of its own. The tasks begin in the order of i.
+// Calls function(i) for each i < count as a separate task. The tasks start in the order of i.
 template <class Function>
 void start_in_order(std::size_t count, const Function& function) {
   std::atomic<std::size_t> next = 0;  // oneTBB itself does not begin with index 0.
@@ -42,7 +42,7 @@ void start_in_order(std::size_t count, const Function& function) {
   }
 }
 
-// Calls all functions concurrently. The first ones begin first.
+// Calls all functions concurrently, starting them in order.
 template <class... Functions>
 void invoke(const Functions&... functions) {
   const std::array<std::function<void()>, sizeof...(functions)> tasks = {std::cref(functions)...};
@@ -55,14 +55,14 @@ void isolate(const Work& work) {
   runtime::isolate(work);
 }
 
-// How many threads can work on a loop.
+// Returns how many threads can work on a loop.
 inline std::size_t thread_count() {
   constexpr std::size_t kMany = 64;
-  if (ScalingMeter::of_this_thread() != nullptr) return kMany;  // it predicts larger machines
+  if (ScalingMeter::of_this_thread() != nullptr) return kMany;  // The meter models larger machines.
   return runtime::thread_count();
 }
 
-// One T for each thread that asks for local().
+// Holds one T for each thread that calls local().
 template <class T>
 using PerThread = runtime::PerThread<T>;
 

@@ -16,14 +16,15 @@ namespace {
 
 struct Loop;
 
-// What the calling thread works on.
+// The loop that the calling thread is working on, and the thread limit for nested loops.
 struct Context {
   const Loop* loop = nullptr;
-  std::size_t threads = size();  // those with lower numbers may help
+  std::size_t threads = size();  // Only threads with a lower number may help.
 };
 thread_local Context context;
 thread_local std::size_t thread_number = 0;
 
+// Replaces the calling thread's context for the lifetime of the object.
 class Within {
  public:
   explicit Within(Context inner) : outer_(std::exchange(context, inner)) {}
@@ -42,9 +43,9 @@ struct Loop {
   std::atomic<std::uint64_t> next = 0;
   std::atomic<bool> has_failed = false;
   std::exception_ptr failure = nullptr;
-  std::size_t helpers = 0;  // guarded by the pool's mutex
+  std::size_t helpers = 0;  // The pool's mutex guards this count.
 
-  // Runs tasks until all have begun.
+  // Runs tasks until all of them have been started.
   void work() {
     constexpr std::size_t kRunsPerThread = 32;
     const std::size_t run = count / (kRunsPerThread * outer.threads) + 1;
@@ -60,7 +61,7 @@ struct Loop {
     }
   }
 
-  // Each loop is inside null.
+  // Returns whether this loop is nested in `other`. Every loop counts as nested in null.
   [[nodiscard]] bool is_inside(const Loop* other) const {
     return outer.loop == other || (outer.loop != nullptr && outer.loop->is_inside(other));
   }
@@ -113,8 +114,8 @@ class Pool {
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::vector<Loop*> loops_;  // oldest first
-  std::size_t threads_ = 1;   // including the caller's
+  std::vector<Loop*> loops_;  // The oldest loop comes first.
+  std::size_t threads_ = 1;   // The count includes the calling thread.
 };
 
 }  // namespace
@@ -124,7 +125,7 @@ void run_loop(std::size_t count, const std::function<void(std::size_t)>& task) {
     for (std::size_t i = 0; i < count; ++i) task(i);
     return;
   }
-  static Pool& pool = *new Pool;  // never destroyed, because its threads outlive main()
+  static Pool& pool = *new Pool;  // The pool is never destroyed: its threads outlive main().
   Loop loop{task, count};
   pool.run(loop);
   if (loop.failure) std::rethrow_exception(loop.failure);

@@ -5,25 +5,27 @@
 #include <memory>
 #include <vector>
 
-// The threads of parallel loops in builds without oneTBB (see runtime.h). With one core there are
-// none. All threads that are not the pool's have the number 0, so they must not share a PerThread.
+// This thread pool runs the parallel loops in builds without oneTBB (see runtime.h). With one core,
+// it starts no threads. All threads outside the pool have the number 0, so no two of them may use
+// the same PerThread.
 namespace zkp::prover::parallel::pool {
 
-// Calls task(i) for each i < count, beginning with 0. Tasks may have loops; a thread that waits for
-// its loop helps only with those. After an exception, tasks may be left out, and it is thrown here.
+// Calls task(i) for each i < count, starting with 0. Tasks may run nested loops, and a thread that
+// waits for its loop helps only with those. If a task throws, the remaining tasks may be skipped,
+// and the exception is rethrown here.
 void run_loop(std::size_t count, const std::function<void(std::size_t)>& task);
 
-// Runs `work`, whose loops use at most this many threads. 0: one for each core.
+// Runs `work` and limits its loops to this many threads. 0 means one thread per core.
 void run_with(std::size_t max_threads, const std::function<void()>& work);
 
-// How many threads can work on a loop of the calling thread.
+// Returns how many threads can work on a loop of the calling thread.
 std::size_t thread_count();
 
-// The number of the calling thread, which is below size().
+// Returns the number of the calling thread, which is less than size().
 std::size_t this_thread();
 std::size_t size();
 
-// One T for each thread that asks for local(), made from an argument, or by a function.
+// Holds one T for each thread that calls local(). `source` is a factory or a constructor argument.
 template <class T>
 class PerThread {
  public:

@@ -1,7 +1,8 @@
 #pragma once
 
-// What runs the loops of this module: oneTBB, or the threads of pool.h. WebAssembly has no oneTBB,
-// and ThreadSanitizer does not see how it hands work from one thread to another.
+// This header selects what runs the parallel loops: oneTBB, or the thread pool of pool.h. The pool
+// exists because WebAssembly has no oneTBB, and because ThreadSanitizer cannot see how oneTBB hands
+// work from one thread to another.
 #if defined(ZKP_THREAD_POOL)
 #include "prover/parallel/pool.h"
 

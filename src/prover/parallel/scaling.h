@@ -5,12 +5,12 @@
 
 namespace zkp::prover::parallel {
 
-// How long a computation takes on any number of cores, from its pieces. Seconds of CPU time.
+// The work and span of a computation in CPU seconds, which predict its time on any number of cores.
 struct Scaling {
-  double work = 0;  // of all pieces
-  double span = 0;  // of the longest sequence of pieces that must follow each other
+  double work = 0;  // This is the total time of all pieces.
+  double span = 0;  // This is the time of the longest chain of dependent pieces.
 
-  // Without waiting for memory and locks, the speed-up on this many cores is between these bounds
+  // Ignoring waits for memory and locks, the speed-up on this many cores is between these bounds
   // (Graham 1969; Cormen, Leiserson, Rivest, Stein, "Introduction to Algorithms", chapter 26).
   [[nodiscard]] double min_speedup(double cores) const { return work / (work / cores + span); }
   [[nodiscard]] double max_speedup(double cores) const {
@@ -20,19 +20,18 @@ struct Scaling {
 
 double thread_seconds();
 
-// Runs the computation on the calling thread only, and measures each piece between the beginnings
-// and ends of the tasks in loops.h.
-// `clock` returns the CPU time of the calling thread in seconds.
+// Runs the computation on the calling thread only, and times each piece between the starts and ends
+// of the tasks in loops.h. `clock` returns the CPU time of the calling thread in seconds.
 Scaling measure_scaling(const std::function<void()>& computation,
                         double (*clock)() = thread_seconds);
 
-// What loops.h needs of a measurement.
+// The state of a running measure_scaling(), through which loops.h runs its tasks.
 class ScalingMeter {
  public:
-  // Null if this thread measures nothing.
+  // Returns the meter of the calling thread, or null if the thread is not measuring.
   static ScalingMeter* of_this_thread() { return of_this_thread_; }
 
-  // Runs tasks that could run in parallel.
+  // Runs and times, one by one, tasks that could run in parallel.
   void run_tasks(std::size_t count, const std::function<void(std::size_t)>& task);
 
  private:

@@ -9,7 +9,7 @@
 
 namespace zkp::prover::parallel {
 
-// std::sort on the threads of the calling tbb arena.
+// Sorts like std::sort, on the threads of the calling oneTBB arena.
 template <class T, class Less>
 void sort(std::vector<T>& values, const Less& less) {
 #if defined(ZKP_THREAD_POOL)

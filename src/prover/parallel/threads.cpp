@@ -10,15 +10,16 @@
 namespace zkp::prover::parallel {
 namespace {
 
+// The cores that the running computations divide among themselves.
 struct Cores {
   std::mutex mutex;
-  std::size_t total = 0;  // until share_cores() is called
+  std::size_t total = 0;  // This is 0 until share_cores() is called.
   std::size_t users = 0;
-  std::optional<tbb::global_control> limit;  // of the threads of tbb, and one calling thread
+  std::optional<tbb::global_control> limit;  // This counts oneTBB's threads and one calling thread.
 
-  // REQUIRES, for both: `mutex` is held.
+  // REQUIRES: Callers of allow() and share() hold `mutex`.
   void allow(std::size_t threads) {
-    limit.reset();  // of several limits, tbb uses the lowest
+    limit.reset();  // oneTBB would apply the lowest of several limits.
     limit.emplace(tbb::global_control::max_allowed_parallelism, threads);
   }
   void share() {
@@ -27,7 +28,7 @@ struct Cores {
   }
 };
 
-// Never destroyed, because other threads may outlive main().
+// The object is never destroyed, because other threads may outlive main().
 Cores& cores() {
   static Cores& only = *new Cores;
   return only;
@@ -44,7 +45,7 @@ Threads::Threads(unsigned max) {
   const std::scoped_lock lock(cores().mutex);
   shares_cores_ = cores().total != 0 && asides == 0;
   if (shares_cores_) cores().allow(cores().total);
-  // tbb prints a warning if an arena has more threads than its limit, which a host may have set.
+  // oneTBB warns if an arena has more threads than its limit, which a host program may have set.
   std::size_t count =
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
   if (!shares_cores_) count = std::min<std::size_t>(count, base::usable_resources().cores);

@@ -7,10 +7,10 @@
 
 namespace zkp::prover::parallel {
 
-// The threads of one computation.
+// The threads that run the parallel loops of one computation.
 class Threads {
  public:
-  // At most this many, including the calling one. 0: one for each core.
+  // Uses at most `max` threads, including the calling thread. 0 means one thread per core.
   explicit Threads(unsigned max);
   ~Threads();
   Threads(const Threads&) = delete;
@@ -34,13 +34,13 @@ auto run_on(unsigned max_threads, const Work& work) -> decltype(work()) {
   return *std::move(result);
 }
 
-// From now on, all computations of the process together have no more threads than this, or than
-// there are computations. Otherwise tbb adds its own threads to those that call it.
-// This limits every user of tbb in the process, so only a main() may call it.
+// Limits all later computations together to this many threads, or to one each if there are more
+// computations. Without this, oneTBB adds its own threads to the threads that call it. The limit
+// affects every user of oneTBB in the process, so only main() may set it.
 void share_cores(std::size_t cores_of_process);
 
-// While this exists, share_cores() does not count the computations of the thread that made it. For work
-// on one thread that pauses for all others.
+// Exempts the calling thread's computations from the count of share_cores() for the lifetime of the
+// object. It is meant for single-threaded work that pauses whenever other work runs.
 class Aside {
  public:
   Aside();

@@ -10,7 +10,7 @@
 namespace zkp::prover::parallel {
 namespace {
 
-// The threads that tbb may use, including one calling thread.
+// Returns how many threads oneTBB may use, including one calling thread.
 std::size_t allowed() {
   return tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
 }
@@ -35,7 +35,7 @@ TEST(RunOn, SharesTheCoresAmongItsCallers) {
         });
       }
     }
-    // Each further caller replaces one thread of tbb.
+    // Each further caller replaces one thread of oneTBB.
     for (const std::size_t count : seen) EXPECT_EQ(count, callers < 4 ? 5 - callers : 1);
   }
   EXPECT_EQ(run_on(4, allowed), 4);

@@ -1,6 +1,6 @@
 #include "prover/parallel/threads.h"
 
-// There is one computation at a time, so there are no cores to share.
+// WebAssembly runs one computation at a time, so its Threads need not divide the cores.
 namespace zkp::prover::parallel {
 
 Threads::Threads(unsigned max) { arena_.initialize(static_cast<int>(max)); }

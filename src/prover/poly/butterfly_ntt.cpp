@@ -6,17 +6,18 @@
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"
 
+// This file implements Ntt with the radix-2 butterflies of FieldKernels, for any backend.
 namespace zkp::prover::poly {
 namespace {
 
 using backend::FieldKernels;
 
-constexpr std::size_t kLeafLog = 11;  // 64 KiB of values, which fit into the L2 cache
+constexpr std::size_t kLeafLog = 11;  // These 64 KiB of values fit into the L2 cache.
 constexpr std::size_t kLeaf = std::size_t{1} << kLeafLog;
 constexpr std::size_t kMaxRows = 32;
-constexpr std::size_t kStrip = 16;  // columns; kMaxRows * kStrip values fit into the L1 cache
+constexpr std::size_t kStrip = 16;  // With this many columns, kMaxRows rows fit into the L1 cache.
 
-// layered_powers(), computed with the backend.
+// Computes layered_powers() with the backend's kernels.
 std::vector<Fr> twiddle_table(std::size_t size, const Fr& root, const FieldKernels<Fr>& kernels) {
   std::vector<Fr> table(size);
   if (size < 2) return table;
@@ -31,9 +32,9 @@ std::vector<Fr> twiddle_table(std::size_t size, const Fr& root, const FieldKerne
   return table;
 }
 
-// One run of an NTT. More than kLeaf values are treated as a matrix with a few rows. The first
-// layers combine only values of the same column, so they process one strip of columns at a time. An
-// NTT of each row remains (Bailey 1990, without his transposition).
+// Runs one NTT. More than kLeaf values are treated as a matrix with a few rows. The first layers
+// combine only values of the same column, so they process one strip of columns at a time. What
+// remains is an NTT of each row (Bailey 1990, without the transposition).
 struct Butterflies {
   const FieldKernels<Fr>& kernels;
   const Fr* twiddles;
@@ -41,7 +42,7 @@ struct Butterflies {
   const Fr* coset_high;
   const std::stop_token& stop;
 
-  // Decimation in frequency (Gentleman, Sande 1966): natural to bit-reversed order.
+  // Transforms by decimation in frequency (Gentleman, Sande 1966), into bit-reversed order.
   void dif(Fr* values, std::size_t size) const {
     if (size <= kLeaf) return dif_leaf(values, size);
     const std::size_t rows = std::min(size / kLeaf, kMaxRows);
@@ -114,7 +115,7 @@ struct Butterflies {
     dif_leaf(values + half, half);
   }
 
-  // Decimation in time (Cooley, Tukey 1965): bit-reversed to natural order.
+  // Transforms by decimation in time (Cooley, Tukey 1965), from bit-reversed to natural order.
   void dit_leaf(Fr* values, std::size_t size) const {
     if (size == 4) return dit_of_four(values);
     if (size == 1) return;
@@ -124,7 +125,7 @@ struct Butterflies {
     kernels.butterfly_dit(values, values + half, twiddles + half, half);
   }
 
-  // Two layers with the twiddle factors 1 and w_4: one multiplication.
+  // Applies two layers with the twiddle factors 1 and w_4, which take a single multiplication.
   void dif_of_four(Fr* values) const {
     const Fr even_sum = values[0] + values[2];
     const Fr odd_sum = values[1] + values[3];
@@ -169,14 +170,14 @@ class ButterflyNtt final : public Ntt {
     if (!stop.stop_requested()) negate_indices(values);
   }
 
-  // The NTT leaves n times the coefficient of X^k at -k. From that order, it gives the value at w^i
-  // at -i.
+  // The first NTT leaves n times the coefficient of X^k at index -k. From that order, the second
+  // NTT puts the value at w^i at index -i.
   void to_derivative(std::span<Fr> values, const std::stop_token& stop) const override {
     const Fr over_size = Fr::from_u64(values.size()).inverse();
     dif(values, stop);
     bit_reverse(values);
     for_chunks(values.size(), [&](std::size_t begin, std::size_t end) {
-      std::vector<Fr> factors(end - begin);  // k / n
+      std::vector<Fr> factors(end - begin);  // The factors are k / n.
       Fr factor = Fr::from_u64(values.size() - begin) * over_size;
       for (Fr& next : factors) next = std::exchange(factor, factor - over_size);
       kernels_.multiply(&values[begin], &values[begin], factors.data(), factors.size());
@@ -189,7 +190,7 @@ class ButterflyNtt final : public Ntt {
 
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
                          std::span<field::Uint256> out) const override {
-    constexpr Fr kOne{field::Uint256{1, 0, 0, 0}};  // multiplying by it gives standard form
+    constexpr Fr kOne{field::Uint256{1, 0, 0, 0}};  // Multiplying by this gives standard form.
     kernels_.multiply(a.data(), a.data(), b.data(), a.size());
     kernels_.subtract(a.data(), a.data(), c.data(), a.size());
     kernels_.scale(a.data(), a.data(), &kOne, a.size());
@@ -203,9 +204,8 @@ class ButterflyNtt final : public Ntt {
 
   const FieldKernels<Fr>& kernels_;
   std::vector<Fr> twiddles_;
-  // The factor -s^(-rev(i)) / size of value i between the forward and the inverse NTT of
-  // to_odd_coset(): coset_high_[i / kLeaf] * coset_low_[i % kLeaf].
-  // Value 0 has the opposite sign.
+  // Between its two NTTs, to_odd_coset() multiplies value i by -s^(-rev(i)) / size, which is
+  // coset_high_[i / kLeaf] * coset_low_[i % kLeaf]. The factor of value 0 has the opposite sign.
   std::vector<Fr> coset_low_;
   std::vector<Fr> coset_high_;
 };

@@ -6,7 +6,7 @@
 
 namespace zkp::prover::poly {
 
-// Calls function(begin, end) for chunks of [0, count), on the threads of the calling tbb arena.
+// Calls function(begin, end) in parallel for chunks of [0, count) of a size that suits Fr arrays.
 template <class Function>
 void for_chunks(std::size_t count, const Function& function) {
   constexpr std::size_t kChunk = 4096;

@@ -79,13 +79,13 @@ void Domain::multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span
   tables_->ntt->multiply_subtract(a, b, c, out);
 }
 
-// L_i(tau) = (tau^size - 1) / size * w^i / (tau - w^i).
+// Uses the formula L_i(tau) = (tau^size - 1) / size * w^i / (tau - w^i).
 std::vector<Fr> Domain::lagrange_at(const Fr& tau) const {
   const Fr vanishing = tau.power(size()) - Fr::one();
   const Fr factor = vanishing * tables_->size_inverse;
   std::vector<Fr> result(size());
   for_chunks(size(), [&](std::size_t begin, std::size_t end) {
-    std::vector<Fr> points(end - begin);  // w^i
+    std::vector<Fr> points(end - begin);  // These are the powers w^i.
     points[0] = root().power(begin);
     for (std::size_t i = 1; i < points.size(); ++i) points[i] = points[i - 1] * root();
     const std::span<Fr> chunk = std::span(result).subspan(begin, points.size());

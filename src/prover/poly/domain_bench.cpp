@@ -15,7 +15,7 @@ std::vector<Fr> values_of(std::size_t size) {
 
 using Operation = base::Status (Domain::*)(std::span<Fr>, std::stop_token) const;
 
-// Arguments: log of the size, threads.
+// In all benchmarks, argument 0 is log2 of the size. Here, argument 1 is the number of threads.
 void transform(benchmark::State& state, const backend::Kernels* kernels, Operation operation) {
   const Domain domain(static_cast<std::size_t>(state.range(0)), *kernels);
   std::vector<Fr> values = values_of(domain.size());
@@ -27,7 +27,6 @@ void transform(benchmark::State& state, const backend::Kernels* kernels, Operati
   }
 }
 
-// Argument: log of the size.
 void multiply_subtract(benchmark::State& state, const backend::Kernels* kernels) {
   const Domain domain(static_cast<std::size_t>(state.range(0)), *kernels);
   std::vector<Fr> a = values_of(domain.size());
@@ -37,7 +36,6 @@ void multiply_subtract(benchmark::State& state, const backend::Kernels* kernels)
   for (auto _ : state) domain.multiply_subtract(a, b, c, out);
 }
 
-// Argument: log of the size.
 void construct(benchmark::State& state, const backend::Kernels* kernels) {
   for (auto _ : state) {
     const Domain domain(static_cast<std::size_t>(state.range(0)), *kernels);

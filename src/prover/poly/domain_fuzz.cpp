@@ -3,21 +3,21 @@
 #include "prover/poly/domain.h"
 #include "prover/poly/ntt.h"
 
-// Compares the NTTs of the backends with `portable`.
+// This fuzz target compares the NTTs of the backends with those of `portable`.
 namespace zkp::prover::poly {
 namespace {
 
 using backend::FuzzInput;
 
-// A matrix of 2^row_log rows. With one exception, the intermediate values of rows and columns grow up
-// to a length of 2^11 at most, where they are reduced for the first time. In the first pass over
-// columns it is 2^13, which takes too long here. kSteps calculates these lengths from the bounds.
+// A matrix with 2^row_log rows. Intermediate values grow with the length of a row or column until
+// their first reduction, which comes at a length of at most 2^11 (see kSteps in ntt_layers.h). The
+// exception is the first pass over the columns, whose length of 2^13 would take too long here.
 struct Shape {
   std::size_t log_size, row_log;
 };
 constexpr std::array<Shape, 6> kShapes = {{{6, 3}, {7, 4}, {9, 4}, {9, 6}, {14, 3}, {14, 11}}};
 
-// The transforms of one shape.
+// The reference transform and the tested transforms for one shape.
 struct Transforms {
   Domain portable_domain;
   std::unique_ptr<const Ntt> portable;
@@ -40,7 +40,7 @@ std::vector<Fr> transformed(std::vector<Fr> values, const Transform& transform) 
   return values;
 }
 
-// What the transforms give.
+// The results of all operations of one Ntt.
 struct Results {
   std::vector<Fr> transform, coset, derivative;
   std::vector<field::Uint256> quotient;
@@ -56,7 +56,7 @@ struct Results {
   bool operator==(const Results&) const = default;
 };
 
-// The input's elements, repeated until there are enough.
+// Returns the elements of the input, repeated until there are enough.
 std::vector<Fr> next_values(FuzzInput& input, std::size_t size) {
   std::vector<Fr> values = {input.element<Fr>()};
   while (!input.at_end() && values.size() < size) values.push_back(input.element<Fr>());
@@ -70,7 +70,7 @@ void check(const Transforms& transforms, FuzzInput& input) {
   const std::vector<Fr> extremes = next_values(input, transforms.portable_domain.size());
   std::vector<Fr> values = extremes;
   if (extreme_results) ZKP_ASSERT(transforms.portable_domain.inverse(values).ok());
-  std::vector<Fr> subtrahend;  // for which `extremes` are the results of multiply_subtract()
+  std::vector<Fr> subtrahend;  // This makes multiply_subtract() return `extremes`.
   for (std::size_t i = 0; i < values.size(); ++i) {
     subtrahend.push_back(values[i] * values[i] - Fr::from_standard(extremes[i].limb));
   }

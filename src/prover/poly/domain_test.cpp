@@ -23,7 +23,7 @@ std::vector<Fr> random_values(std::size_t count, std::uint64_t seed) {
   return values;
 }
 
-// 1, 2 ... count.
+// Returns 1, 2 ... count.
 std::vector<Fr> counted(std::size_t count) {
   std::vector<Fr> values(count);
   for (std::size_t i = 0; i < count; ++i) values[i] = Fr::from_u64(i + 1);
@@ -42,7 +42,7 @@ Fr evaluate(std::span<const Fr> coefficients, const Fr& x) {
   return value;
 }
 
-// log2 of the size, and the backend.
+// The parameters of a test are log2 of the size, and the backend.
 using SizeAndKernels = std::tuple<std::size_t, backend::KernelsChoice>;
 
 std::string title(const testing::TestParamInfo<SizeAndKernels>& info) {
@@ -131,7 +131,7 @@ TEST_P(EverySmallSize, LagrangeAtAPointOfTheDomainIsAUnitVector) {
   }
 }
 
-// Sizes for which the general algorithm uses a matrix, up to two levels deep.
+// At these sizes, ButterflyNtt nests up to two levels of matrices.
 class EveryLargeSize : public EverySize {};
 INSTANTIATE_TEST_SUITE_P(Domain, EveryLargeSize,
                          testing::Combine(testing::Values(8, 9, 10, 11, 12, 13, 16, 17),
@@ -181,7 +181,7 @@ TEST_P(EveryLargeSize, ThreadsDoNotChangeTheResult) {
   EXPECT_EQ(values, expected);
 }
 
-// Values that cause carries in every limb: patterns of 0 and of the limbs of p - 1.
+// Returns patterns of 0 and of the limbs of r - 1, which cause carries in every limb.
 std::vector<std::vector<Fr>> extreme_values(std::size_t size) {
   const Fr top{(-Fr{{1, 0, 0, 0}}).limb};
   const Fr low{{~0ULL, ~0ULL, ~0ULL, 0}};
@@ -241,7 +241,7 @@ TEST_P(EverySmallSize, MultiplySubtractInStandardForm) {
   }
 }
 
-// Sizes with longer rows and columns than above.
+// These sizes have longer rows and columns than the tests above.
 TEST(Domain, TransformsSumsOfMonomialsOfAnyDegree) {
   const backend::Kernels& fastest = **backend::choose_kernels(backend::detect_cpu(), "");
   for (const std::size_t log : {std::size_t{19}, std::size_t{21}}) {
@@ -265,7 +265,7 @@ TEST(Domain, TransformsSumsOfMonomialsOfAnyDegree) {
 }
 
 TEST(Domain, RootsAreThoseOfFfjavascript) {
-  // ffjavascript 0.3.1: Fr.w[log].
+  // The expected values are Fr.w[log] of ffjavascript 0.3.1.
   const std::vector<std::pair<std::size_t, std::string>> roots = {
       {1, "21888242871839275222246405745257275088548364400416034343698204186575808495616"},
       {2, "21888242871839275217838484774961031246007050428528088939761107053157389710902"},
@@ -279,7 +279,7 @@ TEST(Domain, RootsAreThoseOfFfjavascript) {
 }
 
 TEST(Domain, TransformsAreThoseOfFfjavascript) {
-  // ffjavascript 0.3.1: Fr.fft and Fr.ifft of [1, 2, 3, 4] and [1, .., 8].
+  // The expected values are Fr.fft([1, 2, 3, 4]) and Fr.ifft([1, .., 8]) of ffjavascript 0.3.1.
   const Domain four(2, backend::portable_kernels());
   std::vector<Fr> values = counted(4);
   ASSERT_TRUE(four.forward(values));

@@ -7,6 +7,7 @@
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"
 
+// This file implements Ntt with a vector backend's NttKernel, and builds its twiddle factors.
 namespace zkp::prover::poly {
 namespace {
 
@@ -20,14 +21,14 @@ using backend::Twiddle;
 static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Uint256) == sizeof(ElementWords));
 
 #if defined(__wasm__)
-// For fewer values, an engine needs more time to compile NttKernel than that saves in several proofs.
+// For fewer values, compiling NttKernel costs an engine more time than it saves in several proofs.
 constexpr std::size_t kMinLog = 15;
 #else
-constexpr std::size_t kMinLog = 6;  // 8 rows and 8 columns
+constexpr std::size_t kMinLog = 6;  // The smallest matrix has 8 rows and 8 columns.
 #endif
 constexpr std::align_val_t kAlignment{64};
 
-// Frees the scratch memory. Wipes it first, because the values may be secret.
+// Wipes and frees the scratch memory, whose values may be secret.
 struct Wiper {
   std::size_t size_bytes;
 
@@ -55,7 +56,7 @@ std::vector<Twiddle> twiddles(const NttKernel& kernel, std::vector<Fr> numbers) 
   return result;
 }
 
-// result[i] = rev(i) * step for i < size.
+// Returns rev(i) * step for each i < size.
 std::vector<Fr> bit_reversed_multiples(std::size_t size, const Fr& step) {
   std::vector<Fr> multiples(size);
   for (std::size_t i = 1; i < size; ++i) multiples[i] = multiples[i - 1] + step;
@@ -63,7 +64,7 @@ std::vector<Fr> bit_reversed_multiples(std::size_t size, const Fr& step) {
   return multiples;
 }
 
-// Geometric sequences, one in each lane: with the ratio ratio[lane], or ratio[lane]^fine.
+// Generates one geometric sequence per lane, with the ratio ratio[lane] or ratio[lane]^fine.
 class LanePowers {
  public:
   LanePowers(const backend::FieldKernels<Fr>& field, const Fr* ratio, std::size_t fine)
@@ -94,7 +95,6 @@ class LanePowers {
   std::vector<Fr> coarse_ratio_;
 };
 
-// An NTT by the backend's NttKernel; see NttPlan.
 class LaneNtt final : public Ntt {
  public:
   LaneNtt(std::size_t log, std::size_t row_log, const NttKernel& kernel,
@@ -106,7 +106,7 @@ class LaneNtt final : public Ntt {
     plan_.coarse = power_of_two(column_log / 2);
     plan_.fine = plan_.columns / plan_.coarse;
     const std::size_t longest =
-        std::max(row_log, column_log);  // shorter ones use the first factors
+        std::max(row_log, column_log);  // The shorter transforms use a prefix of the factors.
     const Fr root = root_of_order(longest);
     dif_ = twiddles(kernel, bit_reversed_powers(power_of_two(longest) / 2, root, Fr::one()));
     dit_ = twiddles(kernel, layered_powers(power_of_two(longest), root.inverse()));
@@ -152,8 +152,7 @@ class LaneNtt final : public Ntt {
  private:
   using Step = void (*)(const NttPlan&, ElementWords*, std::size_t, void*);
 
-  // Calls `step` for each block of eight of the `count` rows or columns, which have `length` values
-  // each.
+  // Calls `step` on `count` rows or columns of `length` values each, eight at a time.
   void for_blocks(std::size_t count, std::size_t length, Step step, ElementWords* elements,
                   const std::stop_token& stop) const {
     const std::size_t size_bytes = kernel_.scratch_bytes(length);

@@ -10,35 +10,32 @@ namespace zkp::prover::poly {
 
 using field::Fr;
 
-// A number-theoretic transform (NTT) of 2^log_size values, with its twiddle factors. For any number
-// of threads.
-// Runs on the threads of the calling tbb arena. After a stop request it returns soon, and the
-// values are undefined.
+// A number-theoretic transform (NTT) of 2^log_size values, with its twiddle factors. It is
+// thread-safe, and runs on the threads of the calling oneTBB arena. After a stop request it returns
+// soon, and the values are undefined.
 class Ntt {
  public:
   virtual ~Ntt() = default;
 
-  // The forward NTT by decimation in frequency: input in natural order, output in bit-reversed
-  // order.
+  // Runs the forward NTT by decimation in frequency, from natural to bit-reversed order.
   virtual void dif(std::span<Fr> values, const std::stop_token& stop) const = 0;
-  // As Domain::to_odd_coset. REQUIRES: log_size < Domain::kMaxLog.
+  // The following functions implement the methods of Domain that have the same names.
   virtual void to_odd_coset(std::span<Fr> values, const std::stop_token& stop) const = 0;
-  // As Domain::to_derivative.
   virtual void to_derivative(std::span<Fr> values, const std::stop_token& stop) const = 0;
-  // As Domain::multiply_subtract.
   virtual void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
                                  std::span<field::Uint256> out) const = 0;
 };
 
-// The fastest implementation of this backend for this size.
+// Returns the fastest implementation of this backend for this size.
 std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels& kernels);
 
-// An implementation that needs only tables_of(kernels).fr.
+// Returns an implementation that needs only the backend's field kernels.
 std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
                                               const backend::Kernels& kernels);
 
-// An implementation with tables_of(kernels).ntt, on a matrix with 2^row_log rows. For tests: the largest
-// intermediate values occur in long rows and columns. REQUIRES: at least 8 rows and 8 columns.
+// Returns an implementation that uses NttKernel on a matrix with 2^row_log rows. Tests choose the
+// shape, because long rows and columns have the largest intermediate values.
+// REQUIRES: The matrix has at least 8 rows and 8 columns.
 std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
                                          const backend::Kernels& kernels);
 

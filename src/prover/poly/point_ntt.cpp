@@ -27,17 +27,18 @@ void bit_reverse_points(std::span<Point> points) {
 }
 
 // The transform is a split-radix decimation in frequency (Duhamel, Hollmann 1984). It needs a third
-// fewer multiplications by twiddle factors than radix 2, and pays with multiplications by the fourth
-// root of 1. Those take half the time in G1, and almost none in G2: see curve/endomorphism.h.
+// fewer multiplications by twiddle factors than radix 2, but adds multiplications by the fourth
+// root of 1. On BN254, those take half the time in G1, and almost none in G2: see
+// curve/endomorphism.h.
 //
 // A level is all blocks of one size. A step takes one point from each quarter of a block. Then the
-// first half and the last two quarters are blocks of later levels.
-// Steps are numbered by their place in the block first, so that equal factors are neighbours.
+// first half and the last two quarters are blocks of later levels. Steps are numbered by their
+// place in the block first, so that equal factors are neighbours.
 template <class Params>
 struct Level {
   std::span<AffinePoint<Params>* const> blocks;
   std::size_t quarter;
-  Fr root;  // of the order 4 * quarter
+  Fr root;  // This root has order 4 * quarter.
 
   [[nodiscard]] std::size_t place(std::size_t step) const { return step / blocks.size(); }
   [[nodiscard]] AffinePoint<Params>* first(std::size_t step) const {
@@ -45,7 +46,7 @@ struct Level {
   }
 };
 
-// For one thread at a time.
+// Runs the steps of a level in batches. It is not thread-safe.
 template <class Params>
 class PointButterflies {
  public:
@@ -55,8 +56,8 @@ class PointButterflies {
   explicit PointButterflies(const backend::Kernels& kernels)
       : multiplier_(kernels), adder_(kernels) {}
 
-  // (a, b, c, d) <- (a + c, b + d, (u + v) w^k, (u - v) w^(3 k)), where u = a - c, v = i (b - d),
-  // and k is the place. REQUIRES: at most kCapacity steps.
+  // Computes (a, b, c, d) <- (a + c, b + d, (u + v) w^k, (u - v) w^(3 k)), where u = a - c, v = i
+  // (b - d), and k is the place. REQUIRES: There are at most kCapacity steps.
   void run_steps(const Level<Params>& level, std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin, quarter = level.quarter;
     firsts_.clear();
@@ -83,14 +84,14 @@ class PointButterflies {
     }
   }
 
-  // (a, b) <- (a + b, a - b) for blocks of two points. REQUIRES: at most kCapacity blocks.
+  // Computes (a, b) <- (a + b, a - b) for at most kCapacity blocks of two points.
   void run_pairs(std::span<Point* const> blocks) {
     add_and_subtract(blocks, 0, 1, u_);
     for (std::size_t i = 0; i < blocks.size(); ++i) blocks[i][1] = u_[i];
   }
 
  private:
-  // For each p of `firsts`: (p[a], its difference) <- (p[a] + p[b], p[a] - p[b]).
+  // For each p = firsts[i], computes (p[a], differences[i]) <- (p[a] + p[b], p[a] - p[b]).
   void add_and_subtract(std::span<Point* const> firsts, std::size_t a, std::size_t b,
                         std::span<Point> differences) {
     for (std::size_t i = 0; i < firsts.size(); ++i) {
@@ -101,7 +102,7 @@ class PointButterflies {
     adder_.flush();
   }
 
-  // Multiplies the points of the steps from `begin` on by root^place.
+  // Multiplies each points[i] by root^place, where the place is that of step begin + i.
   void twiddle(std::span<Point> points, const Level<Params>& level, std::size_t begin,
                const Fr& root) {
     factors_[0] = root.power(level.place(begin));
@@ -134,7 +135,7 @@ void run_levels(std::span<AffinePoint<Params>> points, std::size_t row,
     };
     parallel::for_chunks(count, PointButterflies<Params>::kCapacity, run_chunk);
   };
-  std::vector<Point*> blocks, halves;  // of this level and the next one
+  std::vector<Point*> blocks, halves;  // `halves` collects the blocks of the next level.
   for (std::size_t first = 0; first < points.size(); first += row) blocks.push_back(&points[first]);
   for (std::size_t quarter = row / 4; quarter > 0; quarter /= 2) {
     const auto log = static_cast<std::size_t>(std::countr_zero(4 * quarter));

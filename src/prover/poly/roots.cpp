@@ -10,7 +10,7 @@ namespace {
 
 using this_curve::FrParams;
 
-// Only Clang has this built in.
+// Reverses the bits of a word. Only Clang has a builtin for this.
 std::uint64_t reversed_word(std::uint64_t word) {
   word = (word & 0x5555'5555'5555'5555) << 1 | (word >> 1 & 0x5555'5555'5555'5555);
   word = (word & 0x3333'3333'3333'3333) << 2 | (word >> 2 & 0x3333'3333'3333'3333);
@@ -23,7 +23,7 @@ std::size_t reverse_bits(std::size_t value, std::size_t bits) {
   return static_cast<std::size_t>(reversed_word(value) >> (64 - bits));
 }
 
-constexpr std::size_t kTileLog = 4;  // tiles of 8 KiB
+constexpr std::size_t kTileLog = 4;  // A tile takes 8 KiB.
 using Tile = std::array<std::array<Fr, 1U << kTileLog>, 1U << kTileLog>;
 
 struct Tiles {
@@ -75,9 +75,9 @@ std::vector<Fr> bit_reversed_powers(std::size_t size, const Fr& base, const Fr& 
   return table;
 }
 
-// A tile has the indices with the same middle bits. It is exchanged with the tile that has these
-// bits reversed (Carter, Gatlin 1998). So memory is read and written in rows of a tile, and not in
-// single values.
+// A tile consists of the indices with the same middle bits. It is exchanged with the tile whose
+// middle bits are reversed (Carter, Gatlin 1998), so that memory is accessed in rows of a tile
+// rather than in single values.
 void bit_reverse(std::span<Fr> values) {
   const auto log = static_cast<std::size_t>(__builtin_ctzll(values.size()));
   const std::size_t side_log = std::min(kTileLog, log / 2);

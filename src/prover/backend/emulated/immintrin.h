@@ -4,10 +4,9 @@
 #include <cstdint>
 #include <cstring>
 
-// Builds for tests compile the kernels for AVX-512 IFMA with this file in place of the compiler's
-// <immintrin.h>, so that they run on any CPU.
-// It has the intrinsics that these kernels use, with the names and results of Intel's Intrinsics
-// Guide. All but the multiplications are always inlined, like the intrinsics.
+// Test builds compile the AVX-512 IFMA kernels with this file in place of the compiler's
+// <immintrin.h>, so that the kernels run on any CPU. It defines the intrinsics that they use, with
+// the names and results of Intel's Intrinsics Guide. All but the multiplications are inlined.
 
 #define ZKP_EMULATED [[gnu::always_inline, maybe_unused]] static inline
 
@@ -15,14 +14,14 @@ using __m512i = std::uint64_t __attribute__((vector_size(64)));
 using __m128i = std::uint64_t __attribute__((vector_size(16)));
 using __mmask8 = std::uint8_t;
 
-// lane(i) in each lane i.
+// Returns a vector with lane(i) in each lane i.
 template <class Lane>
 ZKP_EMULATED __m512i lanes_of(const Lane& lane) {
   __m512i result{};
   for (std::size_t i = 0; i < 8; ++i) result[i] = lane(i);
   return result;
 }
-// The bit i is is_set(i).
+// Returns a mask whose bit i is is_set(i).
 template <class Predicate>
 ZKP_EMULATED __mmask8 mask_of(const Predicate& is_set) {
   unsigned mask = 0;
@@ -95,7 +94,7 @@ ZKP_EMULATED __m512i _mm512_shrdi_epi64(__m512i low, __m512i high, unsigned bits
   return low >> bits | high << (64 - bits);
 }
 constexpr std::uint64_t kLower52Bits = (std::uint64_t{1} << 52) - 1;
-// These two are called most often. They read only their arguments, so AddressSanitizer can find nothing in them.
+// The multiplications are called most often. AddressSanitizer has nothing to check in them.
 #define ZKP_EMULATED_CALL [[gnu::noinline, gnu::no_sanitize_address, maybe_unused]] static
 ZKP_EMULATED_CALL __m512i _mm512_madd52lo_epu64(__m512i sum, __m512i a, __m512i b) {
 #pragma GCC unroll 8
@@ -141,7 +140,7 @@ ZKP_EMULATED __m512i _mm512_unpacklo_epi64(__m512i a, __m512i b) {
 ZKP_EMULATED __m512i _mm512_unpackhi_epi64(__m512i a, __m512i b) {
   return lanes_of([&](std::size_t i) { return i % 2 == 0 ? a[i + 1] : b[i]; });
 }
-// Four pairs of lanes, two of `a` and two of `b`, each chosen by two bits.
+// Selects two pairs of lanes from `a` and two from `b`, each by two bits of `pairs`.
 ZKP_EMULATED __m512i _mm512_shuffle_i64x2(__m512i a, __m512i b, unsigned pairs) {
   return lanes_of([&](std::size_t i) {
     const std::size_t from = 2 * (pairs >> i / 2 * 2 & 3) + i % 2;
@@ -151,7 +150,7 @@ ZKP_EMULATED __m512i _mm512_shuffle_i64x2(__m512i a, __m512i b, unsigned pairs) 
 ZKP_EMULATED __m512i _mm512_permutex2var_epi64(__m512i a, __m512i index, __m512i b) {
   return lanes_of([&](std::size_t i) { return index[i] & 8 ? b[index[i] & 7] : a[index[i] & 7]; });
 }
-// The lanes of (high, low), moved down by `places`.
+// Shifts the concatenation (high, low) down by `places` lanes.
 ZKP_EMULATED __m512i _mm512_alignr_epi64(__m512i high, __m512i low, unsigned places) {
   return lanes_of([&](std::size_t i) {
     const std::size_t from = i + places;

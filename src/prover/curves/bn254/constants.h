@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-// The curve BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
+// This is BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
 //   Fr   r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 //   Fq   q = 21888242871839275222246405745257275088696311157297823662689037894645226208583
 //   G1   all points of y^2 = x^3 + 3 over Fq
@@ -12,7 +12,7 @@
 // data, so that files for special instruction sets can include it.
 namespace zkp::prover::curves::bn254 {
 
-// The scalar field, in which circuits compute.
+// Describes the scalar field, in which circuits compute.
 struct FrParams {
   static constexpr const char* kName = "Fr";
   static constexpr std::uint64_t kModulus[] = {0x43e1f593f0000001, 0x2833e84879b97091,
@@ -23,14 +23,14 @@ struct FrParams {
   static constexpr std::size_t kTwoAdicity = 28;
 };
 
-// The base field, to which the coordinates of points belong.
+// Describes the base field, to which the coordinates of points belong.
 struct FqParams {
   static constexpr const char* kName = "Fq";
   static constexpr std::uint64_t kModulus[] = {0x3c208c16d87cfd47, 0x97816a916871ca8d,
                                                0xb85045b68181585d, 0x30644e72e131a029};
 };
 
-// The parameter x of the family. q, r and the trace of Frobenius are polynomials in x.
+// This is the parameter x of the BN family. q, r and the trace of Frobenius are polynomials in x.
 inline constexpr std::uint64_t kParameter = 4965661367192848881;
 // The curve is y^2 = x^3 + kB.
 inline constexpr std::uint64_t kB = 3;

@@ -4,19 +4,20 @@
 #include "prover/curve/frobenius.h"
 #include "prover/curve/msm_scalars.h"
 
+// This file implements the splitting of scalars in curve/endomorphism.h for BN254.
 namespace zkp::prover::curve {
 namespace {
 
-// The second coordinates of a reduced basis of the lattice of all (a, b) with a + b * lambda = 0
-// mod r, by the extended Euclidean algorithm for r and lambda: (_, -kLong) and (_, kShort).
+// The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (_, -kLong) and (_,
+// kShort), by the extended Euclidean algorithm for r and lambda. Only b is needed.
 constexpr field::Uint256 kLong = {0x8211bbeb7d4f1128, 0x6f4d8248eeb859fc, 0, 0};
 constexpr field::Uint256 kShort = {0x89d3256894d213e3, 0, 0, 0};
-// 2^256 kShort / r and 2^256 kLong / r, rounded down.
+// These are 2^256 kShort / r and 2^256 kLong / r, rounded down.
 constexpr field::Uint256 kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
 constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
 
-// A reduced basis (by LLL) of the lattice of all (a, b, c, d) of split_in_four() for the scalar 0.
-// Entries are mod 2^128. (1, 0, 0, 0) is the sum of share / 2^256 times each vector.
+// kBasisOfFour is an LLL-reduced basis of the lattice of all (a, b, c, d) that represent 0 in
+// split_in_four(), with entries mod 2^128. The vectors times weight / 2^256 sum to (1, 0, 0, 0).
 struct BasisVector {
   std::array<field::Wide, 4> entries;
   field::Uint256 share;
@@ -32,7 +33,7 @@ constexpr BasisVector kBasisOfFour[] = {
 
 field::Wide low_bits(const field::Uint256& value) { return field::Wide{value[1]} << 64 | value[0]; }
 
-// a * b / 2^256, rounded to the nearest integer.
+// Returns a * b / 2^256, rounded to the nearest integer.
 field::Uint256 upper_half(const field::Uint256& a, const field::Uint256& b) {
   std::uint64_t product[8] = {0, 0, 0, std::uint64_t{1} << 63};
   for (std::size_t i = 0; i < 4; ++i) {
@@ -53,7 +54,7 @@ HalfScalar half_of(const Fr& value) {
 
 }  // namespace
 
-// Subtracts from (scalar, 0) a close vector of the lattice. The difference is short.
+// Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference.
 HalfScalars split(const Fr& scalar) {
   const field::Uint256 standard = scalar.to_standard();
   const Fr of_long = Fr::from_standard(upper_half(standard, kShortOverR));
@@ -62,7 +63,7 @@ HalfScalars split(const Fr& scalar) {
   return {half_of(scalar - second * kLambda), half_of(second)};
 }
 
-// The same in four dimensions. The parts are short, so their low 128 bits are enough.
+// Works like split() in four dimensions. The parts are short, so their low 128 bits are enough.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
   const field::Uint256 standard = scalar.to_standard();
   std::array<field::Wide, 4> rest = {low_bits(standard), 0, 0, 0};

@@ -4,15 +4,16 @@
 #include "prover/curve/signed_digits.h"
 #include "prover/field/fq12.h"
 
+// This file implements curve/final_exponentiation.h for BN254.
 namespace zkp::prover::curve {
 namespace {
 
-// base^x. REQUIRES: the precondition of cyclotomic_squared(). The conjugate is then the inverse.
+// Returns base^x. REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
 Fq12 power_of_parameter(const Fq12& base) {
   constexpr auto kDigits = non_adjacent_form<63, 4>(this_curve::kParameter);
   static_assert(kDigits.back() == 1);
   const Fq12 square = cyclotomic_squared(base);
-  Fq12 odd_powers[4] = {base};  // 1, 3, 5, 7
+  Fq12 odd_powers[4] = {base};  // The exponents are 1, 3, 5 and 7.
   for (int i = 1; i < 4; ++i) odd_powers[i] = odd_powers[i - 1] * square;
   Fq12 result = base;
   for (std::size_t i = kDigits.size() - 1; i-- > 0;) {
@@ -25,9 +26,9 @@ Fq12 power_of_parameter(const Fq12& base) {
 
 }  // namespace
 
-// Fuentes-Castaneda, Knapp, Rodriguez-Henriquez 2011, section 4: the hard part's multiple
+// Follows Fuentes-Castaneda, Knapp, Rodriguez-Henriquez 2011, section 4. The hard part raises f to
 //   (12 x^3 + 12 x^2 + 6 x + 1) + (b) q + (a) q^2 + (b - 1) q^3
-// with a = 12 x^3 + 6 x^2 + 6 x and b = a - 2 x.
+// with a = 12 x^3 + 6 x^2 + 6 x and b = a - 2 x. The comments below give the exponents.
 Fq12 final_exponentiation(const Fq12& value) {
   const Fq12 easy_half = conjugate(value) * inverse(value);                // q^6 - 1
   const Fq12 f = frobenius(frobenius(easy_half)) * easy_half;              // q^2 + 1
@@ -37,7 +38,7 @@ Fq12 final_exponentiation(const Fq12& value) {
   const Fq12 twelve_xxx = power_of_parameter(cyclotomic_squared(six_xx));  // 12 x^3
   const Fq12 a = twelve_xxx * six_xx * six_x;
   const Fq12 b = a * conjugate(two_x);
-  // Horner's rule, with frobenius() as the power of q.
+  // Apply Horner's rule, in which frobenius() raises to the power q.
   Fq12 result = frobenius(b * conjugate(f));
   result = frobenius(result * a);
   result = frobenius(result * b);

@@ -2,6 +2,7 @@
 
 #include "prover/field/fq12.h"
 
+// This file implements the twist of BN254 and its endomorphism in curve/frobenius.h.
 namespace zkp::prover::curve {
 
 // The twist is of type D: its b is that of the curve divided by xi.
@@ -10,7 +11,7 @@ Fq2 G2Params::b() {
   return kB;
 }
 
-// A point of the twist is (x w^2, y w^3) on the curve over Fq12.
+// The point (x, y) of the twist corresponds to (x w^2, y w^3) on the curve over Fq12.
 G2Affine frobenius(const G2Affine& p) {
   return {p.x.conjugate() * field::frobenius_factor(2),
           p.y.conjugate() * field::frobenius_factor(3)};

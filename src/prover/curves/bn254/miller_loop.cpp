@@ -8,6 +8,7 @@
 #include "prover/curve/frobenius.h"
 #include "prover/curve/signed_digits.h"
 
+// This file implements curve/miller_loop.h for BN254.
 namespace zkp::prover::curve {
 namespace {
 
@@ -20,12 +21,12 @@ using backend::LanePair;
 using backend::MultipleOf;
 using backend::PointWords;
 
-// The signed digits of 6 x + 2.
+// These are the signed digits of 6 x + 2.
 constexpr auto kLoopDigits = non_adjacent_form<66>(field::Wide{6} * this_curve::kParameter + 2);
 static_assert(kLoopDigits.back() == 1);
 
-// One line function for each doubling and addition: a doubling for each digit but the last, an
-// addition for each of these that is not 0, and the last two additions.
+// Each step has one line function. The loop doubles for each digit but the last, adds for each of
+// those digits that is not 0, and ends with two more additions.
 constexpr std::size_t kLineCount =
     2 * (kLoopDigits.size() - 1) - std::ranges::count(kLoopDigits, 0) + 2;
 
@@ -47,9 +48,8 @@ Addends addends_of(const G2Affine& point) {
 }
 
 // Q is in G2 if and only if (6 x + 2) Q + psi(Q) - psi^2(Q) = -psi^3(Q). The loop has computed the
-// left side.
-// On G2, psi is the multiplication by q, and the relation holds (Vercauteren 2010). For other
-// points of the twist it does not: see is_in_subgroup() in subgroup.cpp.
+// left side. On G2, psi is multiplication by q, and the relation holds (Vercauteren 2010). For
+// other points of the twist the relation fails; see is_in_subgroup() in subgroup.cpp.
 bool is_in_subgroup(const MultipleOf<Fq2>& multiple, const Addends& addends) {
   const G2Affine want =
       frobenius(addends[static_cast<std::size_t>(Addend::opposite_frobenius_twice)]);
@@ -71,7 +71,7 @@ struct G2Runner {
   }
 };
 
-// Records the line functions of one point. The loop runs without a value.
+// Stands in for the loop's value when Recording only collects the line functions of a point.
 struct NoValue {
   static NoValue one() { return {}; }
   friend NoValue squared(NoValue value) { return value; }
@@ -84,7 +84,7 @@ struct Recording {
   void add_all(NoValue& /*value*/, Addend addend) { lines.push_back(runner.add_step(addend)); }
 };
 
-// The state of a pair in the loop, with line functions that are computed or prepared.
+// The state of a pair in the loop. FreshRunner computes its line functions as it goes.
 struct FreshRunner {
   G1Affine g1;
   G2Runner runner;
@@ -109,7 +109,7 @@ std::vector<PreparedRunner> runners_of(std::span<const PreparedPair> pairs) {
   for (const PreparedPair& pair : pairs) inverses.push_back(pair.g1.y);
   field::invert_batch<Fq>(inverses, scratch);
   std::vector<PreparedRunner> result;
-  for (const auto& [g1, g2] : pairs) {  // for infinity both factors are 0, so every line is 1
+  for (const auto& [g1, g2] : pairs) {  // For infinity, both factors are 0, so every line is 1.
     const Fq z_over_y = g1.z * inverses[result.size()];
     result.push_back({g1.x * z_over_y, g1.z.squared() * z_over_y, g2->lines.data()});
   }
@@ -140,7 +140,7 @@ LanePair lane_pair(const PointPair& pair) {
   return result;
 }
 
-// The pairs without infinity, padded to a multiple of kPairingLanes with pairs that contribute 1.
+// Drops the pairs with infinity, and pads to a multiple of kPairingLanes with pairs that give 1.
 std::vector<LanePair> lane_pairs(std::span<const PointPair> pairs) {
   std::vector<LanePair> result;
   for (const PointPair& pair : pairs) {
@@ -160,7 +160,7 @@ bool is_in_subgroup(const LanePair& pair) {
 }  // namespace
 
 PreparedG2 prepare(const G2Affine& point) {
-  if (point.is_infinity()) return {std::vector<MonicLine>(kLineCount)};  // all of them 1
+  if (point.is_infinity()) return {std::vector<MonicLine>(kLineCount)};  // Each line is 1.
   Recording recording{G2Runner(point), {}};
   run<NoValue>(recording);
   ZKP_ASSERT(recording.lines.size() == kLineCount);

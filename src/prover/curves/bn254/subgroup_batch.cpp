@@ -4,9 +4,9 @@
 
 namespace zkp::prover::curve {
 
-// Random linear combinations (Koshelev 2022). The least prime factor of the twist's cofactor is
-// 10069. So the component of a point outside of G2 has an order of at least 10069, and at most one
-// of the 2^13 weights of the point cancels it.
+// Implements the batch check of curve/msm.h for BN254 with random linear combinations (Koshelev
+// 2022). The smallest prime factor of the twist's cofactor is 10069. So a point's component outside
+// G2 has an order of at least 10069, and at most one of the 2^13 possible weights cancels it.
 base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Random& random,
                                    const backend::Kernels& kernels, std::stop_token stop) {
   constexpr std::size_t kRounds = 10;

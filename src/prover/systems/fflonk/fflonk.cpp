@@ -9,13 +9,13 @@ namespace {
 
 using plonkish::KeyMember;
 
-// Keys have roots of unity for verifiers that interpolate. Ours needs none but w.
+// Keys store roots of unity for verifiers that interpolate; ours needs only w. This one is BN254's.
 Fr root_of_order_3(const Table& /*table*/) {
   return Fr::from_decimal(
              "21888242871839275217838484774961031246154997185409878258781734729429964517155")
       .value();
 }
-// The one whose order is a power of two: 3 times this exponent is 1 modulo 2^28.
+// Returns the cube root whose order is a power of two: 3 times the exponent is 1 modulo 2^28.
 Fr cube_root_of_w(const Table& table) {
   return table.root().power(((std::uint64_t{1} << 29) + 1) / 3);
 }
@@ -93,7 +93,7 @@ class Fflonk final : public plonkish::System {
 }  // namespace
 
 const plonkish::System& proof_system() {
-  static const plonkish::System& only = *new Fflonk;  // other threads may outlive main()
+  static const plonkish::System& only = *new Fflonk;  // Other threads may outlive main().
   return only;
 }
 

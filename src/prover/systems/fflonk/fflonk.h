@@ -4,7 +4,7 @@
 
 namespace zkp::prover::fflonk {
 
-// FFLONK over BN254 (Gabizon, Williamson 2021), with the keys, proofs and transcript of snarkjs.
+// Returns FFLONK (Gabizon, Williamson 2021), with the keys, proofs and transcript of snarkjs.
 const plonkish::System& proof_system();
 
 }  // namespace zkp::prover::fflonk

@@ -20,7 +20,7 @@ void Challenges::after_c1(const VerifyingKey& key, std::span<const Fr> public_si
   copies.gamma = challenge(copies.beta);
 }
 
-// A 24th power, so that each Z_i has all its roots in Fr.
+// The challenge xi is a 24th power, so that each Z_i has all its roots in Fr.
 void Challenges::after_c2(const Table& table, const Proof& proof) {
   seed = challenge(copies.gamma, proof.commitments[kC2]);
   xi = seed.power(24);
@@ -43,9 +43,9 @@ Opening opening_at_y(const Challenges& challenges) {
   return {.c1 = alpha * z0 * z1.inverse(), .c2 = alpha.squared() * z0 * z2.inverse(), .f = -z0};
 }
 
-// The inverse of the product of all that snarkjs' contract divides by: xi^n - 1, the table's Lagrange
-// denominators, Z1(y), Z2(y), and Z_i'(h) (y - h) for each root h of each Z_i. Over the roots of one
-// Z_i, the latter multiply to Z_i(y) times
+// The hint is the inverse of the product of everything that snarkjs' contract divides by: xi^n - 1,
+// the table's Lagrange denominators, Z1(y), Z2(y), and Z_i'(h) (y - h) for each root h of each Z_i.
+// Over the roots of one Z_i, the latter multiply to Z_i(y) times
 //   -8^8 xi^7,   -4^4 xi^3,   -3^6 xi^4 w^2 (xi - xi w)^6.
 Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges) {
   constexpr std::uint64_t kFactor = (std::uint64_t{1} << 32) * 729;

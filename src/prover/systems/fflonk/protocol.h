@@ -5,13 +5,13 @@
 
 #include "prover/systems/plonkish/rounds.h"
 
-// What FFLONK's prover and verifier share. PLONK's polynomials are interleaved into three:
-//   C0  the fixed ones               opened modulo Z0 = X^8 - xi
+// FFLONK's prover and verifier both use this header. PLONK's polynomials are packed into three:
+//   C0  the fixed polynomials        opened modulo Z0 = X^8 - xi
 //   C1  a, b, c, T0                                Z1 = X^4 - xi
 //   C2  z, T1, T2                                  Z2 = (X^3 - xi) (X^3 - xi w)
-// T0, T1 and T2 are the quotients for the gates, the start of z and the copies. The remainder R_i of
-// C_i has the values of its parts as coefficients. One opening proves all three (Boneh, Drake, Fisch,
-// Gabizon 2020): W1 commits to F, the sum of alpha^i (C_i - R_i) / Z_i, and W2 shows at y that it does.
+// T0, T1 and T2 are the quotients for the gates, the start of z and the copies. The remainder R_i
+// of C_i has the values of its parts as coefficients. One opening proves all three (Boneh, Drake,
+// Fisch, Gabizon 2020): W1 commits to F = sum of alpha^i (C_i - R_i) / Z_i, and W2 shows this at y.
 namespace zkp::prover::fflonk {
 
 using curve::G1Affine;
@@ -26,7 +26,8 @@ inline constexpr std::size_t kBlindingRows = 2;
 inline constexpr std::array kC0Order = {kQl, kQr, kQo, kQm, kQc, kS1, kS2, kS3};
 plonkish::FixedCoefficients c0_of(const plonkish::FixedCoefficients& fixed);
 
-// The parts of a proof. Its values begin with those of the fixed polynomials at xi. "Next" is at xi w.
+// These number the parts of a proof. The values begin with those of the fixed polynomials at xi.
+// "At" means at xi, and "Next" means at xi w.
 enum Commitment : std::uint8_t { kC1, kC2, kW1, kW2, kCommitmentCount };
 enum Value : std::uint8_t {
   kAtA = plonkish::kFixedCount,
@@ -40,7 +41,7 @@ enum Value : std::uint8_t {
   kValueCount
 };
 
-// Each function derives the challenges of a round from the parts that the proof has by then.
+// The Fiat-Shamir challenges. Each method derives those of one round from the proof so far.
 struct Challenges {
   plonkish::Copies copies;
   Fr seed, xi, next_xi, alpha, y;
@@ -50,17 +51,17 @@ struct Challenges {
   void after_values(const Proof& proof);
   void after_w1(const Proof& proof);
 
-  // Z0(y), Z1(y) and Z2(y).
+  // Returns Z0(y), Z1(y) and Z2(y).
   [[nodiscard]] std::array<Fr, 3> divisors_at_y() const;
 };
 
-// C0 + c1 C1 + c2 C2 + f F has the value R0(y) + c1 R1(y) + c2 R2(y) at y.
+// The factors for which C0 + c1 C1 + c2 C2 + f F has the value R0(y) + c1 R1(y) + c2 R2(y) at y.
 struct Opening {
   Fr c1, c2, f;
 };
 Opening opening_at_y(const Challenges& challenges);
 
-// The last value of a proof saves a contract its inversion.
+// Returns the hint, the last value of a proof, which saves a verifying contract an inversion.
 Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges);
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,

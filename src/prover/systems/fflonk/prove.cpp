@@ -1,5 +1,5 @@
-// The prover of FFLONK (Gabizon, Williamson 2021), as snarkjs defines it. protocol.h explains the
-// polynomials C0, C1, C2 and F.
+// This is the prover of FFLONK (Gabizon, Williamson 2021), as snarkjs defines it. protocol.h
+// explains the polynomials C0, C1, C2 and F.
 #include <array>
 #include <optional>
 #include <vector>
@@ -13,10 +13,10 @@ namespace {
 using plonkish::Elements;
 using plonkish::Polynomial;
 
-// The lengths of C1, C2 and the two openings, for each row.
+// This is the total length of C1, C2 and the two openings, per row.
 constexpr std::size_t kCommittedPerRow = 8 + 9 + 9 + 9;
 
-// The last rows have no gates, and are not connected to any other.
+// Fills the last rows with random values. Those rows have no gates and no copy constraints.
 plonkish::Assignment blinded(plonkish::Assignment assignment, base::Random& random) {
   for (Polynomial& column : assignment.columns) {
     for (Fr& value : column.span().last(kBlindingRows)) value = Fr::random(random);
@@ -104,7 +104,7 @@ class Rounds final : public plonkish::Rounds {
     set(kNextZ, c2(), challenges_.next_xi);
   }
 
-  // F. Dividing by X^k - x divides each of k parts by X - x, and drops the remainder.
+  // Returns F. Dividing by X^k - x divides each of k parts by X - x, and drops the remainder.
   [[nodiscard]] Polynomial sum_of_quotients() const {
     Polynomial f(plonkish::size_of(c2()));
     const auto add = [&](plonkish::Interleaved parts, const Fr& factor, bool also_at_next_xi) {
@@ -134,7 +134,7 @@ class Rounds final : public plonkish::Rounds {
   const plonkish::Key& key_;
   const backend::Kernels& kernels_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // until the last quotient is made
+  std::optional<plonkish::Arguments> arguments_;  // This is freed after the last quotient.
   plonkish::Columns<Polynomial> wires_;
   Polynomial t0_, z_, t1_, t2_, f_;
   Challenges challenges_;

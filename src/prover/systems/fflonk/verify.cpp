@@ -3,6 +3,7 @@
 #include "prover/systems/fflonk/protocol.h"
 #include "prover/systems/plonkish/system.h"
 
+// This is the verifier of FFLONK. protocol.h explains the notation.
 namespace zkp::prover::fflonk {
 namespace {
 
@@ -13,8 +14,8 @@ Fr horner(const std::array<Fr, Count>& coefficients, const Fr& x) {
   return value;
 }
 
-// R0(y), R1(y) and R2(y). The quotients' values at xi are not in the proof: they are those that
-// satisfy the identities.
+// Returns R0(y), R1(y) and R2(y). The proof omits the quotients' values at xi, so they are derived
+// from the identities.
 std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& at,
                                   std::span<const Fr> values, const Challenges& challenges) {
   const auto& [copies, seed, xi, next_xi, alpha, y] = challenges;
@@ -37,7 +38,7 @@ std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& a
 
 }  // namespace
 
-// snarkjs ignores the hint outside of contracts. Here, a proof is valid only if it is on chain too.
+// snarkjs ignores the hint outside of contracts. This verifier accepts only what a contract would.
 base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                             const Proof& proof) {
   const auto& sent = proof.commitments;

@@ -7,7 +7,7 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-// The sum of factors[i] * points[i]. With the endomorphism, all of it takes 127 doublings.
+// Returns the sum of factors[i] * points[i], in only 127 doublings thanks to the endomorphism.
 template <class Params, std::size_t Count>
 curve::JacobianPoint<Params> combination(const curve::AffinePoint<Params> (&points)[Count],
                                          const Fr (&factors)[Count]) {
@@ -37,7 +37,7 @@ Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& r
           (proof.c + combination({a}, {s})).to_affine()};
 }
 
-// A + r delta, B + s delta, and C + s (A + r delta) + r B.
+// The result is (A + r delta, B + s delta, C + s (A + r delta) + r B).
 Proof blind(const Unblinded& proof, const curve::G1& b1, const ProvingKeyHeader& key,
             const Blinding& blinding) {
   const auto& [r, s] = blinding;

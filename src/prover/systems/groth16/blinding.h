@@ -3,7 +3,7 @@
 #include "base/random.h"
 #include "prover/systems/groth16/keys.h"
 
-// The randomness that makes a proof zero-knowledge (docs/PREPARED_KEYS.md).
+// Blinding adds the randomness that makes a proof zero-knowledge (docs/PREPARED_KEYS.md).
 namespace zkp::prover::groth16 {
 
 // The proof whose blinding factors are both zero. It is as secret as the witness.
@@ -13,9 +13,9 @@ struct Unblinded {
   curve::G1 c;
 };
 
-// (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same as
-// (A, B, C), with the distribution of an ordinary proof: the first two points are uniform and
-// independent, and determine the third.
+// Returns (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same
+// statement as (A, B, C), and has the distribution of an ordinary proof: the first two points are
+// uniform and independent, and they determine the third.
 // REQUIRES: A is not infinity, B is in G2, and delta is a generator of G2.
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random);
 
@@ -24,7 +24,7 @@ struct Blinding {
   Fr r, s;
 };
 
-// The proof of his section 3.2, for any points. It needs `b1`, which is B in G1.
+// Blinds as in Groth 2016, section 3.2, which works for any points. `b1` is B in G1.
 Proof blind(const Unblinded& proof, const curve::G1& b1, const ProvingKeyHeader& key,
             const Blinding& blinding);
 

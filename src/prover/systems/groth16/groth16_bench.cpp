@@ -12,7 +12,7 @@
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/groth16/verify.h"
 
-// Argument 0 is the number of constraints, argument 1 the number of threads.
+// These are the benchmarks of Groth16. Unless noted, the arguments count constraints and threads.
 namespace zkp::prover::groth16 {
 namespace {
 
@@ -21,7 +21,7 @@ struct Fixture {
   ProvingKey key;
 };
 
-// Generated once for each size.
+// Returns a circuit and key that are generated only once for each size.
 const Fixture& fixture(std::size_t constraint_count) {
   static std::map<std::size_t, Fixture> made;
   const auto found = made.find(constraint_count);
@@ -67,7 +67,7 @@ BENCHMARK(bench_prove)
     ->Unit(benchmark::kMillisecond)
     ->UseRealTime();
 
-// The time between a stop request during a proof and the return of prove().
+// Measures the time from a stop request during a proof until prove() returns.
 void bench_cancel(benchmark::State& state) {
   using Clock = std::chrono::steady_clock;
   const Fixture& f = fixture(static_cast<std::size_t>(state.range(0)));
@@ -146,7 +146,7 @@ void bench_prepare_key(benchmark::State& state) {
 }
 BENCHMARK(bench_prepare_key)->Unit(benchmark::kMicrosecond);
 
-// Arguments: the number of proofs, and the index of the backend in all_kernels().
+// The arguments are the number of proofs, and the index of the backend in all_kernels().
 void bench_verify_batch(benchmark::State& state) {
   const auto& [backend, runs] = backend::all_kernels()[static_cast<std::size_t>(state.range(1))];
   state.SetLabel(backend->name);

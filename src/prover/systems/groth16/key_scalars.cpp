@@ -6,7 +6,7 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-// sums[wire] += coefficient * at_row[row] for every term.
+// Computes sums[wire] += coefficient * at_row[row] for every term of the matrix.
 void add_columns(const circuit::SparseMatrix& matrix, std::span<const Fr> at_row,
                  std::span<Fr> sums) {
   for (std::size_t row = 0; row < matrix.row_count(); ++row) {
@@ -16,7 +16,7 @@ void add_columns(const circuit::SparseMatrix& matrix, std::span<const Fr> at_row
   }
 }
 
-// L_{2i+1}(tau) / delta, where L_{2i+1} is a Lagrange polynomial of the domain of size 2 n:
+// Returns L_{2i+1}(tau) / delta, where L_{2i+1} is a Lagrange polynomial of the domain of size 2 n:
 //   L_{2i+1}(X) = L_i(X / s) * (X^n - 1) / -2, with s of order 2 n.
 // At the odd points the first factor is the Lagrange polynomial of size n, and the second one is 1.
 // At the even points the second factor is 0.

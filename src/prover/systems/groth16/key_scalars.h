@@ -4,18 +4,18 @@
 
 namespace zkp::prover::groth16 {
 
-// The discrete logarithms of a proving key's points. As secret as the trapdoor.
-// u, v and w are the polynomials of a wire: they interpolate its columns of A (with the extra
-// rows), B and C. All vectors but h have one scalar per wire.
+// The discrete logarithms of a proving key's points, which are as secret as the trapdoor. All
+// vectors but h have one scalar per wire. Below, u, v and w are the polynomials that interpolate
+// the wire's columns of A (with the extra rows for public signals), B and C.
 struct KeyScalars {
   base::SecretVector<Fr> a;  // u(tau)
   base::SecretVector<Fr> b;  // v(tau)
-  // beta u(tau) + alpha v(tau) + w(tau), and divided by delta for private wires
+  // This is beta u(tau) + alpha v(tau) + w(tau), divided by delta for private wires.
   base::SecretVector<Fr> c;
-  base::SecretVector<Fr> h;  // L_{2i+1}(tau) / delta, of the domain of twice the size
+  base::SecretVector<Fr> h;  // L_{2i+1}(tau) / delta, where L is a Lagrange basis of twice the size
 };
 
-// REQUIRES: the system is well formed, and domain_log is domain_log_of(system).
+// REQUIRES: The system is well formed, and `domain_log` is domain_log_of(system).
 KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log,
                        const Trapdoor& trapdoor, const backend::Kernels& kernels);
 

@@ -43,13 +43,13 @@ base::Status check_system(const circuit::ConstraintSystem& system) {
   return {};
 }
 
-// With the rows for the constant and the public signals.
+// Counts the terms of A and B, including the extra rows for the constant and the public signals.
 std::size_t term_count_of(const circuit::ConstraintSystem& system) {
   return system.a.terms.size() + system.b.terms.size() + system.public_count() + 1;
 }
 
-// By row, with the terms of A before those of B, as in the files of snarkjs. The rows
-// 1 * wire i for the constant and the public signals follow those of the constraints.
+// Lists the terms by row, with A before B, as snarkjs does. The rows of the constraints are
+// followed by one row 1 * wire i for the constant and for each public signal.
 base::Result<std::vector<KeyTerm>> key_terms(const circuit::ConstraintSystem& system) {
   const std::uint32_t named = system.public_count() + 1;
   const std::size_t term_count = term_count_of(system);
@@ -79,8 +79,7 @@ KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& ter
           std::bit_cast<std::array<std::uint32_t, 8>>(r2)};
 }
 
-// The same as in snarkjs (zkey_new.js): floor(log2(constraints + public_count)) + 1, with
-// log2(0) = 0.
+// Computes floor(log2(constraints + public_count)) + 1 with log2(0) = 0, like snarkjs' zkey_new.js.
 base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
                                           std::uint32_t public_count) {
   const std::uint64_t last_row = constraint_count + public_count;

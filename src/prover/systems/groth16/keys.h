@@ -9,6 +9,7 @@
 #include "prover/circuit/constraint_system.h"
 #include "prover/curve/point.h"
 
+// This header defines the keys and proofs of Groth16 (Groth 2016) as they are held in memory.
 namespace zkp::prover::groth16 {
 
 using curve::G1Affine;
@@ -19,14 +20,14 @@ using field::Fr;
 struct VerifyingKey {
   G1Affine alpha1;
   G2Affine beta2, gamma2, delta2;
-  std::vector<G1Affine> ic;  // public_count() + 1 points
+  std::vector<G1Affine> ic;  // The constant 1 and each public signal have one point.
 
   [[nodiscard]] std::size_t public_count() const { return ic.size() - 1; }
   friend bool operator==(const VerifyingKey&, const VerifyingKey&) = default;
 };
 
-// A Groth16 proof. Proofs are malleable: from a valid one anybody can derive others of the same
-// statement. So a proof must not be used as an identifier.
+// A Groth16 proof. Proofs are malleable: anybody can derive other valid proofs of the same
+// statement from a valid proof, so a proof must not be used as an identifier.
 struct Proof {
   G1Affine a;
   G2Affine b;
@@ -34,11 +35,11 @@ struct Proof {
   friend bool operator==(const Proof&, const Proof&) = default;
 };
 
-// An entry of the matrix A or B, with the bytes of a .zkey. coefficient_r2 is the coefficient times
+// An entry of the matrix A or B, laid out as in a .zkey. coefficient_r2 is the coefficient times
 // 2^512 mod r, as 32-bit limbs. Its Montgomery multiplication by a witness value in standard form
 // gives the product in Montgomery form.
 struct KeyTerm {
-  std::uint32_t matrix;  // 0: A, 1: B
+  std::uint32_t matrix;  // This is 0 for A and 1 for B.
   std::uint32_t row, wire;
   std::array<std::uint32_t, 8> coefficient_r2;
   friend bool operator==(const KeyTerm&, const KeyTerm&) = default;
@@ -50,27 +51,27 @@ struct ProvingKeyHeader {
   VerifyingKey verifying;
   G1Affine beta1, delta1;
   std::uint32_t wire_count = 0;
-  std::uint32_t public_count = 0;  // without wire 0
+  std::uint32_t public_count = 0;  // The count excludes wire 0.
   std::uint32_t domain_log = 0;
 
   [[nodiscard]] std::size_t domain_size() const { return std::size_t{1} << domain_log; }
 };
 
-// The key that proves one circuit, in memory. Number of points:
+// The key for proving one circuit, in memory. Its lists have these numbers of points:
 //   a, b1, b2  wire_count
 //   c          wire_count - public_count - 1, without wire 0 and the public wires
 //   h          domain_size(): L_{2i+1}(tau) / delta, of the domain of twice the size
 // domain_size() is the smallest power of two greater than constraints + public_count. Row
 // constraints + i of A is 1 * wire i, for i from 0 to public_count.
 struct ProvingKey : ProvingKeyHeader {
-  std::vector<KeyTerm> terms;  // by row
+  std::vector<KeyTerm> terms;  // The terms are sorted by row.
   std::vector<G1Affine> a, b1, c, h;
   std::vector<G2Affine> b2;
-  base::Bytes contributions;  // of the ceremony: section 10 of a .zkey
+  base::Bytes contributions;  // This is the ceremony's record, section 10 of a .zkey.
 };
 
-// What the prover needs of a ProvingKey. The lists may be in a mapped .zkey.
-// REQUIRES: the ProvingKey or the file outlives the view.
+// A view of the parts of a ProvingKey that the prover needs. The lists may be in a mapped .zkey.
+// REQUIRES: The ProvingKey or the file outlives the view.
 struct ProvingKeyView : ProvingKeyHeader {
   ProvingKeyView() = default;
   ProvingKeyView(const ProvingKey& key)  // NOLINT(google-explicit-constructor): as std::span
@@ -85,7 +86,7 @@ struct ProvingKeyView : ProvingKeyHeader {
   base::UnalignedSpan<KeyTerm> terms;
   base::UnalignedSpan<G1Affine> a, b1, c, h;
   base::UnalignedSpan<G2Affine> b2;
-  // Set if the file has the terms in another order: the memory that `terms` refers to.
+  // If the file's terms are not sorted by row, this owns the sorted copy that `terms` refers to.
   std::shared_ptr<const std::vector<KeyTerm>> sorted_terms = {};
 };
 

@@ -9,21 +9,23 @@
 
 namespace zkp::prover::groth16 {
 
-// Each thread works on one of the three parts of a proof at a time; see Prover::add_msms(). The
-// peak is when the largest ones coincide.
-// The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again:
-// the proof then takes longer, but does not fail.
+// Implements the prediction that prove.h declares. Each thread works on one of the three parts of a
+// proof at a time (see Prover::add_msms()), so memory peaks when the largest parts coincide. The
+// key is a mapped file. If memory is short, the operating system evicts pages of the key and reads
+// them again, so the proof takes longer but does not fail.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
-  // Measured with `zkp bench groth16`.
+  // These constants were measured with `zkp bench groth16`.
   constexpr std::uint64_t kProgram = 15 << 20;
-  constexpr std::uint64_t kThread = 3 << 19;      // its stack, small blocks, the kernels' memory
-  constexpr std::uint64_t kWiresPerThread = 512;  // with fewer wires, some threads have no work
+  // This covers a stack, small blocks and kernel scratch.
+  constexpr std::uint64_t kThread = 3 << 19;
+  constexpr std::uint64_t kWiresPerThread = 512;  // With fewer wires, some threads are idle.
   const std::uint64_t wires = sizes.wire_count;
   const std::uint64_t domain = sizes.domain_size;
   const std::uint64_t key = sizes.coefficient_count * sizeof(KeyTerm) +
                             (3 * wires + domain) * sizeof(G1Affine) + wires * sizeof(G2Affine);
   const std::uint64_t witness = wires * sizeof(field::Uint256);
-  const std::uint64_t transforms = 4 * domain * sizeof(Fr);  // a, b, c, twiddle factors
+  // The NTTs need a, b, c and the twiddle factors.
+  const std::uint64_t transforms = 4 * domain * sizeof(Fr);
   const std::uint64_t msm_h =
       domain * sizeof(Fr) + curve::msm_memory_bytes<curve::G1Params>(base::to_size(domain));
   const std::uint64_t msm_g1 = curve::msm_memory_bytes<curve::G1Params>(base::to_size(wires));

@@ -1,4 +1,4 @@
-// Writes powers of tau for the benchmarks of setups. Everybody knows their secrets.
+// This program writes powers of tau for the benchmarks of setups. Their secrets are public.
 #include <charconv>
 #include <string_view>
 

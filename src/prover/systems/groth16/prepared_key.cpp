@@ -12,7 +12,7 @@ base::Error malformed_preparation() {
   return {base::ErrorCode::data_loss, "its content does not fit the key"};
 }
 
-// An array with the width of the windows, which is empty if the sum is missing. Then four more.
+// Writes an array with the window width and four more arrays, or one empty array for a missing sum.
 template <class Params>
 void write_sum(std::optional<NewSum<Params>> sum, base::ArrayWriter& out) {
   out.add(sum ? std::vector<std::uint64_t>{sum->window_bits} : std::vector<std::uint64_t>{});
@@ -29,7 +29,7 @@ base::Result<std::optional<PreparedSum<Params>>> read_sum(base::ArrayReader& in,
                                                           std::size_t value_count) {
   const auto window_bits = in.copy<std::uint64_t>();
   if (window_bits.empty()) return std::optional<PreparedSum<Params>>();
-  // Too many stay too many.
+  // Saturate, so that an excessive width cannot wrap around to a valid one.
   const auto bits = base::to_size(std::min<std::uint64_t>(window_bits[0], SIZE_MAX));
   PreparedSum<Params> sum;
   sum.table_numbers = in.copy<std::uint32_t>();

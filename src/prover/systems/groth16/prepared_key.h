@@ -6,49 +6,49 @@
 #include "prover/curve/table_msm.h"
 #include "prover/systems/groth16/keys.h"
 
-// Other points for the sums of a proof, with which they take fewer additions
-// (docs/PREPARED_KEYS.md). preparation/ makes them.
+// A prepared key has precomputed points with which the sums of a proof take fewer additions. The
+// folder preparation/ computes them, and docs/PREPARED_KEYS.md defines the points U and V.
 namespace zkp::prover::groth16 {
 
-// How the quotient's share of C is computed, for a = A w and b = B w.
+// Says how the quotient's contribution to C is computed, for a = A w and b = B w.
 enum class Quotient : std::uint8_t {
-  coset,   // the values of a b - c on the odd coset, times the points H
-  domain,  // the values of X (a b)' times the points U, and those of a b times V
-  folded,  // the same with V in the points of the wires. Only for a witness that is valid.
+  coset,   // The values of a b - c on the odd coset multiply the points H.
+  domain,  // The values of X (a b)' multiply the points U, and those of a b multiply V.
+  folded,  // V is folded into the points of the wires, which only suits valid witnesses.
 };
 
-// The values that points are multiplied by are numbered: the wires, then one for each row of the
-// domain for H or U, and then one for each row for V.
+// Numbers the scalars of a proof: first the wires, then one scalar for H or U in each row of the
+// domain, and then one for V in each row.
 struct ValueNumbers {
   explicit ValueNumbers(const ProvingKeyHeader& key)
       : quotient(key.wire_count),
         products(quotient + key.domain_size()),
         end(products + key.domain_size()) {}
 
-  std::size_t quotient, products, end;  // where each part begins
+  std::size_t quotient, products, end;  // These are the numbers at which the parts begin and end.
 };
 
-// The sum of each point times the value with its number.
+// The points of one MSM, with or without a table. Each is multiplied by the scalar with its number.
 template <class Params>
 struct PreparedSum {
   std::vector<std::uint32_t> table_numbers, plain_numbers;
-  curve::PointTable<Params> table;  // without points if table_numbers is empty
+  curve::PointTable<Params> table;  // This has no points if table_numbers is empty.
   std::span<const curve::AffinePoint<Params>> plain;
 };
 
-// Immutable. A sum that is missing here is computed with the points of the key.
+// An immutable view of the precomputed points. A missing sum is computed with the key's own points.
 struct PreparedKey {
   std::optional<PreparedSum<curve::G1Params>> a, c;
   std::optional<PreparedSum<curve::G2Params>> b;
-  Quotient quotient = Quotient::coset;  // of c
-  // For `domain`: with more values of a b that are not small, the key's own points are faster.
+  Quotient quotient = Quotient::coset;  // This describes the points of c.
+  // With Quotient::domain, the key's own points are faster if more products than this exceed 2^64.
   std::uint64_t max_long_products = 0;
-  // For `folded`: c holds only for witnesses that are orthogonal to this, as all valid ones are.
-  // Empty, or one value for each wire.
+  // With Quotient::folded, c is correct only for witnesses that are orthogonal to this vector, as
+  // all valid witnesses are. The vector is empty or has one value for each wire.
   std::span<const Fr> linear_check;
 };
 
-// The same with points of their own, as a preparation makes them.
+// NewSum and NewPreparedKey are the results of a preparation, which own their points.
 template <class Params>
 struct NewSum {
   std::vector<std::uint32_t> table_numbers, plain_numbers;
@@ -65,8 +65,8 @@ struct NewPreparedKey {
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out);
 
-// Reads all remaining arrays. Checks their sizes and numbers, but not their points: wrong points give
-// a proof that does not verify. Error: data_loss. REQUIRES: the arrays outlive the result.
+// Reads all remaining arrays, and returns data_loss if their sizes or numbers are wrong. It does
+// not check points: wrong points give an invalid proof. REQUIRES: The arrays outlive the result.
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key);
 
 }  // namespace zkp::prover::groth16

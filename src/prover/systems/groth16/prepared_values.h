@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/quotient.h"
 
-// The scalars for the sums of a prepared key.
+// This header selects the scalars for the sums of a prepared key.
 namespace zkp::prover::groth16 {
 
 // Says what the values are that a prover multiplies by the points of a key.
@@ -19,7 +19,7 @@ struct NumberedValues {
       std::span<const std::uint32_t> numbers) const;
 };
 
-// Whether prepared.c gives the right result for these values, and is not slower.
+// Returns whether prepared.c gives the right result for these values, and is not slower.
 bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
                         std::span<const field::Uint256> values, Values kind,
                         const backend::Kernels& kernels);

@@ -16,7 +16,8 @@ namespace {
 
 using base::ErrorCode;
 
-constexpr std::uint64_t kRounds = 10;  // random systems, with a setup each
+// Tests try this many random systems, each with its own setup.
+constexpr std::uint64_t kRounds = 10;
 
 ProvingKey key_of(const circuit::ConstraintSystem& system, std::uint64_t seed = 1) {
   base::SeededRandom random(seed);
@@ -58,7 +59,7 @@ TEST(Prove, ProvesASystemWithoutPrivateWires) {
   EXPECT_FALSE(proves(key, witness_of(std::array{Fr::one(), Fr::from_u64(2)})));
 }
 
-// More constraints than an NTT processes in the cache, and than the rows of one chunk.
+// The circuit has more constraints than fit into one leaf of an NTT or one chunk of rows.
 TEST(Prove, ProvesALongChain) {
   const SyntheticCircuit made = synthetic_circuit(5000, 1);
   EXPECT_TRUE(proves(key_of(made.system), made.witness));
@@ -70,7 +71,7 @@ TEST(Prove, AnUnsatisfiedWitnessProvesNothing) {
   for (std::size_t wire = 1; wire < made.witness.size(); ++wire) {
     auto changed = circuit::Witness::copy_of(made.witness.reveal());
     changed.reveal_mutable()[wire][0] ^= 1;
-    if (circuit::check_satisfied(made.system, changed).ok()) continue;  // an unused wire
+    if (circuit::check_satisfied(made.system, changed).ok()) continue;  // The wire is unused.
     EXPECT_FALSE(proves(key, changed)) << wire;
   }
   EXPECT_TRUE(proves(key, made.witness));
@@ -119,8 +120,8 @@ Fr sum_over(const base::SecretVector<Fr>& scalars, const circuit::Witness& witne
   return sum;
 }
 
-// Groth 2016, section 3.2, in the exponent: A and B by definition, and C the one scalar for which
-// A B = alpha beta + (public part) + C delta.
+// Evaluates Groth 2016, section 3.2, in the exponent. A and B follow their definitions, and C is
+// the only scalar for which A B = alpha beta + (public part) + C delta.
 TEST(Prove, EqualsTheDefinitionForKnownSecrets) {
   for (std::uint64_t seed = 1; seed <= kRounds; ++seed) {
     const Instance made = random_instance(seed, 15, 2);
@@ -168,7 +169,7 @@ TEST(Prove, BlindsWithTwoFactorsFromItsRandomness) {
       (Proof{(a * u.inverse()).to_affine(), (b * u).to_affine(), (a * s + plain.c).to_affine()}));
 }
 
-// Who makes a key can choose alpha so that A is infinity for a witness that he guesses.
+// The maker of a key can choose alpha so that A is infinity for a guessed witness.
 TEST(Prove, HidesAnAThatIsInfinity) {
   const Instance made = random_instance(7, 15, 2);
   auto trapdoor = random_trapdoor(7);
@@ -226,7 +227,7 @@ TEST(Prove, IsTheSameOnAnyNumberOfThreads) {
 }
 
 // Three shares are on a line with the witness, and so are A and B of their answers. C is quadratic.
-// docs/PRIVATE_PROVING.md
+// See docs/PRIVATE_PROVING.md.
 TEST(ProveShare, AnswersDetermineThoseOfTheWitness) {
   const SyntheticCircuit made = synthetic_circuit(3000, 2);
   const ProvingKey key = key_of(made.system);
@@ -363,11 +364,11 @@ TEST(PredictedMemory, HoldsTheKeyAndTheWitness) {
   sizes.coefficient_count += 1000;
   EXPECT_EQ(predicted_memory_bytes(sizes, 1), predicted + 1000 * sizeof(KeyTerm));
   EXPECT_GT(predicted_memory_bytes(sizes, 2), predicted_memory_bytes(sizes, 1));
-  // Each further thread has only its buffers.
+  // Each further thread adds only its buffers.
   EXPECT_LE(predicted_memory_bytes(sizes, 100), predicted_memory_bytes(sizes, 10) + 90 * (5 << 20));
 }
 
-// At any moment of the proof: the result is a valid proof or `cancelled`.
+// Whenever the stop request arrives, the result is a valid proof or `cancelled`.
 TEST(Prove, MayBeStoppedFromAnotherThread) {
   const Instance made = random_instance(4, 200, 1);
   const ProvingKey key = key_of(made.system);

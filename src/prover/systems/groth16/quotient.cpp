@@ -15,7 +15,7 @@ using base::Error;
 using base::ErrorCode;
 using field::Uint256;
 
-constexpr std::size_t kChunk = 4096;  // rows, which take some 100 µs
+constexpr std::size_t kChunk = 4096;  // This many rows take about 100 µs.
 
 Error cancelled() { return {ErrorCode::cancelled, "the proof was cancelled"}; }
 
@@ -29,8 +29,7 @@ base::Status for_rows(std::size_t count, const std::stop_token& stop, const Work
   return {};
 }
 
-// Multiplies rows of A and B by the witness. Copies the terms to arrays, which the backend can
-// multiply.
+// Multiplies rows of A and B by the witness, copying the terms to arrays that the backend can take.
 class RowEvaluator {
  public:
   RowEvaluator(base::UnalignedSpan<KeyTerm> terms, std::span<const Uint256> witness,
@@ -41,10 +40,9 @@ class RowEvaluator {
         coefficients_(kTerms),
         products_(kTerms) {}
 
-  // values[0][i] += row begin + i of A times the witness, and values[1][i] that of B. `next` is the
-  // first term of row begin.
-  // Returns false if a term is not in its matrix. This happens only if the file was changed since
-  // it was read.
+  // Adds row begin + i of A times the witness to values[0][i], and likewise for B and values[1][i].
+  // `next` is the index of the first term of row `begin`. Returns false if a term is outside its
+  // matrix, which happens only if the file has changed since it was read.
   bool add_rows(std::size_t begin, const std::span<Fr> (&values)[2], std::size_t next) {
     std::array<Fr*, kTerms> sums;
     const std::size_t row_count = values[0].size();
@@ -58,7 +56,7 @@ class RowEvaluator {
         sums[count] = &values[term.matrix][term.row - begin];
         coefficients_[count].limb = std::bit_cast<Uint256>(term.coefficient_r2);
         products[count].limb = witness_[term.wire];
-        count += products[count].is_zero() ? 0U : 1U;  // half of all bits are
+        count += products[count].is_zero() ? 0U : 1U;  // Skip zeros: half of all bits are 0.
       }
       if (count == 0) return true;
       tables_of(kernels_).fr.multiply(products.data(), coefficients_.data(), products.data(),
@@ -77,7 +75,7 @@ class RowEvaluator {
   base::SecretVector<Fr> products_;
 };
 
-// The index of the first term that is not in an earlier row.
+// Returns the index of the first term that is not in an earlier row.
 std::size_t first_term_of(std::size_t row, base::UnalignedSpan<KeyTerm> terms) {
   std::size_t first = 0, end = terms.size();
   while (first < end) {
@@ -91,7 +89,7 @@ std::size_t first_term_of(std::size_t row, base::UnalignedSpan<KeyTerm> terms) {
   return first;
 }
 
-// A Montgomery multiplication by this leaves the standard form.
+// A Montgomery multiplication by this converts to standard form.
 constexpr Fr kToStandard{{1, 0, 0, 0}};
 
 std::span<const Uint256> limbs_of(const base::SecretVector<Fr>& values) {
@@ -146,7 +144,7 @@ base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::
   };
   parallel::invoke([&] { allocate(rows.a); }, [&] { allocate(rows.b); },
                    [&] { allocate(rows.products); });
-  // After an exception in another part of the proof, tbb leaves out tasks.
+  // After an exception in another part of the proof, oneTBB skips tasks.
   for (const auto* values : {&rows.a, &rows.b, &rows.products}) {
     if (values->size() != size) return cancelled();
   }

@@ -11,8 +11,8 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-constexpr std::size_t kScalarsPerReport = 1 << 16;  // of the progress
-constexpr double kG2SetupWork = 3;                  // relative to a point of G1
+constexpr std::size_t kScalarsPerReport = 1 << 16;  // Progress is reported this often.
+constexpr double kG2SetupWork = 3;                  // The unit is the work for a point of G1.
 
 Fr random_nonzero(base::Random& random) {
   while (true) {

@@ -95,7 +95,7 @@ TEST(Setup, DividesTheSecretPartByDelta) {
   EXPECT_EQ(key->delta1, times({&plain->delta1, 1}, with_delta.reveal().delta)[0]);
 }
 
-// Requests a stop after `stage_count` reports.
+// Requests a stop after `left` progress reports.
 struct StopAfter {
   std::stop_source source;
   int left;

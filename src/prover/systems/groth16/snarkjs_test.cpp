@@ -4,9 +4,9 @@
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/groth16/verify.h"
 
-// Known answers of snarkjs 0.7.6: zKey.newZKey (groth16 setup) on a prepared .ptau that was written
-// from the secrets below, and groth16.prove on its key, with curve.Fr.random replaced to give the
-// blinding below. exportJson gave the points.
+// These tests compare with known answers of snarkjs 0.7.6. The key is from zKey.newZKey (groth16
+// setup) on a .ptau that was written from the secrets below, and exportJson gave its points. The
+// proof is from groth16.prove, with curve.Fr.random replaced to return the blinding below.
 namespace zkp::prover::groth16 {
 namespace {
 
@@ -24,7 +24,7 @@ base::Secret<Trapdoor> trapdoor() {
                                  .delta = Fr::one()});
 }
 
-// Wires 1, z (public), x, y, t: (2 x + 1) (y - 5) = t, (t + y) (3 t) = z + 7 x.
+// The wires are 1, z (public), x, y and t, with (2 x + 1) (y - 5) = t and (t + y) (3 t) = z + 7 x.
 Instance instance() {
   using circuit::Term;
   const auto term = [](std::uint32_t wire, std::uint64_t c) { return Term{wire, Fr::from_u64(c)}; };

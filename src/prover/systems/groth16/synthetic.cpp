@@ -19,7 +19,7 @@ SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t s
   const std::span<field::Uint256> values = made.witness.reveal_mutable();
   values[0] = {1, 0, 0, 0};
 
-  // Wires: 1 the last of the chain, then the others in order.
+  // Wire 1 is the last value of the chain, and the other values follow in order.
   const auto wire = [count](std::uint32_t i) { return i == count + 1 ? 1 : i + 2; };
   base::SeededRandom random(seed);
   Fr before_last = Fr::random(random);

@@ -4,10 +4,9 @@
 
 namespace zkp::prover::groth16 {
 
-// A constraint system of any size with a satisfying witness, for benchmarks and tests:
-// x_{i+2} = x_{i+1} * (x_{i+1} + x_i).
-// The last value is the only public signal. The values look random, which is the worst case for the
-// prover's MSMs.
+// A constraint system of any size with a satisfying witness, for benchmarks and tests. It computes
+// x_{i+2} = x_{i+1} * (x_{i+1} + x_i), and the last value is the only public signal. The values
+// look random, which is the worst case for the prover's MSMs.
 struct SyntheticCircuit {
   circuit::ConstraintSystem system;
   circuit::Witness witness;

@@ -8,10 +8,10 @@
 #include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/trapdoor.h"
 
-// Circuits and keys for tests and benchmarks.
+// This header has circuits and trapdoors for tests and benchmarks.
 namespace zkp::prover::groth16 {
 
-// The fastest backend, or the one that ZKP_KERNELS names.
+// Returns the fastest backend, or the backend that ZKP_KERNELS names.
 inline const backend::Kernels& kernels() {
   const char* const name = std::getenv("ZKP_KERNELS");
   return **backend::choose_kernels(backend::detect_cpu(), name == nullptr ? "" : name);
@@ -35,7 +35,7 @@ struct Instance {
   circuit::Witness witness;
 };
 
-// x * y = z. Wires: 1, z (public), x, y.
+// Returns the circuit x * y = z, whose wires are 1, z (public), x and y.
 inline Instance multiplication(std::uint64_t x, std::uint64_t y) {
   Instance made;
   made.system.wire_count = 4;
@@ -50,7 +50,7 @@ inline Instance multiplication(std::uint64_t x, std::uint64_t y) {
   return made;
 }
 
-// x * x = x. Wires: 1, x (public).
+// Returns the circuit x * x = x, whose wires are 1 and x (public).
 inline circuit::ConstraintSystem without_private_wires() {
   circuit::ConstraintSystem system;
   system.wire_count = 2;
@@ -60,8 +60,8 @@ inline circuit::ConstraintSystem without_private_wires() {
   return system;
 }
 
-// Random constraints, each of which defines one new wire. Rows have 0 to max_terms terms. Wires
-// may occur twice in a row, or in no row at all.
+// Returns random constraints, each of which defines one new wire. Rows have 0 to max_terms terms.
+// Wires may occur twice in a row, or in no row at all.
 inline Instance random_instance(std::uint64_t seed, std::uint32_t constraint_count,
                                 std::uint32_t public_count, std::uint32_t max_terms = 4) {
   base::SeededRandom random(seed);

@@ -11,17 +11,17 @@
 #include "prover/poly/domain.h"
 #include "prover/systems/groth16/trapdoor.h"
 
-// For tests and benchmarks: a prepared .ptau of known secrets, much faster than by a ceremony. It
-// lists no contribution, so setups accept it, and `powersoftau verify` does not.
+// KnownPowers writes a .ptau from known secrets for tests and benchmarks, much faster than a
+// ceremony. The file lists no contribution, so setups accept it but `powersoftau verify` does not.
 namespace zkp::prover::groth16 {
 
 class KnownPowers {
  public:
-  // REQUIRES: the arguments outlive this object.
+  // REQUIRES: The arguments outlive this object.
   KnownPowers(const Trapdoor& trapdoor, const backend::Kernels& kernels, const base::Append& out)
       : trapdoor_(trapdoor), kernels_(kernels), file_(out) {}
 
-  // REQUIRES: power < 28.
+  // Optionally adds the Lagrange bases for phase 2. REQUIRES: power < poly::Domain::kMaxLog.
   base::Status write(std::uint32_t power, bool prepared = true) {
     const curve::G1Affine& g1 = curve::g1_generator();
     const curve::G2Affine& g2 = curve::g2_generator();

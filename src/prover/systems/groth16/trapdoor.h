@@ -4,12 +4,12 @@
 
 namespace zkp::prover::groth16 {
 
-// The secret of a setup ("toxic waste"). Whoever knows it can forge proofs. No value is 0.
+// The secret of a setup ("toxic waste"), with which anybody can forge proofs. No value is 0.
 struct Trapdoor {
   Fr tau, alpha, beta, delta;
 };
 
-// The key for this trapdoor, with gamma = 1.
+// Returns the key for this trapdoor, with gamma = 1.
 base::Result<ProvingKey> setup_with_trapdoor(const circuit::ConstraintSystem& system,
                                              const base::Secret<Trapdoor>& trapdoor,
                                              const Job& options);

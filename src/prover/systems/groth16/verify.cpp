@@ -14,7 +14,7 @@ namespace {
 
 using curve::G1;
 
-// Why a point is invalid, or nullptr. Does not check the subgroup.
+// Returns why a point is invalid, or nullptr, without checking the subgroup.
 template <class Point>
 const char* fault_on_curve(const Point& point) {
   if (point.is_infinity()) return "is infinity";
@@ -22,7 +22,7 @@ const char* fault_on_curve(const Point& point) {
   return nullptr;
 }
 
-// Why a point is invalid, or nullptr.
+// Returns why a point is invalid, or nullptr.
 template <class Point>
 const char* fault_of(const Point& point) {
   if (const char* fault = fault_on_curve(point)) return fault;
@@ -30,8 +30,7 @@ const char* fault_of(const Point& point) {
   return nullptr;
 }
 
-// Why the input is malformed, or an empty string. Does not check whether B is in G2: the Miller
-// loop does.
+// Returns why the input is malformed, or an empty string. The Miller loop checks that B is in G2.
 std::string fault_of(const VerifyingKey& key, std::span<const Fr> public_signals,
                      const Proof& proof) {
   if (key.ic.empty()) return "the verifying key has no points for public signals";
@@ -106,8 +105,7 @@ Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signa
 }
 
 // Raises each pairing equation to a random power z and multiplies them all. Three of the four pairs
-// of an equation have a point of G2 that is the same for all proofs, so their points of G1 are
-// added first.
+// of an equation have the same G2 point in all proofs, so their G1 points are added first.
 bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
                   base::Random& random, const backend::Kernels& kernels) {
   if (statements.empty()) return true;

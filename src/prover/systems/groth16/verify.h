@@ -8,22 +8,23 @@
 #include "prover/curve/miller_loop.h"
 #include "prover/systems/groth16/keys.h"
 
+// This is the verifier of Groth16, for single proofs and for batches.
 namespace zkp::prover::groth16 {
 
 struct Verdict {
   bool valid = false;
-  std::string reason;  // why it is invalid, such as "the pairing equation does not hold"
+  std::string reason;  // This says why an invalid proof was rejected.
 };
 
 // Checks e(A, B) = e(alpha, beta) e(IC, gamma) e(C, delta), where IC = ic[0] + the sum of
-// public_signals[i] * ic[i + 1]. Also checks that the points of the proof are in G1 and G2. Refuses
-// infinity, which an honest prover produces only with negligible probability.
-// REQUIRES: the key's points are in G1 and G2.
+// public_signals[i] * ic[i + 1]. It also checks that the points of the proof are in G1 and G2, and
+// rejects infinity, which an honest prover produces only with negligible probability.
+// REQUIRES: The key's points are in G1 and G2.
 Verdict verify(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
 
-// Precomputed values that make verification faster. At most 0.3 MiB. Preparing a key takes as long
-// as one verification with a plain key.
-// REQUIRES: the key's points are in G1 and G2.
+// A verifying key with at most 0.3 MiB of precomputed values that make verification faster.
+// Computing them takes as long as one verification with a plain key.
+// REQUIRES: The key's points are in G1 and G2.
 struct PreparedVerifyingKey {
   explicit PreparedVerifyingKey(VerifyingKey verifying_key);
 
@@ -33,7 +34,7 @@ struct PreparedVerifyingKey {
   curve::FixedBasesMsm alpha1, ic;
 };
 
-// The same verdict, in less time.
+// Returns the same verdict as with the plain key, in less time.
 Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signals,
                const Proof& proof);
 
@@ -42,16 +43,16 @@ struct Statement {
   const Proof* proof;
 };
 
-// True if all proofs are valid. An invalid proof is missed with a probability of 2^-128.
-// Random linear combination of the pairing equations: n + 3 Miller loops, of which three are
-// prepared, and one final exponentiation.
+// Returns whether all proofs are valid, missing an invalid proof with a probability of 2^-128. It
+// checks a random linear combination of the n pairing equations, which takes one final
+// exponentiation and n + 3 Miller loops, three of them with precomputed lines.
 bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
                   base::Random& random, const backend::Kernels& kernels);
 
-// Whether each point of the proof is in its group, and not infinity.
+// Returns whether each point of the proof is in its group and is not infinity.
 bool has_valid_points(const Proof& proof);
 
-// Error: failed_precondition if a point is infinity or not in its group.
+// Returns failed_precondition if a point is infinity or not in its group.
 base::Status check_key_points(const VerifyingKey& key);
 
 }  // namespace zkp::prover::groth16

@@ -12,8 +12,8 @@ namespace {
 
 using testing::Test;
 
-// The point with x = 1 is on the twist, but not in G2. From ffjavascript:
-// F2.sqrt(1 + G2.b), for which G2.timesScalar(point, r) is not zero.
+// Returns the point with x = 1, which is on the twist but not in G2. ffjavascript gave y as
+// F2.sqrt(1 + G2.b), and confirmed that G2.timesScalar(point, r) is not zero.
 G2Affine outside_of_subgroup() {
   const auto fq = [](const char* text) { return *curve::Fq::from_decimal(text); };
   return {curve::Fq2::one(),
@@ -90,7 +90,8 @@ TEST_F(VerifyTest, RefusesOtherPoints) {
   EXPECT_EQ(reason({good.a, proofs[1].b, good.c}), kNoEquation);
   EXPECT_EQ(reason({good.a, good.b, proofs[1].c}), kNoEquation);
   EXPECT_EQ(reason({-good.a, good.b, good.c}), kNoEquation);
-  EXPECT_EQ(reason({-good.a, -good.b, good.c}), "");  // another valid proof of the same statement
+  // This is another valid proof of the statement.
+  EXPECT_EQ(reason({-good.a, -good.b, good.c}), "");
 }
 
 TEST_F(VerifyTest, RefusesPointsOutsideOfTheirGroups) {
@@ -150,7 +151,7 @@ TEST_F(VerifyTest, BatchRefusesASetWithOneBadProof) {
   }
 }
 
-// More proofs than a vector has lanes.
+// The batch has more proofs than a vector has lanes.
 TEST_F(VerifyTest, BatchRefusesOneForgedProofAtEachPlaceOfMany) {
   std::vector<Statement> set;
   for (std::size_t i = 0; i < 19; ++i) set.push_back({signals, &proofs.at(i % proofs.size())});
@@ -207,8 +208,8 @@ TEST_F(VerifyTest, CheckKeyFindsWhatMakesAKeyUnfit) {
             "verifying key: has no points for public signals");
 }
 
-// The forgery that judge::judge_key() warns of: with delta = gamma, C can cancel the public part, so the
-// verifying key is enough to forge a proof of any public signals.
+// This is the forgery that judge::judge_key() warns of. With delta = gamma, C can cancel the public
+// part, so the verifying key is enough to forge a proof for any public signals.
 TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
   VerifyingKey weak = key.verifying;
   weak.delta2 = weak.gamma2;

@@ -76,7 +76,7 @@ class Plonk final : public plonkish::System {
 }  // namespace
 
 const plonkish::System& proof_system() {
-  static const plonkish::System& only = *new Plonk;  // other threads may outlive main()
+  static const plonkish::System& only = *new Plonk;  // Other threads may outlive main().
   return only;
 }
 

@@ -4,7 +4,7 @@
 
 namespace zkp::prover::plonk {
 
-// PLONK over BN254 (Gabizon, Williamson, Ciobotaru 2019, section 8.3), with the keys, proofs and
+// Returns PLONK (Gabizon, Williamson, Ciobotaru 2019, section 8.3), with the keys, proofs and
 // transcript of snarkjs.
 const plonkish::System& proof_system();
 

@@ -23,8 +23,8 @@ void Challenges::after_quotient(const Proof& proof) {
 
 void Challenges::after_values(const Proof& proof) { v = challenge(xi, std::span(proof.values)); }
 
-// gates + alpha (z own - z(w X) permuted) + alpha^2 L_0 (z - 1) - (X^n - 1) t is 0. With the values of
-// the proof in it, it is linear in the other polynomials.
+// The identity is gates + alpha (z own - z(w X) permuted) + alpha^2 L_0 (z - 1) - (X^n - 1) t = 0.
+// Substituting the values of the proof makes it linear in the remaining polynomials.
 Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, const Proof& proof,
                       const Challenges& challenges) {
   const auto& [copies, alpha, xi, v] = challenges;

@@ -5,7 +5,7 @@
 
 #include "prover/systems/plonkish/rounds.h"
 
-// What PLONK's prover and verifier share.
+// This header has the definitions that PLONK's prover and verifier have in common.
 namespace zkp::prover::plonk {
 
 using curve::G1Affine;
@@ -16,15 +16,15 @@ using plonkish::Table;
 using plonkish::VerifyingKey;
 using enum plonkish::Fixed;
 
-// Of the commitments in a verification key.
+// A verification key lists its commitments in this order.
 inline constexpr std::array kKeyOrder = {kQm, kQl, kQr, kQo, kQc, kS1, kS2, kS3};
 
-// The parts of a proof: commitments to the wires, the grand product and the quotient's three pieces;
-// the proofs of the openings at xi and at xi w; and the values there.
+// A proof has commitments to the wires, the grand product and the three pieces of the quotient, the
+// opening proofs at xi and at xi w, and the values at those two points.
 enum Commitment : std::uint8_t { kA, kB, kC, kZ, kT1, kT2, kT3, kWxi, kWxiw, kCommitmentCount };
 enum Value : std::uint8_t { kAtA, kAtB, kAtC, kAtS1, kAtS2, kNextZ, kValueCount };
 
-// Each function derives the challenges of a round from the parts that the proof has by then.
+// The Fiat-Shamir challenges. Each method derives those of one round from the proof so far.
 struct Challenges {
   plonkish::Copies copies;
   Fr alpha, xi, v;
@@ -35,10 +35,11 @@ struct Challenges {
   void after_values(const Proof& proof);
 };
 
-// The one polynomial that is opened at xi: the linearised identity plus v, v^2 ... times the
-// polynomials whose values the proof has. The prover sums polynomials, the verifier commitments.
+// Describes the single polynomial that is opened at xi: the linearised identity, plus v, v^2 ...
+// times the polynomials whose values are in the proof. The arrays hold the factor of each
+// polynomial. The prover applies the factors to polynomials, and the verifier to commitments.
 struct Opening {
-  std::array<Fr, plonkish::kFixedCount> fixed;  // factors
+  std::array<Fr, plonkish::kFixedCount> fixed;
   std::array<Fr, kWxi> committed;
   Fr value;
 };

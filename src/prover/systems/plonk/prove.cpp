@@ -1,4 +1,4 @@
-// The prover of PLONK (Gabizon, Williamson, Ciobotaru 2019, section 8.3), as snarkjs defines it.
+// This is snarkjs' variant of the PLONK prover (Gabizon, Williamson, Ciobotaru 2019, section 8.3).
 #include <algorithm>
 #include <optional>
 
@@ -11,12 +11,12 @@ namespace {
 using plonkish::Elements;
 using plonkish::Polynomial;
 
-// Each wire is opened once, and z twice. The commitment takes one more random coefficient.
+// A wire polynomial needs one random coefficient for its commitment, and one for its only opening.
 constexpr std::size_t kWireBlinding = 2;
 // Blinding gives the quotient this many coefficients more than 3n.
 constexpr std::size_t kBeyond = 6;
 
-// The last kBeyond coefficients of p * q, from those of p and q.
+// Returns the highest kBeyond coefficients of p * q, which depend only on those of p and q.
 Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
   Polynomial product(kBeyond);
   for (std::size_t i = 0; i < kBeyond; ++i) {
@@ -79,8 +79,8 @@ class Rounds final : public plonkish::Rounds {
   }
 
  private:
-  // Only alpha (z own - z(w X) permuted) reaches X^4n. With n >= 8, neither gamma nor beta X is among
-  // the last coefficients of its factors.
+  // Returns the quotient's coefficients of degree >= 3n. Only alpha (z own - z(w X) permuted)
+  // reaches X^4n, and since n >= 8, gamma and beta X do not affect its factors' top coefficients.
   [[nodiscard]] Polynomial top_of_quotient() const {
     const Polynomial& z = polynomials_[kZ];
     Polynomial own(kBeyond), permuted(kBeyond);
@@ -102,7 +102,7 @@ class Rounds final : public plonkish::Rounds {
     return own;
   }
 
-  // t = T1 + X^n T2 + X^2n T3. A random number moves from each piece to the one before.
+  // Splits t into T1 + X^n T2 + X^2n T3, and blinds the pieces with random terms that cancel.
   base::Status make_quotient() {
     ZKP_TRY(Polynomial t, arguments_->joint_quotient(challenges_.alpha, top_of_quotient()));
     add_multiple(t, arguments_->start_quotient(polynomials_[kZ]), challenges_.alpha.squared(),
@@ -131,7 +131,7 @@ class Rounds final : public plonkish::Rounds {
                      plonkish::evaluate(polynomials_[kZ], next_xi(), job_.kernels)};
   }
 
-  // The value at the point is the remainder, so it need not be subtracted.
+  // Division drops the remainder, which is the value at the point, so that need not be subtracted.
   void make_openings() {
     const Opening opening = opening_at_xi(key_.table(), public_signals_, proof_, challenges_);
     Polynomial sum(n_ + kBeyond);
@@ -152,7 +152,7 @@ class Rounds final : public plonkish::Rounds {
   const Job& job_;
   const std::size_t n_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // until the quotient is made
+  std::optional<plonkish::Arguments> arguments_;  // This is freed after the quotient.
   std::array<Polynomial, kCommitmentCount> polynomials_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};

@@ -3,9 +3,10 @@
 #include "prover/systems/plonk/protocol.h"
 #include "prover/systems/plonkish/transcript.h"
 
+// This is the verifier of PLONK.
 namespace zkp::prover::plonk {
 
-// An opening of p at x says: tau W = x W + p - p(x). The challenge u joins the two.
+// An opening W of p at x satisfies tau W = x W + p - p(x). The challenge u combines both openings.
 bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof) {
   const auto& sent = proof.commitments;
   Challenges challenges;

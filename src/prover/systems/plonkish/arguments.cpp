@@ -31,7 +31,7 @@ void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
 
 }  // namespace
 
-// Each coefficient from X^n on becomes random.
+// Adds a random multiple of X^n - 1, which fills the coefficients of degree n and higher.
 void Arguments::blind(Polynomial& p) const {
   const std::size_t n = key_.table().size();
   for (std::size_t i = n; i < p.size(); ++i) {
@@ -68,7 +68,7 @@ base::Result<Polynomial> Arguments::grand_product(const Copies& copies) {
   return z;
 }
 
-// L_0 = (X^n - 1) / (n (X - 1))
+// Since L_0 = (X^n - 1) / (n (X - 1)), the result is (z - 1) / (n (X - 1)).
 Polynomial Arguments::start_quotient(const Polynomial& z) const {
   Polynomial result = quotient(z, Fr::one(), job_.kernels);
   scale(result, Fr::from_u64(key_.table().size()).inverse(), job_.kernels);
@@ -99,7 +99,7 @@ base::Result<Polynomial> Arguments::joint_quotient(const Fr& alpha, Elements bey
   return cosets_.divide(dividend, {.addend = constants, .beyond = beyond});
 }
 
-// qc minus the public signals. One transform serves for any number of them.
+// Interpolates qc minus the public signals, with one transform for any number of signals.
 base::Result<Polynomial> Arguments::constant_terms() const {
   Polynomial values(key_.table().size());
   for_rows(values.size(), job_.kernels,

@@ -5,29 +5,30 @@
 
 namespace zkp::prover::plonkish {
 
-// The polynomials with which a prover shows that an assignment satisfies the gates and the copy
-// constraints. Call the functions in their order here. Errors: cancelled.
+// Computes the polynomials with which a prover shows that an assignment satisfies the gates and the
+// copy constraints. Call the methods in the order of their declarations. The only error is
+// `cancelled`. table.h defines gate_terms(), own() and permuted().
 class Arguments {
  public:
-  // REQUIRES: `key` and `job` outlive this.
+  // REQUIRES: `key` and `job` outlive this object.
   Arguments(const Key& key, Assignment assignment, const Job& job)
       : key_(key), job_(job), cosets_(key.table(), job), assignment_(std::move(assignment)) {}
 
-  // a, b and c, each plus X^n - 1 times a random polynomial with `blinding` coefficients.
+  // Returns a, b and c, each plus X^n - 1 times a random polynomial with `blinding` coefficients.
   base::Result<Columns<Polynomial>> wire_polynomials(std::size_t blinding);
 
-  // (gate_terms + qc - public signals) / (X^n - 1), with 3n coefficients.
+  // Returns (gate_terms + qc - public signals) / (X^n - 1), with 3n coefficients.
   [[nodiscard]] base::Result<Polynomial> gates_quotient() const;
 
-  // z is 1 in the first row, and is multiplied by own / permuted from each row to the next. It is
-  // blinded with three coefficients.
+  // Returns the polynomial z, which is 1 in the first row and is multiplied by own / permuted from
+  // each row to the next. It is blinded with three coefficients.
   base::Result<Polynomial> grand_product(const Copies& copies);
 
-  // L_0 (z - 1) / (X^n - 1)
+  // Returns L_0 (z - 1) / (X^n - 1), which shows that z starts with 1.
   [[nodiscard]] Polynomial start_quotient(const Polynomial& z) const;
-  // (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: its degree is below 3n.
+  // Returns (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: Its degree is less than 3n.
   [[nodiscard]] base::Result<Polynomial> copies_quotient() const;
-  // gates_quotient() + alpha copies_quotient(), whose coefficients from X^3n on are given.
+  // Returns gates_quotient() + alpha copies_quotient(), given its coefficients of degree >= 3n.
   [[nodiscard]] base::Result<Polynomial> joint_quotient(const Fr& alpha, Elements beyond) const;
 
  private:

@@ -10,7 +10,7 @@ base::Error key_has_changed() {
   return {base::ErrorCode::data_loss, "the key has changed since it was checked"};
 }
 
-// Those of the witness, then those of the additions.
+// Returns the values of the witness, followed by the values of the wires that additions define.
 base::Result<Polynomial> wire_values(const Key& key, std::span<const field::Uint256> witness,
                                      const Job& job) {
   if (witness[0] != field::Uint256{1, 0, 0, 0}) {
@@ -24,7 +24,7 @@ base::Result<Polynomial> wire_values(const Key& key, std::span<const field::Uint
     }
     values[i].limb = witness[i];
   }
-  for_rows(witness.size(), job.kernels, [&](const Rows& rows) {  // to Montgomery form
+  for_rows(witness.size(), job.kernels, [&](const Rows& rows) {  // Convert to Montgomery form.
     (Block(rows, values) * Fr{Fr::kRSquared}).store(values.span());
   });
   for (std::size_t wire = witness.size(); wire < values.size(); ++wire) {

@@ -7,15 +7,15 @@
 
 namespace zkp::prover::plonkish {
 
-// A witness in the table of gates.
+// The values that a witness gives to the wires a, b and c of each gate.
 struct Assignment {
-  Columns<Polynomial> columns;  // a value for each row
+  Columns<Polynomial> columns;  // Each column has one value per row.
   std::vector<Fr> public_signals;
 };
 
-// REQUIRES: the witness has key.wire_count values.
-//   invalid_argument     this is no witness
-//   failed_precondition  it does not satisfy the gates
+// REQUIRES: The witness has key.wire_count values. The errors are:
+//   invalid_argument     wire 0 is not 1, or a value is not less than r
+//   failed_precondition  the witness does not satisfy the gates
 //   data_loss            the bytes of the key have changed
 base::Result<Assignment> assign(const Key& key, const circuit::Witness& witness, const Job& job);
 

@@ -10,14 +10,14 @@
 #include "prover/backend/tables.h"
 #include "prover/parallel/loops.h"
 
-// Formulas on long arrays of field elements. They are written as for single elements, and computed
-// by the backend's kernels, on pieces that stay in the L1 cache.
+// These types evaluate formulas on long arrays of field elements. A formula is written as if for
+// single elements, and the backend's kernels compute it on blocks that stay in the L1 cache.
 namespace zkp::prover::plonkish {
 
 using field::Fr;
 using Elements = base::UnalignedSpan<Fr>;
 
-// Consecutive indices of arrays.
+// A range of consecutive array indices, with the kernels that compute on it.
 struct Rows {
   static constexpr std::size_t kMax = 64;
 
@@ -25,7 +25,7 @@ struct Rows {
   std::size_t first, count;
 };
 
-// Calls use(rows) for all of [0, count), on the threads of the calling tbb arena.
+// Calls use(rows) for ranges that cover [0, count), on the threads of the calling oneTBB arena.
 template <class Use>
 void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use) {
   parallel::for_chunks(count, Rows::kMax, [&](std::size_t begin, std::size_t end) {
@@ -33,8 +33,8 @@ void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use
   });
 }
 
-// One element for each of some rows. Wipes them in the end. REQUIRES: the operands of an operator
-// have the same rows, which outlive them.
+// Holds one element for each row of a range, and wipes the elements when it is destroyed.
+// REQUIRES: The operands of an operator have the same Rows, which outlives them.
 class Block {
  public:
   // Row i gets array[stride * i + offset].
@@ -89,12 +89,12 @@ class Block {
   }
 
   const Rows& rows_;
-  union {  // so that constructors do not clear it
+  union {  // The union keeps constructors from zeroing the array.
     Fr values_[Rows::kMax];
   };
 };
 
-// The array first * ratio^i for i < count, in a fraction of its memory.
+// Represents the array first * ratio^i for i < count, in a fraction of the array's memory.
 class Powers {
  public:
   Powers(const Fr& ratio, std::size_t count, const Fr& first = Fr::one())
@@ -104,7 +104,7 @@ class Powers {
   [[nodiscard]] Fr operator[](std::size_t i) const {
     return fine_[i % Rows::kMax] * coarse_[i / Rows::kMax];
   }
-  // REQUIRES: for_rows() has made the rows.
+  // REQUIRES: `rows` comes from for_rows().
   [[nodiscard]] Block operator[](const Rows& rows) const {
     return Block::scaled(rows, fine_.data(), coarse_[rows.first / Rows::kMax]);
   }

@@ -57,7 +57,8 @@ base::Result<Polynomial> Cosets::to_quotient(Polynomial values, const Known& kno
   for_rows(n, job_.kernels, [&](const Rows& rows) {
     const Block at_i(rows, part(0)), at_minus_1(rows, part(1)), at_minus_i(rows, part(2));
     const Block t1 = (at_minus_i - at_i) * imaginary;
-    const Block half_difference = (at_i + at_minus_i) * half;  // of t0 and t2
+    // half_difference and half_sum are (t0 - t2) / 2 and (t0 + t2) / 2.
+    const Block half_difference = (at_i + at_minus_i) * half;
     const Block half_sum = at_minus_1 + t1 * half;
     (half_sum + half_difference).store(part(0));
     t1.store(part(1));

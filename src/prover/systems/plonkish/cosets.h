@@ -9,34 +9,33 @@
 
 namespace zkp::prover::plonkish {
 
-// Divides by X^n - 1, point by point.
+// Divides polynomials by X^n - 1, point by point. The only error is `cancelled`.
 //
-// The 4n-th roots of unity are the table's rows and three cosets of them: coset j has the points
-// g^j w^i, where g^4 = w. Keys have the fixed polynomials' values there. On the rows a quotient is
-// 0 / 0, but the cosets determine its first 3n coefficients. So all transforms have the size n.
-// Errors: cancelled.
+// The 4n-th roots of unity consist of the table's rows and three cosets: coset j has the points g^j
+// w^i, where g^4 = w. Keys store the values of the fixed polynomials there. On the rows a quotient
+// is 0 / 0, but the cosets determine its first 3n coefficients, so all NTTs have size n.
 class Cosets {
  public:
   static constexpr std::size_t kCount = 3;
-  // Those of coset j are at j - 1: n values, and the first one again, so that p(w X) is one further.
+  // Entry j - 1 has the n values on coset j and repeats the first, so that p(w X) is at index + 1.
   using Values = std::array<Polynomial, kCount>;
 
-  // REQUIRES: `job` outlives this.
+  // REQUIRES: `job` outlives this object.
   Cosets(const Table& table, const Job& job);
 
-  // From the values in the rows, with `spare` more coefficients that are 0.
+  // Returns the polynomial with these values in the rows, padded with `spare` zero coefficients.
   [[nodiscard]] base::Result<Polynomial> interpolate(Elements values, std::size_t spare = 0) const;
-  // REQUIRES: p has n to 2n coefficients.
+  // Returns the values of p on the three cosets. REQUIRES: p has n to 2n coefficients.
   [[nodiscard]] base::Result<Values> evaluate(Elements p) const;
-  // The points of the rows (coset 0) or of a coset.
+  // Returns the points of the rows (coset 0) or of a coset.
   [[nodiscard]] const Powers& points(std::size_t coset) const { return points_[coset]; }
 
-  // What divide() is told in the form of coefficients.
+  // The inputs of divide() that are given as coefficients rather than values.
   struct Known {
-    Elements addend = {};  // none or n, which are added to the dividend
-    Elements beyond = {};  // those of the quotient from X^3n on, at most n
+    Elements addend = {};  // These 0 or n coefficients are added to the dividend.
+    Elements beyond = {};  // These are the quotient's coefficients of degree >= 3n, at most n.
   };
-  // The quotient of a multiple of X^n - 1 whose values are dividend(rows, coset).
+  // Divides a multiple of X^n - 1, whose values are dividend(rows, coset), by X^n - 1.
   template <class Dividend>
   [[nodiscard]] base::Result<Polynomial> divide(const Dividend& dividend,
                                                 const Known& known) const {
@@ -55,7 +54,7 @@ class Cosets {
 
   const Job& job_;
   poly::Domain domain_;
-  Fr shift_;  // g
+  Fr shift_;  // This is g.
   std::vector<Powers> points_;
 };
 

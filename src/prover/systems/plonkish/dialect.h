@@ -9,61 +9,62 @@
 #include "prover/curve/point.h"
 #include "prover/systems/plonkish/table.h"
 
-// Keys and proofs of PLONK and of FFLONK, and a description of how their files differ.
+// This header defines the keys and proofs of PLONK and FFLONK, and how their files differ.
 namespace zkp::prover::plonkish {
 
 struct VerifyingKey {
   Table table = {};
   curve::G2Affine tau = {};
-  std::vector<curve::G1Affine> commitments = {};  // to the circuit, in the order of the files
+  std::vector<curve::G1Affine> commitments = {};  // These commit to the circuit, in file order.
 };
 
-// Whether tau is 1 or -1. A ceremony without contributions has tau = 1.
+// Returns whether tau is 1 or -1. A ceremony without contributions has tau = 1.
 inline bool has_unit_tau(const VerifyingKey& key) { return key.tau.x == curve::g2_generator().x; }
 
-// In the order of the files.
+// The parts of a proof, in the order of its file.
 struct Proof {
   std::vector<curve::G1Affine> commitments;
   std::vector<Fr> values;
-  bool is_before_snarkjs_0_7 = false;  // its file has a member that only those proofs have
+  bool is_before_snarkjs_0_7 = false;  // The file has a member that only such old proofs have.
 };
 
-// Of a verification key, after k1 and k2.
+// Describes one of the members of a verification key that follow k1 and k2.
 struct KeyMember {
   enum class Kind : std::uint8_t { commitment, tau, root, root_in_json_only };
 
   const char* name;
   Kind kind = Kind::commitment;
-  Fr (*root)(const Table&) = nullptr;  // the only value that a root may have
+  Fr (*root)(const Table&) = nullptr;  // This returns the only value that a root may have.
 };
 
+// Holds everything in which the files of PLONK and FFLONK differ.
 struct Dialect {
   struct Place {
     Fixed polynomial;
     std::uint32_t section;
   };
 
-  std::string_view name, title;  // in files, and in messages
+  std::string_view name, title;  // Files use the name, and messages use the title.
 
-  // The .zkey: see key.h.
+  // These members describe the .zkey; see key.h.
   std::uint32_t zkey_protocol, section_count;
-  bool begins_with_protocol;  // or that section is the last but one
+  bool begins_with_protocol;  // Otherwise the protocol section is the last but one.
   ZeroTerms zero_terms;
-  std::size_t blinding_rows;              // the last ones, which no gate may use
-  std::array<Place, kFixedCount> places;  // in the order of the file
+  std::size_t blinding_rows;              // No gate may use this many rows at the end.
+  std::array<Place, kFixedCount> places;  // These are in the order of the file.
   std::uint32_t lagrange_section, powers_section;
   std::size_t powers_per_row, more_powers;
-  // The wires and the grand product are committed to at these powers of tau.
+  // The commitments evaluate the wires and the grand product at tau raised to these exponents.
   std::array<std::size_t, 2> blinded_at;
   std::span<const KeyMember> key_members;
 
-  // The JSON pointers of a proof, and a member at its top.
+  // These locate the parts of a proof in JSON. `proof_member` is one of its top-level members.
   std::span<const char* const> commitment_pointers, value_pointers;
   const char* proof_member;
-  // What snarkjs prints around each word of calldata, and between proof and public signals.
+  // snarkjs prints these around each word of calldata, and between proof and public signals.
   std::string_view calldata_quote, calldata_separator;
 
-  // The field elements for each row that a proof holds at once, with the scalars of a commitment.
+  // A proof holds at most this many field elements per row, including the scalars of a commitment.
   std::size_t peak_elements;
 
   [[nodiscard]] std::size_t polynomials_in(std::uint32_t section) const {

@@ -9,11 +9,11 @@ namespace zkp::prover::plonkish {
 
 // The gates of a circuit in the smallest table that has room for them.
 struct FixedValues {
-  // invalid_argument, whose message begins with "r1cs": the circuit is too large.
+  // Returns invalid_argument, with a message that begins with "r1cs", if the circuit is too large.
   static base::Result<FixedValues> of(const circuit::ConstraintSystem& constraints,
                                       const Dialect& dialect);
 
-  // The values of a fixed polynomial in all rows.
+  // Returns the values of a fixed polynomial in all rows.
   [[nodiscard]] Polynomial column(Fixed polynomial) const;
 
   Gates gates;

@@ -11,14 +11,14 @@ namespace {
 
 using circuit::Term;
 
-// A linear combination: one term for each wire, in the order of the wires.
+// A linear combination with one term for each wire, sorted by wire.
 using Sum = std::vector<Term>;
 
 class GateWriter {
  public:
   GateWriter(Gates& gates, ZeroTerms zero_terms) : gates_(gates), zero_terms_(zero_terms) {}
 
-  // a * b = c
+  // Adds the gates for the constraint a * b = c.
   void add_constraint(std::span<const Term> a_terms, std::span<const Term> b_terms,
                       std::span<const Term> c_terms) {
     const Sum a = collected({a_terms.begin(), a_terms.end()});
@@ -61,7 +61,7 @@ class GateWriter {
     return collected(std::move(sum));
   }
 
-  // While there are too many terms, the first two become a new wire at the end of the queue.
+  // Reduces a sum to Count terms, by repeatedly replacing the first two with a new wire at the end.
   template <std::size_t Count>
   ShortSum<Count> shortened(Sum queue) {
     ShortSum<Count> sum{};
@@ -118,7 +118,7 @@ std::vector<std::uint32_t> copy_permutation(const Gates& gates, std::size_t conn
   constexpr std::uint32_t kNowhere = std::numeric_limits<std::uint32_t>::max();
   std::vector<std::uint32_t> previous(kColumns * size);
   std::iota(previous.begin(), previous.end(), 0);
-  // Each new place of a wire joins its cycle after the latest one, which the first points to.
+  // The first place of a wire points to its latest place. Each new place is linked in between.
   std::vector<std::uint32_t> first(gates.wire_count + gates.additions.size(), kNowhere);
   for (std::size_t row = 0; row < connected; ++row) {
     for (std::size_t column = 0; column < kColumns; ++column) {

@@ -108,7 +108,7 @@ base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std
 
 base::Status find_fixed(const Dialect& dialect, Key& key) {
   const std::size_t n = key.table().size(), each = (1 + kExtension) * n;
-  std::size_t index = 0;  // in its section
+  std::size_t index = 0;  // This is the polynomial's position within its section.
   for (const auto& [polynomial, section] : dialect.places) {
     const std::size_t count = dialect.polynomials_in(section);
     ZKP_TRY(const Elements all,
@@ -135,7 +135,7 @@ base::Status check_wires(const Key& key) {
       return key.file.error(fmt::format("a gate has a wire that is not below {}", all_wires));
     }
   }
-  // Otherwise a proof would publish a private signal.
+  // The first gates must hold the public wires, or a proof would publish a private signal.
   if (!all_right(key.table().public_count,
                  [&](std::size_t i) { return key.wires[0][i] == i + 1; })) {
     return key.file.error("the first gates are not those of the public signals");
@@ -145,7 +145,7 @@ base::Status check_wires(const Key& key) {
 
 }  // namespace
 
-// The Lagrange polynomials are not needed. With many public signals, they are most of the file.
+// This skips the Lagrange polynomials, which proofs do not need and which can be most of the file.
 base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   ZKP_TRY(formats::Container container, formats::Container::parse(zkey, formats::kZkeyFile));
   ZKP_CHECK(formats::check_zkey_protocol(container, dialect.zkey_protocol));
@@ -172,15 +172,15 @@ base::Status Key::check_elements(const Dialect& dialect,
     if (forget) forget(polynomial.values.bytes());
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
-  // A ceremony without contributions has tau = 1, which shows only the first row. Tests use such
-  // keys, and get the warning of judge::judge_key().
+  // A ceremony without contributions has tau = 1, which reveals only the first row. Tests use such
+  // keys, and judge::judge_key() warns about them.
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }
   return {};
 }
 
-// Blinding changes a polynomial only outside of the circuit's rows.
+// Blinding leaves a polynomial unchanged on the circuit's rows, so it hides nothing there.
 bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
                       const Dialect& dialect) {
   return std::ranges::any_of(dialect.blinded_at, [&](std::size_t exponent) {

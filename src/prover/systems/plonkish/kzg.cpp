@@ -10,7 +10,7 @@
 namespace zkp::prover::plonkish {
 namespace {
 
-// The coefficients in standard form. REQUIRES: `scalars` has size_of(parts) zeros.
+// Writes the coefficients in standard form. REQUIRES: `scalars` holds size_of(parts) zeros.
 void write_scalars(Interleaved parts, std::span<field::Uint256> scalars) {
   constexpr std::size_t kChunk = 4096;
   parallel::for_chunks(scalars.size() / parts.size(), kChunk,
@@ -25,8 +25,8 @@ void write_scalars(Interleaved parts, std::span<field::Uint256> scalars) {
 
 }  // namespace
 
-// With a random x and s = the sum of x^i powers[i]: s without its first term is tau x times s
-// without its last one.
+// Let s be the sum of x^i powers[i] for a random x. If the powers are right, then s without its
+// first term is tau x times s without its last term.
 base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job) {
   const std::size_t last = srs.powers.size() - 1;
   if (srs.powers[0] != curve::g1_generator()) return false;

@@ -7,20 +7,21 @@
 #include "prover/msm/runner.h"
 #include "prover/systems/plonkish/polynomial.h"
 
-// Polynomial commitments (Kate, Zaverucha, Goldberg 2010): the commitment to p is p(tau) G1.
+// This header implements KZG commitments (Kate, Zaverucha, Goldberg 2010): p commits as p(tau) G1.
 namespace zkp::prover::plonkish {
 
 using curve::G1Affine;
 using curve::G2Affine;
 
-// The structured reference string, as a .ptau or a .zkey has it.
+// The structured reference string, as it is stored in a .ptau or a .zkey.
 struct ReferenceString {
   base::UnalignedSpan<G1Affine> powers;  // tau^i G1
   G2Affine tau;                          // tau G2
 };
 
-// Whether the points are what they claim to be, up to a chance of 2^-220. Takes one commitment.
-// REQUIRES: they are in their groups, and there are two powers. Error: cancelled.
+// Returns whether the points are the powers of one tau, with an error probability of at most
+// 2^-220, at the cost of one commitment. The only error is `cancelled`.
+// REQUIRES: The points are in their groups, and there are at least two powers.
 base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job);
 
 // Makes the commitments of a job, and reports them as its progress. It is not thread-safe.
@@ -52,10 +53,10 @@ struct Multiple {
   G1Affine point;
   Fr factor;
 };
-// For a few points.
+// Computes an MSM of a few points.
 G1Affine sum_of(std::span<const Multiple> multiples);
 
-// Whether product = tau * point. Each proof of an opening comes down to this.
+// Returns whether product = tau * point. Verifying an opening comes down to this check.
 bool is_tau_times(const G1Affine& point, const G1Affine& product, const G2Affine& tau);
 
 }  // namespace zkp::prover::plonkish

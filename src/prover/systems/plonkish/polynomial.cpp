@@ -9,8 +9,8 @@ namespace {
 
 constexpr std::size_t kChunkLog = 10, kChunkSize = std::size_t{1} << kChunkLog;
 
-// For each chunk of the coefficients, and one after the last: the value at x of p without the chunks
-// before it. A chunk's upper half is folded onto the lower one again and again, which suits the
+// Returns for each chunk the value at x of the polynomial whose coefficients start with that chunk,
+// and a final 0. It repeatedly folds the upper half of a chunk onto the lower half, which suits the
 // kernels better than Horner's rule.
 Polynomial values_of_tails(Elements p, const Fr& x, const backend::Kernels& kernels) {
   std::array<Fr, kChunkLog + 1> powers = {x};
@@ -74,7 +74,7 @@ Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels) {
   return values_of_tails(p, x, kernels)[0];
 }
 
-// Horner's rule. Coefficient i is the value of p without its first i + 1 coefficients.
+// By Horner's rule, coefficient i is the value at x of p without its first i + 1 coefficients.
 Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels) {
   const Polynomial tails = values_of_tails(p, x, kernels);
   Polynomial q(p.size() - 1);

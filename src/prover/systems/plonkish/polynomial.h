@@ -7,12 +7,12 @@
 #include "base/os/large_array.h"
 #include "prover/systems/plonkish/block.h"
 
-// Polynomials over Fr, as lists of coefficients with the constant first. The functions run on the
-// threads of the calling tbb arena.
+// This header computes with polynomials over Fr, as lists of coefficients with the constant first.
+// The functions run on the threads of the calling oneTBB arena.
 namespace zkp::prover::plonkish {
 
-// Coefficients or values of a polynomial that may depend on a witness. They begin as zeros. In the
-// end they are wiped, or go back to the system.
+// The coefficients or values of a polynomial that may depend on a witness. They start as zeros. The
+// destructor wipes them or returns their pages to the operating system.
 class Polynomial {
  public:
   Polynomial() = default;
@@ -29,16 +29,16 @@ class Polynomial {
 
  private:
   base::SecretVector<Fr> small_;
-  std::unique_ptr<base::LargeArray<Fr>> large_;  // which no single thread has to clear
-  std::span<Fr> elements_;                       // of one of them
+  std::unique_ptr<base::LargeArray<Fr>> large_;  // Its pages need no clearing by a single thread.
+  std::span<Fr> elements_;                       // This refers to small_ or large_.
 };
 
-// k parts stand for the sum of X^i parts[i](X^k), which has their coefficients in turn.
+// A list of k parts stands for the sum of X^i parts[i](X^k), which interleaves their coefficients.
 using Interleaved = std::span<const Elements>;
 std::size_t size_of(Interleaved parts);
 
 void scale(Polynomial& p, const Fr& factor, const backend::Kernels& kernels);
-// sum += factor * p. REQUIRES: p is not longer than the sum.
+// Computes sum += factor * p. REQUIRES: p is not longer than the sum.
 void add_multiple(Polynomial& sum, Interleaved p, const Fr& factor,
                   const backend::Kernels& kernels);
 inline void add_multiple(Polynomial& sum, Elements p, const Fr& factor,
@@ -47,7 +47,7 @@ inline void add_multiple(Polynomial& sum, Elements p, const Fr& factor,
 }
 
 Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels);
-// (p - p(x)) / (X - x). REQUIRES: p has a coefficient.
+// Returns (p - p(x)) / (X - x). REQUIRES: p has at least one coefficient.
 Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::plonkish

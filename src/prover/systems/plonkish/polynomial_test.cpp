@@ -42,7 +42,7 @@ TEST(Polynomial, InterleavedOnesHaveTheValuesOfTheirParts) {
                                                  x.squared() * evaluate(b, x.power(3), kernels)));
 }
 
-// The dividend t (X^n - 1) is given as its values without an addend, and that as coefficients.
+// The dividend t (X^n - 1) is split into an addend, given as coefficients, and the rest as values.
 TEST(Cosets, FindTheQuotient) {
   base::SeededRandom random(3);
   const Job job{**backend::choose_kernels(), random};

@@ -1,4 +1,4 @@
-// PLONK and FFLONK through their interface.
+// These tests exercise PLONK and FFLONK through the ProofSystem interface.
 #include <set>
 
 #include <fmt/format.h>
@@ -58,8 +58,8 @@ struct Instance {
   }
 };
 
-// Each constraint defines a wire. Its sums have up to `max_terms` terms: with constants, repeated
-// wires and zeros.
+// Returns a circuit in which each constraint defines a wire. Its sums have up to `max_terms` terms,
+// which include constants, repeated wires and zeros.
 Instance random_instance(std::uint32_t public_count, std::size_t constraint_count,
                          std::size_t max_terms, base::Random& random) {
   Instance made;
@@ -90,7 +90,7 @@ Instance random_instance(std::uint32_t public_count, std::size_t constraint_coun
   return made;
 }
 
-// Fr::random() draws 3^1000, 3^2000 and so on, as in testdata/fixed_proofs.mjs.
+// Makes Fr::random() return 3^1000, 3^2000 and so on, as in testdata/fixed_proofs.mjs.
 struct FixedDraws final : base::Random {
   std::uint64_t count = 0;
 
@@ -142,8 +142,8 @@ TEST_P(BothSystems, WritesTheFilesOfSnarkjs) {
   EXPECT_EQ(verified->proof_json, of_snarkjs.proof_json);
 }
 
-// A proof is valid and looks random with any one of its blinding factors. Only this test needs them
-// all. The second proof shows that the key keeps none of them.
+// A proof is valid and looks random even if blinding factors are missing, so only this test checks
+// that all are used. The second proof shows that the key reuses none of them.
 TEST_P(BothSystems, GivesTheProofOfSnarkjsForTheSameRandomNumbers) {
   const auto key = system.load_key(zkey).value();
   const std::uint64_t factor_count = name == "plonk" ? 11 : 9;
@@ -267,7 +267,7 @@ TEST_P(BothSystems, RefusesKeysThatAreCutOrOfAnotherSystem) {
             fmt::format("zkey: want a key for {}, got one for Groth16", system.dialect().title));
 }
 
-// No proof needs the other sections.
+// The test skips the sections that no proof reads.
 TEST_P(BothSystems, RegistrationFindsAChangeInEachSection) {
   const auto file = formats::Container::parse(zkey, formats::kZkeyFile).value();
   for (std::uint32_t id = 1; id <= system.dialect().powers_section; ++id) {
@@ -327,7 +327,7 @@ TEST_P(BothSystems, RefusesATauWhosePowerIsARow) {
   }
 }
 
-// Its verifier has the contract's rule, which test/interop/forgeable.mjs checks on chain.
+// The verifier follows the same rule as the contract, which test/interop/forgeable.mjs checks.
 TEST_P(BothSystems, RefusesInfinityUnlessTauIsOne) {
   const Dialect& dialect = system.dialect();
   const auto key =

@@ -26,7 +26,7 @@ std::string Table::find_fault() const {
   return {};
 }
 
-// L_i(x) = w^i (x^n - 1) / (n (x - w^i))
+// Uses the formula L_i(x) = w^i (x^n - 1) / (n (x - w^i)).
 TableAt Table::at(const Fr& x, std::span<const Fr> public_signals) const {
   const std::size_t count = std::max<std::size_t>(1, public_signals.size());
   const Fr w = root(), n = Fr::from_u64(size());

@@ -7,28 +7,29 @@
 
 #include "prover/systems/plonkish/gates.h"
 
-// The table of gates as polynomials: row i is at w^i, where w is a root of unity of order n. The
-// identities are templates, because provers use them for blocks, and verifiers for one point.
+// This header treats the table of gates as polynomials: row i is at w^i for a root of unity w of
+// order n. The identities are templates, because provers evaluate blocks and verifiers one point.
 namespace zkp::prover::plonkish {
 
 inline constexpr std::uint32_t kMinDomainLog = 3;
-inline constexpr std::uint32_t kMaxDomainLog = 26;  // keys have values at the 4n-th roots of unity
+// Keys have values at the 4n-th roots of unity, and BN254 has no root of an order above 2^28.
+inline constexpr std::uint32_t kMaxDomainLog = 26;
 
-// What a verifier calculates itself for a point x.
+// The values at a point x that a verifier computes by itself.
 struct TableAt {
   Fr vanishing;                 // x^n - 1
-  Fr first_lagrange = {};       // L_0(x), which is 1 in the first row and 0 in all others
-  Fr public_sum = {};           // of signal i times L_i(x)
-  Fr denominators = Fr::one();  // the product of those of these L_i
+  Fr first_lagrange = {};       // L_0(x), where L_0 is 1 in the first row and 0 in all others
+  Fr public_sum = {};           // This is the sum of signal i times L_i(x).
+  Fr denominators = Fr::one();  // This is the product of the denominators of those L_i(x).
 };
 
 struct Table {
   std::uint32_t domain_log = kMinDomainLog;
   std::uint32_t public_count = 0;
-  // The places of the three columns are named w^i, k1 w^i and k2 w^i.
+  // The places (cells) of the three columns have the labels w^i, k1 w^i and k2 w^i.
   Fr k1 = Fr::from_u64(2), k2 = Fr::from_u64(3);
 
-  // What is wrong with these numbers, or nothing. The other functions require nothing to be.
+  // Returns what is wrong with the members, or an empty string, which the other methods require.
   [[nodiscard]] std::string find_fault() const;
   [[nodiscard]] std::size_t size() const { return std::size_t{1} << domain_log; }
   [[nodiscard]] Fr root() const;
@@ -38,7 +39,7 @@ struct Table {
 template <class Value>
 using Columns = std::array<Value, kColumns>;
 
-// A gate without qc. fixed(kQl) is the value of that polynomial.
+// Evaluates a gate without its constant qc. fixed(kQl), for example, returns the value of ql.
 template <class Value, class FixedValue>
 Value gate_terms(const Columns<Value>& wires, const FixedValue& fixed) {
   const auto& [a, b, c] = wires;

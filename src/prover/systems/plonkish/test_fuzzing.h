@@ -3,10 +3,10 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
-// The fuzz targets of both proof systems.
+// This header implements the fuzz targets of PLONK and FFLONK.
 namespace zkp::prover::plonkish {
 
-// Registration accepts only keys that load. A key that loads proves or fails, whatever it contains.
+// Checks that registration accepts only keys that load, and that no loaded key crashes the prover.
 inline void fuzz_key(const System& system, base::ByteView zkey) {
   base::SeededRandom random(1);
   const Job job{backend::portable_kernels(), random};
@@ -22,7 +22,7 @@ inline void fuzz_key(const System& system, base::ByteView zkey) {
   (void)(*key)->prove(witness, job);
 }
 
-// What was read is written in a form that reads as the same.
+// Checks that any JSON that parses survives a round trip through the writer and the reader.
 inline void fuzz_json(const System& system, base::ByteView bytes) {
   const Dialect& dialect = system.dialect();
   const auto round_trip = [&](const auto& read, const auto& write) {

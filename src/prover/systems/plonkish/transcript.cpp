@@ -35,9 +35,9 @@ void chi(KeccakState& lanes) {
   }
 }
 
-// FIPS 202, section 3.3.
+// Follows FIPS 202, section 3.3.
 void keccak_permutation(KeccakState& lanes) {
-  unsigned shift_register = 1;  // gives the bits of iota's constants
+  unsigned shift_register = 1;  // This generates the bits of iota's constants.
   for (int round = 0; round < 24; ++round) {
     theta(lanes);
     rho_and_pi(lanes);

@@ -6,12 +6,13 @@
 #include "base/bytes.h"
 #include "prover/curve/point.h"
 
+// These functions derive the challenges of PLONK and FFLONK in the same way as snarkjs' contracts.
 namespace zkp::prover::plonkish {
 
-// Ethereum's hash function: SHA3-256 (FIPS 202) with the padding of the original Keccak.
+// Computes Ethereum's hash, which is SHA3-256 (FIPS 202) with the padding of the original Keccak.
 std::array<std::uint8_t, 32> keccak256(base::ByteView message);
 
-// Appends words of the EVM: 32 bytes, big-endian. A point has two, and infinity is zeros.
+// Appends 32-byte big-endian words, as the EVM uses. A point takes two, and infinity is all zeros.
 void append_words(base::Bytes& message, const field::Fr& value);
 void append_words(base::Bytes& message, const curve::G1Affine& point);
 template <class Value>
@@ -21,7 +22,7 @@ void append_words(base::Bytes& message, std::span<const Value> values) {
 
 field::Fr hash_to_field(base::ByteView message);
 
-// A challenge of the Fiat-Shamir transform: the hash of these scalars and points, modulo r.
+// Returns a Fiat-Shamir challenge: the hash of these scalars and points, modulo r.
 template <class... Values>
 field::Fr challenge(const Values&... values) {
   base::Bytes message;

@@ -7,7 +7,7 @@
 namespace zkp::prover::plonkish {
 namespace {
 
-// From @noble/hashes. A block has 136 bytes.
+// The expected values are from @noble/hashes. A block has 136 bytes.
 TEST(Keccak, GivesKnownAnswers) {
   const auto of = [](std::size_t size) { return base::to_hex(keccak256(base::Bytes(size, 'a'))); };
   EXPECT_EQ(of(0), "c5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470");
@@ -17,7 +17,7 @@ TEST(Keccak, GivesKnownAnswers) {
   EXPECT_EQ(of(1000), "b6a4ac1f51884d71f30fa397a5e155de3099e11fc0edef5d08b646e621e19de9");
 }
 
-// The hash of nothing is more than four times r.
+// The hash of the empty message is greater than 4 r.
 TEST(Challenge, IsTheHashModuloR) {
   EXPECT_EQ(challenge().to_decimal(),
             "1924180730567573949438414972962865885128629851683618892617351438379423999084");

@@ -9,8 +9,8 @@ namespace {
 // A round takes up to a millisecond, however small it is. Poseidon needs about 130.
 constexpr std::size_t kMaxRounds = 4096;
 
-// Each round solves rows for a wire that no other remaining row has. So no row changes, and the
-// point of a wire is complete when it is passed on.
+// Each round solves rows for wires that occur in no other remaining row. So no row has to change,
+// and the point of a wire is final by the time that it is added to the points of other wires.
 class Peeling {
  public:
   Peeling(const circuit::SparseMatrix& c, const Structure& structure, std::uint32_t public_count)
@@ -35,10 +35,10 @@ class Peeling {
   }
 
  private:
-  // Of a wire, in the remaining rows.
+  // The occurrences of one wire in the remaining linear rows.
   struct Uses {
     std::int64_t count = 0;
-    std::uint32_t rows = 0;  // their exclusive or
+    std::uint32_t rows = 0;  // This is the XOR of the row numbers, so it names a single row.
   };
 
   void count_uses(std::uint32_t row, int change) {
@@ -84,8 +84,8 @@ class Peeling {
     }
   }
 
-  // The check is the sum of the solved rows, times the powers of an arbitrary number. It finds
-  // mistakes. Who constructs a witness that passes it gets the proof of a valid one, or none.
+  // The check is the sum of the solved rows, weighted by the powers of an arbitrary number. It only
+  // detects accidents. A witness crafted to pass it yields the proof of a valid witness, or none.
   static constexpr Fr kWeightRatio = Fr::from_u64(5).power(~std::uint64_t{0});
 
   const circuit::SparseMatrix& c_;

@@ -5,16 +5,16 @@
 
 namespace zkp::prover::groth16 {
 
-// A linear constraint makes one wire a sum of multiples of others. So its point can be added to
-// theirs, and the wire leaves the MSM of C.
+// A linear constraint makes one wire a linear combination of other wires. The point of that wire
+// can therefore be added to their points, which removes the wire from the MSM of C.
 struct Elimination {
-  // Arguments of curve::add_multiples() for the points of the wires, in this order.
+  // Each round, in order, is an argument of curve::add_multiples() for the points of the wires.
   std::vector<std::vector<curve::Multiple>> rounds;
-  std::vector<bool> is_removed;  // for each wire
-  std::vector<Fr> check;         // see PreparedKey::linear_check
+  std::vector<bool> is_removed;  // Each wire has one flag.
+  std::vector<Fr> check;         // This becomes PreparedKey::linear_check.
 };
 
-// Removes only long wires that are private.
+// Removes only wires that are private and long (see Structure).
 Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& structure,
                             std::uint32_t public_count);
 

@@ -6,14 +6,14 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-// Measured, in additions.
+// These costs were measured, in units of one addition in G1.
 constexpr double kG2Addition = 2.3;
 constexpr double kShortValue = 0.6;
-constexpr double kNttValue = 0.055;  // in each layer
+constexpr double kNttValue = 0.055;  // This is the cost of one value in one layer.
 constexpr double kMultiplication = 200;
 constexpr double kLongProduct = 20;
 
-// A preparation must pay within so many proofs.
+// A preparation must pay for itself within this many proofs.
 constexpr double kProofs = 2000;
 
 Points operator+(const Points& a, const Points& b) {
@@ -44,7 +44,7 @@ double cost_of_c(const Plan& plan, const Census& census) {
   return ntt_count * ntt + sum_cost(points_of_c(plan.quotient, census), plan.c_bits);
 }
 
-// Of a proof, with its share of the preparation.
+// Returns the cost of one proof, including its fraction of the cost of the preparation.
 double cost_of(const Plan& plan, const Census& census) {
   return sum_cost(census.a, plan.a_bits) + kG2Addition * sum_cost(census.b, plan.b_bits) +
          cost_of_c(plan, census) +

@@ -2,49 +2,51 @@
 
 #include "prover/systems/groth16/prepared_key.h"
 
-// The cost model that chooses how a key is prepared. It counts additions of points of G1, so its
-// choice is the same for all backends.
+// This cost model chooses how a key is prepared. It counts additions of G1 points, so its choice is
+// the same for all backends. docs/PREPARED_KEYS.md defines the points U and V.
 namespace zkp::prover::groth16 {
 
-// The points of a sum that are not infinity, by the values that they are expected to get.
+// Counts the finite points of a sum by whether their scalars are expected to be long or short.
 struct Points {
   std::size_t long_count = 0, short_count = 0;
 
-  // The others get a table too if they are few. That saves an MSM, which a wrong guess would slow down.
+  // Returns how many points get a table. Points with short scalars are included if they are few,
+  // which saves a separate MSM that a wrong guess would make slow.
   [[nodiscard]] std::size_t table_count() const {
     return long_count + (short_count <= long_count / 4 ? short_count : 0);
   }
 };
 
+// The sizes of a key from which the plan is chosen.
 struct Census {
   Points a, b;
-  Points wires_of_c;  // the key's own
-  Points products;    // V
+  Points wires_of_c;  // These are the key's own points for C.
+  Points products;    // These are the points V.
   std::size_t wire_count = 0, domain_size = 0;
-  std::size_t used_rows = 0;  // U
-  // With the matrix C: the long wires that linear constraints remove, and its number of terms.
+  std::size_t used_rows = 0;  // Each used row has a point U.
+  // If the matrix C is known, this counts the long wires that it eliminates, and its terms.
   struct MatrixC {
     std::size_t removed_wires, term_count;
   };
   std::optional<MatrixC> c;
 };
 
-// A sum gets a table if its windows are not 0 bits wide.
+// Says how to prepare a key. Each of A, B and C gets a table unless its window width is 0 bits.
 struct Plan {
   Quotient quotient = Quotient::coset;
   std::size_t a_bits = 0, b_bits = 0, c_bits = 0;
-  std::uint64_t max_long_products = ~std::uint64_t{0};  // see PreparedKey
+  std::uint64_t max_long_products = ~std::uint64_t{0};  // See PreparedKey.
 
   friend bool operator==(const Plan&, const Plan&) = default;
 };
 
-// All tables of a key together. Larger ones gain little, and cost much memory.
+// This limits all tables of a key together. Larger tables gain little and cost much memory.
 inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{256} << 20;
 
-// The plan for the fastest proofs that allocates at most so much, including a copy of its result.
+// Returns the plan for the fastest proofs that fits in this memory, including a copy of its result.
 Plan choose_plan(const Census& census, std::uint64_t memory_bytes);
 
-// The multiplications of points that carrying it out takes, as curve::ScaleOptions reports them.
+// Returns the number of point multiplications in the plan, as curve::ScaleOptions reports them.
 std::size_t multiplications_of(const Plan& plan, const Census& census);
 
 }  // namespace zkp::prover::groth16

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::uint64_t kMiB = 1 << 20, kPlenty = 4096 * kMiB;
 
-// A path of Poseidon hashes, compiled with --O1.
+// Describes a Merkle path of Poseidon hashes, compiled with --O1.
 Census merkle_path(std::size_t depth, std::size_t domain_size) {
   const std::size_t products = 246 * depth;
   return {.a = {products, 0},
@@ -20,7 +20,7 @@ Census merkle_path(std::size_t depth, std::size_t domain_size) {
           .c = Census::MatrixC{274 * depth, 1100 * depth}};
 }
 
-// Products of random values in every row.
+// Describes a circuit with a product of random values in every row.
 Census dense(std::size_t size) {
   return {{size, 0}, {size, 0}, {size, 0}, {size, 0}, size, size, size, Census::MatrixC{0, size}};
 }
@@ -32,7 +32,8 @@ TEST(Plan, UsesAllStepsForASmallKeyWithLinearConstraints) {
   const Plan plan = choose_plan(census, kPlenty);
   EXPECT_EQ(plan.quotient, Quotient::domain);
   EXPECT_GT(plan.max_long_products, census.products.long_count);
-  EXPECT_LT(choose_plan(census, 5 * kMiB).max_long_products, census.domain_size);  // no tables
+  // With this little memory, the plan has no tables.
+  EXPECT_LT(choose_plan(census, 5 * kMiB).max_long_products, census.domain_size);
 }
 
 TEST(Plan, KeepsTheCosetIfAllRowsCount) {

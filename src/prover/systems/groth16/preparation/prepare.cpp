@@ -14,12 +14,12 @@ using curve::AffinePoint;
 using curve::G1Params;
 using curve::ScaleOptions;
 
-// U and V for each row of the domain.
+// The points U and V for each row of the domain.
 struct DomainPoints {
   std::vector<G1Affine> u, v;
 };
 
-// With the NTT F and the root g of order 2 n:
+// Computes U and V from the key's points H, where F is the NTT and g the root of order 2 n:
 //   T = -(2 / n) diag(g^k) F H,  U = F^-1 T,  V = -F^-1 diag(k) T
 // F^-1 is F with negated indices, divided by n. That division is done with the factors of T.
 base::Result<DomainPoints> domain_points(const ProvingKeyView& key, const ScaleOptions& options) {
@@ -38,7 +38,7 @@ base::Result<DomainPoints> domain_points(const ProvingKeyView& key, const ScaleO
   return points;
 }
 
-// Collects the points of a sum, without those that are infinity.
+// Collects the points of a sum, omitting those that are infinity.
 template <class Params>
 class SumBuilder {
  public:
@@ -169,7 +169,7 @@ class Preparer {
     return builder;
   }
 
-  // For a valid witness, a product is its row of C times the witness.
+  // Folds V into the wires' points, because for a valid witness w the products equal C w.
   base::Status fold(std::span<G1Affine> wires, std::span<const G1Affine> v,
                     const ScaleOptions& options) const {
     std::vector<curve::Multiple> multiples;
@@ -200,7 +200,7 @@ class Preparer {
 
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
                                      std::uint64_t memory_bytes, const Job& job) {
-  // The matrix C, the multiples of the elimination, and the arrays for wires and rows.
+  // The analysis holds the matrix C, the elimination's multiples, and arrays of wires and rows.
   constexpr std::uint64_t kTermBytes = sizeof(circuit::Term) + sizeof(curve::Multiple);
   constexpr std::uint64_t kWireBytes = 64;
   const std::uint64_t analysis_bytes = (c != nullptr ? c->terms.size() * kTermBytes : 0) +

@@ -29,7 +29,7 @@ Proof answer(const ProvingKey& key, const circuit::Witness& share, const Prepare
       .reveal();
 }
 
-// With a random guess of the long wires, and random widths of the tables.
+// Expects the plain key's results from preparations with random long wires and table widths.
 void expect_same_points(const Instance& made, std::uint64_t seed, const backend::Kernels& backend) {
   base::SeededRandom random(seed);
   const ProvingKey key = test_key(made.system);
@@ -57,7 +57,7 @@ void expect_same_points(const Instance& made, std::uint64_t seed, const backend:
   }
 }
 
-// A third of their rows is empty in A or B. A quarter of them has no public signals.
+// About a third of the rows are empty in A or B. A quarter of the systems have no public signals.
 TEST(Prepare, GivesThePointsOfThePlainKeyForRandomSystems) {
   for (std::uint32_t seed = 1; seed <= 12; ++seed) {
     expect_same_points(random_instance(seed, 1 + seed * 5 % 28, seed % 4), seed, kernels());
@@ -66,16 +66,16 @@ TEST(Prepare, GivesThePointsOfThePlainKeyForRandomSystems) {
 
 TEST(Prepare, GivesThemOnEachBackend) {
   for (const backend::Kernels* backend : backend::tested_kernels()) {
-    expect_same_points(random_instance(20, 40, 1), 20, *backend);  // lanes need 64 rows
+    expect_same_points(random_instance(20, 40, 1), 20, *backend);  // Vector NTTs need 64 rows.
   }
 }
 
 TEST(Prepare, GivesThemForExtremeSystems) {
   expect_same_points({without_private_wires(), witness_of(std::array{Fr::one(), Fr::one()})}, 1,
                      kernels());
-  expect_same_points(random_instance(2, 0, 0), 2, kernels());     // no constraints
-  expect_same_points(random_instance(3, 9, 0, 0), 3, kernels());  // all wires are 0
-  expect_same_points(random_instance(4, 13, 2), 4, kernels());    // the domain is full
+  expect_same_points(random_instance(2, 0, 0), 2, kernels());     // There are no constraints.
+  expect_same_points(random_instance(3, 9, 0, 0), 3, kernels());  // All computed wires are 0.
+  expect_same_points(random_instance(4, 13, 2), 4, kernels());    // The domain is full.
   Instance padded = power_chain(3);
   for (auto* matrix : {&padded.system.a, &padded.system.b, &padded.system.c}) {
     matrix->append_row({});
@@ -106,13 +106,14 @@ TEST_F(PreparedChain, NeedsNoPointsForPaddingAndLinearConstraints) {
   const Stored stored(made_with(&chain().system.c, job), key());
   ASSERT_EQ(stored.prepared.quotient, Quotient::folded);
   const auto& c = *stored.prepared.c;
-  // The first three wires and the products; the rows of the products and of two public wires.
+  // Points remain for the first three wires, the wires and rows of the products, and the rows of
+  // the two public wires.
   EXPECT_EQ(c.table_numbers.size() + c.plain_numbers.size(), 3 + 3 * kRounds + 3 * kRounds + 2);
   EXPECT_EQ(unblinded(key(), chain().witness, &stored.prepared),
             unblinded(key(), chain().witness, nullptr));
 }
 
-// The last wire is only in a linear constraint, and so in none of the sums.
+// The last wire occurs only in a linear constraint, and therefore in none of the sums.
 TEST_F(PreparedChain, ProvesNothingForAnyWrongWire) {
   const Stored stored(made_with(&chain().system.c, job), key());
   for (const std::size_t wire : {1U, 2U, 3U, 4U, 5U, 6U, 4 * kRounds + 2}) {
@@ -177,7 +178,7 @@ TEST_F(PreparedChain, RefusesAKeyThatWasChanged) {
 }
 
 TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
-  circuit::ConstraintSystem system = power_chain(2).system;  // wires 1 to 10
+  circuit::ConstraintSystem system = power_chain(2).system;  // This uses wires 1 to 10.
   const auto add_row = [&](std::vector<circuit::Term> a, std::vector<circuit::Term> b,
                            std::vector<circuit::Term> c) {
     system.a.append_row(a);
@@ -186,8 +187,8 @@ TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
   };
   const Fr one = Fr::one();
   for (const std::uint32_t bit : {11U, 12U}) add_row({{bit, one}}, {{0, -one}, {bit, one}}, {});
-  add_row({{11, one}}, {{12, one}}, {{13, one}});  // and
-  add_row({{11, one}}, {{10, one}}, {{14, one}});  // a selection
+  add_row({{11, one}}, {{12, one}}, {{13, one}});  // This is the AND of two bits.
+  add_row({{11, one}}, {{10, one}}, {{14, one}});  // A bit selects a long value.
   system.wire_count = 15;
   const Structure structure = structure_of(test_key(system), &system.c).value();
   for (std::size_t wire = 0; wire < system.wire_count; ++wire) {

@@ -6,8 +6,8 @@
 using namespace zkp;                   // NOLINT: the entry point stands outside of it
 using namespace zkp::prover::groth16;  // NOLINT
 
-// Changes a preparation. The first byte selects it, and each further three are a position and a
-// byte. Whatever is accepted gives a proof, which is either the right one or invalid.
+// Corrupts a prepared key. The first byte selects the key, and each further three bytes are a
+// position and a new value. Any accepted key must give either the right proof or an invalid one.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const Instance kMade = power_chain(1);
   static const ProvingKey kKey = test_key(kMade.system);

@@ -10,8 +10,8 @@ namespace {
 
 // A row of A or B.
 struct Factor {
-  std::vector<std::uint32_t> wires;  // sorted, without wire 0
-  Fr constant;                       // its coefficient, times a constant
+  std::vector<std::uint32_t> wires;  // These are sorted, and exclude wire 0.
+  Fr constant;                       // This is the coefficient of wire 0, times a fixed factor.
   bool has_terms = false;
 };
 
@@ -44,13 +44,13 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
   return {};
 }
 
-// Like x (x - 1), where x may be a sum.
+// Returns whether a * b has a form like x (x - 1), where x may be a sum.
 bool tests_a_bit(const Factor& a, const Factor& b) {
   return !a.wires.empty() && a.wires == b.wires && a.constant != b.constant &&
          a.constant != -b.constant;
 }
 
-// The wires that constraints connect, by union and find. Bits connect nothing.
+// Groups the wires that constraints connect, by union-find. Wires that hold bits connect nothing.
 class Components {
  public:
   explicit Components(std::vector<bool> is_bit)
@@ -72,8 +72,8 @@ class Components {
   }
   void mark_squared(std::uint32_t wire) { is_squared_[wire] = !is_bit_[wire]; }
 
-  // Hashes and curves multiply values by themselves, and circuits of bits have no reason to. So a
-  // wire is long if its component has such a value. Wires in no known row are like most others.
+  // Hashes and curves square values, and circuits of bits have no reason to. So a wire is long if
+  // its component has a squared wire. Wires that occur in no known row follow the majority.
   std::vector<bool> long_wires() {
     std::vector<bool> is_long(parent_.size());
     for (std::uint32_t wire = 0; wire < parent_.size(); ++wire) {

@@ -6,24 +6,23 @@
 
 namespace zkp::prover::groth16 {
 
-// What a preparation needs to know of a circuit. It comes from the matrices alone, never from a
-// witness.
+// The facts about a circuit that a preparation needs, from the matrices and never from a witness.
 struct Structure {
   struct Row {
-    bool has_a = false, has_b = false;  // the row of that matrix has terms
-    bool has_long = false;              // among them is a long wire
+    bool has_a = false, has_b = false;  // The row has terms in that matrix.
+    bool has_long = false;              // One of the terms has a long wire.
 
     [[nodiscard]] bool has_product() const { return has_a && has_b; }
   };
-  std::vector<Row> rows;  // of the whole domain
+  std::vector<Row> rows;  // Each row of the domain has an entry.
 
-  // For each wire, a guess whether its values are random field elements, as in Poseidon or in
-  // points of a curve, and not bits or small numbers. A wrong guess costs time or memory.
+  // This guesses which wires are long. A long wire holds random field elements, as in Poseidon or
+  // on curves, and a short wire bits or small numbers. A wrong guess costs time or memory.
   std::vector<bool> is_long;
 };
 
-// `c`: the matrix C, or null if it is unknown. Error: data_loss if the file of the key was changed.
-// REQUIRES: `c` is of the key's circuit.
+// Returns data_loss if the key's file has changed.
+// REQUIRES: `c` is the matrix C of the key's circuit, or null if it is unknown.
 base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c);
 
 }  // namespace zkp::prover::groth16

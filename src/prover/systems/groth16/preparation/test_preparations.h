@@ -4,7 +4,7 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/test_circuits.h"
 
-// Shared by the tests of this folder.
+// This header has the keys and circuits for the tests of this folder.
 namespace zkp::prover::groth16 {
 
 inline ProvingKey test_key(const circuit::ConstraintSystem& system) {
@@ -12,7 +12,7 @@ inline ProvingKey test_key(const circuit::ConstraintSystem& system) {
   return setup(system, {.kernels = kernels(), .random = random}).value();
 }
 
-// A preparation after it was written and read.
+// A prepared key that has been serialized and read back.
 struct Stored {
   Stored(NewPreparedKey made, const ProvingKeyHeader& key) {
     base::ArrayWriter out;
@@ -30,8 +30,8 @@ struct Stored {
   PreparedKey prepared;
 };
 
-// Rounds of x^5 + 3 y + 7 as circom compiles them with --O1: three products and a linear constraint.
-// Wires: 1, the public y, x, and four for each round.
+// Builds rounds of x^5 + 3 y + 7 as circom --O1 does, with three products and a linear constraint
+// each. The wires are 1, the public y, x, and four for each round.
 inline Instance power_chain(std::uint32_t rounds) {
   Instance made;
   const auto add_row = [&](std::vector<circuit::Term> a, std::vector<circuit::Term> b,

@@ -1,7 +1,7 @@
-// Attacks on careless clients (docs/PRIVATE_PROVING.md). Each test first has success against a client
-// that leaves out one measure, and then fails against this one. The attacker is operator 1. He guesses
-// the witness, and wins if he learns whether the guess is right. Attacks on the encryption are in
-// services/input_seal/share_attacks_test.cpp.
+// These tests attack careless clients (docs/PRIVATE_PROVING.md). Each attack first succeeds against
+// a client that omits one safeguard, and then fails against the real client. The attacker is
+// operator 1, who guesses the witness and wins by learning whether the guess is right. Attacks on
+// the encryption are in services/input_seal/share_attacks_test.cpp.
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
@@ -37,7 +37,7 @@ Proof careless_combine(const ProvingKey& key, const AnswerBytes& answers, const 
   return {(a * u.inverse()).to_affine(), (shifted_b * u).to_affine(), (c + a * s).to_affine()};
 }
 
-// The sum of all points, each times its wire's value.
+// Returns the sum of each point times the value of its wire.
 template <class Params>
 curve::JacobianPoint<Params> sum_of(const std::vector<curve::AffinePoint<Params>>& points,
                                     const circuit::Witness& w) {
@@ -61,8 +61,8 @@ class Attacks : public testing::Test {
   const AnswerBytes answers_ = answers_to(key_, attempt_);
 };
 
-// The operator adds k delta to A_1 and k B to C_1, where B is that of the guess. The proof stays valid
-// exactly if the guess is right.
+// The operator adds k delta to A_1 and k B to C_1, where B is computed from the guess. The proof
+// stays valid exactly if the guess is right.
 TEST_F(Attacks, NoLineCheck) {
   const auto attacked = [&](const circuit::Witness& guess) {
     const Fr k = Fr::random(random_);
@@ -81,8 +81,8 @@ TEST_F(Attacks, NoLineCheck) {
   EXPECT_FALSE(combine(key_, attempt_, attacked(wrong_guess_.witness)).ok());
 }
 
-// Answers as decimal text have different lengths, which encryption does not hide. The operator derives
-// the answers of the others from his guess, and compares the lengths.
+// Answers in decimal text would have different lengths, which encryption does not hide. The
+// operator derives the other operators' answers from the guess, and compares the lengths.
 TEST_F(Attacks, MessageLengths) {
   const auto decimal_length = [](const Bytes& answer) {
     const auto& [a, b, c] = points_of(answer);
@@ -114,9 +114,9 @@ TEST_F(Attacks, MessageLengths) {
   EXPECT_EQ(bytes_of_share(attempt_), bytes_of_share(attempt_of(wrong_guess_)));
 }
 
-// To save bandwidth, a careless client sends operator 1 only the seed of v_1, and takes u and s from the
-// same generator. Then u A' in the published proof is A of the witness, which the operator can compare
-// with that of his guess.
+// To save bandwidth, a careless client sends operator 1 only the seed of v_1, and takes u and s
+// from the same generator. Then u times the published A is the unblinded A of the witness, which
+// the operator can compare with the A of the guess.
 TEST_F(Attacks, BlindingFromTheSeedOfAShare) {
   const auto recognises = [&](const Proof& published, const Fr& u, const circuit::Witness& guess) {
     return G1::from_affine(published.a) * u == sum_of(key_.a, guess) + key_.verifying.alpha1;
@@ -124,7 +124,8 @@ TEST_F(Attacks, BlindingFromTheSeedOfAShare) {
   constexpr std::uint64_t kSeed = 12345;
   const auto u_and_s_after_share = [&] {
     base::SeededRandom generator(kSeed);
-    for (std::size_t i = 0; i < truth_.witness.size(); ++i) Fr::random(generator);  // v_1
+    // These draws are v_1.
+    for (std::size_t i = 0; i < truth_.witness.size(); ++i) Fr::random(generator);
     const Fr u = Fr::random(generator);
     return std::pair(u, Fr::random(generator));
   };
@@ -134,7 +135,7 @@ TEST_F(Attacks, BlindingFromTheSeedOfAShare) {
   EXPECT_TRUE(recognises(careless, u_and_s_after_share().first, truth_.witness));
   EXPECT_FALSE(recognises(careless, u_and_s_after_share().first, wrong_guess_.witness));
 
-  // All that he has of this client: his share, and rho if his guess is right.
+  // From the real client, the operator knows only v_1, and rho if the guess is right.
   const Proof proof = combine(key_, attempt_, answers_).value();
   const Share& v_1 = attempt_.shares[0];
   for (std::size_t wire = 0; wire < v_1.size(); ++wire) {
@@ -163,12 +164,12 @@ TEST_F(Attacks, TheSameRandomVectorTwice) {
   EXPECT_FALSE(difference_is_visible(attempt_of(truth_), attempt_of(wrong_guess_)));
 }
 
-// Somebody who provides a part of the inputs can choose it so that the witness satisfies the circuit only
-// for some values of the others. Without a check, the client sends shares all the same. Then it sees
-// wrong answers from honest operators, and they see that it tries again.
+// Somebody who provides some of the inputs can choose them so that the witness satisfies the
+// circuit only for certain values of the other inputs. A client that does not check sends shares
+// anyway. It then gets wrong answers from honest operators, and they see it retry.
 TEST_F(Attacks, AWitnessThatDoesNotSatisfyTheCircuit) {
   auto false_witness = circuit::Witness::copy_of(truth_.witness.reveal());
-  false_witness.reveal_mutable()[2] = {5, 0, 0, 0};  // 5 * 7 = 42
+  false_witness.reveal_mutable()[2] = {5, 0, 0, 0};  // This claims that 5 * 7 = 42.
   circuit::ConstraintSystem unchecked = truth_.system;
   unchecked.a = unchecked.b = unchecked.c = {};
   const Attempt careless = split(unchecked, false_witness, random_).value();
@@ -179,9 +180,9 @@ TEST_F(Attacks, AWitnessThatDoesNotSatisfyTheCircuit) {
   EXPECT_EQ(attempt.error().message, "the witness does not satisfy the circuit's constraints");
 }
 
-// A careless client publishes or reports a proof that is not valid. The operator has added D to A_1, so
-// 3 D to A. Then the two sides of the verifier's equation differ by e(3 D, B), where B is that of the
-// witness without blinding.
+// A careless client publishes or reports an invalid proof. The operator has added D to A_1, which
+// adds 3 D to A. The two sides of the verifier's equation then differ by e(3 D, B), where B is the
+// unblinded B of the witness.
 TEST_F(Attacks, ARejectedProofLeavesTheClient) {
   const G1 d = G1::from_affine(curve::g1_generator()) * Fr::random(random_);
   Proof points = points_of(answers_[0]);
@@ -205,8 +206,7 @@ TEST_F(Attacks, ARejectedProofLeavesTheClient) {
   EXPECT_TRUE(recognises(truth_.witness));
   EXPECT_FALSE(recognises(wrong_guess_.witness));
 
-  // This client has nothing to publish: the result is an error, with the same text for all checks
-  // (client_test.cpp).
+  // The real client returns only an error, whose text is the same for all checks (client_test.cpp).
   EXPECT_EQ(code_of(combine(key_, attempt_, attacked)), ErrorCode::data_loss);
 }
 

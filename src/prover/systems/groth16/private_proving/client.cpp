@@ -15,8 +15,7 @@ using base::Secret;
 using curve::G1;
 using curve::G2;
 
-// Draws from `source` in blocks. A call of SystemRandom takes microseconds, and there is one for each
-// wire.
+// Draws from `source` in blocks, because a call of SystemRandom per wire would take microseconds.
 class RandomInBlocks final : public base::Random {
  public:
   explicit RandomInBlocks(base::Random& source) : source_(source) {}
@@ -38,14 +37,14 @@ class RandomInBlocks final : public base::Random {
   std::size_t used_ = kBlockBytes;
 };
 
-// f(1), f(2) and f(3) of a polynomial f whose values are points.
+// The values f(1), f(2) and f(3) of a polynomial f whose values are points.
 template <class Point>
 struct Values {
   Point at_1, at_2, at_3;
 
-  // Whether the degree of f can be 1.
+  // Returns whether the values fit a polynomial of degree at most 1.
   [[nodiscard]] bool on_a_line() const { return at_1 + at_3 == at_2.doubled(); }
-  // f(0) = 3 f(1) - 3 f(2) + f(3), if the degree is at most 2.
+  // Returns f(0), which is 3 f(1) - 3 f(2) + f(3) if the degree is at most 2.
   [[nodiscard]] Point at_0() const {
     const Point difference = at_1 + -at_2;
     return difference.doubled() + difference + at_3;

@@ -88,7 +88,7 @@ TEST(Split, MakesNewSharesOnALineThroughTheWitness) {
   }
 }
 
-// One mask for two wires would reveal their difference. The masks take several blocks of random bytes.
+// One mask for two wires would reveal their difference. The masks span several random blocks.
 TEST(Split, MasksEachWireWithItsOwnDraw) {
   const groth16::SyntheticCircuit made = groth16::synthetic_circuit(400, 1);
   base::SeededRandom random(1), same(1);
@@ -149,7 +149,7 @@ TEST_F(Combine, RefusesEveryChangedByte) {
   }
 }
 
-// Points that pass every check of a single answer.
+// These wrong points pass every check that looks at a single answer.
 TEST_F(Combine, RefusesEveryOtherPoint) {
   using curve::G1, curve::G2;
   const auto other = [](const auto& point, const auto& generator) {
@@ -180,7 +180,7 @@ TEST_F(Combine, RefusesPointsOutsideOfG2) {
   base::SeededRandom random(1);
   const auto outside = curve::G2::from_affine(curve::curve_point(random));
   AnswerBytes answers = right_;
-  for (Bytes& answer : answers) {  // the points stay on a line
+  for (Bytes& answer : answers) {  // The points stay on a line.
     Proof points = points_of(answer);
     points.b = (outside + points.b).to_affine();
     answer = bytes_of(points);
@@ -219,11 +219,11 @@ TEST_F(Combine, RefusesOperatorsInAnotherOrder) {
   expect_wrong({first, third, second}, "2 and 3");
   expect_wrong({second, third, first}, "all");
   expect_wrong({first, first, third}, "1 twice");
-  // Still on a line, but in the other direction. Only the proof shows it.
+  // These points are still on a line, in the opposite direction, so only verification fails.
   expect_wrong({third, second, first}, "1 and 3");
 }
 
-// Of an earlier attempt for the same witness, of another witness, and of another circuit.
+// The answers belong to an earlier attempt with this witness, another witness, and another circuit.
 TEST_F(Combine, RefusesAnswersToOtherShares) {
   const Instance other = two_times_21();
   Instance square = six_times_seven();

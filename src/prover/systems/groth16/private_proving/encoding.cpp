@@ -13,7 +13,7 @@ using field::Uint256;
 
 static_assert(sizeof(Uint256) == Fr::kBytes && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__);
 
-// The eight coordinates, in the order of their bytes.
+// Returns the eight coordinates in the order in which they are serialized.
 std::array<Fq*, kAnswerBytes / Fq::kBytes> coordinates_of(groth16::Proof& points) {
   auto& [a, b, c] = points;
   return {&a.x, &a.y, &b.x.c0, &b.x.c1, &b.y.c0, &b.y.c1, &c.x, &c.y};

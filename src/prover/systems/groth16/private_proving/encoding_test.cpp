@@ -33,7 +33,7 @@ TEST(ShareEncoding, RefusesOtherSizesAndLargerNumbers) {
   EXPECT_EQ(code_of(read_share(write_share(unreduced).reveal())), ErrorCode::invalid_argument);
 }
 
-// The generators and infinity: the coordinates of EIP-197 in the order of the format.
+// The points are the two generators, with the coordinates of EIP-197, and infinity.
 TEST(AnswerEncoding, HasTheCoordinatesInOrder) {
   const std::string g1 =
       "0100000000000000000000000000000000000000000000000000000000000000"
@@ -61,7 +61,7 @@ TEST(AnswerEncoding, RefusesOtherSizesAndWrongPoints) {
     base::Bytes off_curve = bytes;
     off_curve[i] ^= 4;
     EXPECT_EQ(code_of(read_answer(off_curve)), ErrorCode::invalid_argument) << i;
-    // The same element of the field as a number that is not below q.
+    // Adding q gives an unreduced encoding of the same field element.
     base::Bytes unreduced = bytes;
     std::uint64_t carry = 0;
     for (std::size_t limb = 0; limb < 4; ++limb) {

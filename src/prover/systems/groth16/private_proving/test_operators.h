@@ -4,7 +4,7 @@
 #include "prover/systems/groth16/private_proving/client.h"
 #include "prover/systems/groth16/test_circuits.h"
 
-// Honest operators for tests, and the points that attacks need.
+// This header simulates honest operators for tests, and gives attacks access to their points.
 namespace zkp::prover::private_proving {
 
 using groth16::kernels;
@@ -22,7 +22,7 @@ inline Attempt attempt_of(const groth16::Instance& instance) {
   return split(instance.system, instance.witness, random).value();
 }
 
-// What an operator sends for the bytes of a share.
+// Returns the bytes that an operator sends in answer to a share.
 inline base::Bytes answer_to(const groth16::ProvingKeyView& key, const Share& share) {
   base::SystemRandom random;
   const Share received = read_share(write_share(share).reveal()).value();
@@ -55,7 +55,7 @@ inline base::Bytes bytes_of(const Proof& points) {
 inline groth16::Instance six_times_seven() { return groth16::multiplication(6, 7); }
 inline groth16::Instance two_times_21() { return groth16::multiplication(2, 21); }
 
-// What operator 1 knows if the witness is `guess`: rho = v_1 - w, and so each v_x.
+// Returns the share v_x that operator 1 can derive, through rho = v_1 - w, if w is `guess`.
 inline Share guessed_share(const Share& v_1, const circuit::Witness& guess, std::uint64_t x) {
   Share share(guess.size());
   for (std::size_t wire = 0; wire < guess.size(); ++wire) {

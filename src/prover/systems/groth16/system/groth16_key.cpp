@@ -111,7 +111,7 @@ base::Status Groth16Key::prepare(std::optional<base::ByteView> constraints,
                                  base::ArrayWriter& out) const {
   std::optional<circuit::SparseMatrix> c;
   if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
-  // While the matrix is read, and with what is derived from it, it can be three times as large.
+  // Reading the matrix and deriving data from it can take three times the size of the file.
   if (constraints && 3 * constraints->size() <= memory_bytes) {
     ZKP_TRY(c, formats::read_r1cs_matrix_c(*constraints));
   }

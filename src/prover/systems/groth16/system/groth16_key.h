@@ -10,9 +10,10 @@
 
 namespace zkp::prover::groth16 {
 
+// A loaded Groth16 key, which proves with a cache of precomputed points if it has a correct one.
 class Groth16Key final : public StepwiseKey {
  public:
-  // REQUIRES: `key` refers to `file`, which outlives this.
+  // REQUIRES: `key` refers to `file`, which outlives this object.
   Groth16Key(ProvingKeyView key, base::ByteView file) : key_(std::move(key)), file_(file) {}
 
   [[nodiscard]] std::uint32_t wire_count() const override { return key_.wire_count; }
@@ -43,7 +44,7 @@ class Groth16Key final : public StepwiseKey {
   mutable std::mutex cache_mutex_;
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;
-  // Preparing the verifying key pays from the second proof on.
+  // The verifying key is precomputed for the second proof, because that does not pay for just one.
   mutable std::atomic<bool> is_used_ = false;
   mutable std::mutex preparing_;
   mutable std::optional<PreparedVerifyingKey> prepared_;
