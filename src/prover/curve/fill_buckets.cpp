@@ -33,9 +33,11 @@ std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t
   return groups;
 }
 
+}  // namespace
+
 template <class Params>
-void add_groups(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
-                std::span<const AffinePoint<Params>> points, const FillOptions& options) {
+void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
+                  std::span<const AffinePoint<Params>> points, const FillOptions& options) {
   std::mutex shared_bucket;
   const auto add_group = [&](const Group& group) {
     BucketAdder<Params>& adder = options.buffers.adder<Params>();
@@ -60,14 +62,6 @@ void add_groups(std::span<AffinePoint<Params>> buckets, const SortedEntries& sor
       if (!options.stop.stop_requested()) add_group(groups[i]);
     });
   });
-}
-
-}  // namespace
-
-template <class Params>
-void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
-                  std::span<const AffinePoint<Params>> points, const FillOptions& options) {
-  add_groups<Params>(buckets, sorted, points, options);
 }
 
 template void fill_buckets(std::span<G1Affine>, const SortedEntries&, std::span<const G1Affine>,

@@ -9,11 +9,7 @@ namespace {
 using field::Uint256;
 
 const backend::Kernels& kernels() {
-  static const backend::Kernels& kChosen =
-      *backend::choose_kernels(backend::detect_cpu(), std::getenv("ZKP_KERNELS") == nullptr
-                                                          ? ""
-                                                          : std::getenv("ZKP_KERNELS"))
-           .value();
+  static const backend::Kernels& kChosen = *backend::choose_kernels().value();
   return kChosen;
 }
 

@@ -48,20 +48,9 @@ Fq12 random_fq12(std::uint64_t seed) {
   return {fq6(), fq6()};
 }
 
-// These are the cofactor 2 q - r of BN254's twist, and its quotient by its smallest prime factor.
+// This is the cofactor 2 q - r of BN254's twist.
 constexpr field::Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
                                       0x30644e72e131a029};
-constexpr field::Uint256 kCofactorBy10069 = {0x6c3cd334915f1659, 0x207142f7671af448,
-                                             0x9e28bcf65b5681da, 0x00013af7a58fce69};
-
-G2Affine of_order_10069() {
-  base::SeededRandom random(1);
-  while (true) {
-    const G2 point =
-        G2::from_affine(curve_point(random)).times(Fr::kModulus).times(kCofactorBy10069);
-    if (!point.is_infinity()) return point.to_affine();
-  }
-}
 
 Fq12 from_decimals(const std::array<const char*, 12>& text) {
   std::array<Fq, 12> c;
@@ -199,7 +188,7 @@ TEST_P(EveryBackendPairs, ManyPairsNeedSeveralCalls) {
 TEST_P(EveryBackendPairs, TheLoopTellsWhetherAPointIsInTheSubgroup) {
   base::SeededRandom random(1);
   const G2Affine anywhere = curve_point(random);
-  const G2Affine of_small_order = of_order_10069();
+  const G2Affine of_small_order = point_of_order_10069(random);
   ASSERT_FALSE(is_in_subgroup(anywhere) || is_in_subgroup(of_small_order));
   for (std::size_t place = 0; place < 9; ++place) {
     std::vector<PointPair> pairs(9, {g1_generator(), g2_generator()});

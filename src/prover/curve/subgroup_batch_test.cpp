@@ -6,21 +6,11 @@
 namespace zkp::prover::curve {
 namespace {
 
-// Returns a point of order 10069, the smallest prime factor of the cofactor of BN254's twist.
-G2Affine point_of_least_order(base::Random& random) {
-  constexpr field::Uint256 kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
-                                    0x13af7a58fce69};  // (2 q - r) / 10069
-  while (true) {
-    const G2 cleared = G2::from_affine(curve_point(random)).times(Fr::kModulus).times(kRest);
-    if (!cleared.is_infinity()) return cleared.to_affine();
-  }
-}
-
 TEST(AllInSubgroup, SeesOnePointAmongMany) {
   base::SeededRandom random(1);
   std::vector<Fr> scalars(300);
   for (Fr& scalar : scalars) scalar = Fr::random(random);
-  const G2Affine small = point_of_least_order(random);
+  const G2Affine small = point_of_order_10069(random);
   ASSERT_TRUE((G2::from_affine(small).times({10069, 0, 0, 0})).is_infinity());
   for (const backend::KernelsChoice& choice : backend::all_kernels()) {
     if (!choice.runs) continue;

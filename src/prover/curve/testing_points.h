@@ -57,4 +57,14 @@ inline G2Affine curve_point(base::Random& random) {
   }
 }
 
+// Returns a point of order 10069, the smallest prime factor of the cofactor of BN254's twist.
+inline G2Affine point_of_order_10069(base::Random& random) {
+  constexpr field::Uint256 kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
+                                    0x13af7a58fce69};  // (2 q - r) / 10069
+  while (true) {
+    const G2 point = G2::from_affine(curve_point(random)).times(Fr::kModulus).times(kRest);
+    if (!point.is_infinity()) return point.to_affine();
+  }
+}
+
 }  // namespace zkp::prover::curve

@@ -19,13 +19,6 @@ using base::ErrorCode;
 // Tests try this many random systems, each with its own setup.
 constexpr std::uint64_t kRounds = 10;
 
-ProvingKey key_of(const circuit::ConstraintSystem& system, std::uint64_t seed = 1) {
-  base::SeededRandom random(seed);
-  auto key = setup(system, {.kernels = kernels(), .random = random});
-  ZKP_ASSERT(key.ok());
-  return *std::move(key);
-}
-
 Proof proof_of(const ProvingKey& key, const circuit::Witness& witness, std::uint64_t seed = 1) {
   base::SeededRandom random(seed);
   const auto proof = prove(key, witness, {.kernels = kernels(), .random = random});

@@ -1,20 +1,21 @@
 #pragma once
 
 #include <array>
-#include <cstdlib>
 
 #include "base/random.h"
 #include "prover/poly/domain.h"
 #include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/trapdoor.h"
 
-// This header has circuits and trapdoors for tests and benchmarks.
+// This header has circuits, keys and trapdoors for tests and benchmarks.
 namespace zkp::prover::groth16 {
 
 // Returns the fastest backend, or the backend that ZKP_KERNELS names.
-inline const backend::Kernels& kernels() {
-  const char* const name = std::getenv("ZKP_KERNELS");
-  return **backend::choose_kernels(backend::detect_cpu(), name == nullptr ? "" : name);
+inline const backend::Kernels& kernels() { return **backend::choose_kernels(); }
+
+inline ProvingKey key_of(const circuit::ConstraintSystem& system, std::uint64_t seed = 1) {
+  base::SeededRandom random(seed);
+  return setup(system, {.kernels = kernels(), .random = random}).value();
 }
 
 template <class T>

@@ -32,7 +32,7 @@ Proof answer(const ProvingKey& key, const circuit::Witness& share, const Prepare
 // Expects the plain key's results from preparations with random long wires and table widths.
 void expect_same_points(const Instance& made, std::uint64_t seed, const backend::Kernels& backend) {
   base::SeededRandom random(seed);
-  const ProvingKey key = test_key(made.system);
+  const ProvingKey key = key_of(made.system);
   const Proof plain = unblinded(key, made.witness, nullptr);
   circuit::Witness share(made.witness.size());
   for (field::Uint256& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
@@ -93,7 +93,7 @@ struct PreparedChain : testing::Test {
     return made;
   }
   static const ProvingKey& key() {
-    static const ProvingKey made = test_key(chain().system);
+    static const ProvingKey made = key_of(chain().system);
     return made;
   }
 
@@ -190,7 +190,7 @@ TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
   add_row({{11, one}}, {{12, one}}, {{13, one}});  // This is the AND of two bits.
   add_row({{11, one}}, {{10, one}}, {{14, one}});  // A bit selects a long value.
   system.wire_count = 15;
-  const Structure structure = structure_of(test_key(system), &system.c).value();
+  const Structure structure = structure_of(key_of(system), &system.c).value();
   for (std::size_t wire = 0; wire < system.wire_count; ++wire) {
     EXPECT_EQ(structure.is_long[wire], (wire >= 1 && wire <= 10) || wire == 14) << wire;
   }

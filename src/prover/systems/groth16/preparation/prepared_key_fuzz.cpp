@@ -10,7 +10,7 @@ using namespace zkp::prover::groth16;  // NOLINT
 // position and a new value. Any accepted key must give either the right proof or an invalid one.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const Instance kMade = power_chain(1);
-  static const ProvingKey kKey = test_key(kMade.system);
+  static const ProvingKey kKey = key_of(kMade.system);
   base::SeededRandom random(1);
   const auto stored = [&](Quotient quotient) {
     const Structure structure = structure_of(kKey, &kMade.system.c).value();

@@ -4,13 +4,8 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/test_circuits.h"
 
-// This header has the keys and circuits for the tests of this folder.
+// This header supports the tests of this folder.
 namespace zkp::prover::groth16 {
-
-inline ProvingKey test_key(const circuit::ConstraintSystem& system) {
-  base::SeededRandom random(1);
-  return setup(system, {.kernels = kernels(), .random = random}).value();
-}
 
 // A prepared key that has been serialized and read back.
 struct Stored {

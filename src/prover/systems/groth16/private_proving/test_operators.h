@@ -8,14 +8,10 @@
 namespace zkp::prover::private_proving {
 
 using groth16::kernels;
+using groth16::key_of;
 using groth16::Proof;
 using groth16::ProvingKey;
 using AnswerBytes = std::array<base::Bytes, kOperators>;
-
-inline ProvingKey key_of(const circuit::ConstraintSystem& system, std::uint64_t seed = 1) {
-  base::SeededRandom random(seed);
-  return groth16::setup(system, {.kernels = kernels(), .random = random}).value();
-}
 
 inline Attempt attempt_of(const groth16::Instance& instance) {
   base::SystemRandom random;
