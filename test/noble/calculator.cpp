@@ -179,8 +179,8 @@ class Calculator {
       return final_exponentiation(miller_loop_of_many(pairs, kernels()).value);
     });
     add("pairing_prepared", [](G1Affine a, G2Affine b) {
-      const PreparedG2 lines = prepare(b);
-      const PreparedPair pair[] = {{G1::from_affine(a), &lines}};
+      const PrecomputedG2 lines = precompute(b);
+      const PrecomputedPair pair[] = {{G1::from_affine(a), &lines}};
       return final_exponentiation(miller_loop({}, pair).value);
     });
     add("pairs_in_subgroup",

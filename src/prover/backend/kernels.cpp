@@ -69,8 +69,8 @@ std::string names() {
 // programs do not disturb the result. `candidate` may take a quarter longer than `baseline`: where
 // both take the same time, as on Skylake, a proof with vectors is 1.3 times as fast, as it converts
 // less.
-bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
-                            const FieldKernels<field::Fq>& other) {
+bool multiplies_fast_enough(const FieldKernels<field::Fq>& candidate,
+                            const FieldKernels<field::Fq>& baseline) {
   using Clock = std::chrono::steady_clock;
   std::array<field::Fq, 64> values;
   values.fill(field::Fq::one());
@@ -79,13 +79,13 @@ bool multiplies_fast_enough(const FieldKernels<field::Fq>& one,
     kernels.multiply(values.data(), values.data(), values.data(), values.size());
     return Clock::now() - start;
   };
-  Clock::duration shortest = time(one);
-  Clock::duration other_shortest = time(other);
+  Clock::duration shortest = time(candidate);
+  Clock::duration baseline_shortest = time(baseline);
   for (int i = 0; i < 50; ++i) {
-    shortest = std::min(shortest, time(one));
-    other_shortest = std::min(other_shortest, time(other));
+    shortest = std::min(shortest, time(candidate));
+    baseline_shortest = std::min(baseline_shortest, time(baseline));
   }
-  return 4 * shortest < 5 * other_shortest;
+  return 4 * shortest < 5 * baseline_shortest;
 }
 #endif
 

@@ -27,7 +27,7 @@ Operands<Field> next_operands(FuzzInput& input) {
     case 0:
       return {x, y, z};
     case 1:
-      return {odd_one(x), other_factor(odd_one(x), y.limb), z};  // y is the lower half of a * b.
+      return {make_odd(x), other_factor(make_odd(x), y.limb), z};  // y is the lower half of a * b.
     case 2:
       return {x, y * x.inverse(), z};  // a * b = y
     case 3:

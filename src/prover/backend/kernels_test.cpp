@@ -195,7 +195,7 @@ void EveryBackend::check_extreme_limbs() {
     for (const Field& other : extremes) {
       a.push_back(one);
       b.push_back(other);
-      a.push_back(odd_one(one));
+      a.push_back(make_odd(one));
       b.push_back(other_factor(a.back(), other.limb));
     }
   }
@@ -207,7 +207,7 @@ void EveryBackend::check_extreme_limbs() {
 
 TEST(OtherFactor, GivesTheWantedProduct) {
   const Uint256 wanted = {~0ULL, 0, ~0ULL, 0x0123456789abcdef};
-  const Fq a = odd_one(Fq{Fq::kRSquared});
+  const Fq a = make_odd(Fq{Fq::kRSquared});
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[2], wanted[2]);
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[0], wanted[0]);
 }
@@ -283,7 +283,7 @@ TEST(ChooseKernels, TakesTheFastestThatRuns) {
   EXPECT_EQ(*choose_kernels(kEverything, ""), all_kernels().back().kernels);
 }
 
-TEST(ChooseKernels, TakesTheNamedOne) {
+TEST(ChooseKernels, TakesTheNamedBackend) {
   for (const KernelsChoice& choice : all_kernels()) {
     EXPECT_EQ(*choose_kernels(kEverything, choice.kernels->name), choice.kernels);
   }

@@ -52,7 +52,7 @@ Field other_factor(const Field& a, const field::Uint256& product) {
 
 // Returns `element` if it is odd, and another odd element otherwise.
 template <class Field>
-Field odd_one(const Field& element) {
+Field make_odd(const Field& element) {
   if (element.limb[0] % 2 != 0) return element;
   return element.is_zero() ? Field{{1, 0, 0, 0}} : -element;
 }

@@ -41,7 +41,7 @@ class ArrayAdder final : public BatchAdder<Params> {
       const std::uint8_t negate = batch.negate[i];
       const Affine& a = *batch.a[i];
       const Affine& b = *batch.b[i];
-      prepare(batch.out[i], {a.x, negated_if((negate & kNegateA) != 0, a.y)},
+      enqueue(batch.out[i], {a.x, negated_if((negate & kNegateA) != 0, a.y)},
               {b.x, negated_if((negate & kNegateB) != 0, b.y)});
     }
     finish();
@@ -57,7 +57,7 @@ class ArrayAdder final : public BatchAdder<Params> {
     Affine sum;
   };
 
-  void prepare(Affine* out, const Affine& a, const Affine& b) {
+  void enqueue(Affine* out, const Affine& a, const Affine& b) {
     Coordinate run = b.x - a.x;
     Coordinate rise = b.y - a.y;
     if (run.is_zero() || a.is_infinity() || b.is_infinity()) [[unlikely]] {

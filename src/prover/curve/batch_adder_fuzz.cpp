@@ -88,8 +88,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace zkp::prover;
   using namespace curve;
   static const std::vector<const backend::Kernels*> kTested = backend::tested_kernels();
-  static const auto kG1Multiples = points_that_meet(g1_generator());
-  static const auto kG2Multiples = points_that_meet(g2_generator());
+  static const auto kG1Multiples = colliding_points(g1_generator());
+  static const auto kG2Multiples = colliding_points(g2_generator());
   FuzzInput input({data, size});
   const unsigned settings = input.byte();
   const Batch<G1Params> g1(input, kG1Multiples);

@@ -9,7 +9,7 @@ namespace {
 
 // Grows the buffer in large steps, because new memory must be cleared and old memory wiped.
 template <class T>
-T* room_for(std::size_t count, base::SecretVector<T>& buffer) {
+T* grow_to(std::size_t count, base::SecretVector<T>& buffer) {
   if (buffer.size() < count) buffer = base::SecretVector<T>(std::bit_ceil(count));
   return buffer.reveal_mutable().data();
 }
@@ -45,16 +45,16 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
   adder_.flush();
 }
 
-// Sorts the buckets by counting. All buckets with at least kMany entries count as equally large.
+// Sorts the buckets by counting. All buckets with at least kMaxSize entries count as equally large.
 template <class Params>
 void BucketAdder<Params>::order_by_size(std::span<const std::uint32_t> start) {
-  constexpr std::uint32_t kMany = 64;
-  std::array<std::uint32_t, kMany + 2> place{};  // This is the next position for each size.
+  constexpr std::uint32_t kMaxSize = 64;
+  std::array<std::uint32_t, kMaxSize + 2> place{};  // This is the next position for each size.
   const auto size_of = [&](std::size_t bucket) {
-    return std::min(start[bucket + 1] - start[bucket], kMany);
+    return std::min(start[bucket + 1] - start[bucket], kMaxSize);
   };
   bucket_count_ = start.size() - 1;
-  std::uint32_t* const order = room_for(bucket_count_, order_);
+  std::uint32_t* const order = grow_to(bucket_count_, order_);
   for (std::size_t i = 0; i < bucket_count_; ++i) ++place[size_of(i) + 1];
   std::partial_sum(place.begin(), place.end(), place.begin());
   for (std::uint32_t i = 0; i < bucket_count_; ++i) order[place[size_of(i)]++] = i;
@@ -65,8 +65,8 @@ void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
                                     std::span<const Entry> entries,
                                     std::span<const Affine> points) {
   order_by_size(start);
-  Unfinished* unfinished = room_for(bucket_count_, unfinished_);
-  Affine* out = room_for((start.back() - start.front()) / 2, buffer_);
+  Unfinished* unfinished = grow_to(bucket_count_, unfinished_);
+  Affine* out = grow_to((start.back() - start.front()) / 2, buffer_);
   for (const std::uint32_t bucket : order_.reveal().first(bucket_count_)) {
     const std::uint32_t pairs = (start[bucket + 1] - start[bucket]) / 2;
     if (pairs == 0) continue;
@@ -86,7 +86,7 @@ void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
 template <class Params>
 void BucketAdder<Params>::add_pairs_of_buffer() {
   const Affine* from = buffer_.reveal().data();
-  Affine* out = room_for(buffer_.size(), next_);
+  Affine* out = grow_to(buffer_.size(), next_);
   for (auto& [bucket, count] : unfinished_.reveal_mutable().first(unfinished_count_)) {
     for (std::uint32_t i = count / 2; i > 0; --i, from += 2) adder_.add(out++, from[0], from[1]);
     if (count % 2 != 0) *out++ = *from++;
@@ -105,8 +105,8 @@ base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
     std::span<const Affine> buckets, std::size_t log) {
   const std::size_t rows = buckets.size() >> log;
   const std::size_t max_bits = std::max(buckets.size() / 4, (log + 1) * rows);
-  Affine* halved = room_for(buckets.size() / 2 + max_bits, buffer_);
-  Affine* held = room_for(buckets.size() / 4 + max_bits, next_);
+  Affine* halved = grow_to(buckets.size() / 2 + max_bits, buffer_);
+  Affine* held = grow_to(buckets.size() / 4 + max_bits, next_);
   Affine* next = halved + buckets.size() / 2;
   Affine* old = held + buckets.size() / 4;
   std::size_t bit_count = 0;

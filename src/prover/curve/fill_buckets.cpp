@@ -38,7 +38,7 @@ std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t
 template <class Params>
 void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
                   std::span<const AffinePoint<Params>> points, const FillOptions& options) {
-  std::mutex shared_bucket;
+  std::mutex bucket_mutex;
   const auto add_group = [&](const Group& group) {
     BucketAdder<Params>& adder = options.buffers.adder<Params>();
     if (group.bucket_count != 1) {
@@ -51,7 +51,7 @@ void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& s
     const std::uint32_t start[] = {group.first_entry, group.first_entry + group.entry_count};
     AffinePoint<Params> sum;
     adder.add_entries(start, sorted.entries.reveal(), points, {&sum, 1}, true);
-    const std::scoped_lock lock(shared_bucket);
+    const std::scoped_lock lock(bucket_mutex);
     AffinePoint<Params>& bucket = buckets[group.first_bucket];
     bucket = (JacobianPoint<Params>::from_affine(bucket) + sum).to_affine();
   };

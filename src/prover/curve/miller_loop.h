@@ -14,15 +14,15 @@ using field::MonicLine;
 
 // The precomputed line functions of a fixed point of G2. Each is divided by its constant term, so
 // that its value at a point (x, y) of G1 is 1 + slope * x / y * w + offset / y * w^3.
-struct PreparedG2 {
+struct PrecomputedG2 {
   std::vector<MonicLine> lines;
 };
 // REQUIRES: The point is in G2.
-PreparedG2 prepare(const G2Affine& point);
+PrecomputedG2 precompute(const G2Affine& point);
 
-struct PreparedPair {
+struct PrecomputedPair {
   G1 g1;
-  const PreparedG2* g2;
+  const PrecomputedG2* g2;
 };
 
 struct MillerLoop {
@@ -36,7 +36,7 @@ struct MillerLoop {
 // contains infinity contributes 1. The subgroup check of `pairs` is a by-product.
 // REQUIRES: All points are on their curves.
 MillerLoop miller_loop(std::span<const PointPair> pairs,
-                       std::span<const PreparedPair> prepared = {});
+                       std::span<const PrecomputedPair> precomputed = {});
 
 // Works like miller_loop(), but is faster for many pairs if the backend has a PairingKernel.
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::Kernels& kernels);

@@ -158,7 +158,7 @@ TYPED_TEST(MsmTest, AgreesWithNaiveOnRandomInputsOfEveryClassOfSize) {
 }
 
 // The points are known multiples of the generator, so the result is known too.
-TYPED_TEST(MsmTest, OfManyPointsIsExact) {
+TYPED_TEST(MsmTest, IsExactForManyPoints) {
   using Point = JacobianPoint<TypeParam>;
   base::SeededRandom random(11);
   std::vector<Fr> logarithms(5000);
@@ -175,7 +175,7 @@ TYPED_TEST(MsmTest, OfManyPointsIsExact) {
   EXPECT_TRUE(every_backend_gives(sum, Point::from_affine(generator<TypeParam>()) * want));
 }
 
-TYPED_TEST(MsmTest, OfOneLongBucketIsExact) {
+TYPED_TEST(MsmTest, IsExactForOneLongBucket) {
   using Point = JacobianPoint<TypeParam>;
   const Point unit = Point::from_affine(generator<TypeParam>());
   for (const Uint256& scalar : {Uint256{1, 0, 0, 0}, Uint256{77, 0, 0, 0}, minus_small(1)}) {
@@ -211,7 +211,7 @@ TYPED_TEST(MsmTest, ReadsPointsAtAnyAddressInChunks) {
   EXPECT_EQ(*sum, JacobianPoint<TypeParam>::from_affine(generator<TypeParam>()) * want);
 }
 
-TYPED_TEST(MsmTest, OfNothingIsInfinity) {
+TYPED_TEST(MsmTest, EmptySumIsInfinity) {
   const Case<TypeParam> empty;
   EXPECT_TRUE(every_backend_gives(empty, JacobianPoint<TypeParam>::infinity()));
   Case<TypeParam> zeros;
@@ -317,7 +317,7 @@ AffinePoint<Params> sum_for_known_answer() {
 }
 
 // Points are added in chunks of 8 MiB.
-TEST(Msm, ReportsProgressOfLargeOnes) {
+TEST(Msm, ReportsProgressForLargeInputs) {
   constexpr std::size_t kCount = 140'000;
   const std::vector<G1Affine> points(kCount, g1_generator());
   const std::vector<Uint256> scalars(kCount, Uint256{3, 0, 0, 0});
@@ -347,7 +347,7 @@ TEST(Msm, ReadsNoFurtherPointsAfterAStop) {
 }
 
 // The expected value is from G1.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
-TEST(Msm, InG1IsThatOfFfjavascript) {
+TEST(Msm, MatchesFfjavascriptInG1) {
   const G1Affine sum = sum_for_known_answer<G1Params>();
   EXPECT_EQ(sum.x.to_decimal(),
             "19289880585139708613478975660722884227642343995124599542800656078264892419077");
@@ -356,7 +356,7 @@ TEST(Msm, InG1IsThatOfFfjavascript) {
 }
 
 // The expected value is from G2.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
-TEST(Msm, InG2IsThatOfFfjavascript) {
+TEST(Msm, MatchesFfjavascriptInG2) {
   const G2Affine sum = sum_for_known_answer<G2Params>();
   EXPECT_EQ(sum.x.c0.to_decimal(),
             "18461063406876912429193186808367892379677880356850177001013308051378153478897");

@@ -17,7 +17,7 @@ template <>
 struct Parts<G1Params> {
   static constexpr std::size_t kCount = 2, kDigits = 128;
   static constexpr int kDigitWidth = 5;
-  static std::array<HalfScalar, kCount> of(const Fr& factor) {
+  static std::array<HalfScalar, kCount> decompose(const Fr& factor) {
     const HalfScalars halves = split(factor);
     return {halves.first, halves.second};
   }
@@ -28,7 +28,9 @@ template <>
 struct Parts<G2Params> {
   static constexpr std::size_t kCount = 4, kDigits = 66;
   static constexpr int kDigitWidth = 4;
-  static std::array<HalfScalar, kCount> of(const Fr& factor) { return split_in_four(factor); }
+  static std::array<HalfScalar, kCount> decompose(const Fr& factor) {
+    return split_in_four(factor);
+  }
   static G2Affine base(std::size_t part, const G2Affine& earlier) {
     return part == 2 ? frobenius(earlier) : times_lambda(earlier);
   }
@@ -57,7 +59,7 @@ Multiplier<Params>::Chain Multiplier<Params>::chain_of(const Fr& factor) {
   using Split = Parts<Params>;
   static_assert(Split::kCount * kMultiples<Params> == kTablePoints);
   constexpr int kHalfPeriod = 1 << (Split::kDigitWidth - 1);
-  const auto parts = Split::of(factor);
+  const auto parts = Split::decompose(factor);
   std::array<std::array<std::uint8_t, Split::kCount>, Split::kDigits> additions{};  // 0 is no step.
   std::size_t digits = 0;
   Chain chain{};

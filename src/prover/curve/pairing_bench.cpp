@@ -33,10 +33,10 @@ BENCHMARK(final_exponentiation_alone)->Unit(benchmark::kMicrosecond);
 // Measures one ordinary pair together with a given number of precomputed pairs.
 void miller_loop_alone(benchmark::State& state) {
   const std::vector<PointPair> pairs = pairs_of(1);
-  const PreparedG2 point = prepare(pairs[0].g2);
-  const std::vector<PreparedPair> prepared(static_cast<std::size_t>(state.range(0)),
-                                           {G1::from_affine(pairs[0].g1), &point});
-  for (auto _ : state) benchmark::DoNotOptimize(miller_loop(pairs, prepared));
+  const PrecomputedG2 point = precompute(pairs[0].g2);
+  const std::vector<PrecomputedPair> precomputed(static_cast<std::size_t>(state.range(0)),
+                                                 {G1::from_affine(pairs[0].g1), &point});
+  for (auto _ : state) benchmark::DoNotOptimize(miller_loop(pairs, precomputed));
 }
 BENCHMARK(miller_loop_alone)->Arg(0)->Arg(2)->Unit(benchmark::kMicrosecond);
 

@@ -42,7 +42,7 @@ void check(std::span<const PointPair> pairs, std::span<const ShortScalar> scalar
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::prover::curve;
-  static const auto kMultiples = points_that_meet(g2_generator());
+  static const auto kMultiples = colliding_points(g2_generator());
   std::vector<PointPair> pairs;
   std::vector<ShortScalar> scalars;
   for (; size >= kBytes && pairs.size() < kMax; data += kBytes, size -= kBytes) {

@@ -49,8 +49,8 @@ struct OnePair {
   Fq2 three_b;
   MultipleOf<Fq2> multiple;
 
-  OnePair(const LanePair& of, const Fq2& b) : pair(of), three_b(b) {
-    const auto [x, y] = std::bit_cast<G2Affine>(of.addends[0]);
+  OnePair(const LanePair& lane_pair, const Fq2& b) : pair(lane_pair), three_b(b) {
+    const auto [x, y] = std::bit_cast<G2Affine>(lane_pair.addends[0]);
     multiple = {x, y, Fq2::one()};
   }
   [[nodiscard]] Line at_g1(const Line& line) const {
@@ -79,7 +79,7 @@ INSTANTIATE_TEST_SUITE_P(Kernels, EveryPairingKernel, testing::ValuesIn(backend:
 
 // The steps are arithmetic in Fq2 and do not need points of the curve. So the test can use the
 // extreme values that would overflow a lane.
-TEST_P(EveryPairingKernel, LanesAreLoopsOneByOne) {
+TEST_P(EveryPairingKernel, EachLaneMatchesASingleLoop) {
   EXPECT_TRUE(rc::check([this](const std::array<std::uint8_t, 4>& /*more cases*/) {
     const Fq2 three_b = any_fq2();
     std::vector<LanePair> pairs(kPairingLanes);

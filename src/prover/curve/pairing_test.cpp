@@ -59,7 +59,7 @@ Fq12 from_decimals(const std::array<const char*, 12>& text) {
 }
 
 // The expected value is from Gt.toObject(pairing(G1.g, G2.g)) of ffjavascript 0.3.1.
-TEST(Pairing, OfTheGeneratorsIsThatOfFfjavascript) {
+TEST(Pairing, MatchesFfjavascriptForTheGenerators) {
   const Fq12 want = from_decimals(
       {"17264119758069723980713015158403419364912226240334615592005620718956030922389",
        "1300711225518851207585954685848229181392358478699795190245709208408267917898",
@@ -77,7 +77,7 @@ TEST(Pairing, OfTheGeneratorsIsThatOfFfjavascript) {
 }
 
 // The expected value is Gt.toObject(pairing(123456789 G1.g, 987654321 G2.g)) in ffjavascript 0.3.1.
-TEST(Pairing, OfMultiplesIsThatOfFfjavascript) {
+TEST(Pairing, MatchesFfjavascriptForMultiples) {
   const Fq12 want = from_decimals(
       {"20549864742343039486857498197502924499268419402171026104815567195686332962891",
        "11264194612234393558191199974284031895585343334466835326235495483042875213317",
@@ -112,7 +112,7 @@ TEST(Pairing, IsNotDegenerateAndHasOrderR) {
   EXPECT_TRUE(power(unit, Fr::kModulus).is_one());
 }
 
-TEST(Pairing, OfInfinityIsOne) {
+TEST(Pairing, IsOneForInfinity) {
   EXPECT_TRUE(pairing_product({}).is_one());
   EXPECT_TRUE(pairing(G1Affine::infinity(), g2_generator()).is_one());
   EXPECT_TRUE(pairing(g1_generator(), G2Affine::infinity()).is_one());
@@ -138,24 +138,24 @@ TEST(Pairing, ProductIsTheProductOfPairings) {
   }));
 }
 
-TEST(Pairing, OfAPointAndItsNegativeCancel) {
+TEST(Pairing, APointAndItsNegativeCancel) {
   const std::vector<PointPair> pairs = {{g1_generator(), g2_generator()},
                                         {-g1_generator(), g2_generator()}};
   EXPECT_TRUE(pairing_product(pairs).is_one());
 }
 
-TEST(Pairing, PreparedPairsGiveTheSameProduct) {
+TEST(Pairing, PrecomputedPairsGiveTheSameProduct) {
   EXPECT_TRUE(rc::check([](std::uint64_t seed) {
     const auto count = *rc::gen::inRange<std::size_t>(0, 6);
     const std::vector<PointPair> pairs = pairs_of(seed, count);
-    std::vector<PreparedG2> points(count);
-    std::vector<PreparedPair> prepared(count);
+    std::vector<PrecomputedG2> points(count);
+    std::vector<PrecomputedPair> precomputed(count);
     for (std::size_t i = 0; i < count; ++i) {
-      points[i] = prepare(pairs[i].g2);
-      prepared[i] = {G1::from_affine(pairs[i].g1).doubled(), &points[i]};
+      points[i] = precompute(pairs[i].g2);
+      precomputed[i] = {G1::from_affine(pairs[i].g1).doubled(), &points[i]};
     }
     const Fq12 product = pairing_product(pairs);
-    const MillerLoop both = miller_loop(pairs, prepared);
+    const MillerLoop both = miller_loop(pairs, precomputed);
     RC_ASSERT(both.g2_in_subgroup);
     RC_ASSERT(final_exponentiation(both.value) == product * product * product);
   }));
@@ -187,13 +187,13 @@ TEST_P(EveryBackendPairs, ManyPairsNeedSeveralCalls) {
 // Tries two points of the twist outside G2: a random one, and one of BN254's smallest order, 10069.
 TEST_P(EveryBackendPairs, TheLoopTellsWhetherAPointIsInTheSubgroup) {
   base::SeededRandom random(1);
-  const G2Affine anywhere = curve_point(random);
-  const G2Affine of_small_order = point_of_order_10069(random);
-  ASSERT_FALSE(is_in_subgroup(anywhere) || is_in_subgroup(of_small_order));
+  const G2Affine twist_point = curve_point(random);
+  const G2Affine small_order_point = point_of_order_10069(random);
+  ASSERT_FALSE(is_in_subgroup(twist_point) || is_in_subgroup(small_order_point));
   for (std::size_t place = 0; place < 9; ++place) {
     std::vector<PointPair> pairs(9, {g1_generator(), g2_generator()});
     EXPECT_TRUE(miller_loop_of_many(pairs, *GetParam().kernels).g2_in_subgroup);
-    for (const G2Affine& outsider : {anywhere, of_small_order}) {
+    for (const G2Affine& outsider : {twist_point, small_order_point}) {
       pairs[place].g2 = outsider;
       EXPECT_FALSE(miller_loop_of_many(pairs, *GetParam().kernels).g2_in_subgroup);
     }
@@ -201,7 +201,7 @@ TEST_P(EveryBackendPairs, TheLoopTellsWhetherAPointIsInTheSubgroup) {
 }
 
 // The subgroup check of the Miller loop must agree with r * P = 0.
-TEST(Pairing, TheLoopTellsTheSameAsTheOrder) {
+TEST(Pairing, SubgroupCheckOfTheLoopMatchesTheOrder) {
   base::SeededRandom random(1);
   for (int i = 0; i < 20; ++i) {
     const G2 point = G2::from_affine(curve_point(random));
@@ -233,7 +233,7 @@ TEST(Fq12, CyclotomicSquareIsTheSquareInTheCyclotomicSubgroup) {
   }));
 }
 
-TEST(Fq12, TimesALineIsTimesTheFullElement) {
+TEST(Fq12, LineProductMatchesTheFullProduct) {
   EXPECT_TRUE(rc::check([](std::uint64_t seed) {
     const Fq12 a = random_fq12(seed);
     const Fq12 b = random_fq12(seed + 1);

@@ -43,7 +43,7 @@ TYPED_TEST(PointTest, GeneratorIsInItsGroup) {
   EXPECT_TRUE(generator<TypeParam>().times(Fr::kModulus).is_infinity());
 }
 
-TYPED_TEST(PointTest, AdditionIsThatOfAnAbelianGroup) {
+TYPED_TEST(PointTest, AdditionFormsAnAbelianGroup) {
   using Point = JacobianPoint<TypeParam>;
   EXPECT_TRUE(rc::check([] {
     const auto a = random_point<TypeParam>();
@@ -112,7 +112,7 @@ const Fr kLongScalar = Fr::from_standard({7, 0, 0, 256});
 
 // The expected values are from G1.toObject(G1.toAffine(G1.timesScalar(G1.g, k))) of ffjavascript
 // 0.3.1, for k = 3 and k = 2^200 + 7.
-TEST(Point, MultiplesInG1AreThoseOfFfjavascript) {
+TEST(Point, MultiplesInG1MatchFfjavascript) {
   const G1Affine three = (generator<G1Params>() * Fr::from_u64(3)).to_affine();
   EXPECT_EQ(three.x.to_decimal(),
             "3353031288059533942658390886683067124040920775575537747144343083137631628272");
@@ -126,7 +126,7 @@ TEST(Point, MultiplesInG1AreThoseOfFfjavascript) {
 }
 
 // The expected values are from the same calls in G2.
-TEST(Point, MultiplesInG2AreThoseOfFfjavascript) {
+TEST(Point, MultiplesInG2MatchFfjavascript) {
   const G2Affine three = (generator<G2Params>() * Fr::from_u64(3)).to_affine();
   EXPECT_EQ(three.x.c0.to_decimal(),
             "2725019753478801796453339367788033689375851816420509565303521482350756874229");
@@ -155,18 +155,18 @@ G2Affine random_curve_point() {
 // Multiplies by 2 q - r, which is the cofactor of the twist of a BN curve.
 G2 times_cofactor(const G2& p) { return p.times(Fq::kModulus).doubled() + -p.times(Fr::kModulus); }
 
-TEST(SubgroupOfG2, CheckIsThatByMultiplicationWithR) {
+TEST(SubgroupOfG2, CheckMatchesMultiplicationByR) {
   EXPECT_TRUE(rc::check([] {
     const G2 inside = generator<G2Params>() * random_scalar();
-    const G2 anywhere = G2::from_affine(random_curve_point());
-    const G2 cleared = times_cofactor(anywhere);            // This has order r.
-    const G2 cofactor_part = anywhere.times(Fr::kModulus);  // Its order divides 2 q - r.
-    for (const G2& point : {inside, anywhere, cleared, cofactor_part, inside + cofactor_part}) {
+    const G2 twist_point = G2::from_affine(random_curve_point());
+    const G2 cleared = times_cofactor(twist_point);            // This has order r.
+    const G2 cofactor_part = twist_point.times(Fr::kModulus);  // Its order divides 2 q - r.
+    for (const G2& point : {inside, twist_point, cleared, cofactor_part, inside + cofactor_part}) {
       RC_ASSERT(point.to_affine().is_on_curve());
       RC_ASSERT(is_in_subgroup(point.to_affine()) == point.times(Fr::kModulus).is_infinity());
     }
     RC_ASSERT(!cleared.is_infinity() && is_in_subgroup(cleared.to_affine()));
-    RC_ASSERT(!is_in_subgroup(anywhere.to_affine()));
+    RC_ASSERT(!is_in_subgroup(twist_point.to_affine()));
     RC_ASSERT(!is_in_subgroup(cofactor_part.to_affine()));
   }));
 }

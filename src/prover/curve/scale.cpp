@@ -70,12 +70,12 @@ base::Status add_multiples(std::span<G1Affine> sums, std::span<const Multiple> m
   constexpr std::size_t kAtOnce = 32768;
   BucketAdder<G1Params> adder(options.kernels);
   while (!multiples.empty()) {
-    const auto some = multiples.first(std::min(multiples.size(), kAtOnce));
-    multiples = multiples.subspan(some.size());
-    std::vector<G1Affine> products(some.size());
-    for (std::size_t i = 0; i < some.size(); ++i) products[i] = points[some[i].point];
-    ZKP_CHECK(scale_each(products, [some](std::size_t i) { return some[i].factor; }, options));
-    add_products(sums, some, products, adder);
+    const auto chunk = multiples.first(std::min(multiples.size(), kAtOnce));
+    multiples = multiples.subspan(chunk.size());
+    std::vector<G1Affine> products(chunk.size());
+    for (std::size_t i = 0; i < chunk.size(); ++i) products[i] = points[chunk[i].point];
+    ZKP_CHECK(scale_each(products, [chunk](std::size_t i) { return chunk[i].factor; }, options));
+    add_products(sums, chunk, products, adder);
   }
   return {};
 }

@@ -82,7 +82,7 @@ TEST(Scale, TakesAnyNumberOfPoints) {
 
 template <class Params>
 void expect_own_factors(const AffinePoint<Params>& generator) {
-  const std::vector<AffinePoint<Params>> some = points_that_meet(generator);
+  const std::vector<AffinePoint<Params>> some = colliding_points(generator);
   std::vector<Fr> all = factors();
   for (std::uint64_t small = 2; small < 20; ++small) all.push_back(-Fr::from_u64(small));
   std::vector<AffinePoint<Params>> points, want;
@@ -103,7 +103,7 @@ TEST(ScaleEach, MultipliesEachPointByItsFactorInBothGroups) {
 }
 
 TEST(AddMultiples, IsASparseMatrixTimesPoints) {
-  const std::vector<G1Affine> points = points_that_meet(g1_generator());
+  const std::vector<G1Affine> points = colliding_points(g1_generator());
   const std::vector<Fr> all = factors();
   base::SeededRandom random(3);
   std::vector<G1Affine> sums(points.begin(), points.begin() + 6);

@@ -29,11 +29,11 @@ void multiply_in_lanes(std::span<const G1Affine> points, std::span<const ShortSc
                        const backend::PairingKernel& kernel, G1* results) {
   std::array<backend::LaneMultiplication, kPairingLanes> lanes;
   for (std::size_t i = 0; i < lanes.size(); ++i) {
-    const bool there = i < points.size();
+    const bool is_used = i < points.size();
     lanes[i].point =
-        std::bit_cast<backend::PointWords<Fq::kWords>>(there ? points[i] : g1_generator());
-    lanes[i].first = there ? scalars[i].first : 0;
-    lanes[i].second = there ? scalars[i].second : 0;
+        std::bit_cast<backend::PointWords<Fq::kWords>>(is_used ? points[i] : g1_generator());
+    lanes[i].first = is_used ? scalars[i].first : 0;
+    lanes[i].second = is_used ? scalars[i].second : 0;
   }
   kernel.multiply(kBeta.limb.data(), lanes.data());
   const auto fq = [](const std::uint64_t(&words)[Fq::kWords]) { return std::bit_cast<Fq>(words); };

@@ -17,7 +17,7 @@ class EveryBackendMultiplies : public ::testing::TestWithParam<backend::KernelsC
 INSTANTIATE_TEST_SUITE_P(Kernels, EveryBackendMultiplies, testing::ValuesIn(backend::all_kernels()),
                          [](const auto& choice) { return choice.param.kernels->name; });
 
-TEST_P(EveryBackendMultiplies, MultiplesAreThoseByTheValue) {
+TEST_P(EveryBackendMultiplies, MatchesMultiplicationByTheFullScalar) {
   std::vector<G1Affine> choices = points_for_tests(G1Params{});
   std::erase(choices, G1Affine::infinity());
   EXPECT_TRUE(rc::check([&choices](std::uint64_t seed) {

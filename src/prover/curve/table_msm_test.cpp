@@ -13,9 +13,9 @@ namespace {
 // The points are known multiples of the generator, so the sum is one multiplication.
 template <class Params>
 struct KnownTable {
-  KnownTable(const AffinePoint<Params>& its_generator, std::size_t count, std::size_t bits,
+  KnownTable(const AffinePoint<Params>& group_generator, std::size_t count, std::size_t bits,
              const backend::Kernels& kernels)
-      : generator(its_generator), window_bits(bits) {
+      : generator(group_generator), window_bits(bits) {
     base::SeededRandom random(count);
     for (std::size_t i = 0; i < count; ++i) {  // Some points are infinity, equal or opposite.
       logs.push_back(i % 3 == 0 ? Fr::from_u64(i % 7) - Fr::from_u64(3) : Fr::random(random));

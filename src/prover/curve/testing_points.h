@@ -19,7 +19,7 @@ inline G1Affine point_at_or_after(Fq from) {
 
 // Returns infinity, 8 small multiples of the generator and their negatives, so that sums collide.
 template <class Params>
-std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& generator) {
+std::vector<AffinePoint<Params>> colliding_points(const AffinePoint<Params>& generator) {
   std::vector<JacobianPoint<Params>> points = {JacobianPoint<Params>::infinity()};
   for (int i = 0; i < 8; ++i) points.push_back(points.back() + generator);
   for (std::size_t i = 1; i < 9; ++i) points.push_back(-points[i]);
@@ -27,7 +27,7 @@ std::vector<AffinePoint<Params>> points_that_meet(const AffinePoint<Params>& gen
 }
 
 inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
-  std::vector<G1Affine> points = points_that_meet(g1_generator());
+  std::vector<G1Affine> points = colliding_points(g1_generator());
   // These points have x coordinates whose stored limbs are mostly all zeros or all ones.
   for (std::size_t bit = 0; bit < Fq::kBits; ++bit) {
     Fq::Integer limbs{};
@@ -39,7 +39,7 @@ inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
 }
 
 inline std::vector<G2Affine> points_for_tests(const G2Params& /*group*/) {
-  return points_that_meet(g2_generator());
+  return colliding_points(g2_generator());
 }
 
 // Returns a point of the twist with this x coordinate, or infinity if there is none. For a random

@@ -16,7 +16,7 @@ namespace zkp::prover::parallel {
 // Calls function(i) for each i < count.
 template <class Function>
 void for_each(std::size_t count, const Function& function) {
-  if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
+  if (ScalingMeter* const meter = ScalingMeter::current()) {
     meter->run_tasks(count, function);
   } else {
     runtime::run_loop(count, function);
@@ -35,10 +35,10 @@ template <class Function>
 void start_in_order(std::size_t count, const Function& function) {
   std::atomic<std::size_t> next = 0;  // oneTBB itself does not begin with index 0.
   const auto run = [&](std::size_t) { function(next++); };
-  if (ScalingMeter* const meter = ScalingMeter::of_this_thread()) {
+  if (ScalingMeter* const meter = ScalingMeter::current()) {
     meter->run_tasks(count, run);
   } else {
-    runtime::run_each_apart(count, run);
+    runtime::run_separate_tasks(count, run);
   }
 }
 
@@ -57,8 +57,9 @@ void isolate(const Work& work) {
 
 // Returns how many threads can work on a loop.
 inline std::size_t thread_count() {
-  constexpr std::size_t kMany = 64;
-  if (ScalingMeter::of_this_thread() != nullptr) return kMany;  // The meter models larger machines.
+  constexpr std::size_t kModelledThreads = 64;
+  if (ScalingMeter::current() != nullptr)
+    return kModelledThreads;  // The meter models larger machines.
   return runtime::thread_count();
 }
 

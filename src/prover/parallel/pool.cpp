@@ -25,12 +25,12 @@ thread_local Context context;
 thread_local std::size_t thread_number = 0;
 
 // Replaces the calling thread's context for the lifetime of the object.
-class Within {
+class ScopedContext {
  public:
-  explicit Within(Context inner) : outer_(std::exchange(context, inner)) {}
-  ~Within() { context = outer_; }
-  Within(const Within&) = delete;
-  Within& operator=(const Within&) = delete;
+  explicit ScopedContext(Context inner) : outer_(std::exchange(context, inner)) {}
+  ~ScopedContext() { context = outer_; }
+  ScopedContext(const ScopedContext&) = delete;
+  ScopedContext& operator=(const ScopedContext&) = delete;
 
  private:
   Context outer_;
@@ -43,13 +43,13 @@ struct Loop {
   std::atomic<std::uint64_t> next = 0;
   std::atomic<bool> has_failed = false;
   std::exception_ptr failure = nullptr;
-  std::size_t helpers = 0;  // The pool's mutex guards this count.
+  std::size_t other_threads = 0;  // The pool's mutex guards this count.
 
   // Runs tasks until all of them have been started.
   void work() {
     constexpr std::size_t kRunsPerThread = 32;
     const std::size_t run = count / (kRunsPerThread * outer.threads) + 1;
-    const Within within({this, outer.threads});
+    const ScopedContext scope({this, outer.threads});
     try {
       for (std::uint64_t first = 0; (first = next.fetch_add(run)) < count;) {
         const auto end = static_cast<std::size_t>(std::min<std::uint64_t>(first + run, count));
@@ -78,7 +78,7 @@ class Pool {
     loop.work();
     lock.lock();
     std::erase(loops_, &loop);
-    while (loop.helpers != 0) help_or_wait(&loop, lock);
+    while (loop.other_threads != 0) help_or_wait(&loop, lock);
   }
 
  private:
@@ -105,11 +105,11 @@ class Pool {
       return;
     }
     Loop& loop = **found;
-    ++loop.helpers;
+    ++loop.other_threads;
     lock.unlock();
     loop.work();
     lock.lock();
-    if (--loop.helpers == 0) changed_.notify_all();
+    if (--loop.other_threads == 0) changed_.notify_all();
   }
 
   std::mutex mutex_;
@@ -132,7 +132,8 @@ void run_loop(std::size_t count, const std::function<void(std::size_t)>& task) {
 }
 
 void run_with(std::size_t max_threads, const std::function<void()>& work) {
-  const Within within({context.loop, max_threads == 0 ? size() : std::min(max_threads, size())});
+  const ScopedContext scope(
+      {context.loop, max_threads == 0 ? size() : std::min(max_threads, size())});
   work();
 }
 

@@ -14,7 +14,7 @@ using pool::thread_count;
 inline void run_loop(std::size_t count, const auto& task) {
   pool::run_loop(count, std::cref(task));
 }
-inline void run_each_apart(std::size_t count, const auto& task) { run_loop(count, task); }
+inline void run_separate_tasks(std::size_t count, const auto& task) { run_loop(count, task); }
 inline void isolate(const auto& work) { work(); }
 
 class Arena {
@@ -47,7 +47,7 @@ inline std::size_t thread_count() {
 inline void run_loop(std::size_t count, const auto& task) {
   tbb::parallel_for(std::size_t{0}, count, task);
 }
-inline void run_each_apart(std::size_t count, const auto& task) {
+inline void run_separate_tasks(std::size_t count, const auto& task) {
   tbb::parallel_for(std::size_t{0}, count, task, tbb::simple_partitioner());
 }
 inline void isolate(const auto& work) { tbb::this_task_arena::isolate(work); }

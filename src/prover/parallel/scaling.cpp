@@ -37,13 +37,13 @@ void ScalingMeter::run_tasks(std::size_t count, const std::function<void(std::si
 }
 
 Scaling measure_scaling(const std::function<void()>& computation, double (*clock)()) {
-  ZKP_ASSERT(ScalingMeter::of_this_thread_ == nullptr);
+  ZKP_ASSERT(ScalingMeter::current_ == nullptr);
   ScalingMeter meter(clock);
-  ScalingMeter::of_this_thread_ = &meter;
+  ScalingMeter::current_ = &meter;
   meter.begin_piece();
   computation();
   meter.end_piece();
-  ScalingMeter::of_this_thread_ = nullptr;
+  ScalingMeter::current_ = nullptr;
   return meter.total_;
 }
 

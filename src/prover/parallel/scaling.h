@@ -29,7 +29,7 @@ Scaling measure_scaling(const std::function<void()>& computation,
 class ScalingMeter {
  public:
   // Returns the meter of the calling thread, or null if the thread is not measuring.
-  static ScalingMeter* of_this_thread() { return of_this_thread_; }
+  static ScalingMeter* current() { return current_; }
 
   // Runs and times, one by one, tasks that could run in parallel.
   void run_tasks(std::size_t count, const std::function<void(std::size_t)>& task);
@@ -42,7 +42,7 @@ class ScalingMeter {
   void begin_piece();
   void end_piece();
 
-  static inline thread_local ScalingMeter* of_this_thread_ = nullptr;
+  static inline thread_local ScalingMeter* current_ = nullptr;
   double (*const clock_)();
   Scaling total_;
   double piece_began_ = 0;

@@ -17,12 +17,12 @@ struct Cores {
   std::size_t users = 0;
   std::optional<tbb::global_control> limit;  // This counts oneTBB's threads and one calling thread.
 
-  // REQUIRES: Callers of allow() and share() hold `mutex`.
+  // REQUIRES: Callers of allow() and update_limit() hold `mutex`.
   void allow(std::size_t threads) {
     limit.reset();  // oneTBB would apply the lowest of several limits.
     limit.emplace(tbb::global_control::max_allowed_parallelism, threads);
   }
-  void share() {
+  void update_limit() {
     const std::size_t others = std::max<std::size_t>(users, 1) - 1;
     allow(std::max(total, others + 1) - others);
   }
@@ -30,43 +30,43 @@ struct Cores {
 
 // The object is never destroyed, because other threads may outlive main().
 Cores& cores() {
-  static Cores& only = *new Cores;
-  return only;
+  static Cores& instance = *new Cores;
+  return instance;
 }
 
-thread_local unsigned asides = 0;
+thread_local unsigned uncounted_scopes = 0;
 
 }  // namespace
 
-Aside::Aside() { ++asides; }
-Aside::~Aside() { --asides; }
+Aside::Aside() { ++uncounted_scopes; }
+Aside::~Aside() { --uncounted_scopes; }
 
 Threads::Threads(unsigned max) {
   const std::scoped_lock lock(cores().mutex);
-  shares_cores_ = cores().total != 0 && asides == 0;
-  if (shares_cores_) cores().allow(cores().total);
+  is_counted_ = cores().total != 0 && uncounted_scopes == 0;
+  if (is_counted_) cores().allow(cores().total);
   // oneTBB warns if an arena has more threads than its limit, which a host program may have set.
   std::size_t count =
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
-  if (!shares_cores_) count = std::min<std::size_t>(count, base::usable_resources().cores);
+  if (!is_counted_) count = std::min<std::size_t>(count, base::usable_resources().cores);
   if (max != 0) count = std::min<std::size_t>(count, max);
   arena_.initialize(static_cast<int>(count));
-  if (!shares_cores_) return;
+  if (!is_counted_) return;
   ++cores().users;
-  cores().share();
+  cores().update_limit();
 }
 
 Threads::~Threads() {
-  if (!shares_cores_) return;
+  if (!is_counted_) return;
   const std::scoped_lock lock(cores().mutex);
   --cores().users;
-  cores().share();
+  cores().update_limit();
 }
 
 void share_cores(std::size_t cores_of_process) {
   const std::scoped_lock lock(cores().mutex);
   cores().total = cores_of_process;
-  cores().share();
+  cores().update_limit();
 }
 
 }  // namespace zkp::prover::parallel

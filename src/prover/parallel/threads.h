@@ -23,7 +23,7 @@ class Threads {
 
  private:
   runtime::Arena arena_;
-  [[maybe_unused]] bool shares_cores_ = false;
+  [[maybe_unused]] bool is_counted_ = false;
 };
 
 // Runs `work` on up to this many threads.

@@ -15,7 +15,7 @@ std::size_t allowed() {
   return tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
 }
 
-TEST(RunOn, SharesTheCoresAmongItsCallers) {
+TEST(RunOn, DividesTheCoresAmongItsCallers) {
   share_cores(4);
   EXPECT_EQ(run_on(4, allowed), 4);
   for (const std::size_t callers : {2U, 3U, 4U, 6U}) {

@@ -173,13 +173,13 @@ class ButterflyNtt final : public Ntt {
   // The first NTT leaves n times the coefficient of X^k at index -k. From that order, the second
   // NTT puts the value at w^i at index -i.
   void to_derivative(std::span<Fr> values, const std::stop_token& stop) const override {
-    const Fr over_size = Fr::from_u64(values.size()).inverse();
+    const Fr size_inverse = Fr::from_u64(values.size()).inverse();
     dif(values, stop);
     bit_reverse(values);
     for_chunks(values.size(), [&](std::size_t begin, std::size_t end) {
       std::vector<Fr> factors(end - begin);  // The factors are k / n.
-      Fr factor = Fr::from_u64(values.size() - begin) * over_size;
-      for (Fr& next : factors) next = std::exchange(factor, factor - over_size);
+      Fr factor = Fr::from_u64(values.size() - begin) * size_inverse;
+      for (Fr& next : factors) next = std::exchange(factor, factor - size_inverse);
       kernels_.multiply(&values[begin], &values[begin], factors.data(), factors.size());
     });
     values[0] = Fr::zero();

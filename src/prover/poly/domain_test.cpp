@@ -264,7 +264,7 @@ TEST(Domain, TransformsSumsOfMonomialsOfAnyDegree) {
   }
 }
 
-TEST(Domain, RootsAreThoseOfFfjavascript) {
+TEST(Domain, RootsMatchFfjavascript) {
   // The expected values are Fr.w[log] of ffjavascript 0.3.1.
   const std::vector<std::pair<std::size_t, std::string>> roots = {
       {1, "21888242871839275222246405745257275088548364400416034343698204186575808495616"},
@@ -278,7 +278,7 @@ TEST(Domain, RootsAreThoseOfFfjavascript) {
   }
 }
 
-TEST(Domain, TransformsAreThoseOfFfjavascript) {
+TEST(Domain, TransformsMatchFfjavascript) {
   // The expected values are Fr.fft([1, 2, 3, 4]) and Fr.ifft([1, .., 8]) of ffjavascript 0.3.1.
   const Domain four(2, backend::portable_kernels());
   std::vector<Fr> values = counted(4);

@@ -168,14 +168,14 @@ class LaneNtt final : public Ntt {
                           const backend::FieldKernels<Fr>& field) {
     const Fr root = root_of_order(log);
     const Fr size = Fr::from_u64(power_of_two(log));
-    const Fr over_size = size.inverse();
+    const Fr size_inverse = size.inverse();
     const std::vector<Fr> ratios = bit_reversed_powers(plan_.rows, root, Fr::one());
     const std::vector<Fr> inverse_ratios =
         bit_reversed_powers(plan_.rows, root.inverse(), Fr::one());
-    const std::vector<Fr> shifts = bit_reversed_powers(plan_.rows, shift, -over_size);
+    const std::vector<Fr> shifts = bit_reversed_powers(plan_.rows, shift, -size_inverse);
     std::vector<Fr> degrees = bit_reversed_multiples(plan_.rows, -Fr::one());
     for (Fr& degree : degrees) degree += size;
-    const std::vector<Fr> ones(kNttLanes, Fr::one()), over_sizes(kNttLanes, over_size);
+    const std::vector<Fr> ones(kNttLanes, Fr::one()), size_inverses(kNttLanes, size_inverse);
     const std::size_t count = plan_.twiddles_per_block();
     rows_of_eight_.resize(plan_.rows / kNttLanes * count);
     parallel::for_each(plan_.rows / kNttLanes, [&](std::size_t block) {
@@ -193,7 +193,7 @@ class LaneNtt final : public Ntt {
       next = std::copy_n(&degrees[row], kNttLanes, next);
       next = std::copy_n(&degrees[row], kNttLanes, next);
       if (row == 0) next[-static_cast<std::ptrdiff_t>(kNttLanes)] = Fr::zero();
-      inverse_powers.add_fine(over_sizes.data(), plan_.fine, next);
+      inverse_powers.add_fine(size_inverses.data(), plan_.fine, next);
       kernel_.make_lane_twiddles(words_of(std::span<const Fr>(numbers)), count,
                                  &rows_of_eight_[block * count]);
     });

@@ -183,8 +183,8 @@ base::Status inverse_points(std::span<AffinePoint<Params>> points,
                             const curve::ScaleOptions& options) {
   ZKP_CHECK(forward_points(points, options));
   std::ranges::reverse(points.subspan(1));
-  const Fr over_size = Fr::from_u64(points.size()).inverse();
-  return curve::scale_each(points, [&over_size](std::size_t) { return over_size; }, options);
+  const Fr size_inverse = Fr::from_u64(points.size()).inverse();
+  return curve::scale_each(points, [&size_inverse](std::size_t) { return size_inverse; }, options);
 }
 
 template base::Status forward_rows(std::span<curve::G1Affine>, std::size_t,

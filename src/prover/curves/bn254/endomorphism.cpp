@@ -20,7 +20,7 @@ constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2
 // split_in_four(), with entries mod 2^128. The vectors times weight / 2^256 sum to (1, 0, 0, 0).
 struct BasisVector {
   std::array<field::Wide, 4> entries;
-  field::Uint256 share;
+  field::Uint256 weight;
 };
 constexpr field::Wide kX = this_curve::kParameter;
 constexpr BasisVector kBasisOfFour[] = {
@@ -46,7 +46,7 @@ field::Uint256 upper_half(const field::Uint256& a, const field::Uint256& b) {
   return {product[4], product[5], product[6], product[7]};
 }
 
-HalfScalar half_of(const Fr& value) {
+HalfScalar to_half_scalar(const Fr& value) {
   const SignedScalar scalar = signed_of(value.to_standard());
   ZKP_ASSERT(scalar.bits <= 127);
   return {low_bits(scalar.magnitude), scalar.negative};
@@ -57,10 +57,11 @@ HalfScalar half_of(const Fr& value) {
 // Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference.
 HalfScalars split(const Fr& scalar) {
   const field::Uint256 standard = scalar.to_standard();
-  const Fr of_long = Fr::from_standard(upper_half(standard, kShortOverR));
-  const Fr of_short = Fr::from_standard(upper_half(standard, kLongOverR));
-  const Fr second = of_long * Fr::from_standard(kLong) - of_short * Fr::from_standard(kShort);
-  return {half_of(scalar - second * kLambda), half_of(second)};
+  const Fr long_factor = Fr::from_standard(upper_half(standard, kShortOverR));
+  const Fr short_factor = Fr::from_standard(upper_half(standard, kLongOverR));
+  const Fr second =
+      long_factor * Fr::from_standard(kLong) - short_factor * Fr::from_standard(kShort);
+  return {to_half_scalar(scalar - second * kLambda), to_half_scalar(second)};
 }
 
 // Works like split() in four dimensions. The parts are short, so their low 128 bits are enough.
@@ -68,7 +69,7 @@ std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
   const field::Uint256 standard = scalar.to_standard();
   std::array<field::Wide, 4> rest = {low_bits(standard), 0, 0, 0};
   for (const BasisVector& vector : kBasisOfFour) {
-    const field::Wide times = low_bits(upper_half(standard, vector.share));
+    const field::Wide times = low_bits(upper_half(standard, vector.weight));
     for (std::size_t i = 0; i < 4; ++i) rest[i] -= times * vector.entries[i];
   }
   std::array<HalfScalar, 4> parts{};

@@ -94,7 +94,7 @@ struct FreshRunner {
   }
 };
 
-struct PreparedRunner {
+struct PrecomputedRunner {
   Fq x_over_y, y_inverse;
   const MonicLine* line;
 
@@ -104,11 +104,11 @@ struct PreparedRunner {
   }
 };
 
-std::vector<PreparedRunner> runners_of(std::span<const PreparedPair> pairs) {
+std::vector<PrecomputedRunner> runners_of(std::span<const PrecomputedPair> pairs) {
   std::vector<Fq> inverses, scratch(pairs.size());
-  for (const PreparedPair& pair : pairs) inverses.push_back(pair.g1.y);
+  for (const PrecomputedPair& pair : pairs) inverses.push_back(pair.g1.y);
   field::invert_batch<Fq>(inverses, scratch);
-  std::vector<PreparedRunner> result;
+  std::vector<PrecomputedRunner> result;
   for (const auto& [g1, g2] : pairs) {  // For infinity, both factors are 0, so every line is 1.
     const Fq z_over_y = g1.z * inverses[result.size()];
     result.push_back({g1.x * z_over_y, g1.z.squared() * z_over_y, g2->lines.data()});
@@ -118,15 +118,15 @@ std::vector<PreparedRunner> runners_of(std::span<const PreparedPair> pairs) {
 
 struct LineProducts {
   std::vector<FreshRunner> fresh;
-  std::vector<PreparedRunner> prepared;
+  std::vector<PrecomputedRunner> precomputed;
 
   void double_all(Fq12& value) {
     for (auto& pair : fresh) value = value * pair.at_g1(pair.runner.double_step());
-    for (auto& pair : prepared) value = value * pair.next_line();
+    for (auto& pair : precomputed) value = value * pair.next_line();
   }
   void add_all(Fq12& value, Addend addend) {
     for (auto& pair : fresh) value = value * pair.at_g1(pair.runner.add_step(addend));
-    for (auto& pair : prepared) value = value * pair.next_line();
+    for (auto& pair : precomputed) value = value * pair.next_line();
   }
 };
 
@@ -159,7 +159,7 @@ bool is_in_subgroup(const LanePair& pair) {
 
 }  // namespace
 
-PreparedG2 prepare(const G2Affine& point) {
+PrecomputedG2 precompute(const G2Affine& point) {
   if (point.is_infinity()) return {std::vector<MonicLine>(kLineCount)};  // Each line is 1.
   Recording recording{G2Runner(point), {}};
   run<NoValue>(recording);
@@ -167,16 +167,17 @@ PreparedG2 prepare(const G2Affine& point) {
   std::vector<Fq2> inverses, scratch(kLineCount);
   for (const Line& line : recording.lines) inverses.push_back(line.constant);
   field::invert_batch<Fq2>(inverses, scratch);
-  PreparedG2 prepared;
+  PrecomputedG2 precomputed;
   for (const Line& line : recording.lines) {
-    const Fq2& inverse = inverses[prepared.lines.size()];
-    prepared.lines.push_back({line.slope * inverse, line.offset * inverse});
+    const Fq2& inverse = inverses[precomputed.lines.size()];
+    precomputed.lines.push_back({line.slope * inverse, line.offset * inverse});
   }
-  return prepared;
+  return precomputed;
 }
 
-MillerLoop miller_loop(std::span<const PointPair> pairs, std::span<const PreparedPair> prepared) {
-  LineProducts steps{{}, runners_of(prepared)};
+MillerLoop miller_loop(std::span<const PointPair> pairs,
+                       std::span<const PrecomputedPair> precomputed) {
+  LineProducts steps{{}, runners_of(precomputed)};
   for (const PointPair& pair : pairs) {
     if (pair.g1.is_infinity() || pair.g2.is_infinity()) continue;
     steps.fresh.push_back({pair.g1, G2Runner(pair.g2)});
@@ -194,10 +195,10 @@ MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::
   std::vector<LanePair> all = lane_pairs(pairs);
   const auto three_b_words = std::bit_cast<std::array<std::uint64_t, 8>>(three_b());
   for (std::size_t i = 0; i < all.size(); i += kMaxPairs) {
-    const auto some = std::span(all).subspan(i, std::min(kMaxPairs, all.size() - i));
+    const auto batch = std::span(all).subspan(i, std::min(kMaxPairs, all.size() - i));
     std::array<Fq12Words, kPairingLanes> values;
-    kernel->miller_loop(kLoopDigits.data(), kLoopDigits.size(), three_b_words.data(), some.data(),
-                        some.size(), values.data());
+    kernel->miller_loop(kLoopDigits.data(), kLoopDigits.size(), three_b_words.data(), batch.data(),
+                        batch.size(), values.data());
     for (const Fq12Words& value : values) loop.value = loop.value * std::bit_cast<Fq12>(value);
   }
   loop.g2_in_subgroup =

@@ -93,8 +93,8 @@ class Fflonk final : public plonkish::System {
 }  // namespace
 
 const plonkish::System& proof_system() {
-  static const plonkish::System& only = *new Fflonk;  // Other threads may outlive main().
-  return only;
+  static const plonkish::System& instance = *new Fflonk;  // Other threads may outlive main().
+  return instance;
 }
 
 }  // namespace zkp::prover::fflonk

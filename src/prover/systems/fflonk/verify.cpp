@@ -22,18 +22,20 @@ std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& a
   const auto fixed = [&](Fixed polynomial) { return values[polynomial]; };
   const plonkish::Columns<Fr> wires = {values[kAtA], values[kAtB], values[kAtC]};
   const Fr &z = values[kAtZ], &next_z = values[kNextZ];
-  const Fr over = at.vanishing.inverse();
-  const Fr t0 = (plonkish::gate_terms(wires, fixed) + fixed(kQc) - at.public_sum) * over;
-  const Fr t1 = (z - Fr::one()) * at.first_lagrange * over;
-  const Fr t2 = (z * copies.own(wires, xi, table) - next_z * copies.permuted(wires, fixed)) * over;
+  const Fr vanishing_inverse = at.vanishing.inverse();
+  const Fr t0 =
+      (plonkish::gate_terms(wires, fixed) + fixed(kQc) - at.public_sum) * vanishing_inverse;
+  const Fr t1 = (z - Fr::one()) * at.first_lagrange * vanishing_inverse;
+  const Fr t2 = (z * copies.own(wires, xi, table) - next_z * copies.permuted(wires, fixed)) *
+                vanishing_inverse;
 
   std::array<Fr, kC0Order.size()> r0;
   std::ranges::transform(kC0Order, r0.begin(), fixed);
   // R2 is linear in X^3 between its remainders by the two factors of Z2.
-  const Fr here = horner<3>({z, t1, t2}, y);
-  const Fr next = horner<3>({next_z, values[kNextT1], values[kNextT2]}, y);
+  const Fr at_xi = horner<3>({z, t1, t2}, y);
+  const Fr at_next_xi = horner<3>({next_z, values[kNextT1], values[kNextT2]}, y);
   return {horner(r0, y), horner<4>({wires[0], wires[1], wires[2], t0}, y),
-          here + (next - here) * (y.power(3) - xi) * (next_xi - xi).inverse()};
+          at_xi + (at_next_xi - at_xi) * (y.power(3) - xi) * (next_xi - xi).inverse()};
 }
 
 }  // namespace

@@ -9,8 +9,8 @@ namespace {
 
 // Returns the sum of factors[i] * points[i], in only 127 doublings thanks to the endomorphism.
 template <class Params, std::size_t Count>
-curve::JacobianPoint<Params> combination(const curve::AffinePoint<Params> (&points)[Count],
-                                         const Fr (&factors)[Count]) {
+curve::JacobianPoint<Params> linear_combination(const curve::AffinePoint<Params> (&points)[Count],
+                                                const Fr (&factors)[Count]) {
   base::SecretVector<curve::AffinePoint<Params>> bases(2 * Count);
   base::SecretVector<field::Uint256> scalars(2 * Count);
   for (std::size_t i = 0; i < 2 * Count; ++i) {
@@ -32,9 +32,9 @@ Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& r
   const Fr& u = secret_u.reveal();
   const Fr& s = secret_s.reveal();
   const G1Affine a = proof.a.to_affine();
-  return {combination({a}, {u.inverse()}).to_affine(),
-          combination({proof.b.to_affine(), delta}, {u, u * s}).to_affine(),
-          (proof.c + combination({a}, {s})).to_affine()};
+  return {linear_combination({a}, {u.inverse()}).to_affine(),
+          linear_combination({proof.b.to_affine(), delta}, {u, u * s}).to_affine(),
+          (proof.c + linear_combination({a}, {s})).to_affine()};
 }
 
 // The result is (A + r delta, B + s delta, C + s (A + r delta) + r B).

@@ -130,7 +130,7 @@ void bench_verify(benchmark::State& state) {
 }
 BENCHMARK(bench_verify)->Unit(benchmark::kMicrosecond);
 
-void bench_verify_prepared(benchmark::State& state) {
+void bench_verify_precomputed(benchmark::State& state) {
   const Fixture& f = fixture(1000);
   base::SystemRandom random;
   const auto signals = *public_signals_of(f.key, f.witness);
@@ -138,13 +138,13 @@ void bench_verify_prepared(benchmark::State& state) {
   const PreparedVerifyingKey key(f.key.verifying);
   for (auto _ : state) benchmark::DoNotOptimize(verify(key, signals, proof));
 }
-BENCHMARK(bench_verify_prepared)->Unit(benchmark::kMicrosecond);
+BENCHMARK(bench_verify_precomputed)->Unit(benchmark::kMicrosecond);
 
-void bench_prepare_key(benchmark::State& state) {
+void bench_precompute_key(benchmark::State& state) {
   const Fixture& f = fixture(1000);
   for (auto _ : state) benchmark::DoNotOptimize(PreparedVerifyingKey(f.key.verifying));
 }
-BENCHMARK(bench_prepare_key)->Unit(benchmark::kMicrosecond);
+BENCHMARK(bench_precompute_key)->Unit(benchmark::kMicrosecond);
 
 // The arguments are the number of proofs, and the index of the backend in all_kernels().
 void bench_verify_batch(benchmark::State& state) {
@@ -156,10 +156,9 @@ void bench_verify_batch(benchmark::State& state) {
   const auto signals = *public_signals_of(f.key, f.witness);
   const Proof proof = *prove(f.key, f.witness, {.kernels = kernels(), .random = random});
   const PreparedVerifyingKey key(f.key.verifying);
-  const std::vector<Statement> statements(static_cast<std::size_t>(state.range(0)),
-                                          {signals, &proof});
+  const std::vector<Statement> batch(static_cast<std::size_t>(state.range(0)), {signals, &proof});
   for (auto _ : state) {
-    benchmark::DoNotOptimize(verify_batch(key, statements, random, *backend));
+    benchmark::DoNotOptimize(verify_batch(key, batch, random, *backend));
   }
 }
 BENCHMARK(bench_verify_batch)

@@ -10,10 +10,11 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-base::Status write_known_powers(std::uint32_t power, bool prepared, const char* path) {
+base::Status write_known_powers(std::uint32_t power, bool with_lagrange_bases, const char* path) {
   ZKP_TRY(base::NewFile file, base::NewFile::create_unlisted(path, base::kPublicFileMode));
   const base::Append append = [&](base::ByteView bytes) { return file.append(bytes); };
-  ZKP_CHECK(KnownPowers(random_trapdoor(1).reveal(), kernels(), append).write(power, prepared));
+  ZKP_CHECK(KnownPowers(random_trapdoor(1).reveal(), kernels(), append)
+                .write(power, with_lagrange_bases));
   return file.save();
 }
 

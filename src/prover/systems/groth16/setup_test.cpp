@@ -57,7 +57,7 @@ TEST(Setup, RefusesMalformedSystems) {
   EXPECT_EQ(code_of(setup(signals, options)), ErrorCode::invalid_argument);
 }
 
-TEST(Setup, GivesAFitKeyOfTheRightSizes) {
+TEST(Setup, GivesAValidKeyOfTheRightSizes) {
   base::SeededRandom random(1);
   const Instance made = random_instance(5, 9, 2);
   const auto key = setup(made.system, {.kernels = kernels(), .random = random});

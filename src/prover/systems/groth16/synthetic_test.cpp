@@ -5,7 +5,7 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-TEST(Synthetic, IsSatisfiedAndOfTheSizeThatWasAskedFor) {
+TEST(Synthetic, IsSatisfiedAndHasTheRequestedSize) {
   for (const std::size_t count : {1U, 2U, 3U, 100U}) {
     const SyntheticCircuit made = synthetic_circuit(count, 7);
     EXPECT_EQ(made.system.constraint_count(), count);

@@ -22,13 +22,13 @@ class KnownPowers {
       : trapdoor_(trapdoor), kernels_(kernels), file_(out) {}
 
   // Optionally adds the Lagrange bases for phase 2. REQUIRES: power < poly::Domain::kMaxLog.
-  base::Status write(std::uint32_t power, bool prepared = true) {
+  base::Status write(std::uint32_t power, bool with_lagrange_bases = true) {
     const curve::G1Affine& g1 = curve::g1_generator();
     const curve::G2Affine& g2 = curve::g2_generator();
     const std::size_t n = std::size_t{1} << power;
     std::vector<field::Fr> powers(2 * n - 1, field::Fr::one());
     for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = powers[i - 1] * trapdoor_.tau;
-    ZKP_CHECK(file_.begin(formats::kPtauFile, prepared ? 11 : 7));
+    ZKP_CHECK(file_.begin(formats::kPtauFile, with_lagrange_bases ? 11 : 7));
     ZKP_CHECK(write_header(power));
     ZKP_CHECK(write_multiples(2, g1, powers));
     ZKP_CHECK(write_multiples(3, g2, std::span(powers).first(n)));
@@ -36,7 +36,7 @@ class KnownPowers {
     ZKP_CHECK(write_multiples(5, times(trapdoor_.beta), std::span(powers).first(n)));
     ZKP_CHECK(write_multiples(6, g2, std::span(&trapdoor_.beta, 1)));
     ZKP_CHECK(file_.write_section(7, base::Bytes(4)));
-    if (!prepared) return {};
+    if (!with_lagrange_bases) return {};
 
     // The largest basis lacks tau^(2n - 1), as in every ceremony.
     std::vector<field::Fr> bases(4 * n - 1);
@@ -72,8 +72,8 @@ class KnownPowers {
     constexpr std::size_t kAtOnce = std::size_t{1} << 19;
     ZKP_CHECK(file_.begin_section(id, factors.size() * sizeof(Point)));
     for (std::size_t first = 0; first < factors.size(); first += kAtOnce) {
-      const auto some = factors.subspan(first, std::min(kAtOnce, factors.size() - first));
-      ZKP_TRY(const auto points, curve::multiply_fixed_base(base, some, kernels_));
+      const auto chunk = factors.subspan(first, std::min(kAtOnce, factors.size() - first));
+      ZKP_TRY(const auto points, curve::multiply_fixed_base(base, chunk, kernels_));
       ZKP_CHECK(file_.write(formats::bytes_of(std::span(points))));
     }
     return {};

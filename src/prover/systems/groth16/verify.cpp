@@ -63,7 +63,7 @@ G1 msm(std::span<const G1Affine> points, std::span<const Fr> factors) {
   return *curve::msm(points, scalars, backend::portable_kernels());
 }
 
-base::Error unfit(std::string message) {
+base::Error malformed_key(std::string message) {
   return base::Error{base::ErrorCode::failed_precondition, "verifying key: " + std::move(message)}
       .with(base::Reason::malformed, base::Subject::verification_key);
 }
@@ -85,9 +85,9 @@ Verdict verify(const VerifyingKey& key, std::span<const Fr> public_signals, cons
 PreparedVerifyingKey::PreparedVerifyingKey(VerifyingKey verifying_key)
     : key(std::move(verifying_key)),
       alpha_beta(curve::pairing_product(std::array{curve::PointPair{key.alpha1, key.beta2}})),
-      beta2(curve::prepare(key.beta2)),
-      gamma2(curve::prepare(key.gamma2)),
-      delta2(curve::prepare(key.delta2)),
+      beta2(curve::precompute(key.beta2)),
+      gamma2(curve::precompute(key.gamma2)),
+      delta2(curve::precompute(key.delta2)),
       alpha1({&key.alpha1, 1}),
       ic(key.ic) {}
 
@@ -99,29 +99,29 @@ Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signa
   std::vector<Fr> factors = {Fr::one()};
   factors.insert(factors.end(), public_signals.begin(), public_signals.end());
   const std::array<curve::PointPair, 1> pairs = {{{proof.a, proof.b}}};
-  const std::array<curve::PreparedPair, 2> prepared = {
+  const std::array<curve::PrecomputedPair, 2> precomputed = {
       {{-key.ic(factors), &key.gamma2}, {-G1::from_affine(proof.c), &key.delta2}}};
-  return verdict_of(curve::miller_loop(pairs, prepared), key.alpha_beta);
+  return verdict_of(curve::miller_loop(pairs, precomputed), key.alpha_beta);
 }
 
 // Raises each pairing equation to a random power z and multiplies them all. Three of the four pairs
 // of an equation have the same G2 point in all proofs, so their G1 points are added first.
-bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
+bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> batch,
                   base::Random& random, const backend::Kernels& kernels) {
-  if (statements.empty()) return true;
+  if (batch.empty()) return true;
   std::vector<G1Affine> a, c;
   std::vector<curve::ShortScalar> z;
   std::vector<Fr> ic_factors(key.key.ic.size());
-  for (const Statement& statement : statements) {
-    const Proof& proof = *statement.proof;
-    if (!fault_of(key.key, statement.public_signals, proof).empty()) return false;
+  for (const Statement& entry : batch) {
+    const Proof& proof = *entry.proof;
+    if (!fault_of(key.key, entry.public_signals, proof).empty()) return false;
     z.push_back(curve::ShortScalar::random(random));
     a.push_back(proof.a);
     c.push_back(proof.c);
     const Fr factor = z.back().value();
     ic_factors[0] += factor;
     for (std::size_t i = 1; i < ic_factors.size(); ++i) {
-      ic_factors[i] += factor * statement.public_signals[i - 1];
+      ic_factors[i] += factor * entry.public_signals[i - 1];
     }
   }
   const std::vector<G1Affine> multiples =
@@ -129,15 +129,15 @@ bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> st
   G1 c_sum = G1::infinity();
   for (const G1& multiple : curve::multiply_batch(c, z, kernels)) c_sum = c_sum + multiple;
   std::vector<curve::PointPair> pairs;
-  for (const Statement& statement : statements) {
-    pairs.push_back({multiples[pairs.size()], statement.proof->b});
+  for (const Statement& entry : batch) {
+    pairs.push_back({multiples[pairs.size()], entry.proof->b});
   }
-  const std::array<curve::PreparedPair, 3> prepared = {
+  const std::array<curve::PrecomputedPair, 3> precomputed = {
       {{-key.alpha1({&ic_factors[0], 1}), &key.beta2},
        {-key.ic(ic_factors), &key.gamma2},
        {-c_sum, &key.delta2}}};
   curve::MillerLoop loop = curve::miller_loop_of_many(pairs, kernels);
-  loop.value = loop.value * curve::miller_loop({}, prepared).value;
+  loop.value = loop.value * curve::miller_loop({}, precomputed).value;
   return verdict_of(loop, curve::Fq12::one()).valid;
 }
 
@@ -147,13 +147,17 @@ bool has_valid_points(const Proof& proof) {
 }
 
 base::Status check_key_points(const VerifyingKey& key) {
-  if (const char* fault = fault_of(key.alpha1)) return unfit(fmt::format("alpha {}", fault));
-  if (const char* fault = fault_of(key.beta2)) return unfit(fmt::format("beta {}", fault));
-  if (const char* fault = fault_of(key.gamma2)) return unfit(fmt::format("gamma {}", fault));
-  if (const char* fault = fault_of(key.delta2)) return unfit(fmt::format("delta {}", fault));
-  if (key.ic.empty()) return unfit("has no points for public signals");
+  if (const char* fault = fault_of(key.alpha1))
+    return malformed_key(fmt::format("alpha {}", fault));
+  if (const char* fault = fault_of(key.beta2)) return malformed_key(fmt::format("beta {}", fault));
+  if (const char* fault = fault_of(key.gamma2))
+    return malformed_key(fmt::format("gamma {}", fault));
+  if (const char* fault = fault_of(key.delta2))
+    return malformed_key(fmt::format("delta {}", fault));
+  if (key.ic.empty()) return malformed_key("has no points for public signals");
   for (std::size_t i = 0; i < key.ic.size(); ++i) {
-    if (const char* fault = fault_of(key.ic[i])) return unfit(fmt::format("IC[{}] {}", i, fault));
+    if (const char* fault = fault_of(key.ic[i]))
+      return malformed_key(fmt::format("IC[{}] {}", i, fault));
   }
   return {};
 }

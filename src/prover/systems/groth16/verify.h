@@ -30,7 +30,7 @@ struct PreparedVerifyingKey {
 
   VerifyingKey key;
   curve::Fq12 alpha_beta;  // e(alpha, beta)
-  curve::PreparedG2 beta2, gamma2, delta2;
+  curve::PrecomputedG2 beta2, gamma2, delta2;
   curve::FixedBasesMsm alpha1, ic;
 };
 
@@ -46,7 +46,7 @@ struct Statement {
 // Returns whether all proofs are valid, missing an invalid proof with a probability of 2^-128. It
 // checks a random linear combination of the n pairing equations, which takes one final
 // exponentiation and n + 3 Miller loops, three of them with precomputed lines.
-bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> statements,
+bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> batch,
                   base::Random& random, const backend::Kernels& kernels);
 
 // Returns whether each point of the proof is in its group and is not infinity.

@@ -42,16 +42,16 @@ struct VerifyTest : Test {
   [[nodiscard]] std::string reason(const Proof& proof) const {
     const Verdict verdict = verify(key.verifying, signals, proof);
     EXPECT_EQ(verdict.valid, verdict.reason.empty());
-    const PreparedVerifyingKey prepared(key.verifying);
-    EXPECT_EQ(verify(prepared, signals, proof).reason, verdict.reason);
+    const PreparedVerifyingKey precomputed(key.verifying);
+    EXPECT_EQ(verify(precomputed, signals, proof).reason, verdict.reason);
     return verdict.reason;
   }
-  [[nodiscard]] bool accepts(std::span<const Statement> statements) {
-    const PreparedVerifyingKey prepared(key.verifying);
-    const bool accepted = verify_batch(prepared, statements, random, backend::portable_kernels());
+  [[nodiscard]] bool accepts(std::span<const Statement> batch) {
+    const PreparedVerifyingKey precomputed(key.verifying);
+    const bool accepted = verify_batch(precomputed, batch, random, backend::portable_kernels());
     for (const auto& [kernels, runs] : backend::all_kernels()) {
       if (!runs) continue;
-      EXPECT_EQ(verify_batch(prepared, statements, random, *kernels), accepted) << kernels->name;
+      EXPECT_EQ(verify_batch(precomputed, batch, random, *kernels), accepted) << kernels->name;
     }
     return accepted;
   }
@@ -116,16 +116,16 @@ TEST_F(VerifyTest, RefusesInfinity) {
 TEST_F(VerifyTest, RefusesAnEmptyKey) {
   key.verifying.ic.clear();
   EXPECT_FALSE(verify(key.verifying, {}, proofs[0]).valid);
-  const Statement statement{{}, &proofs[0]};
-  EXPECT_FALSE(accepts({&statement, 1}));
+  const Statement entry{{}, &proofs[0]};
+  EXPECT_FALSE(accepts({&entry, 1}));
 }
 
 TEST_F(VerifyTest, BatchAcceptsGoodSets) {
-  std::vector<Statement> statements;
-  EXPECT_TRUE(accepts(statements));
+  std::vector<Statement> batch;
+  EXPECT_TRUE(accepts(batch));
   for (const Proof& proof : proofs) {
-    statements.push_back({signals, &proof});
-    EXPECT_TRUE(accepts(statements));
+    batch.push_back({signals, &proof});
+    EXPECT_TRUE(accepts(batch));
   }
 }
 
@@ -143,9 +143,9 @@ TEST_F(VerifyTest, BatchRefusesASetWithOneBadProof) {
                                       {signals, &off},
                                       {signals, &outside}};
   for (std::size_t place = 0; place < good.size(); ++place) {
-    for (const Statement& statement : bad) {
+    for (const Statement& entry : bad) {
       std::vector<Statement> set = good;
-      set[place] = statement;
+      set[place] = entry;
       EXPECT_FALSE(accepts(set));
     }
   }
@@ -160,13 +160,13 @@ TEST_F(VerifyTest, BatchRefusesOneForgedProofAtEachPlaceOfMany) {
   const Proof outside{proofs[0].a, outside_of_subgroup(), proofs[0].c};
   // Some backends compute eight Miller loops at a time.
   for (const std::size_t place : {0U, 7U, 8U, 15U, 16U, 18U}) {
-    Statement& statement = set[place];
-    const Statement good = statement;
+    Statement& entry = set[place];
+    const Statement good = entry;
     for (const Proof* bad : {&forged, &outside}) {
-      statement.proof = bad;
+      entry.proof = bad;
       EXPECT_FALSE(accepts(set));
     }
-    statement = good;
+    entry = good;
   }
 }
 
@@ -174,8 +174,8 @@ TEST_F(VerifyTest, BatchRefusesOneForgedProofAtEachPlaceOfMany) {
 TEST_F(VerifyTest, BatchRefusesFaultsThatCancelOut) {
   const Proof first{proofs[0].a, proofs[0].b, proofs[1].c};
   const Proof second{proofs[1].a, proofs[1].b, proofs[0].c};
-  const std::array<Statement, 2> statements = {{{signals, &first}, {signals, &second}}};
-  EXPECT_FALSE(accepts(statements));
+  const std::array<Statement, 2> batch = {{{signals, &first}, {signals, &second}}};
+  EXPECT_FALSE(accepts(batch));
 
   std::vector<Fr> more = signals, less = signals;
   more[0] += Fr::one();
@@ -184,7 +184,7 @@ TEST_F(VerifyTest, BatchRefusesFaultsThatCancelOut) {
   EXPECT_FALSE(accepts(shifted));
 }
 
-TEST_F(VerifyTest, CheckKeyFindsWhatMakesAKeyUnfit) {
+TEST_F(VerifyTest, CheckKeyPointsNamesTheInvalidPoint) {
   EXPECT_TRUE(check_key_points(key.verifying).ok());
   const auto fault = [this](const auto& change) -> std::string {
     VerifyingKey changed = key.verifying;

@@ -76,8 +76,8 @@ class Plonk final : public plonkish::System {
 }  // namespace
 
 const plonkish::System& proof_system() {
-  static const plonkish::System& only = *new Plonk;  // Other threads may outlive main().
-  return only;
+  static const plonkish::System& instance = *new Plonk;  // Other threads may outlive main().
+  return instance;
 }
 
 }  // namespace zkp::prover::plonk

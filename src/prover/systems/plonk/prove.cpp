@@ -14,14 +14,14 @@ using plonkish::Polynomial;
 // A wire polynomial needs one random coefficient for its commitment, and one for its only opening.
 constexpr std::size_t kWireBlinding = 2;
 // Blinding gives the quotient this many coefficients more than 3n.
-constexpr std::size_t kBeyond = 6;
+constexpr std::size_t kTopCount = 6;
 
-// Returns the highest kBeyond coefficients of p * q, which depend only on those of p and q.
+// Returns the highest kTopCount coefficients of p * q, which depend only on those of p and q.
 Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
-  Polynomial product(kBeyond);
-  for (std::size_t i = 0; i < kBeyond; ++i) {
-    for (std::size_t j = 0; i + j < kBeyond; ++j) {
-      product[kBeyond - 1 - i - j] += p[p.size() - 1 - i] * q[q.size() - 1 - j];
+  Polynomial product(kTopCount);
+  for (std::size_t i = 0; i < kTopCount; ++i) {
+    for (std::size_t j = 0; i + j < kTopCount; ++j) {
+      product[kTopCount - 1 - i - j] += p[p.size() - 1 - i] * q[q.size() - 1 - j];
     }
   }
   return product;
@@ -83,22 +83,22 @@ class Rounds final : public plonkish::Rounds {
   // reaches X^4n, and since n >= 8, gamma and beta X do not affect its factors' top coefficients.
   [[nodiscard]] Polynomial top_of_quotient() const {
     const Polynomial& z = polynomials_[kZ];
-    Polynomial own(kBeyond), permuted(kBeyond);
-    for (std::size_t i = 0, degree = z.size() - kBeyond; i < kBeyond; ++i, ++degree) {
+    Polynomial own(kTopCount), permuted(kTopCount);
+    for (std::size_t i = 0, degree = z.size() - kTopCount; i < kTopCount; ++i, ++degree) {
       own[i] = z[degree] * challenges_.alpha;
       permuted[i] = own[i] * key_.table().root().power(degree);
     }
     for (std::size_t column = 0; column < plonkish::kColumns; ++column) {
       const Polynomial& wire = polynomials_[kA + column];
       const Elements s = key_.fixed[kS1 + column].coefficients;
-      Polynomial factor(kBeyond);
-      for (std::size_t i = 0, degree = wire.size() - kBeyond; i < kBeyond; ++i, ++degree) {
+      Polynomial factor(kTopCount);
+      for (std::size_t i = 0, degree = wire.size() - kTopCount; i < kTopCount; ++i, ++degree) {
         factor[i] = degree < n_ ? wire[degree] + s[degree] * challenges_.copies.beta : wire[degree];
       }
       own = top_of_product(own, wire);
       permuted = top_of_product(permuted, factor);
     }
-    for (std::size_t i = 0; i < kBeyond; ++i) own[i] -= permuted[i];
+    for (std::size_t i = 0; i < kTopCount; ++i) own[i] -= permuted[i];
     return own;
   }
 
@@ -110,7 +110,7 @@ class Rounds final : public plonkish::Rounds {
     arguments_.reset();
     for (std::size_t i = 0; i < 3; ++i) {
       const bool is_last = kT1 + i == kT3;
-      Polynomial& piece = polynomials_[kT1 + i] = Polynomial(n_ + (is_last ? kBeyond : 1));
+      Polynomial& piece = polynomials_[kT1 + i] = Polynomial(n_ + (is_last ? kTopCount : 1));
       std::copy_n(&t[i * n_], piece.size(), &piece[0]);
       if (is_last) break;
       piece[n_] = Fr::random(job_.random);
@@ -134,7 +134,7 @@ class Rounds final : public plonkish::Rounds {
   // Division drops the remainder, which is the value at the point, so that need not be subtracted.
   void make_openings() {
     const Opening opening = opening_at_xi(key_.table(), public_signals_, proof_, challenges_);
-    Polynomial sum(n_ + kBeyond);
+    Polynomial sum(n_ + kTopCount);
     for (const Fixed polynomial : kKeyOrder) {
       add_multiple(sum, key_.fixed[polynomial].coefficients, opening.fixed[polynomial],
                    job_.kernels);

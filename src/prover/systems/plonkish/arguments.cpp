@@ -90,13 +90,13 @@ base::Result<Polynomial> Arguments::copies_quotient() const {
   return cosets_.divide(dividend, {});
 }
 
-base::Result<Polynomial> Arguments::joint_quotient(const Fr& alpha, Elements beyond) const {
+base::Result<Polynomial> Arguments::joint_quotient(const Fr& alpha, Elements top) const {
   ZKP_TRY(const Polynomial constants, constant_terms());
   const auto dividend = [&](const Rows& rows, std::size_t coset) {
     const Columns<Block> wires = wires_on(rows, coset);
     return gates_on(wires, rows, coset) + copies_on(wires, rows, coset) * alpha;
   };
-  return cosets_.divide(dividend, {.addend = constants, .beyond = beyond});
+  return cosets_.divide(dividend, {.addend = constants, .top = top});
 }
 
 // Interpolates qc minus the public signals, with one transform for any number of signals.

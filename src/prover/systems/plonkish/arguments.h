@@ -29,7 +29,7 @@ class Arguments {
   // Returns (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: Its degree is less than 3n.
   [[nodiscard]] base::Result<Polynomial> copies_quotient() const;
   // Returns gates_quotient() + alpha copies_quotient(), given its coefficients of degree >= 3n.
-  [[nodiscard]] base::Result<Polynomial> joint_quotient(const Fr& alpha, Elements beyond) const;
+  [[nodiscard]] base::Result<Polynomial> joint_quotient(const Fr& alpha, Elements top) const;
 
  private:
   void blind(Polynomial& p) const;

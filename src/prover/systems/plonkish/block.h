@@ -57,13 +57,13 @@ class Block {
   }
 
   friend Block operator+(const Block& a, const Block& b) {
-    return a.each([&](std::size_t i) { return a.values_[i] + b.values_[i]; });
+    return a.generate([&](std::size_t i) { return a.values_[i] + b.values_[i]; });
   }
   friend Block operator+(const Block& a, const Fr& b) {
-    return a.each([&](std::size_t i) { return a.values_[i] + b; });
+    return a.generate([&](std::size_t i) { return a.values_[i] + b; });
   }
   friend Block operator-(const Block& a, const Block& b) {
-    return a.each([&](std::size_t i) { return a.values_[i] - b.values_[i]; });
+    return a.generate([&](std::size_t i) { return a.values_[i] - b.values_[i]; });
   }
   friend Block operator*(const Block& a, const Block& b) {
     Block product(a.rows_);
@@ -82,7 +82,7 @@ class Block {
     return product;
   }
   template <class Value>
-  [[nodiscard]] Block each(const Value& value) const {
+  [[nodiscard]] Block generate(const Value& value) const {
     Block result(rows_);
     for (std::size_t i = 0; i < rows_.count; ++i) result.values_[i] = value(i);
     return result;

@@ -64,8 +64,8 @@ base::Result<Polynomial> Cosets::to_quotient(Polynomial values, const Known& kno
     t1.store(part(1));
     (half_sum - half_difference).store(part(2));
   });
-  for (std::size_t i = 0; i < known.beyond.size(); ++i) {
-    for (std::size_t j = 0; j <= kCount; ++j) values[j * n + i] += known.beyond[i];
+  for (std::size_t i = 0; i < known.top.size(); ++i) {
+    for (std::size_t j = 0; j <= kCount; ++j) values[j * n + i] += known.top[i];
   }
   return values;
 }

@@ -33,14 +33,14 @@ class Cosets {
   // The inputs of divide() that are given as coefficients rather than values.
   struct Known {
     Elements addend = {};  // These 0 or n coefficients are added to the dividend.
-    Elements beyond = {};  // These are the quotient's coefficients of degree >= 3n, at most n.
+    Elements top = {};     // These are the quotient's coefficients of degree >= 3n, at most n.
   };
   // Divides a multiple of X^n - 1, whose values are dividend(rows, coset), by X^n - 1.
   template <class Dividend>
   [[nodiscard]] base::Result<Polynomial> divide(const Dividend& dividend,
                                                 const Known& known) const {
     const std::size_t n = domain_.size();
-    Polynomial values(kCount * n + known.beyond.size());
+    Polynomial values(kCount * n + known.top.size());
     for (std::size_t coset = 1; coset <= kCount; ++coset) {
       for_rows(n, job_.kernels, [&](const Rows& rows) {
         dividend(rows, coset).store(values.span().subspan((coset - 1) * n));

@@ -20,19 +20,19 @@ constexpr std::size_t kMembersAt = kCosetsAt + 2 * sizeof(Fr);
 bool is_reduced(const Fr& value) { return field::less_than(value.limb, Fr::kModulus); }
 
 template <class IsRight>
-bool all_right(std::size_t count, const IsRight& is_right) {
+bool holds_for_all(std::size_t count, const IsRight& predicate) {
   constexpr std::size_t kChunk = 1 << 14;
   std::atomic<bool> all = true;
   parallel::for_chunks(count, kChunk, [&](std::size_t begin, std::size_t end) {
     for (std::size_t i = begin; i < end; ++i) {
-      if (!is_right(i)) all = false;
+      if (!predicate(i)) all = false;
     }
   });
   return all;
 }
 
 bool are_reduced(Elements values) {
-  return all_right(values.size(), [&](std::size_t i) { return is_reduced(values[i]); });
+  return holds_for_all(values.size(), [&](std::size_t i) { return is_reduced(values[i]); });
 }
 
 std::size_t header_bytes(const Dialect& dialect) {
@@ -121,7 +121,7 @@ base::Status find_fixed(const Dialect& dialect, Key& key) {
 }
 
 base::Status check_wires(const Key& key) {
-  const bool additions_fit = all_right(key.additions.size(), [&](std::size_t i) {
+  const bool additions_fit = holds_for_all(key.additions.size(), [&](std::size_t i) {
     const Addition addition = key.additions[i];
     return std::ranges::max(addition.wires) < key.wire_count + i &&
            std::ranges::all_of(addition.factors, is_reduced);
@@ -131,13 +131,13 @@ base::Status check_wires(const Key& key) {
   }
   const std::size_t all_wires = key.wire_count + key.additions.size();
   for (const auto& column : key.wires) {
-    if (!all_right(column.size(), [&](std::size_t i) { return column[i] < all_wires; })) {
+    if (!holds_for_all(column.size(), [&](std::size_t i) { return column[i] < all_wires; })) {
       return key.file.error(fmt::format("a gate has a wire that is not below {}", all_wires));
     }
   }
   // The first gates must hold the public wires, or a proof would publish a private signal.
-  if (!all_right(key.table().public_count,
-                 [&](std::size_t i) { return key.wires[0][i] == i + 1; })) {
+  if (!holds_for_all(key.table().public_count,
+                     [&](std::size_t i) { return key.wires[0][i] == i + 1; })) {
     return key.file.error("the first gates are not those of the public signals");
   }
   return {};

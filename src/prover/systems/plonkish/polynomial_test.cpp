@@ -30,7 +30,7 @@ TEST(Polynomial, DivisionIsUndoneByMultiplication) {
   }
 }
 
-TEST(Polynomial, InterleavedOnesHaveTheValuesOfTheirParts) {
+TEST(Polynomial, InterleavedPartsEvaluateCorrectly) {
   base::SeededRandom random(2);
   const backend::Kernels& kernels = backend::portable_kernels();
   const auto a = random_elements(7, random), b = random_elements(1500, random);

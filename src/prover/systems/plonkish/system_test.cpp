@@ -124,8 +124,8 @@ class BothSystems : public testing::TestWithParam<const System*> {
   const Bytes zkey = test_file("product_" + name + ".zkey"), r1cs = test_file("product.r1cs");
   const circuit::Witness witness = formats::read_wtns(test_file("product.wtns")).value();
   const std::string verification_key = test_text(name + "_verification_key.json");
-  const statement::Proof of_snarkjs{.proof_json = test_text(name + "_proof.json"),
-                                    .public_signals_json = test_text("public.json")};
+  const statement::Proof snarkjs_proof{.proof_json = test_text(name + "_proof.json"),
+                                       .public_signals_json = test_text("public.json")};
 };
 
 INSTANTIATE_TEST_SUITE_P(, BothSystems,
@@ -135,11 +135,12 @@ INSTANTIATE_TEST_SUITE_P(, BothSystems,
 TEST_P(BothSystems, WritesTheFilesOfSnarkjs) {
   EXPECT_TRUE(set_up(*formats::read_r1cs(r1cs), test_file("powers6.ptau")).value() == zkey);
   EXPECT_EQ(system.verification_key_json(zkey).value(), verification_key);
-  EXPECT_EQ(system.solidity_calldata(of_snarkjs).value() + "\n", test_text(name + "_calldata.txt"));
+  EXPECT_EQ(system.solidity_calldata(snarkjs_proof).value() + "\n",
+            test_text(name + "_calldata.txt"));
   const auto verified =
-      system.verifier(verification_key, {job.kernels, random}).value()->verify(of_snarkjs);
+      system.verifier(verification_key, {job.kernels, random}).value()->verify(snarkjs_proof);
   ASSERT_EQ(message_of(verified), "no error");
-  EXPECT_EQ(verified->proof_json, of_snarkjs.proof_json);
+  EXPECT_EQ(verified->proof_json, snarkjs_proof.proof_json);
 }
 
 // A proof is valid and looks random even if blinding factors are missing, so only this test checks
@@ -195,7 +196,7 @@ TEST_P(BothSystems, ProvesRandomCircuitsOfAllShapes) {
   }
 }
 
-TEST_P(BothSystems, TwoProofsShareNoCommitment) {
+TEST_P(BothSystems, TwoProofsHaveNoCommitmentInCommon) {
   const auto read = [&] {
     return read_proof_json(prove(zkey, witness)->proof_json, system.dialect()).value();
   };
@@ -205,7 +206,7 @@ TEST_P(BothSystems, TwoProofsShareNoCommitment) {
 }
 
 TEST_P(BothSystems, RejectsEachChangedElement) {
-  const Proof proof = read_proof_json(of_snarkjs.proof_json, system.dialect()).value();
+  const Proof proof = read_proof_json(snarkjs_proof.proof_json, system.dialect()).value();
   const auto key = read_verification_key_json(verification_key, system.dialect()).value();
   const std::vector signals = {Fr::from_u64(178)};
   ASSERT_TRUE(system.verify(key, signals, proof).ok());
@@ -229,7 +230,7 @@ TEST_P(BothSystems, RejectsEachChangedElement) {
 TEST_P(BothSystems, CountsWhatItVerifies) {
   BatchCounters counters;
   const auto verifier = system.verifier(verification_key, {job.kernels, random, &counters}).value();
-  EXPECT_FALSE(verifier->verify({of_snarkjs.proof_json, "[1]"}).ok());
+  EXPECT_FALSE(verifier->verify({snarkjs_proof.proof_json, "[1]"}).ok());
   EXPECT_EQ(counters.verified, 1U);
   EXPECT_EQ(counters.waiting, 0U);
 }
@@ -240,22 +241,23 @@ TEST_P(BothSystems, SaysWhatIsWrongWithATextFile) {
     document[json::json_pointer(pointer)] = value;
     return document.dump();
   };
-  const auto of_key = [&](const std::string& pointer, const json& value) {
-    return message_of(verify(with(verification_key, pointer, value), of_snarkjs));
+  const auto key_error = [&](const std::string& pointer, const json& value) {
+    return message_of(verify(with(verification_key, pointer, value), snarkjs_proof));
   };
-  EXPECT_THAT(of_key("/power", 27), HasSubstr("2^27 rows"));
-  EXPECT_THAT(of_key("/nPublic", 9), HasSubstr("only 8 rows"));
-  EXPECT_THAT(of_key("/k2", "2"), HasSubstr("cosets"));
-  EXPECT_THAT(of_key("/w", "2"), HasSubstr("root of unity"));
-  EXPECT_THAT(of_key("/X_2/2/0", "0"), HasSubstr("infinity"));
-  EXPECT_THAT(of_key("/curve", "bls12381"), HasSubstr("BLS12-381"));
-  EXPECT_THAT(message_of(verify(test_text("verification_key.json"), of_snarkjs)),
+  EXPECT_THAT(key_error("/power", 27), HasSubstr("2^27 rows"));
+  EXPECT_THAT(key_error("/nPublic", 9), HasSubstr("only 8 rows"));
+  EXPECT_THAT(key_error("/k2", "2"), HasSubstr("cosets"));
+  EXPECT_THAT(key_error("/w", "2"), HasSubstr("root of unity"));
+  EXPECT_THAT(key_error("/X_2/2/0", "0"), HasSubstr("infinity"));
+  EXPECT_THAT(key_error("/curve", "bls12381"), HasSubstr("BLS12-381"));
+  EXPECT_THAT(message_of(verify(test_text("verification_key.json"), snarkjs_proof)),
               HasSubstr("GROTH16"));
-  EXPECT_THAT(message_of(verify(of_snarkjs.proof_json, of_snarkjs)), HasSubstr("got a proof"));
+  EXPECT_THAT(message_of(verify(snarkjs_proof.proof_json, snarkjs_proof)),
+              HasSubstr("got a proof"));
 
   const std::string pointer = system.dialect().value_pointers[0];
-  statement::Proof unreduced = of_snarkjs;
-  unreduced.proof_json = with(of_snarkjs.proof_json, pointer, "0x" + std::string(64, 'f'));
+  statement::Proof unreduced = snarkjs_proof;
+  unreduced.proof_json = with(snarkjs_proof.proof_json, pointer, "0x" + std::string(64, 'f'));
   EXPECT_EQ(verify(verification_key, unreduced).error().details.at(0).pointer, "/proof" + pointer);
 }
 

@@ -14,10 +14,10 @@ inline void fuzz_key(const System& system, base::ByteView zkey) {
   if (system.check_key({std::nullopt, zkey}, job).ok()) ZKP_ASSERT(key.ok());
   if (!key.ok() || (*key)->wire_count() > 1000) return;
   ZKP_ASSERT(system.verifier((*key)->verification_key_json(), {job.kernels, random}).ok());
-  constexpr std::uint64_t kOfSeed[] = {1, 178, 5, 7, 35};
+  constexpr std::uint64_t kSeedWitness[] = {1, 178, 5, 7, 35};
   circuit::Witness witness((*key)->wire_count());
   for (std::size_t i = 0; i < witness.size(); ++i) {
-    witness.reveal_mutable()[i] = {kOfSeed[i % std::size(kOfSeed)], 0, 0, 0};
+    witness.reveal_mutable()[i] = {kSeedWitness[i % std::size(kSeedWitness)], 0, 0, 0};
   }
   (void)(*key)->prove(witness, job);
 }

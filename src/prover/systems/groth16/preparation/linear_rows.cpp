@@ -11,9 +11,10 @@ constexpr std::size_t kMaxRounds = 4096;
 
 // Each round solves rows for wires that occur in no other remaining row. So no row has to change,
 // and the point of a wire is final by the time that it is added to the points of other wires.
-class Peeling {
+class WireEliminator {
  public:
-  Peeling(const circuit::SparseMatrix& c, const Structure& structure, std::uint32_t public_count)
+  WireEliminator(const circuit::SparseMatrix& c, const Structure& structure,
+                 std::uint32_t public_count)
       : c_(c),
         structure_(structure),
         public_count_(public_count),
@@ -101,7 +102,7 @@ class Peeling {
 
 Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& structure,
                             std::uint32_t public_count) {
-  return Peeling(c, structure, public_count).run();
+  return WireEliminator(c, structure, public_count).run();
 }
 
 }  // namespace zkp::prover::groth16

@@ -16,23 +16,24 @@ constexpr double kLongProduct = 20;
 // A preparation must pay for itself within this many proofs.
 constexpr double kProofs = 2000;
 
-Points operator+(const Points& a, const Points& b) {
+PointCounts operator+(const PointCounts& a, const PointCounts& b) {
   return {a.long_count + b.long_count, a.short_count + b.short_count};
 }
 
-Points points_of_c(Quotient quotient, const Census& census) {
-  Points wires = census.wires_of_c;
-  if (quotient == Quotient::coset) return wires + Points{census.domain_size, 0};
-  if (quotient == Quotient::domain) return wires + Points{census.used_rows, 0} + census.products;
+PointCounts points_of_c(Quotient quotient, const Census& census) {
+  PointCounts wires = census.wires_of_c;
+  if (quotient == Quotient::coset) return wires + PointCounts{census.domain_size, 0};
+  if (quotient == Quotient::domain)
+    return wires + PointCounts{census.used_rows, 0} + census.products;
   wires.long_count -= std::min(wires.long_count, census.c->removed_wires);
-  return wires + Points{census.used_rows, 0};
+  return wires + PointCounts{census.used_rows, 0};
 }
 
 std::size_t layers_of(const Census& census) {
   return static_cast<std::size_t>(std::countr_zero(census.domain_size));
 }
 
-double sum_cost(const Points& points, std::size_t bits) {
+double sum_cost(const PointCounts& points, std::size_t bits) {
   return kShortValue * double(points.short_count) +
          (bits == 0 ? curve::msm_cost(points.long_count)
                     : curve::plan_table(points.long_count).cost);
@@ -54,7 +55,7 @@ double cost_of(const Plan& plan, const Census& census) {
 struct Sizes {
   std::uint64_t tables = 0, all = 0;
 
-  void add(const Points& points, std::size_t bits, std::size_t point_bytes) {
+  void add(const PointCounts& points, std::size_t bits, std::size_t point_bytes) {
     const std::uint64_t count = points.long_count + points.short_count;
     const std::uint64_t further_rows = bits == 0 ? 0 : curve::table_rows(bits) - 1;
     const std::uint64_t table_bytes = further_rows * points.table_count() * point_bytes;
@@ -79,7 +80,7 @@ bool fits(const Plan& plan, const Census& census, std::uint64_t memory_bytes) {
   return sizes.tables <= kMaxTableBytes && sizes.all + std::max(sizes.all, work) <= memory_bytes;
 }
 
-std::array<std::size_t, 2> choices_of_bits(const Points& points) {
+std::array<std::size_t, 2> choices_of_bits(const PointCounts& points) {
   return {0, points.long_count == 0 ? 0 : curve::plan_table(points.long_count).window_bits};
 }
 

@@ -7,7 +7,7 @@
 namespace zkp::prover::groth16 {
 
 // Counts the finite points of a sum by whether their scalars are expected to be long or short.
-struct Points {
+struct PointCounts {
   std::size_t long_count = 0, short_count = 0;
 
   // Returns how many points get a table. Points with short scalars are included if they are few,
@@ -19,9 +19,9 @@ struct Points {
 
 // The sizes of a key from which the plan is chosen.
 struct Census {
-  Points a, b;
-  Points wires_of_c;  // These are the key's own points for C.
-  Points products;    // These are the points V.
+  PointCounts a, b;
+  PointCounts wires_of_c;  // These are the key's own points for C.
+  PointCounts products;    // These are the points V.
   std::size_t wire_count = 0, domain_size = 0;
   std::size_t used_rows = 0;  // Each used row has a point U.
   // If the matrix C is known, this counts the long wires that it eliminates, and its terms.

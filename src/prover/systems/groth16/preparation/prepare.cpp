@@ -60,7 +60,7 @@ class SumBuilder {
 
   base::Result<NewSum<Params>> finish(const ScaleOptions& options) && {
     if (sum_.window_bits == 0) return std::move(sum_);
-    if (Points{sum_.table.size(), sum_.plain.size()}.table_count() > sum_.table.size()) {
+    if (PointCounts{sum_.table.size(), sum_.plain.size()}.table_count() > sum_.table.size()) {
       std::ranges::copy(std::exchange(sum_.plain, {}), std::back_inserter(sum_.table));
       std::ranges::copy(std::exchange(sum_.plain_numbers, {}),
                         std::back_inserter(sum_.table_numbers));
@@ -74,9 +74,9 @@ class SumBuilder {
 };
 
 template <class Params>
-Points count_points(base::UnalignedSpan<AffinePoint<Params>> points, std::size_t first_wire,
-                    const Structure& structure) {
-  Points counts;
+PointCounts count_points(base::UnalignedSpan<AffinePoint<Params>> points, std::size_t first_wire,
+                         const Structure& structure) {
+  PointCounts counts;
   for (std::size_t i = 0; i < points.size(); ++i) {
     if (points[i].is_infinity()) continue;
     ++(structure.is_long[first_wire + i] ? counts.long_count : counts.short_count);

@@ -46,8 +46,8 @@ void expect_same_points(const Instance& made, std::uint64_t seed, const backend:
     for (auto&& is_long : structure.is_long) is_long = random.next_u64() % 5 != 0;
     for (Structure::Row& row : structure.rows) row.has_long = random.next_u64() % 2 != 0;
     const Plan plan{quotient, bits(), bits(), bits()};
-    const Stored stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(),
-                        key);
+    const StoredKey stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(),
+                           key);
     ProveTimings timings;
     EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend, &timings), plain);
     EXPECT_EQ(timings.msm_h == 0, stored.prepared.c.has_value()) << "the key's points were used";
@@ -64,13 +64,13 @@ TEST(Prepare, GivesThePointsOfThePlainKeyForRandomSystems) {
   }
 }
 
-TEST(Prepare, GivesThemOnEachBackend) {
+TEST(Prepare, GivesTheSamePointsOnEachBackend) {
   for (const backend::Kernels* backend : backend::tested_kernels()) {
     expect_same_points(random_instance(20, 40, 1), 20, *backend);  // Vector NTTs need 64 rows.
   }
 }
 
-TEST(Prepare, GivesThemForExtremeSystems) {
+TEST(Prepare, GivesTheSamePointsForExtremeSystems) {
   expect_same_points({without_private_wires(), witness_of(std::array{Fr::one(), Fr::one()})}, 1,
                      kernels());
   expect_same_points(random_instance(2, 0, 0), 2, kernels());     // There are no constraints.
@@ -103,7 +103,7 @@ struct PreparedChain : testing::Test {
 };
 
 TEST_F(PreparedChain, NeedsNoPointsForPaddingAndLinearConstraints) {
-  const Stored stored(made_with(&chain().system.c, job), key());
+  const StoredKey stored(made_with(&chain().system.c, job), key());
   ASSERT_EQ(stored.prepared.quotient, Quotient::folded);
   const auto& c = *stored.prepared.c;
   // Points remain for the first three wires, the wires and rows of the products, and the rows of
@@ -115,7 +115,7 @@ TEST_F(PreparedChain, NeedsNoPointsForPaddingAndLinearConstraints) {
 
 // The last wire occurs only in a linear constraint, and therefore in none of the sums.
 TEST_F(PreparedChain, ProvesNothingForAnyWrongWire) {
-  const Stored stored(made_with(&chain().system.c, job), key());
+  const StoredKey stored(made_with(&chain().system.c, job), key());
   for (const std::size_t wire : {1U, 2U, 3U, 4U, 5U, 6U, 4 * kRounds + 2}) {
     auto wrong = circuit::Witness::copy_of(chain().witness.reveal());
     wrong.reveal_mutable()[wire][0] ^= 1;
@@ -128,7 +128,7 @@ TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
   const Structure structure = structure_of(key(), nullptr).value();
   for (const std::uint32_t max : {3 * kRounds - 1, 3 * kRounds}) {
     const Plan plan{.quotient = Quotient::domain, .max_long_products = max};
-    const Stored stored(prepare(key(), nullptr, structure, plan, job).value(), key());
+    const StoredKey stored(prepare(key(), nullptr, structure, plan, job).value(), key());
     ProveTimings timings;
     unblinded(key(), chain().witness, &stored.prepared, kernels(), &timings);
     EXPECT_EQ(timings.msm_h > 0, max < 3 * kRounds);
@@ -136,18 +136,19 @@ TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
 }
 
 TEST_F(PreparedChain, IsTheSameOnAnyBackendAndNumberOfThreads) {
-  const Stored first(made_with(&chain().system.c, job), key());
+  const StoredKey first(made_with(&chain().system.c, job), key());
   tbb::task_arena(1).execute([&] {
-    const Stored second(made_with(&chain().system.c, {backend::portable_kernels(), random}), key());
+    const StoredKey second(made_with(&chain().system.c, {backend::portable_kernels(), random}),
+                           key());
     EXPECT_TRUE(std::ranges::equal(first.bytes(), second.bytes()));
   });
 }
 
 TEST_F(PreparedChain, StaysWithinItsMemory) {
-  const std::size_t whole = Stored(made_with(nullptr, job), key()).bytes().size();
-  const std::size_t limited = Stored(made_with(nullptr, job, whole), key()).bytes().size();
-  EXPECT_LE(limited, whole / 2);
-  EXPECT_GT(limited, whole / 20);
+  const std::size_t full_size = StoredKey(made_with(nullptr, job), key()).bytes().size();
+  const std::size_t limited = StoredKey(made_with(nullptr, job, full_size), key()).bytes().size();
+  EXPECT_LE(limited, full_size / 2);
+  EXPECT_GT(limited, full_size / 20);
   const NewPreparedKey nothing = made_with(&chain().system.c, job, 0);
   EXPECT_FALSE(nothing.a || nothing.b || nothing.c);
 }

@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   base::SeededRandom random(1);
   const auto stored = [&](Quotient quotient) {
     const Structure structure = structure_of(kKey, &kMade.system.c).value();
-    return Stored(
+    return StoredKey(
         prepare(kKey, &kMade.system.c, structure, {quotient, 0, 9, 9}, {kernels(), random}).value(),
         kKey);
   };

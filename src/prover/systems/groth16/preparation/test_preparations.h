@@ -8,8 +8,8 @@
 namespace zkp::prover::groth16 {
 
 // A prepared key that has been serialized and read back.
-struct Stored {
-  Stored(NewPreparedKey made, const ProvingKeyHeader& key) {
+struct StoredKey {
+  StoredKey(NewPreparedKey made, const ProvingKeyHeader& key) {
     base::ArrayWriter out;
     write_prepared_key(std::move(made), out);
     pages.emplace(base::Pages::reserve(out.size_bytes(), "a test").value());

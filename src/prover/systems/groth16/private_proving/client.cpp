@@ -65,10 +65,10 @@ std::optional<Secret<Answers>> read_answers(const std::array<base::ByteView, kOp
     read[i] = *std::move(answer);
   }
   const auto values = [&]<class Params>(curve::AffinePoint<Params> groth16::Proof::* point) {
-    const auto of = [&](std::size_t i) {
+    const auto point_of = [&](std::size_t i) {
       return curve::JacobianPoint<Params>::from_affine(read[i].reveal().*point);
     };
-    return Values<curve::JacobianPoint<Params>>{of(0), of(1), of(2)};
+    return Values<curve::JacobianPoint<Params>>{point_of(0), point_of(1), point_of(2)};
   };
   return Secret<Answers>(
       {values(&groth16::Proof::a), values(&groth16::Proof::b), values(&groth16::Proof::c)});

@@ -232,9 +232,9 @@ TEST_F(Combine, RefusesAnswersToOtherShares) {
       std::array{Fr::one(), Fr::from_u64(36), Fr::from_u64(6), Fr::from_u64(7)});
   const ProvingKey square_key = key_of(square.system);
   const AnswerBytes replayed = answers_to(key_, attempt_of(instance_));
-  const AnswerBytes of_other = answers_to(key_, attempt_of(other));
-  const AnswerBytes of_square = answers_to(square_key, attempt_of(square));
-  for (const AnswerBytes& wrong : {replayed, of_other, of_square}) {
+  const AnswerBytes other_answers = answers_to(key_, attempt_of(other));
+  const AnswerBytes square_answers = answers_to(square_key, attempt_of(square));
+  for (const AnswerBytes& wrong : {replayed, other_answers, square_answers}) {
     for (std::size_t x = 0; x < kOperators; ++x) {
       AnswerBytes one = right_, two = wrong;
       std::swap(one[x], two[x]);
@@ -242,7 +242,7 @@ TEST_F(Combine, RefusesAnswersToOtherShares) {
       expect_wrong(two, "two answers");
     }
   }
-  expect_wrong(of_square, "all answers");
+  expect_wrong(square_answers, "all answers");
 }
 
 }  // namespace

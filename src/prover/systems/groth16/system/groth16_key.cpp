@@ -40,11 +40,12 @@ std::string Groth16Key::verification_key_json() const {
 }
 
 bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof) const {
-  if (!is_used_.exchange(true)) return verify(key_.verifying, public_signals, proof).valid;
-  std::unique_lock lock(preparing_);
-  const PreparedVerifyingKey& prepared = prepared_ ? *prepared_ : prepared_.emplace(key_.verifying);
+  if (!has_verified_.exchange(true)) return verify(key_.verifying, public_signals, proof).valid;
+  std::unique_lock lock(precomputed_mutex_);
+  const PreparedVerifyingKey& key =
+      precomputed_ ? *precomputed_ : precomputed_.emplace(key_.verifying);
   lock.unlock();
-  return verify(prepared, public_signals, proof).valid;
+  return verify(key, public_signals, proof).valid;
 }
 
 // Runs the prover's two steps, and verifies the result. If a proof with the cache is invalid, a
@@ -63,7 +64,7 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
     ZKP_TRY(const Proof proof, prover_->blinded_proof());
     ZKP_TRY(const auto signals, public_signals_of(key_.key_, witness_));
     if (key_.is_valid(signals, proof)) {
-      if (is_second_attempt_) key_.refute(cache_);
+      if (is_second_attempt_) key_.discard_cache(cache_);
       return {statement::Proof{.proof_json = write_proof_json(proof),
                                .public_signals_json = write_public_json(signals)}};
     }
@@ -139,7 +140,7 @@ std::shared_ptr<const Groth16Key::Cached> Groth16Key::cached() const {
   return cached_;
 }
 
-void Groth16Key::refute(const std::shared_ptr<const Cached>& wrong) const {
+void Groth16Key::discard_cache(const std::shared_ptr<const Cached>& wrong) const {
   const std::scoped_lock lock(cache_mutex_);
   if (cached_ != wrong) return;
   cached_ = nullptr;

@@ -36,7 +36,7 @@ class Groth16Key final : public StepwiseKey {
     PreparedKey prepared;
   };
   [[nodiscard]] std::shared_ptr<const Cached> cached() const;
-  void refute(const std::shared_ptr<const Cached>& wrong) const;
+  void discard_cache(const std::shared_ptr<const Cached>& wrong) const;
   [[nodiscard]] bool is_valid(std::span<const Fr> public_signals, const Proof& proof) const;
 
   const ProvingKeyView key_;
@@ -45,9 +45,9 @@ class Groth16Key final : public StepwiseKey {
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;
   // The verifying key is precomputed for the second proof, because that does not pay for just one.
-  mutable std::atomic<bool> is_used_ = false;
-  mutable std::mutex preparing_;
-  mutable std::optional<PreparedVerifyingKey> prepared_;
+  mutable std::atomic<bool> has_verified_ = false;
+  mutable std::mutex precomputed_mutex_;
+  mutable std::optional<PreparedVerifyingKey> precomputed_;
 };
 
 }  // namespace zkp::prover::groth16
