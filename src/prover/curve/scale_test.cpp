@@ -10,7 +10,8 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr Fr kQ = Fr::from_u64(6) * Fr::from_u64(kBnParameter).squared();  // This is q mod r.
+constexpr Fr kQ =
+    Fr::from_u64(6) * Fr::from_u64(this_curve::kParameter).squared();  // This is q mod r.
 
 std::vector<Fr> factors() {
   base::SeededRandom random(1);
