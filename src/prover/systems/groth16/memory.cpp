@@ -16,7 +16,7 @@ namespace zkp::prover::groth16 {
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
   // These constants were measured with `zkp bench groth16`.
   constexpr std::uint64_t kProgram = 15 << 20;
-  // This covers a stack, small blocks and kernel scratch.
+  // Each thread needs its stack, small allocations, and scratch memory for the backend.
   constexpr std::uint64_t kThread = 3 << 19;
   constexpr std::uint64_t kWiresPerThread = 512;  // With fewer wires, some threads are idle.
   const std::uint64_t wires = sizes.wire_count;
