@@ -1,5 +1,7 @@
 #include "prover/curve/scale.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "prover/backend/testing_kernels.h"
