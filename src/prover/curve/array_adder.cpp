@@ -10,7 +10,7 @@ Fq negated_if(bool negate, const Fq& value) {
   const Fq opposite = -value;
   const std::uint64_t mask = std::uint64_t{0} - static_cast<std::uint64_t>(negate);
   Fq result;
-  for (std::size_t i = 0; i < 4; ++i) {
+  for (std::size_t i = 0; i < Fq::kWords; ++i) {
     result.limb[i] = (value.limb[i] & ~mask) | (opposite.limb[i] & mask);
   }
   return result;

@@ -1,6 +1,8 @@
 #include "prover/systems/fflonk/fflonk.h"
 
+#include "prover/curve/endomorphism.h"
 #include "prover/formats/zkey_protocol.h"
+#include "prover/poly/domain.h"
 #include "prover/poly/roots.h"
 #include "prover/systems/fflonk/protocol.h"
 
@@ -9,15 +11,13 @@ namespace {
 
 using plonkish::KeyMember;
 
-// Keys store roots of unity for verifiers that interpolate; ours needs only w. This one is BN254's.
-Fr root_of_order_3(const Table& /*table*/) {
-  return Fr::from_decimal(
-             "21888242871839275217838484774961031246154997185409878258781734729429964517155")
-      .value();
-}
-// Returns the cube root whose order is a power of two: 3 times the exponent is 1 modulo 2^28.
+// Keys store roots of unity for verifiers that interpolate; ours needs only w. snarkjs has chosen
+// this one of the two cube roots of 1.
+Fr root_of_order_3(const Table& /*table*/) { return curve::kLambda.squared(); }
+// Returns the cube root whose order is a power of two: 3 times the exponent is 1 modulo that order.
 Fr cube_root_of_w(const Table& table) {
-  return table.root().power(((std::uint64_t{1} << 29) + 1) / 3);
+  static_assert(poly::Domain::kMaxLog % 2 == 0);
+  return table.root().power(((std::uint64_t{2} << poly::Domain::kMaxLog) + 1) / 3);
 }
 
 constexpr KeyMember kKeyMembers[] = {
