@@ -141,10 +141,10 @@ class Values {
 };
 
 template <class T>
-std::vector<T> common_items(const std::vector<T>& sorted, const std::vector<T>& other_sorted) {
-  std::vector<T> common;
-  std::ranges::set_intersection(sorted, other_sorted, std::back_inserter(common));
-  return common;
+std::vector<T> intersection(const std::vector<T>& sorted, const std::vector<T>& other_sorted) {
+  std::vector<T> overlap;
+  std::ranges::set_intersection(sorted, other_sorted, std::back_inserter(overlap));
+  return overlap;
 }
 
 bool is_simplified(const ConstraintSystem& system) {
@@ -198,9 +198,9 @@ void set_stack(Explanation& explanation, std::string_view instance) {
 }
 
 // Returns the innermost instance that has all of these signals, itself or in its components.
-std::string_view common_instance(Symbols symbols, const Owners& owners,
-                                 std::span<const Label> labels) {
-  std::string_view instance = labels.empty() ? "" : owners.of(symbols[labels[0]]);
+std::string_view enclosing_instance(Symbols symbols, const Owners& owners,
+                                    std::span<const Label> labels) {
+  std::string_view instance = labels.empty() ? "" : owners.owner_of(symbols[labels[0]]);
   for (const Label label : labels) {
     const std::string_view name = symbols[label].name;
     if (is_below(name, instance)) continue;
@@ -217,12 +217,12 @@ void find_instance_as_written(Explanation& explanation, const ConstraintSystem& 
   constexpr std::size_t kMaxFollowing = 10'000;
   const Owners owners(symbols);
   const auto instance_at = [&](std::size_t index) {
-    return common_instance(symbols, owners, values.labels_of(wires_of(system, index)));
+    return enclosing_instance(symbols, owners, values.labels_of(wires_of(system, index)));
   };
   const std::string_view instance = instance_at(constraint), parent = parent_of(instance);
   const std::vector<Label> labels = values.labels_of(wires_of(system, constraint));
   const bool is_one_level = !parent.empty() && std::ranges::all_of(labels, [&](Label label) {
-    return owners.of(symbols[label]) == instance;
+    return owners.owner_of(symbols[label]) == instance;
   });
   const std::size_t end = std::min(system.constraint_count(), constraint + kMaxFollowing);
   for (std::size_t i = constraint + 1; is_one_level && i < end; ++i) {
@@ -245,15 +245,15 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
                           .has_r1cs = true,
                           .constraint = values.describe(system, broken[0]),
                           .broken_count = broken.size()};
-  Wires common = broken.size() > 1 ? wires : Wires();
+  Wires overlap = broken.size() > 1 ? wires : Wires();
   for (const std::size_t other : broken) {
-    if (!common.empty()) common = common_items(common, wires_of(system, other));
+    if (!overlap.empty()) overlap = intersection(overlap, wires_of(system, other));
   }
-  explanation.common_signals = values.list(values.labels_of(common));
+  explanation.common_signals = values.list(values.labels_of(overlap));
   if (is_simplified(system) && !wires.empty()) {
     // Simplification replaces signals with equal ones from anywhere, but mostly keeps the assigned one.
     explanation.is_instance_inferred = true;
-    set_stack(explanation, Owners(symbols).of(symbols[last_of(wires)]));
+    set_stack(explanation, Owners(symbols).owner_of(symbols[last_of(wires)]));
   } else {
     find_instance_as_written(explanation, system, broken[0], symbols, values);
   }
@@ -348,12 +348,12 @@ std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& s
   std::tuple<bool, std::size_t, std::size_t> min;
   for (const std::size_t index : values.find_broken(system)) {
     const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);
-    const std::size_t common = count_among(found, wanted);
+    const std::size_t overlap = count_among(found, wanted);
     const Fr off = values.difference_of(system, index);
-    const std::tuple distance(off != difference && off != -difference, found.size() - common,
-                              wanted.size() - common);
+    const std::tuple distance(off != difference && off != -difference, found.size() - overlap,
+                              wanted.size() - overlap);
     const bool is_as_written =
-        !std::get<0>(distance) && ((common > 0 && common == found.size()) || !read.is_complete);
+        !std::get<0>(distance) && ((overlap > 0 && overlap == found.size()) || !read.is_complete);
     const bool is_merged = may_be_merged && count_among(found, related) > 0;
     if ((!is_as_written && !is_merged) || (best && distance >= min)) continue;
     best = index;

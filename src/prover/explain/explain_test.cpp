@@ -261,9 +261,9 @@ TEST(Names, ABusBelongsToItsInstance) {
       formats::read_symbols("1,1,2,main.p.x\n2,2,1,main.c.q.x\n3,3,1,main.c.r.x\n4,4,0,main.c.d.y")
           .value();
   const Owners owners(symbols);
-  EXPECT_EQ(owners.of(symbols[1]), "main");
-  EXPECT_EQ(owners.of(symbols[3]), "main.c");
-  EXPECT_EQ(owners.of(symbols[4]), "main.c.d");
+  EXPECT_EQ(owners.owner_of(symbols[1]), "main");
+  EXPECT_EQ(owners.owner_of(symbols[3]), "main.c");
+  EXPECT_EQ(owners.owner_of(symbols[4]), "main.c.d");
   EXPECT_THAT(signals_of_instance(symbols, "main.c"), ElementsAre(2, 3));
 }
 

@@ -133,12 +133,12 @@ std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness
   for (const witness::DeclaredInput& input : program.inputs.all()) {
     if (!mark(input, true)) return {};
   }
-  std::set<std::string_view> begun;  // A field of each of these buses is given.
+  std::set<std::string_view> partly_given_buses;  // A field of each of these buses is given.
   for (const witness::Input& input : inputs) {
     const auto* declared = program.inputs.find(witness::hash_of_name(input.name));
     if (declared == nullptr || input.values.empty()) continue;
     mark(*declared, false);
-    begun.insert(witness::outer_name(input.name));
+    partly_given_buses.insert(witness::outer_name(input.name));
   }
   std::vector<std::string_view> names;
   for (Label label = 0; label < symbols.size(); ++label) {
@@ -146,7 +146,8 @@ std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness
     const auto full = input_name(symbols, program, label);
     if (!full) return {};
     std::string_view name = witness::outer_name(*full);
-    if (begun.contains(name)) name = full->substr(0, full->find('[', full->rfind('.')));
+    if (partly_given_buses.contains(name))
+      name = full->substr(0, full->find('[', full->rfind('.')));
     if (names.empty() || names.back() != name) names.push_back(name);
   }
   return names;

@@ -82,7 +82,7 @@ Owners::Owners(Symbols symbols) {
   }
 }
 
-std::string_view Owners::of(const formats::Symbol& symbol) const {
+std::string_view Owners::owner_of(const formats::Symbol& symbol) const {
   std::string_view owner = parent_of(symbol.name);
   for (int depth = 0; depth < kMaxBusDepth; ++depth) {
     const std::string_view outer = parent_of(owner);

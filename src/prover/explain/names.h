@@ -30,7 +30,7 @@ std::vector<Label> signals_of_instance(Symbols symbols, std::string_view instanc
 class Owners {
  public:
   explicit Owners(Symbols symbols);
-  [[nodiscard]] std::string_view of(const formats::Symbol& symbol) const;
+  [[nodiscard]] std::string_view owner_of(const formats::Symbol& symbol) const;
 
  private:
   // It has the column `component` of the signals of each instance and bus.

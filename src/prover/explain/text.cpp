@@ -209,9 +209,9 @@ std::string to_text(const Explanation& explanation) {
             : "It is an assert(), which makes no constraint.");
   }
   if (explanation.broken_count > 1) {
-    const bool has_common = !explanation.common_signals.items.empty();
+    const bool has_overlap = !explanation.common_signals.items.empty();
     lines.push_back(fmt::format("{} constraints do not hold{}", explanation.broken_count,
-                                has_common ? ", and all of them have:" : "."));
+                                has_overlap ? ", and all of them have:" : "."));
     add_signals(lines, explanation.common_signals);
   }
   if (explanation.has_program && !has_stopped) {

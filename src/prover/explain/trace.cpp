@@ -445,9 +445,9 @@ class Tracer final : public witness::Observer {
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
     if (report.import != &i) return nullptr;  // It is no assertion of the circuit.
     stop(failed_test(), report.line, memory);
-    const bool goes_on =
+    const bool continues =
         options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
-    return goes_on ? target_of(last_test_[1]) : &kEndOfTrace;
+    return continues ? target_of(last_test_[1]) : &kEndOfTrace;
   }
 
   const Instruction* fail_in_circom_05(const Instruction& i,
@@ -484,9 +484,9 @@ class Tracer final : public witness::Observer {
     for (std::size_t i = 0; i < frames_.size(); ++i) {
       Call call = frames_[i].call;
       // The functions of circom 0.5 have no names, and most of them belong to its runtime.
-      const bool is_of_circuit =
+      const bool belongs_to_circuit =
           image_.compiler == witness::Compiler::circom_2 && !failed.calls.empty();
-      if (!call.instance && !is_of_circuit) continue;
+      if (!call.instance && !belongs_to_circuit) continue;
       if (i + 1 < frames_.size()) call.line = report_after(frames_[i + 1].return_to).line;
       failed.calls.push_back(call);
     }

@@ -10,7 +10,7 @@ namespace {
 
 using Words = std::vector<std::string_view>;
 
-bool is_of_word(unsigned char letter) {
+bool is_word_character(unsigned char letter) {
   return std::isalnum(letter) != 0 || letter == '_' || letter == '$';
 }
 
@@ -38,7 +38,8 @@ Words split(std::string_view text) {
     std::size_t size = ignored_size(text);
     if (size == 0) {
       size = std::max<std::size_t>(
-          1, static_cast<std::size_t>(std::ranges::find_if_not(text, is_of_word) - text.begin()));
+          1, static_cast<std::size_t>(std::ranges::find_if_not(text, is_word_character) -
+                                      text.begin()));
       tokens.push_back(text.substr(0, size));
     }
     text.remove_prefix(size);

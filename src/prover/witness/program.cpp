@@ -53,7 +53,7 @@ base::Status set_input_by_name(Machine& machine, const Image& image, const Input
 base::Status set_input_by_number(Machine& machine, const Image& image, const Input& input) {
   std::uint32_t signal = image.inputs.find(hash_of_name(input.name))->signal;
   for (const Uint256& value : input.values.reveal()) {
-    ZKP_CHECK(machine.write(image.buffer_address, Element::of_standard(value)));
+    ZKP_CHECK(machine.write(image.buffer_address, Element::from_standard(value)));
     ZKP_CHECK(machine.call(image.set_input, {0, 0, signal, image.buffer_address}));
     ++signal;
   }
@@ -131,7 +131,7 @@ base::Result<circuit::Witness> interpret(const Image& image, const Inputs& input
 }  // namespace
 
 struct Program::State {
-  explicit State(Image its_image) : image(std::move(its_image)) {}
+  explicit State(Image loaded) : image(std::move(loaded)) {}
 
   const Image image;
   mutable std::mutex mutex;
@@ -178,7 +178,7 @@ void Program::refute() const {
   state_->unrolled = {nullptr, Trust::refuted};
 }
 
-void Program::judge(const std::shared_ptr<const Steps>& steps, Trust trust) const {
+void Program::set_trust(const std::shared_ptr<const Steps>& steps, Trust trust) const {
   const std::lock_guard lock(state_->mutex);
   if (state_->unrolled.steps != steps) return;
   state_->unrolled.trust = trust;
@@ -199,15 +199,15 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
   auto fast = run_steps(*steps, declared, arranged.reveal());
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   if (fast && is_foreign) {
-    if (is_well_formed(*fast) && declared.are_in(fast->reveal(), arranged.reveal())) {
+    if (is_well_formed(*fast) && declared.matches_wires(fast->reveal(), arranged.reveal())) {
       return *std::move(fast);
     }
-    program.judge(steps, Program::Trust::refuted);
+    program.set_trust(steps, Program::Trust::refuted);
   }
   auto witness = interpret(program.image(), inputs, options);
   if (witness.ok() && fast && trust == Program::Trust::untested) {
     const bool same = std::ranges::equal(fast->reveal(), witness->reveal());
-    program.judge(steps, same ? Program::Trust::confirmed : Program::Trust::refuted);
+    program.set_trust(steps, same ? Program::Trust::confirmed : Program::Trust::refuted);
   }
   return witness;
 }
@@ -220,7 +220,7 @@ base::Status observe(const Program& program, const Inputs& inputs, const Calcula
   const MachineOptions machine_options{
       .time = options.limits.time, .stop = options.stop, .log = options.log};
   ZKP_TRY(Machine machine, Machine::start(image, machine_options));
-  machine.show_to(observer);
+  machine.set_observer(observer);
   ZKP_CHECK(machine.call(image.init, {1}));
   ZKP_CHECK(set_inputs(machine, image, inputs));
   observer.finish(machine.memory());

@@ -74,7 +74,7 @@ class Program {
                                                   const struct CalculateOptions& options);
   struct State;
   explicit Program(std::shared_ptr<State> state) : state_(std::move(state)) {}
-  void judge(const std::shared_ptr<const Steps>& steps, Trust trust) const;
+  void set_trust(const std::shared_ptr<const Steps>& steps, Trust trust) const;
 
   std::shared_ptr<State> state_;
 };

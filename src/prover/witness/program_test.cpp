@@ -252,7 +252,7 @@ TEST_F(Hostile, AnEndlessLoopEndsInTime) {
 }
 
 // A program could otherwise take any time in calls that are short enough.
-TEST_F(Hostile, ShortCallsCountAsWell) {
+TEST_F(Hostile, ShortCallsCountTowardsTheTimeout) {
   const auto program = Program::read(test_file("weigh.wasm"));
   ASSERT_TRUE(program.ok());
   const auto witness = calculate(*program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
@@ -260,7 +260,7 @@ TEST_F(Hostile, ShortCallsCountAsWell) {
   EXPECT_EQ(witness.error().code, ErrorCode::deadline_exceeded);
 }
 
-TEST_F(Hostile, CancellationEndsIt) {
+TEST_F(Hostile, CancellationEndsAnEndlessLoop) {
   std::stop_source source;
   TestModule module;
   module.function("init").code = endless();
@@ -326,7 +326,7 @@ TEST_F(Hostile, AnInvalidWitnessIsRefused) {
 }
 
 // Otherwise, a hostile circuit could publish the inputs of an earlier request.
-TEST_F(Hostile, MemoryHasNothingOfAnEarlierCalculation) {
+TEST_F(Hostile, MemoryKeepsNoDataFromAnEarlierCalculation) {
   // if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1
   TestModule module;
   module.function("init").code = {TestModule::kConst,

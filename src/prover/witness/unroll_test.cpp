@@ -106,7 +106,7 @@ TEST(Unroll, OnlyAWitnessConfirmsOrRefutesTheSteps) {
 }
 
 // Otherwise, one client could make the circuit slow for all others.
-TEST(Unroll, AnEmptyInputOfAnotherNameChangesNothing) {
+TEST(Unroll, AnEmptyInputWithAnUnknownNameIsIgnored) {
   const Program program = Program::read(test_file("weigh.wasm")).value();
   const Inputs more = parsed(R"({"a": [1, 2, 3, 4, 5, 6], "b": 7, "other": []})");
   ASSERT_TRUE(program.unroll(signals_of(more)).ok());
@@ -124,7 +124,7 @@ TEST(Unroll, AFailedAssertionHasTheProgramsMessage) {
             "Assert Failed. Error in template Range_0 line: 7; Error in template Weigh_1 line: 25");
 }
 
-TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
+TEST(Unroll, AcceptsInputsInAnyOrderAndReportsMissingOnes) {
   const Program program = Program::read(test_file("weigh.wasm")).value();
   ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
   ASSERT_TRUE(calculate(program, weighed()).ok());
@@ -137,7 +137,7 @@ TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
       "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
 }
 
-TEST(Unroll, ARequestToStopEndsIt) {
+TEST(Unroll, CanBeCancelledAndLimited) {
   std::stop_source stop;
   stop.request_stop();
   TestModule module;

@@ -16,7 +16,7 @@ Program program_of(const std::string& name) { return Program::read(test_file(nam
 Inputs parse(std::string_view json) { return read_inputs_json(json).value(); }
 
 // The program with another name for an export or a section.
-Program without(std::string_view name, const std::string& file) {
+Program program_without(std::string_view name, const std::string& file) {
   base::Bytes wasm = test_file(file);
   wasm.at(base::as_text(wasm).find(name) + name.size() - 1) = '_';
   return Program::read(wasm).value();
@@ -30,7 +30,8 @@ std::string wire(const Program& program, std::size_t index, std::string_view jso
 }
 
 // Runs the checks on the interpreted program, and again after it was unrolled with these inputs.
-void both_ways(const Program& program, std::string_view json, const std::function<void()>& checks) {
+void check_interpreted_and_unrolled(const Program& program, std::string_view json,
+                                    const std::function<void()>& checks) {
   checks();
   const base::Status unrolled = program.unroll(signals_of(parse(json)));
   ASSERT_TRUE(unrolled.ok()) << unrolled.error().message;
@@ -49,7 +50,7 @@ INSTANTIATE_TEST_SUITE_P(Circom, OldVersion,
                          testing::Values("choose-0.5.9.wasm", "choose-0.5.46.wasm",
                                          "weigh-2.0.3.wasm"));
 
-TEST_P(OldVersion, ItsInputsAreFoundInTheWitnessOfForeignSteps) {
+TEST_P(OldVersion, ForeignStepsPassTheCheckOfInputWires) {
   ASSERT_TRUE(program_.image().inputs_are_wires);
   const Inputs inputs = parse(kGood);
   ASSERT_TRUE(program_.unroll(signals_of(inputs)).ok());
@@ -89,9 +90,9 @@ TEST_P(OldVersion, EachLoggedNumberIsALine) {
 
 // Its programs differ from those of 2.0.3 in that they lack getInputSize.
 TEST(Circom200, CalculatesAndNamesAFailedAssertion) {
-  const Program program = without("getInputSize", "weigh-2.0.3.wasm");
+  const Program program = program_without("getInputSize", "weigh-2.0.3.wasm");
   EXPECT_EQ(program.input_count(), 7U);
-  both_ways(program, kGood, [&] {
+  check_interpreted_and_unrolled(program, kGood, [&] {
     EXPECT_EQ(wire(program, 1, kGood), "186");
     EXPECT_EQ(wire(program, 1, R"({"a": [1, 2, 3, 4, 5, 6], "b": 4711})"),
               "Assert Failed. Error in template Range_0 line: 7");
@@ -102,7 +103,7 @@ TEST(Circom05, CalculatesAndNamesAFailedConstraint) {
   for (const char* name : {"choose-0.5.9.wasm", "choose-0.5.46.wasm"}) {
     const Program program = program_of(name);
     EXPECT_TRUE(program.image().lookups.has_value());
-    both_ways(program, kGood, [&] {
+    check_interpreted_and_unrolled(program, kGood, [&] {
       EXPECT_EQ(wire(program, 1, kGood), "13");
       EXPECT_EQ(wire(program, 2, kGood), "4");
       EXPECT_EQ(wire(program, 2, R"({"b": 7, "a": [2, 60, 3, 4, 5, 6]})"), "3");
@@ -116,7 +117,7 @@ TEST(Circom05, CalculatesAndNamesAFailedConstraint) {
 
 TEST(Circom05, AConstraintCanComeBeforeTheValue) {
   const Program program = program_of("early-0.5.46.wasm");
-  both_ways(program, R"({"a": 1})", [&] {
+  check_interpreted_and_unrolled(program, R"({"a": 1})", [&] {
     EXPECT_EQ(wire(program, 1, R"({"a": 3})"), "9");
     EXPECT_EQ(wire(program, 1, R"({"a": 13})"),
               "Assert Failed. Assert not satisfied at early.circom:5:2");
@@ -134,8 +135,9 @@ TEST(Circom05, NeedsOnlyTheMemoryThatItUses) {
 }
 
 TEST(Circom2, IsUnrolledWithoutTheNamesOfItsFunctions) {
-  const Program program = without("\4name", "weigh.wasm");
-  both_ways(program, kGood, [&] { EXPECT_EQ(wire(program, 1, kGood), "186"); });
+  const Program program = program_without("\4name", "weigh.wasm");
+  check_interpreted_and_unrolled(program, kGood,
+                                 [&] { EXPECT_EQ(wire(program, 1, kGood), "186"); });
 }
 
 TEST(Circom220, ImportsAFifthFunction) {
@@ -155,7 +157,8 @@ TEST(Buses, AreListsOrFieldsInAnyOrder) {
   for (const char* first : spellings) {
     for (const char* later : spellings) {
       const Program program = program_of("buses.wasm");
-      both_ways(program, first, [&] { EXPECT_EQ(wire(program, 1, later), "12345678904"); });
+      check_interpreted_and_unrolled(program, first,
+                                     [&] { EXPECT_EQ(wire(program, 1, later), "12345678904"); });
     }
   }
 }

@@ -22,7 +22,7 @@ void require_below_power_of_two(Builder& builder, const Linear& value, std::size
     sum.push_back({bit.index, weight});
     weight = weight.doubled();
   }
-  builder.require_equal(Linear::of_terms(std::move(sum)), value, violation);
+  builder.require_equal(Linear::from_terms(std::move(sum)), value, violation);
 }
 
 }  // namespace zkp::prover::circuit

@@ -131,7 +131,7 @@ Linear linear_of(const std::vector<std::pair<std::uint8_t, std::int8_t>>& parts)
     const Fr size = Fr::from_u64(static_cast<std::uint64_t>(std::abs(int{coefficient})));
     terms.push_back({static_cast<std::uint32_t>(wire % 8), coefficient < 0 ? -size : size});
   }
-  return Linear::of_terms(std::move(terms));
+  return Linear::from_terms(std::move(terms));
 }
 
 TEST(Linear, SatisfiesTheLawsOfAddition) {

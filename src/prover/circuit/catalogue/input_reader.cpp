@@ -124,7 +124,7 @@ std::uint64_t InputReader::integer(std::string_view name) {
   if (text == nullptr) return 0;
   const std::optional<field::Uint256> number = number_of_text(*text);
   if (number && ((*number)[1] | (*number)[2] | (*number)[3]) == 0) return (*number)[0];
-  note(name, "want a number below 2^64");
+  add_error(name, "want a number below 2^64");
   return 0;
 }
 
@@ -142,7 +142,7 @@ base::SecretVector<Fr> InputReader::elements(std::string_view name, std::size_t 
   return result;
 }
 
-void InputReader::note(std::string_view name, std::string detail) {
+void InputReader::add_error(std::string_view name, std::string detail) {
   const Given& input = given(name);
   const bool at_value = input.first && !input.field->is_list;
   errors_.add(at_value ? pointer_to(input.pointer, *input.first) : input.pointer,

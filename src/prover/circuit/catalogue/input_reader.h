@@ -36,7 +36,7 @@ class InputReader {
   base::SecretVector<Fr> elements(std::string_view name, std::size_t max);
 
   // Adds an error for this input.
-  void note(std::string_view name, std::string detail);
+  void add_error(std::string_view name, std::string detail);
   // Returns the collected errors, or ok.
   [[nodiscard]] base::Status status() const;
 

@@ -22,11 +22,11 @@ class Reader {
       return *std::move(digits);
     }
     if (value.is_number_float()) {
-      refuse(place, "want a whole number without fraction or exponent, or a text");
+      add_error(place, "want a whole number without fraction or exponent, or a text");
     } else if (value.is_number() || value.is_binary()) {
-      refuse(place, "want a number that is not negative, or a text");
+      add_error(place, "want a number that is not negative, or a text");
     } else {
-      refuse(place, std::string("want a text or a whole number, got ") + value.type_name());
+      add_error(place, std::string("want a text or a whole number, got ") + value.type_name());
     }
     return {};
   }
@@ -45,14 +45,14 @@ class Reader {
     const auto found = body.find(name);
     if (found == body.end()) return {};
     if (found->is_array()) return list(*found, pointer_to("", name));
-    refuse(pointer_to("", name), std::string("want a list, got ") + found->type_name());
+    add_error(pointer_to("", name), std::string("want a list, got ") + found->type_name());
     return {};
   }
 
   std::vector<NamedInput> named(const json& inputs, const std::string& place) {
     std::vector<NamedInput> fields;
     if (!inputs.is_object()) {
-      refuse(place, std::string("want an object, got ") + inputs.type_name());
+      add_error(place, std::string("want an object, got ") + inputs.type_name());
       return fields;
     }
     for (const auto& [name, value] : inputs.items()) {
@@ -65,7 +65,7 @@ class Reader {
     return fields;
   }
 
-  void refuse(std::string place, std::string what) {
+  void add_error(std::string place, std::string what) {
     errors_.add(std::move(place), std::move(what));
   }
 
@@ -89,9 +89,9 @@ base::Result<Inputs> read_inputs(const json& body) {
   inputs.named = body.contains(kNamed);
   const bool positional = body.contains(kPublic) || body.contains(kPrivate);
   if (!body.is_object()) {
-    reader.refuse("", std::string("want an object, got ") + body.type_name());
+    reader.add_error("", std::string("want an object, got ") + body.type_name());
   } else if (inputs.named == positional) {
-    reader.refuse("", "want either public_inputs and private_inputs, or inputs");
+    reader.add_error("", "want either public_inputs and private_inputs, or inputs");
   } else if (inputs.named) {
     inputs.inputs = reader.named(body[kNamed], pointer_to("", kNamed));
   } else {

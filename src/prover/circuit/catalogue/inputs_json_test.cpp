@@ -105,7 +105,7 @@ TEST(ReadInputs, WantsOneOfTheForms) {
   }
 }
 
-TEST(ReadInputs, KeepsItsAnswerShort) {
+TEST(ReadInputs, LimitsTheNumberOfErrors) {
   std::string body = R"({"public_inputs": [null)";
   for (int i = 0; i < 1000; ++i) body += ",null";
   EXPECT_EQ(error_of(body + "]}").details.size(), base::InputErrors::kMaxDetails);

@@ -10,7 +10,7 @@ Linear Linear::constant(const Fr& value) {
   return result;
 }
 
-Linear Linear::of_terms(std::vector<Term> terms) {
+Linear Linear::from_terms(std::vector<Term> terms) {
   std::ranges::sort(terms, {}, &Term::wire);
   Linear result;
   for (std::size_t i = 0; i < terms.size();) {
@@ -32,7 +32,7 @@ Linear Linear::weighted_sum(std::span<const Fr> coefficients, std::span<const Li
       terms.push_back({term.wire, coefficients[i] * term.coefficient});
     }
   }
-  return of_terms(std::move(terms));
+  return from_terms(std::move(terms));
 }
 
 Linear Linear::sum(const Linear& a, const Fr& factor, const Linear& b) {

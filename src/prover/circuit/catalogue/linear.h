@@ -25,7 +25,7 @@ class Linear {
   Linear(Wire wire) : terms_{{wire.index, Fr::one()}} {}
   static Linear constant(const Fr& value);
   // Accepts terms in any order, and adds the coefficients of equal wires.
-  static Linear of_terms(std::vector<Term> terms);
+  static Linear from_terms(std::vector<Term> terms);
   // sum of coefficient[i] * part[i]. REQUIRES: equal sizes.
   static Linear weighted_sum(std::span<const Fr> coefficients, std::span<const Linear> parts);
 

@@ -42,10 +42,11 @@ void read_path(InputReader& reader, Request& request) {
   const base::SecretVector<Fr> siblings = reader.elements("siblings", kMaxDepth);
   const std::size_t depth = siblings.size();
   if (depth == 0) {
-    reader.note("siblings", "want 1 to 64 siblings");
+    reader.add_error("siblings", "want 1 to 64 siblings");
   } else if (depth < kMaxDepth && index >> depth != 0) {
-    reader.note("leaf_index",
-                fmt::format("want a number below 2^{0}, because there are {0} siblings", depth));
+    reader.add_error(
+        "leaf_index",
+        fmt::format("want a number below 2^{0}, because there are {0} siblings", depth));
   } else {
     request.values = values_of(leaf, index, siblings.reveal());
   }
@@ -56,16 +57,16 @@ void read_leaves(InputReader& reader, Request& request) {
   const std::uint64_t index = reader.integer("leaf_index");
   const base::SecretVector<Fr> leaves = reader.elements("leaves", kMaxLeaves);
   if (reader.has("leaf") || reader.has("siblings")) {
-    reader.note("leaves", "want either leaves, or leaf and siblings, got both");
+    reader.add_error("leaves", "want either leaves, or leaf and siblings, got both");
   }
   if (leaves.empty()) {
-    reader.note("leaves", "want 1 to 1024 leaves");
+    reader.add_error("leaves", "want 1 to 1024 leaves");
     return;
   }
   request.sizes = {static_cast<std::uint32_t>(tree_depth(leaves.size()))};
   if (index >= leaves.size()) {
-    reader.note("leaf_index",
-                fmt::format("want a number below {}, the number of leaves", leaves.size()));
+    reader.add_error("leaf_index",
+                     fmt::format("want a number below {}, the number of leaves", leaves.size()));
   } else if (reader.purpose() == InputReader::Purpose::values) {
     const base::SecretVector<Fr> siblings = merkle_path(leaves.reveal(), index);
     request.values = values_of(leaves.reveal()[index], index, siblings.reveal());

@@ -27,8 +27,8 @@ Request read(InputReader& reader) {
                   .values = concatenate({shown.reveal(), hidden.reveal()}),
                   .output = {}};
   if (!has_shape(request.sizes)) {
-    reader.note(hidden.empty() ? "public_leaves" : "hidden_leaves",
-                "want 1 to 1024 leaves in total");
+    reader.add_error(hidden.empty() ? "public_leaves" : "hidden_leaves",
+                     "want 1 to 1024 leaves in total");
   }
   return request;
 }

@@ -21,7 +21,7 @@ Request read(InputReader& reader) {
   request.output = reader.optional_element("digest");
   request.values = reader.elements("preimage", kMaxPoseidonInputs);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
-  if (request.values.empty()) reader.note("preimage", "want 1 to 16 values");
+  if (request.values.empty()) reader.add_error("preimage", "want 1 to 16 values");
   return request;
 }
 

@@ -82,9 +82,10 @@ void PoseidonRows::derive_partial_rounds() {
     }
   }
   for (Vector& z : partial_output_) {
-    const Vector of_start(z.begin() + static_cast<std::ptrdiff_t>(tail), z.end());
+    const Vector start_coefficients(z.begin() + static_cast<std::ptrdiff_t>(tail), z.end());
     std::ranges::fill(std::span(z).subspan(tail), Fr::zero());
-    for (std::size_t i = 0; i < others; ++i) add_scaled(z, of_start[i], partial_start_[i]);
+    for (std::size_t i = 0; i < others; ++i)
+      add_scaled(z, start_coefficients[i], partial_start_[i]);
   }
 }
 

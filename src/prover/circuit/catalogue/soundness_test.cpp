@@ -18,9 +18,9 @@ using testing::positional;
 using testing::Texts;
 
 // A constraint system with a satisfying witness, indexed by wire.
-class Satisfied {
+class SatisfiedSystem {
  public:
-  explicit Satisfied(std::string_view circuit_type, const Inputs& inputs) {
+  explicit SatisfiedSystem(std::string_view circuit_type, const Inputs& inputs) {
     const Shape shape = shape_of(circuit_type, inputs).value();
     system_ = build(shape).value();
     const Witness witness = solve(shape, inputs).value();
@@ -42,14 +42,14 @@ class Satisfied {
   [[nodiscard]] bool breaks(std::size_t wire, const Fr& change) const {
     return std::ranges::any_of(columns_[wire], [&](const Column& column) {
       const Row& row = rows_[column.row];
-      return (row.a + change * column.in.a) * (row.b + change * column.in.b) !=
-             row.c + change * column.in.c;
+      return (row.a + change * column.coefficients.a) * (row.b + change * column.coefficients.b) !=
+             row.c + change * column.coefficients.c;
     });
   }
 
   // Returns whether the inputs fail to determine the outputs and inner wires near this witness: the
   // Jacobian of the constraints with respect to these wires then has a rank below their number.
-  [[nodiscard]] bool leaves_freedom() const {
+  [[nodiscard]] bool is_underconstrained() const {
     std::vector<std::size_t> wires;
     const std::size_t outputs_end = 1 + system_.public_output_count;
     const std::size_t inputs_end =
@@ -63,7 +63,8 @@ class Satisfied {
       std::vector<Fr>& derivative = derivatives.emplace_back(rows_.size());
       for (const Column& column : columns_[wire]) {
         const Row& row = rows_[column.row];
-        derivative[column.row] = column.in.a * row.b + row.a * column.in.b - column.in.c;
+        derivative[column.row] =
+            column.coefficients.a * row.b + row.a * column.coefficients.b - column.coefficients.c;
       }
     }
     return !independent(std::move(derivatives));
@@ -75,7 +76,7 @@ class Satisfied {
   };
   struct Column {
     std::size_t row;
-    Row in;  // the wire's coefficients there
+    Row coefficients;  // the wire's coefficients there
   };
 
   void read(std::size_t row, std::span<const Term> terms, Fr Row::* part) {
@@ -83,7 +84,7 @@ class Satisfied {
       rows_[row].*part += term.coefficient * values_[term.wire];
       std::vector<Column>& column = columns_[term.wire];
       if (column.empty() || column.back().row != row) column.push_back({row, {}});
-      column.back().in.*part += term.coefficient;
+      column.back().coefficients.*part += term.coefficient;
     }
   }
 
@@ -113,7 +114,7 @@ class Satisfied {
 TEST(Soundness, EveryWireIsConstrained) {
   base::SeededRandom random(1);
   for (const testing::Case& example : good_cases()) {
-    const Satisfied satisfied(example.circuit_type, example.inputs);
+    const SatisfiedSystem satisfied(example.circuit_type, example.inputs);
     for (std::size_t wire = 1; wire < satisfied.system().wire_count; ++wire) {
       for (const Fr& change : {Fr::one(), -Fr::one(), Fr::random(random)}) {
         EXPECT_TRUE(satisfied.breaks(wire, change)) << example.shape << ": wire " << wire;
@@ -123,17 +124,17 @@ TEST(Soundness, EveryWireIsConstrained) {
 }
 
 TEST(Soundness, InputsDetermineAllOtherWires) {
-  const auto leaves_freedom = [](std::string_view circuit_type, const Inputs& inputs) {
-    return Satisfied(circuit_type, inputs).leaves_freedom();
+  const auto is_underconstrained = [](std::string_view circuit_type, const Inputs& inputs) {
+    return SatisfiedSystem(circuit_type, inputs).is_underconstrained();
   };
-  EXPECT_FALSE(leaves_freedom("test", positional({"0", "5"}, {})));
-  EXPECT_FALSE(leaves_freedom("addition", positional({}, {"5", "7"})));
-  EXPECT_FALSE(leaves_freedom("range_proof", positional({"18", "65"}, {"42", "7"})));
-  EXPECT_FALSE(leaves_freedom("merkle_tree", positional({"3"}, {"4"})));
-  EXPECT_FALSE(leaves_freedom("merkle_tree", positional({"3"}, {})));
-  EXPECT_FALSE(leaves_freedom("merkle_proof", positional({}, {"10", "1", "11"})));
-  EXPECT_FALSE(leaves_freedom("poseidon_preimage", positional({}, {"5"})));
-  EXPECT_FALSE(leaves_freedom("poseidon_preimage", positional({}, numbers(1, 4))));
+  EXPECT_FALSE(is_underconstrained("test", positional({"0", "5"}, {})));
+  EXPECT_FALSE(is_underconstrained("addition", positional({}, {"5", "7"})));
+  EXPECT_FALSE(is_underconstrained("range_proof", positional({"18", "65"}, {"42", "7"})));
+  EXPECT_FALSE(is_underconstrained("merkle_tree", positional({"3"}, {"4"})));
+  EXPECT_FALSE(is_underconstrained("merkle_tree", positional({"3"}, {})));
+  EXPECT_FALSE(is_underconstrained("merkle_proof", positional({}, {"10", "1", "11"})));
+  EXPECT_FALSE(is_underconstrained("poseidon_preimage", positional({}, {"5"})));
+  EXPECT_FALSE(is_underconstrained("poseidon_preimage", positional({}, numbers(1, 4))));
 }
 
 // The result of running a circuit on values that no valid request contains,

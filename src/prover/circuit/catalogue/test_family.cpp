@@ -16,7 +16,7 @@ Request read(InputReader& reader) {
   Request request;
   request.values = reader.elements("x", kMaxLeaves);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
-  if (request.values.empty()) reader.note("x", "want at least one value");
+  if (request.values.empty()) reader.add_error("x", "want at least one value");
   return request;
 }
 

@@ -58,7 +58,7 @@ DeclaredInputs::DeclaredInputs(std::vector<DeclaredInput> inputs, std::uint32_t 
   are_known_ = true;
 }
 
-DeclaredInputs DeclaredInputs::of_table(base::ByteView table, std::uint32_t value_count) {
+DeclaredInputs DeclaredInputs::from_hash_table(base::ByteView table, std::uint32_t value_count) {
   const auto bytes = slot_bytes(table.size());
   if (!bytes) return {};
   const bool has_sizes = *bytes == kSlotBytes;
@@ -110,7 +110,7 @@ base::Result<base::SecretVector<field::Uint256>> DeclaredInputs::arrange(
     count += input->values.size();
     previous = input->name;
   }
-  if (count < value_count_) return missing_from(inputs);
+  if (count < value_count_) return missing_inputs_error(inputs);
   base::SecretVector<field::Uint256> values(count);
   for (const auto& [position, input] : by_position) {
     std::ranges::copy(input->values.reveal(), values.reveal_mutable().begin() + position);
@@ -119,7 +119,7 @@ base::Result<base::SecretVector<field::Uint256>> DeclaredInputs::arrange(
 }
 
 // What is missing has no known name, but its bus has one if another field is given.
-base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
+base::Error DeclaredInputs::missing_inputs_error(const Inputs& inputs) const {
   std::map<std::string_view, std::size_t> counts;
   std::size_t sum = 0;
   for (const Input& input : inputs) {
@@ -130,14 +130,14 @@ base::Error DeclaredInputs::missing_from(const Inputs& inputs) const {
     if (const DeclaredInput* bus = find(hash_of_name(name)); bus != nullptr && count < bus->size) {
       return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {} {}",
                                       name, count, bus->size,
-                                      words_for_missing(sum, value_count_)));
+                                      snarkjs_missing_text(sum, value_count_)));
     }
   }
   return missing_inputs(sum, value_count_);
 }
 
-bool DeclaredInputs::are_in(std::span<const field::Uint256> wires,
-                            std::span<const field::Uint256> arranged) const {
+bool DeclaredInputs::matches_wires(std::span<const field::Uint256> wires,
+                                   std::span<const field::Uint256> arranged) const {
   return end_of_numbers() <= wires.size() &&
          std::ranges::all_of(inputs_, [&](const DeclaredInput& input) {
            return std::ranges::equal(wires.subspan(input.number, input.size),
@@ -174,20 +174,20 @@ statement::InputSignals DeclaredInputs::signals() const {
   return outer;
 }
 
-std::string words_for_missing(std::size_t given_values, std::size_t wanted_values) {
+std::string snarkjs_missing_text(std::size_t given_values, std::size_t wanted_values) {
   return fmt::format("(Not all inputs have been set. Only {} out of {})", given_values,
                      wanted_values);
 }
 
-std::string words_for_size(std::string_view name, std::size_t given_values,
-                           std::size_t wanted_values) {
+std::string snarkjs_size_text(std::string_view name, std::size_t given_values,
+                              std::size_t wanted_values) {
   return fmt::format("({} values for input signal {})",
                      given_values < wanted_values ? "Not enough" : "Too many", name);
 }
 
 base::Status check_size(const Input& input, std::uint32_t size) {
   if (size == input.values.size()) return {};
-  const std::string words = words_for_size(input.name, input.values.size(), size);
+  const std::string words = snarkjs_size_text(input.name, input.values.size(), size);
   if (size == 0)
     return wrong_inputs(fmt::format("the circuit has no input {} {}", input.name, words));
   return wrong_inputs(fmt::format("input {} has {} values, want {} {}", input.name,
@@ -196,7 +196,8 @@ base::Status check_size(const Input& input, std::uint32_t size) {
 
 base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values) {
   return wrong_inputs(fmt::format("inputs are missing: got {} values, want {} {}", given_values,
-                                  wanted_values, words_for_missing(given_values, wanted_values)));
+                                  wanted_values,
+                                  snarkjs_missing_text(given_values, wanted_values)));
 }
 
 }  // namespace zkp::prover::witness

@@ -30,7 +30,7 @@ class DeclaredInputs {
   // They are unknown, too, if the invariant does not hold.
   DeclaredInputs(std::vector<DeclaredInput> inputs, std::uint32_t value_count);
   // Reads the hash table of a program of circom 2.
-  static DeclaredInputs of_table(base::ByteView table, std::uint32_t value_count);
+  static DeclaredInputs from_hash_table(base::ByteView table, std::uint32_t value_count);
 
   [[nodiscard]] bool are_known() const { return are_known_; }
   [[nodiscard]] std::span<const DeclaredInput> all() const { return inputs_; }
@@ -43,8 +43,8 @@ class DeclaredInputs {
       const Inputs& inputs) const;
 
   // Whether `wires` has the result of arrange() at the numbers of the inputs.
-  [[nodiscard]] bool are_in(std::span<const field::Uint256> wires,
-                            std::span<const field::Uint256> arranged) const;
+  [[nodiscard]] bool matches_wires(std::span<const field::Uint256> wires,
+                                   std::span<const field::Uint256> arranged) const;
   // One more than the highest number of a value.
   [[nodiscard]] std::uint64_t end_of_numbers() const;
 
@@ -53,7 +53,7 @@ class DeclaredInputs {
   [[nodiscard]] statement::InputSignals signals() const;
 
  private:
-  [[nodiscard]] base::Error missing_from(const Inputs& inputs) const;
+  [[nodiscard]] base::Error missing_inputs_error(const Inputs& inputs) const;
 
   std::vector<DeclaredInput> inputs_;  // sorted by hash
   std::uint32_t value_count_ = 0;
@@ -72,8 +72,8 @@ constexpr std::string_view outer_name(std::string_view name) {
 constexpr bool is_field(std::string_view name) { return name.find('.') != std::string_view::npos; }
 
 // Errors about inputs end with snarkjs' words, because the tests of applications look for them.
-std::string words_for_missing(std::size_t given_values, std::size_t wanted_values);
-std::string words_for_size(std::string_view name, std::size_t given_values,
-                           std::size_t wanted_values);
+std::string snarkjs_missing_text(std::size_t given_values, std::size_t wanted_values);
+std::string snarkjs_size_text(std::string_view name, std::size_t given_values,
+                              std::size_t wanted_values);
 
 }  // namespace zkp::prover::witness

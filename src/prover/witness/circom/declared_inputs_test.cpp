@@ -50,7 +50,7 @@ InputSignals signals(std::initializer_list<std::pair<std::uint64_t, std::uint32_
 }
 
 InputSignals declared_inputs(base::ByteView table, std::uint32_t value_count) {
-  return DeclaredInputs::of_table(table, value_count).signals();
+  return DeclaredInputs::from_hash_table(table, value_count).signals();
 }
 
 TEST(DeclaredInputs, AreFoundInOldAndNewTables) {
@@ -84,12 +84,12 @@ TEST(DeclaredInputs, AreShownWithoutFields) {
   Table table(4096, true);
   table.add(1, 4, 3000);
   for (std::uint32_t i = 0; i < 3000; ++i) table.add(2 + i, 4 + i, 1);
-  const auto inputs = DeclaredInputs::of_table(table.bytes(), 3000);
+  const auto inputs = DeclaredInputs::from_hash_table(table.bytes(), 3000);
   EXPECT_EQ(inputs.signals(), signals({{1, 3000}}));
   EXPECT_EQ(inputs.find(3001)->position, 2999U);
 
   const auto single =
-      DeclaredInputs::of_table(Table(256, true).add(1, 4, 2).add(2, 4, 2).bytes(), 2);
+      DeclaredInputs::from_hash_table(Table(256, true).add(1, 4, 2).add(2, 4, 2).bytes(), 2);
   EXPECT_TRUE(single.are_known());
   EXPECT_EQ(single.signals(), InputSignals{});
 }

@@ -34,9 +34,9 @@ bool is_name(std::string_view text) {
 }
 
 // Finds signals by their names.
-class Directory {
+class SignalIndex {
  public:
-  explicit Directory(std::span<const InputSignal> signals) {
+  explicit SignalIndex(std::span<const InputSignal> signals) {
     for (std::size_t i = 0; i < signals.size(); ++i) places_.emplace(signals[i].name_hash, i);
   }
   // The index of the signal, or nullopt.
@@ -50,16 +50,16 @@ class Directory {
   std::unordered_map<std::uint64_t, std::size_t> places_;
 };
 
-std::string values(std::uint64_t count) {
+std::string count_text(std::uint64_t count) {
   return fmt::format("{} value{}", count, count == 1 ? "" : "s");
 }
 
 void report_missing(const InputSignal& signal, base::InputErrors& errors) {
   if (signal.name.empty()) {
-    errors.add("", fmt::format("an input of {} is missing", values(signal.value_count)));
+    errors.add("", fmt::format("an input of {} is missing", count_text(signal.value_count)));
   } else {
     errors.add(base::pointer_to("", signal.name),
-               fmt::format("is missing: want {}", values(signal.value_count)));
+               fmt::format("is missing: want {}", count_text(signal.value_count)));
   }
 }
 
@@ -102,22 +102,23 @@ bool has_size(const Dimensions& dimensions, std::uint32_t value_count) {
   return size == value_count;
 }
 
-void describe(InputSignal& signal, std::string_view name, const Dimensions& dimensions) {
+void set_name_and_dimensions(InputSignal& signal, std::string_view name,
+                             const Dimensions& dimensions) {
   signal.name = name;
   signal.dimensions =
       dimensions.size() <= kMaxDimensions ? dimensions : Dimensions{signal.value_count};
 }
 
 // What is given for a signal, or for all fields of a bus.
-struct Given {
+struct GivenSignal {
   std::string_view name;
   std::size_t value_count;
   Dimensions dimensions;
   bool has_fields = false;
 };
 
-std::vector<Given> join_fields(const Inputs& inputs) {
-  std::vector<Given> joined;
+std::vector<GivenSignal> join_fields(const Inputs& inputs) {
+  std::vector<GivenSignal> joined;
   std::unordered_map<std::string_view, std::size_t> buses;  // with their index in `joined`
   for (const Input& input : inputs) {
     if (!is_field(input.name)) {
@@ -125,7 +126,7 @@ std::vector<Given> join_fields(const Inputs& inputs) {
     } else if (!input.values.empty()) {
       const auto [place, is_new] = buses.emplace(outer_name(input.name), joined.size());
       if (is_new) joined.push_back({place->first, 0, {}, true});
-      Given& bus = joined[place->second];
+      GivenSignal& bus = joined[place->second];
       bus.value_count += input.values.size();
       bus.dimensions = {static_cast<std::uint32_t>(bus.value_count)};
     }
@@ -137,17 +138,17 @@ std::vector<Given> join_fields(const Inputs& inputs) {
 
 base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signals) {
   if (signals.empty()) return signals;
-  const Directory directory(signals);
+  const SignalIndex signal_index(signals);
   std::vector<std::string_view> given(signals.size());  // by which name
   base::InputErrors errors;
-  std::string words_of_snarkjs;
-  for (const Given& input : join_fields(inputs)) {
-    const auto place = directory.find(input.name);
+  std::string snarkjs_text;
+  for (const GivenSignal& input : join_fields(inputs)) {
+    const auto place = signal_index.find(input.name);
     if (!place) {
       // snarkjs ignores a name without values.
       if (input.value_count == 0) continue;
       errors.add(base::pointer_to("", input.name), "the circuit has no input of this name");
-      if (errors.count() == 1) words_of_snarkjs = words_for_size(input.name, input.value_count, 0);
+      if (errors.count() == 1) snarkjs_text = snarkjs_size_text(input.name, input.value_count, 0);
       continue;
     }
     InputSignal& signal = signals[*place];
@@ -159,15 +160,15 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
     } else if (input.value_count != signal.value_count) {
       errors.add(base::pointer_to("", input.name),
                  fmt::format("{} {}, want {}", input.has_fields ? "its fields have" : "has",
-                             values(input.value_count), signal.value_count));
+                             count_text(input.value_count), signal.value_count));
       if (errors.count() == 1)
-        words_of_snarkjs = words_for_size(input.name, input.value_count, signal.value_count);
+        snarkjs_text = snarkjs_size_text(input.name, input.value_count, signal.value_count);
     } else if (signal.name.empty()) {
-      describe(signal, input.name, input.dimensions);
+      set_name_and_dimensions(signal, input.name, input.dimensions);
     }
     given[*place] = input.name;
   }
-  const bool are_given_right = errors.count() == 0;
+  const bool given_inputs_are_valid = errors.count() == 0;
   std::size_t wanted_values = 0, missing_values = 0;
   for (std::size_t i = 0; i < signals.size(); ++i) {
     wanted_values += signals[i].value_count;
@@ -176,10 +177,10 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
     report_missing(signals[i], errors);
   }
   if (errors.count() == 0) return signals;
-  if (are_given_right)
-    words_of_snarkjs = words_for_missing(wanted_values - missing_values, wanted_values);
+  if (given_inputs_are_valid)
+    snarkjs_text = snarkjs_missing_text(wanted_values - missing_values, wanted_values);
   Error error = base::as_wrong_input(errors.status()).error();
-  if (!words_of_snarkjs.empty()) error.message += " " + words_of_snarkjs;
+  if (!snarkjs_text.empty()) error.message += " " + snarkjs_text;
   return error;
 }
 
@@ -187,9 +188,9 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
                                                            std::span<const InputSignal> signals,
                                                            std::size_t count) {
   std::vector<std::optional<field::Fr>> known(count);
-  const Directory directory(signals);
+  const SignalIndex signal_index(signals);
   for (const Input& input : inputs) {
-    const auto place = directory.find(input.name);
+    const auto place = signal_index.find(input.name);
     if (!place || signals[*place].number == 0) continue;
     std::size_t index = signals[*place].number - 1;
     for (const field::Uint256& value : input.values.reveal()) {
@@ -202,7 +203,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
 
 base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals signals) {
   sym = sym.substr(0, kMaxSymbolBytes);
-  const Directory directory(signals);
+  const SignalIndex signal_index(signals);
   std::uint64_t missing = 0;  // values whose lines were not found yet
   for (const InputSignal& signal : signals) missing += signal.value_count;
   std::vector<Symbol> found(signals.size());  // with dimensions in place of indices
@@ -211,7 +212,7 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
     const std::string_view line = sym.substr(0, sym.find_first_of("\r\n"));
     sym.remove_prefix(std::min(line.size() + 1, sym.size()));
     const auto symbol = parse_symbol(line);
-    const auto place = symbol ? directory.find(symbol->name) : std::nullopt;
+    const auto place = symbol ? signal_index.find(symbol->name) : std::nullopt;
     if (!place) continue;
     --missing;
     found[*place].name = symbol->name;
@@ -229,7 +230,7 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
   bool is_complete = missing == 0;
   for (std::size_t i = 0; i < signals.size(); ++i) {
     is_complete &= !found[i].name.empty() && has_size(found[i].indices, signals[i].value_count);
-    describe(signals[i], found[i].name, found[i].indices);
+    set_name_and_dimensions(signals[i], found[i].name, found[i].indices);
   }
   if (is_complete) return signals;
   return fault_in(base::Subject::sym, base::Reason::mismatch,

@@ -24,10 +24,11 @@ constexpr std::size_t kMaxDepth = 32;  // nested lists and buses; circuits have 
 // Of all names together. Each field repeats the name of its bus, so a short text can have long names.
 constexpr std::size_t kMaxBytesOfNames = std::size_t{16} << 20;
 
-constexpr const char* kReduced = "the value is outside the field, and was reduced modulo its prime";
-constexpr const char* kUnsafe =
+constexpr const char* kReducedWarning =
+    "the value is outside the field, and was reduced modulo its prime";
+constexpr const char* kRoundedWarning =
     "the number may have lost digits, because JavaScript rounds from 2^53 on: write it in quotes";
-constexpr const char* kMixed = "want a list of values or a list of buses, got both";
+constexpr const char* kMixedListError = "want a list of values or a list of buses, got both";
 
 // Finds out the dimensions of an input from the lengths of its lists.
 class DimensionFinder {
@@ -91,7 +92,7 @@ class Reader final : public nlohmann::json_sax<json> {
   bool binary(binary_t& /*value*/) override { return false; }  // does not occur in JSON text
 
   bool start_object(std::size_t /*size*/) override {
-    if (values_.size() > 0) return stop(kMixed);
+    if (values_.size() > 0) return stop(kMixedListError);
     name_.reset();
     return open({.is_list = false});
   }
@@ -144,18 +145,18 @@ class Reader final : public nlohmann::json_sax<json> {
 
   bool add_unquoted(const base::Result<field::Integer>& value) {
     if (value.ok() && !field::less_than(value->magnitude, {field::kMinUnsafeInteger})) {
-      warn(kUnsafe);
+      warn(kRoundedWarning);
     }
     return add(value);
   }
   bool add(const base::Result<field::Integer>& value) {
     if (path_.empty()) return stop("want an object, got a single value");
-    if (!name_) return stop(kMixed);
+    if (!name_) return stop(kMixedListError);
     if (value.ok()) {
-      if (!field::less_than(value->magnitude, Fr::kModulus)) warn(kReduced);
+      if (!field::less_than(value->magnitude, Fr::kModulus)) warn(kReducedWarning);
       values_.append({&value->residue, 1});
     } else {
-      refuse(value.error().message);
+      add_error(value.error().message);
     }
     dimensions_.add_value(path_.size() - input_depth_);
     return value_done();
@@ -190,13 +191,13 @@ class Reader final : public nlohmann::json_sax<json> {
   void warn(const char* what) {
     if (warnings_.size() < base::InputErrors::kMaxDetails) warnings_.push_back({pointer(), what});
   }
-  void refuse(std::string what) {
+  void add_error(std::string what) {
     const bool is_shown = errors_.count() < base::InputErrors::kMaxDetails;
     errors_.add(is_shown ? pointer() : "", std::move(what));
   }
   // For errors after which the rest makes no sense.
   bool stop(std::string what) {
-    refuse(std::move(what));
+    add_error(std::move(what));
     return false;
   }
 

@@ -35,7 +35,7 @@ void set_integer(Element& to, std::int64_t value) {
 }
 
 // The program may have stored any number.
-Uint256 limbs_of(const Element& element) {
+Uint256 reduced_limbs(const Element& element) {
   const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
   if (field::less_than(limbs, Fr::kModulus)) return limbs;
   return Fr::montgomery_multiply(Fr::kR, limbs);
@@ -132,7 +132,7 @@ bool are_equal(const Element& a, const Element& b) {
 
 }  // namespace
 
-Element Element::of_standard(const Uint256& value) {
+Element Element::from_standard(const Uint256& value) {
   Element element;
   set_standard(element, value);
   return element;
@@ -145,7 +145,7 @@ bool Element::is_true() const {
 
 Uint256 Element::standard() const {
   if (is_long()) {
-    const Uint256 own = limbs_of(*this);
+    const Uint256 own = reduced_limbs(*this);
     return (form & kMontgomery) != 0 ? Fr{own}.to_standard() : own;
   }
   const std::int64_t wide = value;
@@ -154,7 +154,7 @@ Uint256 Element::standard() const {
 }
 
 Fr Element::montgomery() const {
-  if ((form & kMontgomery) != 0) return Fr{limbs_of(*this)};
+  if ((form & kMontgomery) != 0) return Fr{reduced_limbs(*this)};
   return Fr::from_standard(standard());
 }
 

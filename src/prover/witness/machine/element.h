@@ -22,7 +22,7 @@ struct [[gnu::packed]] Element {
 
   static constexpr std::size_t kBytes = 40;
 
-  static Element of_standard(const Uint256& value);  // REQUIRES: value < r
+  static Element from_standard(const Uint256& value);  // REQUIRES: value < r
 
   [[nodiscard]] bool is_long() const { return (form & kLong) != 0; }
   [[nodiscard]] bool is_true() const;  // not 0

@@ -13,9 +13,9 @@ Element stored(std::uint32_t form, const Uint256& limbs) {
 }
 
 // Programs can store any number, also r, which is 0.
-TEST(Element, NumbersFromROnAreReduced) {
+TEST(Element, NumbersNotLessThanRAreReduced) {
   const Element zero = stored(Element::kLong, field::Fr::kModulus);
-  const Element seven = Element::of_standard({7, 0, 0, 0});
+  const Element seven = Element::from_standard({7, 0, 0, 0});
   Element result;
   EXPECT_FALSE(apply(FieldOperator::integer_divide, seven, zero, result));
   EXPECT_FALSE(apply(FieldOperator::modulo, seven, zero, result));

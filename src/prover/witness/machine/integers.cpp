@@ -19,19 +19,19 @@ constexpr Uint256 kHalf = [] {  // (r - 1) / 2
 
 constexpr std::uint64_t kTopMask = (std::uint64_t{1} << (kFieldBits - 192)) - 1;
 
-Uint256 into_field(Uint256 value) {
+Uint256 mask_and_reduce(Uint256 value) {
   value[3] &= kTopMask;
   return field::reduce_once(value, Fr::kModulus);
 }
 
 template <class Operation>
-Uint256 each_limb(const Uint256& a, const Uint256& b, const Operation& operation) {
+Uint256 map_limbs(const Uint256& a, const Uint256& b, const Operation& operation) {
   Uint256 result{};
   for (std::size_t i = 0; i < 4; ++i) result[i] = operation(a[i], b[i]);
   return result;
 }
 
-std::size_t length_of(const Uint256& value) {
+std::size_t limb_count(const Uint256& value) {
   std::size_t length = 4;
   while (length > 0 && value[length - 1] == 0) --length;
   return length;
@@ -53,7 +53,7 @@ Division divide_by_limb(const Uint256& a, std::uint64_t b) {
 // Knuth, The Art of Computer Programming, volume 2, algorithm 4.3.1 D, with digits of 64 bits.
 // REQUIRES: b has at least two limbs.
 Division divide_long(const Uint256& a, const Uint256& b) {
-  const std::size_t n = length_of(b);
+  const std::size_t n = limb_count(b);
   const auto shift = static_cast<unsigned>(std::countl_zero(b[n - 1]));
   const auto normalised = [&](std::uint64_t high, std::uint64_t low) {
     return shift == 0 ? high : high << shift | low >> (64 - shift);
@@ -109,21 +109,21 @@ bool less_signed(const Uint256& a, const Uint256& b) {
 Division divide(const Uint256& a, const Uint256& b) {
   ZKP_ASSERT(b != Uint256{});
   if (field::less_than(a, b)) return {.quotient = {}, .remainder = a};
-  if (length_of(b) == 1) return divide_by_limb(a, b[0]);
+  if (limb_count(b) == 1) return divide_by_limb(a, b[0]);
   return divide_long(a, b);
 }
 
 Uint256 bit_and(const Uint256& a, const Uint256& b) {
-  return each_limb(a, b, [](auto x, auto y) { return x & y; });  // not above a
+  return map_limbs(a, b, [](auto x, auto y) { return x & y; });  // not above a
 }
 Uint256 bit_or(const Uint256& a, const Uint256& b) {
-  return into_field(each_limb(a, b, [](auto x, auto y) { return x | y; }));
+  return mask_and_reduce(map_limbs(a, b, [](auto x, auto y) { return x | y; }));
 }
 Uint256 bit_xor(const Uint256& a, const Uint256& b) {
-  return into_field(each_limb(a, b, [](auto x, auto y) { return x ^ y; }));
+  return mask_and_reduce(map_limbs(a, b, [](auto x, auto y) { return x ^ y; }));
 }
 Uint256 bit_not(const Uint256& a) {
-  return into_field(each_limb(a, a, [](auto x, auto) { return ~x; }));
+  return mask_and_reduce(map_limbs(a, a, [](auto x, auto) { return ~x; }));
 }
 
 Uint256 shift_left(const Uint256& a, unsigned count) {
@@ -134,7 +134,7 @@ Uint256 shift_left(const Uint256& a, unsigned count) {
     result[i] = a[i - limbs] << bits;
     if (bits != 0 && i > limbs) result[i] |= a[i - limbs - 1] >> (64 - bits);
   }
-  return into_field(result);
+  return mask_and_reduce(result);
 }
 
 Uint256 shift_right(const Uint256& a, unsigned count) {

@@ -21,7 +21,7 @@ base::Error not_exported(std::string_view name) {
       fmt::format("it does not export {} as a witness program of circom does", name));
 }
 
-base::Result<std::uint32_t> constant_of(const Module& module, std::string_view name) {
+base::Result<std::uint32_t> exported_constant(const Module& module, std::string_view name) {
   if (!module.exports.contains(name)) return not_exported(name);
   const auto value = module.constant_result(name);
   if (!value) return invalid_module(fmt::format("{} does not return a constant", name));
@@ -29,8 +29,8 @@ base::Result<std::uint32_t> constant_of(const Module& module, std::string_view n
 }
 
 // Returns the position of an exported function in the code.
-base::Result<std::uint32_t> function_of(const Module& module, std::string_view name,
-                                        const FunctionType& type) {
+base::Result<std::uint32_t> exported_function(const Module& module, std::string_view name,
+                                              const FunctionType& type) {
   if (!module.exports.contains(name)) return not_exported(name);
   const std::uint32_t function = module.exports.at(name);
   if (function < module.imports.size() || module.type(function) != type) {
@@ -41,7 +41,7 @@ base::Result<std::uint32_t> function_of(const Module& module, std::string_view n
 
 // Returns an item of the array at this address, before the program runs.
 template <class T = std::uint32_t>
-T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
+T initial_value(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
   constexpr std::uint32_t kBytes = sizeof(T);
   return base::load_le<T>(initial_bytes(module.data, address + kBytes * index, kBytes).data());
 }
@@ -61,8 +61,9 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
 }
 
 // Returns the signals if there is room for them, and for the table of their wires.
-std::optional<SignalMemory> if_in_memory(const SignalMemory& signals, const Module& module,
-                                         std::uint32_t witness_size) {
+std::optional<SignalMemory> validate_signal_memory(const SignalMemory& signals,
+                                                   const Module& module,
+                                                   std::uint32_t witness_size) {
   const std::uint64_t memory_bytes = module.memory_pages * Module::kPageBytes;
   const bool fits =
       signals.count >= witness_size &&
@@ -110,7 +111,7 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
       continue;
     }
     signals.count = (end - signals.address) / std::uint32_t{Element::kBytes};
-    return if_in_memory(signals, module, found.witness_size);
+    return validate_signal_memory(signals, module, found.witness_size);
   }
   return std::nullopt;
 }
@@ -131,23 +132,23 @@ bool begins_with_all_inputs(const Module& module, const Counter& counter, const 
 }
 
 base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
-  ZKP_TRY(const std::uint32_t version, constant_of(module, "getVersion"));
+  ZKP_TRY(const std::uint32_t version, exported_constant(module, "getVersion"));
   if (version != 2) {
     return invalid_module(fmt::format("it is a program of circom {}, want 0.5 or 2", version));
   }
   Interface found;
-  ZKP_TRY(found.buffer_address, constant_of(module, "getSharedRWMemoryStart"));
-  ZKP_TRY(const std::uint32_t words, constant_of(module, "getFieldNumLen32"));
+  ZKP_TRY(found.buffer_address, exported_constant(module, "getSharedRWMemoryStart"));
+  ZKP_TRY(const std::uint32_t words, exported_constant(module, "getFieldNumLen32"));
   ZKP_CHECK(check_prime(module, found.buffer_address - kElementHeadBytes - 4 * words, 4 * words));
-  ZKP_TRY(found.witness_size, constant_of(module, "getWitnessSize"));
-  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
-  ZKP_TRY(found.set_input, function_of(module, "setInputSignal", {3, false}));
-  ZKP_TRY(found.get_witness, function_of(module, "getWitness", {1, false}));
+  ZKP_TRY(found.witness_size, exported_constant(module, "getWitnessSize"));
+  ZKP_TRY(found.init, exported_function(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, exported_function(module, "setInputSignal", {3, false}));
+  ZKP_TRY(found.get_witness, exported_function(module, "getWitness", {1, false}));
   if (module.exports.contains("getInputSignalSize")) {
-    ZKP_TRY(found.input_size, function_of(module, "getInputSignalSize", {2, true}));
+    ZKP_TRY(found.input_size, exported_function(module, "getInputSignalSize", {2, true}));
   }
   if (module.exports.contains("getMessageChar")) {
-    ZKP_TRY(found.message_character, function_of(module, "getMessageChar", {0, true}));
+    ZKP_TRY(found.message_character, exported_function(module, "getMessageChar", {0, true}));
   }
   found.logs_texts = std::ranges::count(module.imports, Import::write_buffer_message) != 0;
 
@@ -155,13 +156,13 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
   if (counter && !module.exports.contains("getInputSize")) {  // It is older than circom 2.0.2.
     found.input_count = counter->value;
   } else {
-    ZKP_TRY(found.input_count, constant_of(module, "getInputSize"));
+    ZKP_TRY(found.input_count, exported_constant(module, "getInputSize"));
   }
   const auto table = static_cast<std::uint32_t>(found.buffer_address + Element::kBytes);
   if (counter && counter->address - table <= kMaxTableBytes) {
     const std::uint32_t size = found.input_size ? counter->address - table : kOldTableBytes;
     found.inputs =
-        DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
+        DeclaredInputs::from_hash_table(initial_bytes(module.data, table, size), found.input_count);
     found.inputs_are_wires = begins_with_all_inputs(module, *counter, found);
     found.signals = find_signals(module, code, *counter, found);
   }
@@ -174,15 +175,15 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
 // The words at the beginning of the memory.
 struct Header {
   explicit Header(const Module& module)
-      : free_address(initial(module, 0)),
-        signal_count(initial(module, 8)),
-        input_count(initial(module, 16)),
-        output_count(initial(module, 20)) {
+      : free_address(initial_value(module, 0)),
+        signal_count(initial_value(module, 8)),
+        input_count(initial_value(module, 16)),
+        output_count(initial_value(module, 20)) {
     const std::uint32_t addresses = module.exports.contains("getNPublic") ? 32 : 28;
-    signals_of_wires = initial(module, addresses, 0);
-    components = initial(module, addresses, 1);
-    input_bits = initial(module, addresses, 2);
-    signals = initial(module, addresses, 4);
+    signals_of_wires = initial_value(module, addresses, 0);
+    components = initial_value(module, addresses, 1);
+    input_bits = initial_value(module, addresses, 2);
+    signals = initial_value(module, addresses, 4);
   }
 
   std::uint32_t free_address, signal_count, input_count, output_count;
@@ -191,15 +192,16 @@ struct Header {
 
 std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {
   using Slots = std::array<Component::Slot, Component::kSlots>;
-  const auto component = initial<Component>(module, header.components);
+  const auto component = initial_value<Component>(module, header.components);
   std::vector<DeclaredInput> inputs;
-  for (const Component::Slot& slot : initial<Slots>(module, component.slots_address)) {
+  for (const Component::Slot& slot : initial_value<Slots>(module, component.slots_address)) {
     if (slot.name_hash == 0) continue;
-    const auto entry = initial<Component::Entry>(module, component.entries_address, slot.entry);
-    const std::uint32_t bits = initial(module, header.input_bits, entry.first / 32);
+    const auto entry =
+        initial_value<Component::Entry>(module, component.entries_address, slot.entry);
+    const std::uint32_t bits = initial_value(module, header.input_bits, entry.first / 32);
     if (entry.type != Component::kSignal || (bits >> (entry.first % 32) & 1) == 0) continue;
     inputs.push_back({.name_hash = slot.name_hash,
-                      .size = initial(module, entry.sizes_address),
+                      .size = initial_value(module, entry.sizes_address),
                       .signal = entry.first});
   }
   return inputs;
@@ -207,7 +209,7 @@ std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& he
 
 // The exported getSignalOffset32 stands between them.
 bool has_lookups_in_place(const Module& module, const Code& code) {
-  const auto between = function_of(module, "getSignalOffset32", {4, false});
+  const auto between = exported_function(module, "getSignalOffset32", {4, false});
   if (!between.ok() || *between != Lookups::kSignal + 1) return false;
   for (std::uint32_t i = 0; i < code.functions.size(); ++i) {
     if (Lookups::includes(i) && code.functions[i].type != FunctionType{3, false}) return false;
@@ -243,20 +245,20 @@ void order_by_wires(const Module& module, const Header& header,
 }
 
 base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
-  ZKP_TRY(const std::uint32_t element_bytes, constant_of(module, "getFrLen"));
-  ZKP_TRY(const std::uint32_t prime_address, constant_of(module, "getPRawPrime"));
+  ZKP_TRY(const std::uint32_t element_bytes, exported_constant(module, "getFrLen"));
+  ZKP_TRY(const std::uint32_t prime_address, exported_constant(module, "getPRawPrime"));
   ZKP_CHECK(check_prime(module, prime_address, element_bytes - kElementHeadBytes));
   Interface found;
   found.compiler = Compiler::circom_05;
-  ZKP_TRY(found.witness_size, constant_of(module, "getNVars"));
-  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
-  ZKP_TRY(found.set_input, function_of(module, "setSignal", {4, false}));
-  ZKP_TRY(found.get_witness, function_of(module, "getPWitness", {1, true}));
+  ZKP_TRY(found.witness_size, exported_constant(module, "getNVars"));
+  ZKP_TRY(found.init, exported_function(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, exported_function(module, "setSignal", {4, false}));
+  ZKP_TRY(found.get_witness, exported_function(module, "getPWitness", {1, true}));
   const Header header(module);
   found.buffer_address = header.free_address;
   found.input_count = header.input_count;
-  found.signals = if_in_memory({header.signals, header.signal_count, header.signals_of_wires},
-                               module, found.witness_size);
+  found.signals = validate_signal_memory(
+      {header.signals, header.signal_count, header.signals_of_wires}, module, found.witness_size);
   if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
   std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
   order_by_wires(module, header, inputs);

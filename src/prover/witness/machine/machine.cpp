@@ -65,7 +65,7 @@ base::Result<std::uint32_t> Machine::call(std::uint32_t function,
   return static_cast<std::uint32_t>(result);
 }
 
-void Machine::show_to(Observer& observer) {
+void Machine::set_observer(Observer& observer) {
   observer_ = &observer;
   run_ = &Machine::run<true>;
 }

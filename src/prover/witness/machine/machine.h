@@ -44,7 +44,7 @@ class Machine {
                                    std::initializer_list<std::uint32_t> arguments);
 
   // Shows all later calls to the observer. REQUIRES: it outlives the machine.
-  void show_to(Observer& observer);
+  void set_observer(Observer& observer);
 
   [[nodiscard]] base::ByteView memory() const {
     return {memory_.data(), static_cast<std::size_t>(memory_bytes_)};

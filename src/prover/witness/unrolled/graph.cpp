@@ -10,11 +10,11 @@ namespace {
 
 __extension__ using Wide = __int128;
 
-constexpr std::int64_t kSmall = std::int64_t{1} << 62;
+constexpr std::int64_t kSmallBound = std::int64_t{1} << 62;
 constexpr Range kNotSmall{.min = 1, .max = 0};
 
-std::optional<Range> small(Wide min, Wide max) {
-  if (min <= -kSmall || max >= kSmall) return std::nullopt;
+std::optional<Range> small_range(Wide min, Wide max) {
+  if (min <= -kSmallBound || max >= kSmallBound) return std::nullopt;
   return Range{static_cast<std::int64_t>(min), static_cast<std::int64_t>(max)};
 }
 
@@ -22,7 +22,8 @@ std::optional<Range> small(Wide min, Wide max) {
 std::optional<std::int64_t> small_number(const Uint256& value) {
   const bool negative = is_negative(value);
   const Uint256 magnitude = negative ? negative_of(value) : value;
-  if ((magnitude[1] | magnitude[2] | magnitude[3]) != 0 || magnitude[0] >= std::uint64_t{kSmall}) {
+  if ((magnitude[1] | magnitude[2] | magnitude[3]) != 0 ||
+      magnitude[0] >= std::uint64_t{kSmallBound}) {
     return std::nullopt;
   }
   const auto number = static_cast<std::int64_t>(magnitude[0]);
@@ -171,7 +172,8 @@ NodeId Graph::operation(FieldOperator op, NodeId a, NodeId b) {
   const auto constant_b = constant_of(b);
   if (constant_a && constant_b) {
     Element result;
-    if (!apply(op, Element::of_standard(*constant_a), Element::of_standard(*constant_b), result)) {
+    if (!apply(op, Element::from_standard(*constant_a), Element::from_standard(*constant_b),
+               result)) {
       return constant(0);
     }
     return constant(result.standard());
@@ -362,17 +364,19 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
   };
   switch (op) {
     case FieldOperator::add:
-      if (both) return small(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
+      if (both)
+        return small_range(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
       break;
     case FieldOperator::subtract:
-      if (both) return small(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
+      if (both)
+        return small_range(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
       break;
     case FieldOperator::multiply:
       if (both) {
         const std::array<Wide, 4> ends = {
             Wide{range_a->min} * range_b->min, Wide{range_a->min} * range_b->max,
             Wide{range_a->max} * range_b->min, Wide{range_a->max} * range_b->max};
-        return small(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
+        return small_range(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
       }
       break;
     case FieldOperator::negate:
@@ -399,7 +403,7 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
     case FieldOperator::shift_left: {
       const auto count = constant_of(b);
       if (!count || (*count)[0] >= 62 || !range_a || range_a->min < 0) break;
-      return small(Wide{range_a->min} << (*count)[0], Wide{range_a->max} << (*count)[0]);
+      return small_range(Wide{range_a->min} << (*count)[0], Wide{range_a->max} << (*count)[0]);
     }
     case FieldOperator::integer_divide:
       if (not_negative) return Range{0, range_a->max};

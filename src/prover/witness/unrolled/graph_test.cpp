@@ -36,18 +36,18 @@ class Expressions {
   explicit Expressions(unsigned seed) : random_(seed) {
     for (std::uint32_t i = 0; i < 3; ++i) {
       inputs_.push_back(kValues[random_() % kValues.size()]);
-      add(unrolled_.graph.input(i), Element::of_standard(inputs_.back()));
+      add(unrolled_.graph.input(i), Element::from_standard(inputs_.back()));
     }
     for (const Uint256& value : kValues)
-      add(unrolled_.graph.constant(value), Element::of_standard(value));
+      add(unrolled_.graph.constant(value), Element::from_standard(value));
   }
 
   void grow() {
-    const std::size_t a = any();
-    const std::size_t b = any();
+    const std::size_t a = random_index();
+    const std::size_t b = random_index();
     Graph& graph = unrolled_.graph;
     if (random_() % 8 == 0) {
-      const std::size_t c = any();
+      const std::size_t c = random_index();
       add(graph.select(graph.truth(nodes_[c]), nodes_[a], nodes_[b]),
           values_[values_[c].is_true() ? a : b]);
       return;
@@ -72,7 +72,7 @@ class Expressions {
   }
 
  private:
-  std::size_t any() { return random_() % nodes_.size(); }
+  std::size_t random_index() { return random_() % nodes_.size(); }
   void add(NodeId node, const Element& value) {
     nodes_.push_back(node);
     values_.push_back(value);
@@ -94,7 +94,7 @@ TEST(Graph, SimplifiedExpressionsHaveTheSameValues) {
   }
 }
 
-TEST(Paths, HalvesMakeAWhole) {
+TEST(Paths, JoiningAllHalvesGivesTheParent) {
   Graph graph;
   Paths paths(graph, {});
   const auto [with, without] = paths.split(Paths::kAlways, graph.input(0));

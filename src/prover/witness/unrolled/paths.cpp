@@ -22,7 +22,7 @@ Paths::Paths(Graph& graph, std::stop_token stop)
   paths_[kNever].impossible = true;
 }
 
-bool Paths::spend(std::uint64_t steps) const {
+bool Paths::count_work(std::uint64_t steps) const {
   steps_ += steps;
   if (steps_ >= next_check_) {
     next_check_ = steps_ + kStepsBetweenChecks;
@@ -61,7 +61,7 @@ PathId Paths::simplified(PathId path) const {
 }
 
 void Paths::add(std::vector<PathId>& parts, PathId path) const {
-  if (!spend(1 + parts.size()) || paths_[path].impossible) return;
+  if (!count_work(1 + parts.size()) || paths_[path].impossible) return;
   if (!paths_[path].parts.empty()) {
     for (const PathId part : paths_[path].parts) add(parts, part);
     return;
@@ -110,7 +110,7 @@ bool Paths::all_parts(Answers& answers, PathId joined, PathId other, const Test&
 bool Paths::implies(PathId path, PathId other) const {
   other = simplified(other);
   // A path is newer than those that it is part of.
-  for (PathId at = path; spend(); at = paths_[at].parent) {
+  for (PathId at = path; count_work(); at = paths_[at].parent) {
     if (at == other || other == kAlways) return true;
     if (!paths_[at].parts.empty()) {
       if (all_parts(implied_, at, other, [&](PathId part) { return implies(part, other); })) {
@@ -125,7 +125,7 @@ bool Paths::implies(PathId path, PathId other) const {
 
 bool Paths::are_disjoint(PathId a, PathId b) const {
   if (paths_[a].parts.empty() && !paths_[b].parts.empty()) std::swap(a, b);
-  for (PathId at = a; spend(); at = paths_[at].parent) {
+  for (PathId at = a; count_work(); at = paths_[at].parent) {
     if (!paths_[at].parts.empty()) {
       return all_parts(disjoint_, at, b, [&](PathId part) { return are_disjoint(part, b); });
     }
@@ -142,7 +142,7 @@ bool Paths::is_covered(PathId path, std::span<const PathId> parts) const {
 
 bool Paths::is_covered(PathId path, std::span<const PathId> parts,
                        std::unordered_map<PathId, bool>& answers) const {
-  for (PathId at = path; spend(1 + parts.size()); at = paths_[at].parent) {
+  for (PathId at = path; count_work(1 + parts.size()); at = paths_[at].parent) {
     if (std::ranges::find(parts, at) != parts.end()) return true;
     if (!paths_[at].parts.empty()) {
       if (const auto found = answers.find(at); found != answers.end()) return found->second;

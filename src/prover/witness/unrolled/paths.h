@@ -59,7 +59,7 @@ class Paths {
     std::uint32_t depth = 0;  // number of conditions
   };
   // Counts steps of work, such as comparisons. Returns false if there were too many.
-  [[nodiscard]] bool spend(std::uint64_t steps = 1) const;
+  [[nodiscard]] bool count_work(std::uint64_t steps = 1) const;
   static PathId other_half(PathId path) { return path ^ 1; }
   [[nodiscard]] bool is_half(PathId path) const { return path > 1 && paths_[path].parts.empty(); }
 

@@ -58,7 +58,7 @@ constexpr std::uint32_t kConstant = 1 << 23;
 constexpr std::uint32_t kInput = 1 << 30;
 
 // Places for values that are needed later.
-class Places {
+class PlaceAllocator {
  public:
   std::uint32_t take() {
     if (free_.empty()) return count_++;
@@ -323,7 +323,7 @@ class Emitter {
     const NodeId b = node.b;
     const bool both_small = is_small(a) && is_small(b);
     const bool fits = both_small && is_small(id);
-    const bool are_numbers = is_not_negative(a) && is_not_negative(b);
+    const bool both_non_negative = is_not_negative(a) && is_not_negative(b);
     switch (node.op) {
       case FieldOperator::add:
         if (fits) return produce_small(id, StepKind::add, {small(a), small(b)});
@@ -345,19 +345,19 @@ class Emitter {
       case FieldOperator::power:
         return produce_montgomery(id, StepKind::wide_power, {montgomery(a), standard(b)});
       case FieldOperator::integer_divide:
-        if (are_numbers) return produce_small(id, StepKind::divide, {small(a), small(b)});
+        if (both_non_negative) return produce_small(id, StepKind::divide, {small(a), small(b)});
         return produce_standard(id, StepKind::wide_divide, {standard(a), standard(b)});
       case FieldOperator::modulo:
-        if (are_numbers) return produce_small(id, StepKind::remainder, {small(a), small(b)});
+        if (both_non_negative) return produce_small(id, StepKind::remainder, {small(a), small(b)});
         return produce_standard(id, StepKind::wide_remainder, {standard(a), standard(b)});
       case FieldOperator::bit_and:
-        if (are_numbers) return produce_small(id, StepKind::bit_and, {small(a), small(b)});
+        if (both_non_negative) return produce_small(id, StepKind::bit_and, {small(a), small(b)});
         return produce_standard(id, StepKind::wide_and, {standard(a), standard(b)});
       case FieldOperator::bit_or:
-        if (are_numbers) return produce_small(id, StepKind::bit_or, {small(a), small(b)});
+        if (both_non_negative) return produce_small(id, StepKind::bit_or, {small(a), small(b)});
         return produce_standard(id, StepKind::wide_or, {standard(a), standard(b)});
       case FieldOperator::bit_xor:
-        if (are_numbers) return produce_small(id, StepKind::bit_xor, {small(a), small(b)});
+        if (both_non_negative) return produce_small(id, StepKind::bit_xor, {small(a), small(b)});
         return produce_standard(id, StepKind::wide_xor, {standard(a), standard(b)});
       case FieldOperator::bit_not:
         return produce_standard(id, StepKind::wide_not, {standard(a)});
@@ -474,7 +474,7 @@ class Emitter {
   const Unrolled& unrolled_;
   const std::span<const Node> nodes_;
   std::vector<Value> values_;
-  Places small_, wide_;
+  PlaceAllocator small_, wide_;
   std::map<std::int64_t, std::size_t> small_constants_;
   std::map<Uint256, std::size_t> wide_constants_;
   std::uint32_t input_count_ = 0;

@@ -21,11 +21,11 @@ constexpr std::size_t kMaxVersions = 10'000'000;  // of 24 or 32 bytes
 constexpr std::uint32_t kMaxAlternatives = 256;   // of a choice
 constexpr std::size_t kWordBytes = 4;
 
-Error not_possible(std::string_view reason) {
+Error cannot_unroll(std::string_view reason) {
   return {ErrorCode::failed_precondition, std::string(reason)};
 }
-Error out_of_bounds() { return not_possible("a memory access is out of bounds"); }
-Error unknown_index() { return not_possible("an index or a size depends on an input"); }
+Error out_of_bounds() { return cannot_unroll("a memory access is out of bounds"); }
+Error unknown_index() { return cannot_unroll("an index or a size depends on an input"); }
 
 // A field element that a program reads: known, or a node.
 struct Operand {
@@ -55,7 +55,7 @@ class Unroller {
     for (const Signal& signal : inputs) {
       const DeclaredInput* declared = image_.inputs.find(signal.name_hash);
       if (declared == nullptr)
-        return not_possible("the program declares its inputs in another way");
+        return cannot_unroll("the program declares its inputs in another way");
       for (std::uint32_t i = 0; i < signal.size; ++i) {
         ZKP_CHECK(set_input(*declared, i, value));
         ++value;
@@ -76,15 +76,15 @@ class Unroller {
 
  private:
   // Inputs that take a path will continue at this position.
-  struct Waiting {
+  struct SuspendedPath {
     std::uint32_t position;
     PathId path;
   };
   struct Frame {
     std::uint32_t return_position;
-    std::size_t registers;         // the first one
-    PathId home;                   // the path on which the function was called
-    std::vector<Waiting> waiting;  // the next position is last
+    std::size_t registers;                 // the first one
+    PathId entry_path;                     // the path on which the function was called
+    std::vector<SuspendedPath> suspended;  // the next position is last
   };
 
   // --- the program's interface --------------------------------------------------------------------
@@ -104,7 +104,7 @@ class Unroller {
     setting_input_ = value;
     ZKP_CHECK(call(image_.set_input, {static_cast<std::uint32_t>(input.name_hash >> 32),
                                       static_cast<std::uint32_t>(input.name_hash), index}));
-    if (setting_input_) return not_possible("the program takes its inputs in another way");
+    if (setting_input_) return cannot_unroll("the program takes its inputs in another way");
     return {};
   }
 
@@ -112,7 +112,7 @@ class Unroller {
   base::Status read_wire(std::uint32_t wire) {
     reading_wire_ = image_.compiler == Compiler::circom_2;
     ZKP_CHECK(call(image_.get_witness, {wire}));
-    if (reading_wire_) return not_possible("the program returns its witness in another way");
+    if (reading_wire_) return cannot_unroll("the program returns its witness in another way");
     if (image_.compiler == Compiler::circom_2) return {};
     ZKP_TRY(const Operand operand, read_element(result_));
     return finish_wire(operand);
@@ -134,7 +134,7 @@ class Unroller {
     ZKP_CHECK(enter(function, 0, 0));
     while (!frames_.empty()) {
       if (--budget_ == 0 || paths_.is_exhausted()) ZKP_CHECK(check_limits());
-      join_waiting();
+      join_suspended();
       ZKP_CHECK(step());
     }
     return {};
@@ -162,57 +162,59 @@ class Unroller {
     const std::size_t count = callee.locals - callee.type.parameters;
     std::fill_n(registers_.begin() + static_cast<std::ptrdiff_t>(locals), count, 0);
     std::fill_n(register_marks_.begin() + static_cast<std::ptrdiff_t>(locals), count, 0);
-    frames_.push_back(
-        {.return_position = return_position, .registers = registers, .home = path_, .waiting = {}});
+    frames_.push_back({.return_position = return_position,
+                       .registers = registers,
+                       .entry_path = path_,
+                       .suspended = {}});
     next_ = callee.start;
     return {};
   }
 
-  void join_waiting() {
-    std::vector<Waiting>& waiting = frames_.back().waiting;
-    while (!waiting.empty() && waiting.back().position == next_) {
-      path_ = paths_.join(path_, waiting.back().path);
-      waiting.pop_back();
+  void join_suspended() {
+    std::vector<SuspendedPath>& suspended = frames_.back().suspended;
+    while (!suspended.empty() && suspended.back().position == next_) {
+      path_ = paths_.join(path_, suspended.back().path);
+      suspended.pop_back();
     }
   }
 
-  void wait(std::uint32_t position, PathId path) {
-    std::vector<Waiting>& waiting = frames_.back().waiting;
+  void suspend_path(std::uint32_t position, PathId path) {
+    std::vector<SuspendedPath>& suspended = frames_.back().suspended;
     const auto place = std::ranges::find_if(
-        waiting, [&](const Waiting& other) { return other.position < position; });
-    waiting.insert(place, {position, path});
+        suspended, [&](const SuspendedPath& other) { return other.position < position; });
+    suspended.insert(place, {position, path});
   }
 
   // Continues with the inputs that wait at the first position.
   base::Status resume() {
-    while (!frames_.empty() && frames_.back().waiting.empty()) frames_.pop_back();
-    if (frames_.empty()) return not_possible("an assertion always fails");
-    const Waiting first = frames_.back().waiting.back();
-    frames_.back().waiting.pop_back();
+    while (!frames_.empty() && frames_.back().suspended.empty()) frames_.pop_back();
+    if (frames_.empty()) return cannot_unroll("an assertion always fails");
+    const SuspendedPath first = frames_.back().suspended.back();
+    frames_.back().suspended.pop_back();
     next_ = first.position;
     path_ = paths_.simplified(first.path);
     return {};
   }
 
   // The current path ends here: for its inputs, the program fails.
-  base::Status abandon() {
+  base::Status abandon_path() {
     ZKP_CHECK(exclude(path_));
     return resume();
   }
 
   base::Status exclude(PathId path) {
     const NodeId taken = paths_.condition(path, Paths::kAlways);
-    if (graph_.constant_of(taken)) return not_possible("an assertion always fails");
+    if (graph_.constant_of(taken)) return cannot_unroll("an assertion always fails");
     checks_.push_back(graph_.opposite(taken));
     paths_.exclude(path);
     return {};
   }
 
   void jump(std::uint32_t target) {
-    const std::vector<Waiting>& waiting = frames_.back().waiting;
+    const std::vector<SuspendedPath>& suspended = frames_.back().suspended;
     // Others are to catch up first.
-    if (!waiting.empty() && waiting.back().position < target && target >= next_) {
-      wait(target, path_);
+    if (!suspended.empty() && suspended.back().position < target && target >= next_) {
+      suspend_path(target, path_);
       (void)resume();
       return;
     }
@@ -228,17 +230,17 @@ class Unroller {
       jump(target);
       return {};
     }
-    if (target < next_) return not_possible("the end of a loop depends on an input");
+    if (target < next_) return cannot_unroll("the end of a loop depends on an input");
     if (leaves_loop(target)) {
       const std::optional<bool> guess = likely_value(node);
-      if (!guess) return not_possible("how often a loop runs depends on an input");
+      if (!guess) return cannot_unroll("how often a loop runs depends on an input");
       const bool leaves = *guess == if_true;
       ZKP_CHECK(exclude(leaves ? without : with));
       path_ = paths_.simplified(path_);
       if (leaves) jump(target);
       return {};
     }
-    wait(target, with);
+    suspend_path(target, with);
     path_ = without;
     return {};
   }
@@ -276,13 +278,14 @@ class Unroller {
     const std::size_t place = frames_.back().registers + reg;
     if (register_marks_[place] == 0) return {.value = registers_[place]};
     return integers_.read(
-        register_marks_[place], path_, [&] { return Integer{.value = registers_[place]}; }, either);
+        register_marks_[place], path_, [&] { return Integer{.value = registers_[place]}; },
+        same_or_unknown);
   }
 
   void write_register(std::uint16_t reg, const Integer& value) {
     const std::size_t place = frames_.back().registers + reg;
     const bool known = value.kind == Integer::Kind::known;
-    if (path_ == frames_.back().home) {
+    if (path_ == frames_.back().entry_path) {
       if (known) registers_[place] = value.value;
       register_marks_[place] = known ? 0 : integers_.add(0, path_, value);
     } else if (!known || register_marks_[place] != 0 || registers_[place] != value.value) {
@@ -291,7 +294,7 @@ class Unroller {
   }
 
   // Which one it is depends on inputs.
-  static Integer either(PathId /*path*/, const Integer& a, const Integer& b) {
+  static Integer same_or_unknown(PathId /*path*/, const Integer& a, const Integer& b) {
     return a == b ? a : Integer{.kind = Integer::Kind::unknown};
   }
 
@@ -304,8 +307,8 @@ class Unroller {
     return integer;
   }
 
-  [[nodiscard]] base::Result<std::uint32_t> number(const Instruction& i,
-                                                   std::size_t operand) const {
+  [[nodiscard]] base::Result<std::uint32_t> known_value(const Instruction& i,
+                                                        std::size_t operand) const {
     const Integer integer = value(i, operand);
     if (integer.kind != Integer::Kind::known) return unknown_index();
     return static_cast<std::uint32_t>(integer.value);
@@ -328,7 +331,7 @@ class Unroller {
 
   [[nodiscard]] base::Status check_element(std::uint64_t address) const {
     if (address + Element::kBytes > memory_bytes_) return out_of_bounds();
-    if (address % kWordBytes != 0) return not_possible("a field element is not aligned");
+    if (address % kWordBytes != 0) return cannot_unroll("a field element is not aligned");
     return {};
   }
 
@@ -337,14 +340,14 @@ class Unroller {
     std::uint32_t& mark = mark_at(address);
     if (mark == 0) return Operand{.known = bytes_at(address)};
     if ((mark & kNode) != 0) return Operand{.node = mark & ~kNode};
-    if ((mark & kElements) == 0) return not_possible("an integer is read as a field element");
+    if ((mark & kElements) == 0) return cannot_unroll("an integer is read as a field element");
     const NodeId node = elements_.read(
         mark & ~kElements, path_, [&] { return graph_.constant(bytes_at(address).standard()); },
         [&](PathId path, NodeId a, NodeId b) {
           return a == b ? a : graph_.select(paths_.condition(path, path_), a, b);
         });
     if (const auto known = graph_.constant_of(node)) {
-      return Operand{.known = Element::of_standard(*known)};
+      return Operand{.known = Element::from_standard(*known)};
     }
     if (path_ == Paths::kAlways) mark = kNode | node;
     return Operand{.node = node};
@@ -386,7 +389,8 @@ class Unroller {
   }
 
   [[nodiscard]] Operand operand_of(NodeId node) const {
-    if (const auto known = graph_.constant_of(node)) return {.known = Element::of_standard(*known)};
+    if (const auto known = graph_.constant_of(node))
+      return {.known = Element::from_standard(*known)};
     return {.known = std::nullopt, .node = node};
   }
 
@@ -397,7 +401,7 @@ class Unroller {
       return integer.kind == Integer::Kind::known ? 1 : kMaxAlternatives;
     };
     const std::uint32_t size = size_of(a) + size_of(b);
-    if (a == b || size > kMaxAlternatives) return either(path, a, b);
+    if (a == b || size > kMaxAlternatives) return same_or_unknown(path, a, b);
     choices_.push_back({.path = path, .within = path_, .a = a, .b = b, .size = size});
     return {.kind = Integer::Kind::choice, .value = choices_.size() - 1};
   }
@@ -435,14 +439,14 @@ class Unroller {
     }
     if (size != kWordBytes || address % kWordBytes != 0) {
       // In a program without names, this is how the message of a failed assertion begins.
-      if (known && size == 1) return abandon();
-      return not_possible("it stores a part of a number that depends on an input");
+      if (known && size == 1) return abandon_path();
+      return cannot_unroll("it stores a part of a number that depends on an input");
     }
-    const Integer whole{.kind = value.kind,
-                        .value = known ? static_cast<std::uint32_t>(value.value) : value.value};
+    const Integer word{.kind = value.kind,
+                       .value = known ? static_cast<std::uint32_t>(value.value) : value.value};
     std::uint32_t& mark = mark_at(address);
     const std::uint32_t newest = (mark & (kNode | kElements)) != 0 ? 0 : mark;
-    mark = integers_.add(newest, path_, whole);
+    mark = integers_.add(newest, path_, word);
     return {};
   }
 
@@ -463,18 +467,18 @@ class Unroller {
       case Kind::integer:
         return step_integer(i);
       case Kind::select: {
-        ZKP_TRY(const std::uint32_t condition, number(i, 2));
+        ZKP_TRY(const std::uint32_t condition, known_value(i, 2));
         write_register(i.to, value(i, condition != 0 ? 0 : 1));
         return {};
       }
       case Kind::load: {
-        ZKP_TRY(const std::uint32_t address, number(i, 0));
+        ZKP_TRY(const std::uint32_t address, known_value(i, 0));
         ZKP_TRY(const Integer loaded, read_integer(i.detail, std::uint64_t{address} + target));
         write_register(i.to, loaded);
         return {};
       }
       case Kind::store: {
-        ZKP_TRY(const std::uint32_t address, number(i, 0));
+        ZKP_TRY(const std::uint32_t address, known_value(i, 0));
         return write_integer(i.detail, std::uint64_t{address} + target, value(i, 1));
       }
       case Kind::memory_size:
@@ -492,11 +496,11 @@ class Unroller {
         if (code_.functions[target].prepares_message) return {};
         return enter(target, frames_.back().registers + i.to, next_);
       case Kind::call_indirect: {
-        ZKP_TRY(const std::uint32_t position, number(i, 0));
+        ZKP_TRY(const std::uint32_t position, known_value(i, 0));
         const std::uint32_t callee =
             position < image_.table.size() ? image_.table[position] : Module::kNoFunction;
         if (callee == Module::kNoFunction || code_.functions[callee].type_index != target) {
-          return not_possible("it calls a function that does not exist");
+          return cannot_unroll("it calls a function that does not exist");
         }
         return enter(callee, frames_.back().registers + i.to, next_);
       }
@@ -513,7 +517,7 @@ class Unroller {
         return {};
       }
       case Kind::unreachable:
-        return abandon();
+        return abandon_path();
       default:
         return step_field(i);
     }
@@ -523,12 +527,12 @@ class Unroller {
     switch (static_cast<Import>(i.detail)) {
       case Import::exception_handler:
       case Import::print_error_message:
-        return abandon();
+        return abandon_path();
       case Import::error: {
-        ZKP_TRY(const std::uint32_t code, number(i, 0));
+        ZKP_TRY(const std::uint32_t code, known_value(i, 0));
         // What happens for some inputs must not switch off the checks for the others.
         FailedChecks after = failed_checks_;
-        if (after.is_fatal(code)) return abandon();
+        if (after.is_fatal(code)) return abandon_path();
         if (path_ == Paths::kAlways) failed_checks_ = after;
         return {};
       }
@@ -546,7 +550,7 @@ class Unroller {
     const Integer b = value(i, 1);
     if (a.kind == Integer::Kind::known && b.kind == Integer::Kind::known) {
       const auto result = calculate(i.detail, a.value, b.value);
-      if (!result) return abandon();
+      if (!result) return abandon_path();
       write_register(i.to, {.value = *result});
     } else if (i.detail == kIsZero && a.kind == Integer::Kind::truth) {
       write_register(i.to, {.kind = Integer::Kind::falsehood, .value = a.value});
@@ -574,13 +578,13 @@ class Unroller {
       case Integer::Kind::unknown:
         break;
     }
-    return not_possible("a condition depends on an input in an unusual way");
+    return cannot_unroll("a condition depends on an input in an unusual way");
   }
 
   base::Status grow_memory(const Instruction& i) {
-    ZKP_TRY(const std::uint32_t more, number(i, 0));
+    ZKP_TRY(const std::uint32_t more, known_value(i, 0));
     const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
-    if (pages + more > image_.max_memory_pages) return abandon();
+    if (pages + more > image_.max_memory_pages) return abandon_path();
     memory_bytes_ = (pages + more) * Module::kPageBytes;
     memory_.grow(memory_bytes_);
     marks_.grow(memory_bytes_);
@@ -594,7 +598,7 @@ class Unroller {
       write_register(i.to, integer_of(operand, i.kind));
       return {};
     }
-    ZKP_TRY(const std::uint32_t first, number(i, 0));
+    ZKP_TRY(const std::uint32_t first, known_value(i, 0));
     switch (i.kind) {
       case Kind::field:
         return step_operator(i, first);
@@ -612,7 +616,7 @@ class Unroller {
       }
       case Kind::field_copy_many: {
         const Integer from = value(i, 1);
-        ZKP_TRY(const std::uint32_t count, number(i, 2));
+        ZKP_TRY(const std::uint32_t count, known_value(i, 2));
         for (std::uint32_t k = 0; k < count; ++k) {
           if (--budget_ == 0) ZKP_CHECK(check_limits());
           const auto offset = static_cast<std::uint32_t>(k * Element::kBytes);
@@ -656,7 +660,7 @@ class Unroller {
     }
     if (a.known && b.known) {
       Element result;
-      if (!apply(op, *a.known, *b.known, result)) return abandon();
+      if (!apply(op, *a.known, *b.known, result)) return abandon_path();
       return write_element(to, {.known = result});
     }
     const NodeId node_b = node_of(b);
@@ -673,7 +677,7 @@ class Unroller {
     const NodeId valid =
         graph_.operation(FieldOperator::logical_or, not_zero, graph_.opposite(here));
     if (const auto known = graph_.constant_of(valid)) {
-      return *known == Uint256{} ? not_possible("it always divides by zero") : base::Status{};
+      return *known == Uint256{} ? cannot_unroll("it always divides by zero") : base::Status{};
     }
     checks_.push_back(valid);
     return {};

@@ -112,7 +112,7 @@ class ModuleReader {
         WasmReader section(content);
         if (base::as_text(section.block()) == "name") names = section.rest();
       } else {
-        ZKP_CHECK(add(id, content));
+        ZKP_CHECK(read_section(id, content));
       }
     }
     ZKP_CHECK(check());
@@ -127,7 +127,7 @@ class ModuleReader {
   Module take() { return std::move(module_); }
 
  private:
-  base::Status add(std::uint8_t id, ByteView content) {
+  base::Status read_section(std::uint8_t id, ByteView content) {
     // The position of a section in the file is not the order of the ids.
     const int place = id == Section::data_count ? 2 * Section::code - 1 : 2 * id;
     if (id > Section::data_count) return invalid_module(fmt::format("unknown section {}", id));
@@ -136,35 +136,36 @@ class ModuleReader {
     WasmReader reader(content);
     switch (id) {
       case Section::types:
-        return done(reader, read_types(reader), "types");
+        return finish_section(reader, read_types(reader), "types");
       case Section::imports:
-        return done(reader, read_imports(reader), "imports");
+        return finish_section(reader, read_imports(reader), "imports");
       case Section::functions:
-        return done(reader, read_functions(reader), "functions");
+        return finish_section(reader, read_functions(reader), "functions");
       case Section::tables:
-        return done(reader, read_table(reader), "table");
+        return finish_section(reader, read_table(reader), "table");
       case Section::memories:
         if (reader.u32() != 1) return invalid_module("want one memory");
-        return done(reader, read_memory(reader), "memory");
+        return finish_section(reader, read_memory(reader), "memory");
       case Section::globals:
         if (reader.u32() != 0) return invalid_module("it has globals, unlike circom's programs");
         return {};
       case Section::exports:
-        return done(reader, read_exports(reader), "exports");
+        return finish_section(reader, read_exports(reader), "exports");
       case Section::start:
         return invalid_module("it has a start function, unlike circom's programs");
       case Section::elements:
-        return done(reader, read_elements(reader), "table's elements");
+        return finish_section(reader, read_elements(reader), "table's elements");
       case Section::code:
-        return done(reader, read_code(reader), "code");
+        return finish_section(reader, read_code(reader), "code");
       case Section::data:
-        return done(reader, read_data(reader), "data");
+        return finish_section(reader, read_data(reader), "data");
       default:
         return {};
     }
   }
 
-  static base::Status done(const WasmReader& reader, base::Status status, std::string_view what) {
+  static base::Status finish_section(const WasmReader& reader, base::Status status,
+                                     std::string_view what) {
     if (status.ok() && (reader.failed() || !reader.at_end())) {
       return invalid_module(fmt::format("the {} section is damaged", what));
     }

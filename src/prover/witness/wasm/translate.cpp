@@ -19,7 +19,7 @@ static_assert(kMaxLocals + kMaxStack + 2 < UINT16_MAX, "each of them has a regis
 constexpr std::size_t kMaxBlocks = 1'000'000;
 // Values further down on the operand stack are in their own registers, so that the work for an
 // instruction does not grow with the stack.
-constexpr std::size_t kMaxUnsettled = 64;
+constexpr std::size_t kMaxDeferred = 64;
 // A program of 6 MB has 142,000 instructions.
 constexpr std::size_t kMaxInstructions = 16'000'000;
 
@@ -78,7 +78,7 @@ struct Value {
   std::int32_t offset = 0;
 };
 
-std::int32_t wrapped(std::int64_t value) {
+std::int32_t wrap_to_i32(std::int64_t value) {
   return static_cast<std::int32_t>(static_cast<std::uint32_t>(value));
 }
 
@@ -109,14 +109,14 @@ class FunctionTranslator {
       const std::uint8_t opcode = code_.byte();
       if (code_.failed()) return invalid_module("a function has no end");
       ZKP_CHECK(dead_ ? skip(opcode) : step(opcode));
-      if (no_value_) {
+      if (has_underflow_) {
         return invalid_module("a function takes a value from its empty operand stack");
       }
       if (stack_.size() > kMaxStack) {
         return module_over_limit("the depth of an expression, or the number of terms of a sum,",
                                  stack_.size(), kMaxStack);
       }
-      if (first_unsettled() > 0) settle(first_unsettled() - 1);
+      if (first_deferred() > 0) materialize(first_deferred() - 1);
       if (out_.size() > kMaxInstructions) {
         return module_over_limit("its number of instructions", out_.size(), kMaxInstructions);
       }
@@ -154,7 +154,7 @@ class FunctionTranslator {
   // If the block has no value, sets no_value_ and returns 0.
   Value pop() {
     if (stack_.size() <= blocks_.back().height) {
-      no_value_ = true;
+      has_underflow_ = true;
       return {};
     }
     const Value value = stack_.back();
@@ -190,7 +190,7 @@ class FunctionTranslator {
     return calculates && last.to == value.reg ? &last : nullptr;
   }
   // Moves a value that is not needed again.
-  void hand_over(std::uint16_t to, const Value& value) {
+  void move_last_use(std::uint16_t to, const Value& value) {
     if (Instruction* source = source_of(value)) {
       source->to = to;
     } else {
@@ -212,16 +212,16 @@ class FunctionTranslator {
             .offsets = {condition.offset}};
   }
   // Moves a value into its own register.
-  void settle(std::size_t stack_position) {
+  void materialize(std::size_t stack_position) {
     const std::uint16_t own = register_of(stack_position);
     move(own, stack_[stack_position]);
     stack_[stack_position] = {own, 0};
   }
-  [[nodiscard]] std::size_t first_unsettled() const {
-    return stack_.size() - std::min(stack_.size(), kMaxUnsettled);
+  [[nodiscard]] std::size_t first_deferred() const {
+    return stack_.size() - std::min(stack_.size(), kMaxDeferred);
   }
-  void settle_all() {
-    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) settle(i);
+  void materialize_all() {
+    for (std::size_t i = first_deferred(); i < stack_.size(); ++i) materialize(i);
   }
 
   // Code after an unconditional branch never runs.
@@ -270,11 +270,11 @@ class FunctionTranslator {
             opcode == Opcode::select || is_unary_integer(opcode) || is_binary_integer(opcode)) {
           return {};
         }
-        return unknown(opcode);
+        return unknown_opcode(opcode);
     }
   }
 
-  static base::Status unknown(std::uint8_t opcode) {
+  static base::Status unknown_opcode(std::uint8_t opcode) {
     return invalid_module(
         fmt::format("it has an instruction, {:#04x}, that circom does not use", opcode));
   }
@@ -344,8 +344,8 @@ class FunctionTranslator {
         const std::uint64_t value = code_.i64();
         emit({.kind = Kind::constant,
               .to = push(),
-              .offsets = {wrapped(static_cast<std::int64_t>(value)),
-                          wrapped(static_cast<std::int64_t>(value >> 32))}});
+              .offsets = {wrap_to_i32(static_cast<std::int64_t>(value)),
+                          wrap_to_i32(static_cast<std::int64_t>(value >> 32))}});
         return {};
       }
       default:
@@ -353,7 +353,7 @@ class FunctionTranslator {
         if (is_store(opcode)) return store(opcode);
         if (is_unary_integer(opcode)) return unary(opcode);
         if (is_binary_integer(opcode)) return binary(opcode);
-        return unknown(opcode);
+        return unknown_opcode(opcode);
     }
   }
 
@@ -369,7 +369,7 @@ class FunctionTranslator {
     }
     std::optional<Instruction> jump;
     if (opcode == Opcode::if_) jump = pop_jump(false);
-    settle_all();  // so that the registers are the same on all paths to the end
+    materialize_all();  // so that the registers are the same on all paths to the end
     if (jump) emit(*jump);
     last_target_ = position();
     blocks_.push_back({.kind = opcode,
@@ -380,7 +380,7 @@ class FunctionTranslator {
     return {};
   }
 
-  void aim(std::uint32_t jump, std::uint32_t target) {
+  void set_jump_target(std::uint32_t jump, std::uint32_t target) {
     out_[jump].offsets[2] = static_cast<std::int32_t>(target);
     last_target_ = target;
   }
@@ -389,7 +389,7 @@ class FunctionTranslator {
     Block& block = blocks_.back();
     if (block.kind != Opcode::if_) return invalid_module("a function has an else without an if");
     if (!dead_) ZKP_CHECK(jump_out(0));
-    aim(block.condition, position());
+    set_jump_target(block.condition, position());
     block.kind = Opcode::else_;
     stack_.resize(block.height);
     dead_ = false;
@@ -398,17 +398,17 @@ class FunctionTranslator {
 
   base::Status end_block() {
     if (!dead_) {
-      if (blocks_.back().has_result) settle_result(0);
+      if (blocks_.back().has_result) move_block_result(0);
       if (stack_.size() != blocks_.back().height) {
         return invalid_module("a block leaves values on the operand stack");
       }
     }
     const Block block = std::move(blocks_.back());
     blocks_.pop_back();
-    for (const std::uint32_t jump : block.exits) aim(jump, position());
+    for (const std::uint32_t jump : block.exits) set_jump_target(jump, position());
     if (block.kind == Opcode::if_) {
       if (block.has_result) return invalid_module("an if with a result has no else");
-      aim(block.condition, position());
+      set_jump_target(block.condition, position());
     }
     stack_.resize(block.height);
     if (block.has_result) (void)push();
@@ -417,12 +417,12 @@ class FunctionTranslator {
   }
 
   // Takes the result of an enclosing block, and moves it to where the block's end expects it.
-  void settle_result(std::uint32_t depth) {
+  void move_block_result(std::uint32_t depth) {
     const Value value = pop();
     move(register_of(blocks_[blocks_.size() - 1 - depth].height), value);
   }
 
-  base::Result<Block*> enclosing(std::uint32_t depth) {
+  base::Result<Block*> enclosing_block(std::uint32_t depth) {
     if (depth >= blocks_.size())
       return invalid_module("it branches to a block that does not exist");
     return &blocks_[blocks_.size() - 1 - depth];
@@ -438,15 +438,15 @@ class FunctionTranslator {
   }
 
   base::Status jump_out(std::uint32_t depth) {
-    ZKP_TRY(Block* const block, enclosing(depth));
-    if (block->has_result && block->kind != Opcode::loop) settle_result(depth);
+    ZKP_TRY(Block* const block, enclosing_block(depth));
+    if (block->has_result && block->kind != Opcode::loop) move_block_result(depth);
     jump_to(*block, {.kind = Kind::jump});
     dead_ = true;
     return {};
   }
 
   base::Status jump_out_if(std::uint32_t depth) {
-    ZKP_TRY(Block* const block, enclosing(depth));
+    ZKP_TRY(Block* const block, enclosing_block(depth));
     if (!block->has_result || block->kind == Opcode::loop) {
       jump_to(*block, pop_jump(true));
       return {};
@@ -458,7 +458,7 @@ class FunctionTranslator {
     move(register_of(block->height), result);
     stack_.push_back(result);
     jump_to(*block, {.kind = Kind::jump});
-    aim(around, position());
+    set_jump_target(around, position());
     return {};
   }
 
@@ -474,7 +474,7 @@ class FunctionTranslator {
             .detail = Opcode::equal_32,
             .to = push(),
             .registers = {kept},
-            .offsets = {0, wrapped(i)}});
+            .offsets = {0, wrap_to_i32(i)}});
       ZKP_CHECK(jump_out_if(code_.u32()));
     }
     return jump_out(code_.u32());
@@ -488,10 +488,10 @@ class FunctionTranslator {
       return {};
     }
     const Value value = pop();
-    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) {
-      if (stack_[i].reg == local) settle(i);  // the old value is still needed
+    for (std::size_t i = first_deferred(); i < stack_.size(); ++i) {
+      if (stack_[i].reg == local) materialize(i);  // the old value is still needed
     }
-    hand_over(local, value);
+    move_last_use(local, value);
     if (opcode == Opcode::local_tee) stack_.push_back({local, 0});
     return {};
   }
@@ -536,15 +536,15 @@ class FunctionTranslator {
     // Addresses are mostly a register plus constants.
     if (opcode == Opcode::add_32 && (a.reg == 0 || b.reg == 0)) {
       const std::uint16_t reg = a.reg == 0 ? b.reg : a.reg;
-      push(Value{reg, wrapped(std::int64_t{a.offset} + b.offset)});
+      push(Value{reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)});
       return {};
     }
     if (opcode == Opcode::subtract_32 && b.reg == 0) {
-      push(Value{a.reg, wrapped(std::int64_t{a.offset} - b.offset)});
+      push(Value{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)});
       return {};
     }
     if (opcode == Opcode::multiply_32 && a.reg == 0 && (b.reg == 0 || a.offset == 1)) {
-      push(Value{b.reg, wrapped(std::int64_t{a.offset} * b.offset)});
+      push(Value{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)});
       return {};
     }
     emit({.kind = Kind::integer,
@@ -598,9 +598,9 @@ class FunctionTranslator {
     const std::size_t height =
         stack_.size() - std::min<std::size_t>(stack_.size(), type.parameters);
     std::size_t argument = type.parameters;
-    while (argument > 0 && !no_value_) {
+    while (argument > 0 && !has_underflow_) {
       const Value value = pop();
-      hand_over(register_of(height + argument), value);
+      move_last_use(register_of(height + argument), value);
       --argument;
     }
     instruction.to = register_of(height);
@@ -629,7 +629,7 @@ class FunctionTranslator {
   WasmReader code_{{}};
   std::uint16_t locals_ = 0;
   std::vector<Value> stack_;
-  bool no_value_ = false;  // a value was taken from the empty stack
+  bool has_underflow_ = false;  // a value was taken from the empty stack
   std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;
   std::uint32_t last_target_ = 0;  // the last position that a jump or a call can lead to
