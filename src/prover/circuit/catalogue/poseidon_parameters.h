@@ -3,7 +3,7 @@
 #include <array>
 #include <cstddef>
 
-#include "prover/circuit/matrix.h"
+#include "prover/circuit/catalogue/matrix.h"
 
 // The parameters of Poseidon over BN254, as in circomlib: S-box x^5, 4 full rounds, partial rounds,
 // 4 full rounds. The number of partial rounds depends on the width of the state.

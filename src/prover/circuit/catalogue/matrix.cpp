@@ -1,4 +1,4 @@
-#include "prover/circuit/matrix.h"
+#include "prover/circuit/catalogue/matrix.h"
 
 #include <utility>
 
