@@ -36,6 +36,7 @@ struct Factor {
 // Such quotients are shown as fractions.
 Factor factor_of(const Fr& coefficient) {
   constexpr int kMaxDoublings = 240, kMaxOdd = 255;
+  static_assert(kMaxDoublings + 8 < Fr::kBits, "every denominator must be less than r");
   const auto magnitude = [](const Fr& value) { return is_negative(value) ? -value : value; };
   Fr power = Fr::one();
   for (int doublings = 0; doublings <= kMaxDoublings; ++doublings, power += power) {

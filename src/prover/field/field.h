@@ -47,6 +47,12 @@ struct PrimeField {
 
   static constexpr std::size_t kBytes = 32;
   static constexpr Uint256 kModulus = Params::kModulus;
+  // The number of bits of p.
+  static constexpr std::size_t kBits = [] {
+    std::size_t bits = 256;
+    while (!bit_of(Params::kModulus, bits - 1)) --bits;
+    return bits;
+  }();
   static constexpr std::uint64_t kInverse = negated_inverse(kModulus[0]);
 
   static constexpr Uint256 kR = power_of_two(256, kModulus);

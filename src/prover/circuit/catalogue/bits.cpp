@@ -11,7 +11,7 @@ void require_boolean(Builder& builder, const Linear& bit, std::string_view viola
 
 void require_below_power_of_two(Builder& builder, const Linear& value, std::size_t bit_count,
                                 std::string_view violation) {
-  ZKP_ASSERT(bit_count > 0 && bit_count < 254);
+  ZKP_ASSERT(bit_count > 0 && bit_count < Fr::kBits);
   const base::Secret<field::Uint256> integer(builder.value_of(value).to_standard());
   std::vector<Term> sum;
   Fr weight = Fr::one();

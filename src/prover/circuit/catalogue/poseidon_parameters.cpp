@@ -6,7 +6,7 @@
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kFieldBits = 254;
+static_assert(Fr::kBits == 254, "the S-box and the numbers of rounds are chosen for BN254");
 
 // The Grain LFSR of the paper's appendix F, with an 80-bit state. Bits are generated in pairs: the
 // second one is used if the first one is 1.
@@ -15,7 +15,7 @@ class Grain {
   Grain(std::size_t width, std::size_t partial_rounds) {
     push(1, 2);  // a prime field
     push(0, 4);  // S-box x^5
-    push(kFieldBits, 12);
+    push(Fr::kBits, 12);
     push(width, 12);
     push(kPoseidonFullRounds, 10);
     push(partial_rounds, 10);
@@ -26,7 +26,7 @@ class Grain {
   // The next 254 bits as a number, most significant bit first.
   field::Uint256 next_number() {
     field::Uint256 number{};
-    for (std::size_t i = kFieldBits; i-- > 0;) {
+    for (std::size_t i = Fr::kBits; i-- > 0;) {
       if (next_bit()) number[i / 64] |= std::uint64_t{1} << (i % 64);
     }
     return number;

@@ -51,11 +51,9 @@ TEST(Inputs, HaveTheDimensionsOfTheirLists) {
 
 TEST(Inputs, NumbersAreExactWhateverTheirSize) {
   // Beyond 2^53, beyond 2^64, and r - 1.
-  const Inputs inputs = read(
-      R"({"a": [9007199254740993, 18446744073709551617,
-      21888242871839275222246405745257275088548364400416034343698204186575808495616]})");
-  Uint256 last = Fr::kModulus;
-  last[0] -= 1;
+  const Inputs inputs =
+      read(R"({"a": [9007199254740993, 18446744073709551617, )" + (-Fr::one()).to_decimal() + "]}");
+  const Uint256 last = (-Fr::one()).to_standard();
   EXPECT_THAT(inputs[0].values.reveal(),
               ElementsAre(Uint256{9007199254740993}, Uint256{1, 1}, last));
 }
@@ -70,10 +68,12 @@ TEST(Inputs, ReadsEverySpellingOfAValue) {
 
 TEST(Inputs, WarnsOfValuesThatAreReducedOrMayBeRounded) {
   std::vector<base::ErrorDetail> warnings;
-  const auto inputs = read_inputs_json(R"({"a": [-1, 9007199254740991, 1e18], "b": [
-      "21888242871839275222246405745257275088548364400416034343698204186575808495616",
-      "21888242871839275222246405745257275088548364400416034343698204186575808495617"]})",
-                                       &warnings);
+  const std::string last = (-Fr::one()).to_decimal();
+  std::string modulus = last;
+  ++modulus.back();  // There is no carry, because r - 1 is even.
+  const auto inputs = read_inputs_json(
+      R"({"a": [-1, 9007199254740991, 1e18], "b": [")" + last + R"(", ")" + modulus + R"("]})",
+      &warnings);
   EXPECT_EQ(inputs->at(1).values.reveal()[1], Uint256{});
   EXPECT_THAT(warnings, ElementsAre(testing::FieldsAre("/a/2", testing::HasSubstr("lost digits")),
                                     testing::FieldsAre("/b/1", testing::HasSubstr("reduced"))));

@@ -36,6 +36,7 @@ void set_integer(Element& to, std::int64_t value) {
 
 // The program may have stored any number.
 Uint256 reduced_limbs(const Element& element) {
+  static_assert(kFieldBits < 256, "reducing any 256-bit number in this way needs a spare bit");
   const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
   if (field::less_than(limbs, Fr::kModulus)) return limbs;
   return Fr::montgomery_multiply(Fr::kR, limbs);

@@ -17,7 +17,7 @@ constexpr Uint256 kHalf = [] {  // (r - 1) / 2
   return half;
 }();
 
-constexpr std::uint64_t kTopMask = (std::uint64_t{1} << (kFieldBits - 192)) - 1;
+constexpr std::uint64_t kTopMask = ~std::uint64_t{0} >> (256 - kFieldBits);
 
 Uint256 mask_and_reduce(Uint256 value) {
   value[3] &= kTopMask;

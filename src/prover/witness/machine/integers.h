@@ -7,7 +7,8 @@ namespace zkp::prover::witness {
 
 using field::Uint256;
 
-inline constexpr unsigned kFieldBits = 254;
+inline constexpr unsigned kFieldBits = field::Fr::kBits;
+static_assert(kFieldBits > 192 && kFieldBits <= 256, "circom stores an element in four limbs");
 
 // a < b, where numbers above r / 2 stand for negative ones: r - 1 is -1.
 bool less_signed(const Uint256& a, const Uint256& b);

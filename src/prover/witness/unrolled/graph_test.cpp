@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "prover/witness/machine/element.h"
+#include "prover/witness/machine/integers.h"
 #include "prover/witness/unrolled/paths.h"
 #include "prover/witness/unrolled/steps.h"
 
@@ -12,22 +13,21 @@ namespace zkp::prover::witness {
 namespace {
 
 // Edge cases, so that operators get many equal, small and negative numbers.
-constexpr std::array<Uint256, 14> kValues = {{
+const std::array<Uint256, 14> kValues = {{
     {0, 0, 0, 0},
     {1, 0, 0, 0},
     {2, 0, 0, 0},
     {7, 0, 0, 0},
-    {253, 0, 0, 0},
-    {254, 0, 0, 0},
+    {kFieldBits - 1, 0, 0, 0},
+    {kFieldBits, 0, 0, 0},
     {0x7fffffff, 0, 0, 0},
     {0x80000000, 0, 0, 0},
     {0x3fffffffffffffff, 0, 0, 0},
     {0, 1, 0, 0},
     {5, 0, 9, 0},
-    {0xa1f0fac9f8000000, 0x9419f4243cdcb848, 0xdc2822db40c0ac2e,
-     0x183227397098d014},  // (r - 1) / 2
-    {0x43e1f593effffffc, 0x2833e84879b97091, 0xb85045b68181585d, 0x30644e72e131a029},  // r - 5
-    {0x43e1f593f0000000, 0x2833e84879b97091, 0xb85045b68181585d, 0x30644e72e131a029},  // r - 1
+    (-field::Fr::from_u64(2).inverse()).to_standard(),  // (r - 1) / 2
+    (-field::Fr::from_u64(5)).to_standard(),
+    (-field::Fr::one()).to_standard(),
 }};
 
 // Random expressions, as nodes and as values.
