@@ -31,6 +31,12 @@ bool is_import(const Instruction& instruction, Import import) {
   return instruction.kind == Kind::call_import && static_cast<Import>(instruction.detail) == import;
 }
 
+// Returns whether the instruction calls an import with which circom 2 reports an error.
+bool reports_error(const Instruction& instruction) {
+  return is_import(instruction, Import::print_error_message) ||
+         is_import(instruction, Import::exception_handler);
+}
+
 bool is_branch(const Instruction& instruction) {
   return instruction.kind == Kind::jump_if || instruction.kind == Kind::jump_unless;
 }
@@ -49,10 +55,7 @@ Report report_after(const Instruction* next) {
   if (!is_branch(*next++)) return {};
   const Instruction* call = next;
   while (call - next < kMaxMoves && call->kind == Kind::move) ++call;
-  if (call->kind != Kind::call || !(is_import(call[1], Import::print_error_message) ||
-                                    is_import(call[1], Import::exception_handler))) {
-    return {};
-  }
+  if (call->kind != Kind::call || !reports_error(call[1])) return {};
   const auto* const line = std::find_if(next, call, [&](const Instruction& move) {
     return move.to == call->to + 2 && move.registers[0] == 0;
   });
@@ -65,8 +68,7 @@ bool returns_after_report(const Instruction* jump, const Instruction* first) {
   constexpr int kMaxMoves = 4;
   const Instruction* before = jump - 1;
   for (int i = 0; i < kMaxMoves && before > first && before->kind == Kind::move; ++i) --before;
-  return is_import(*before, Import::print_error_message) ||
-         is_import(*before, Import::exception_handler);
+  return reports_error(*before);
 }
 
 const char* comparison_sign(FieldOperator op) {
@@ -439,9 +441,7 @@ class Tracer final : public witness::Observer {
                                  const std::array<std::uint32_t, 3>& arguments,
                                  base::ByteView memory) {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
-    if (!is_import(i, Import::print_error_message) && !is_import(i, Import::exception_handler)) {
-      return nullptr;
-    }
+    if (!reports_error(i)) return nullptr;
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
     if (report.import != &i) return nullptr;  // It is no assertion of the circuit.
     stop(failed_test(), report.line, memory);

@@ -21,14 +21,7 @@ using testing::HasSubstr;
 
 const Error kNone{ErrorCode::internal, "no error"};
 
-Inputs inputs_of(std::string_view json) {
-  auto inputs = read_inputs_json(json);
-  if (!inputs.ok()) {
-    ADD_FAILURE() << inputs.error().message;
-    return {};
-  }
-  return std::move(inputs).value();
-}
+Inputs inputs_of(std::string_view json) { return read_inputs_json(json).value(); }
 
 constexpr std::string_view kWeighed = R"({"a": [[1, 2], ["3", "0x4"], [5, "6"]], "b": "7"})";
 
@@ -161,6 +154,19 @@ Error error_with(const std::string& function, const Code& code,
   return calculation_error(module.assemble(), "{}", options);
 }
 
+Code concatenated(std::initializer_list<Code> parts) {
+  Code all;
+  for (const Code& part : parts) TestModule::append(all, part);
+  return all;
+}
+
+// Returns code that pops a condition and, if it is true, calls exceptionHandler(error_code).
+Code call_handler_if_true(std::uint8_t error_code) {
+  return {TestModule::kIf, TestModule::kNoResult, TestModule::kConst,
+          error_code,      TestModule::kCall,     0,
+          TestModule::kEnd};
+}
+
 Code repeated(const Code& code, std::size_t count) {
   Code all;
   for (std::size_t i = 0; i < count; ++i) TestModule::append(all, code);
@@ -174,7 +180,7 @@ base::Result<std::uint64_t> result_of(std::initializer_list<Code> parts) {
   Code& code = module.function("getWitness").code;
   TestModule::append(code, {TestModule::kGetLocal, 0, TestModule::kIf, TestModule::kNoResult,
                             TestModule::kConst, 0});
-  for (const Code& part : parts) TestModule::append(code, part);
+  TestModule::append(code, concatenated(parts));
   TestModule::append(code, {TestModule::kStore, 2, 0x80, 0x08, TestModule::kEnd});
   ZKP_TRY(const Program program, Program::read(module.assemble()));
   ZKP_TRY(const auto witness, calculate(program, {}));
@@ -282,25 +288,11 @@ TEST_F(Hostile, DeepRecursionEnds) {
 
 TEST_F(Hostile, MemoryGrowsToTheLimitOnly) {
   // while (grow(1) != -1); exceptionHandler(5)
-  const Code code = {TestModule::kLoop,
-                     TestModule::kNoResult,
-                     TestModule::kConst,
-                     1,
-                     TestModule::kGrow,
-                     0,
-                     TestModule::kConst,
-                     0x7f,
-                     TestModule::kEqual,
-                     TestModule::kIf,
-                     TestModule::kNoResult,
-                     TestModule::kConst,
-                     5,
-                     TestModule::kCall,
-                     0,
-                     TestModule::kEnd,
-                     TestModule::kBranch,
-                     0,
-                     TestModule::kEnd};
+  const Code code = concatenated(
+      {{TestModule::kLoop, TestModule::kNoResult},
+       {TestModule::kConst, 1, TestModule::kGrow, 0, TestModule::kConst, 0x7f, TestModule::kEqual},
+       call_handler_if_true(5),
+       {TestModule::kBranch, 0, TestModule::kEnd}});
   const Error error = error_with("init", code, {.limits = {.memory_bytes = 16 << 20}});
   EXPECT_EQ(error.code, ErrorCode::too_large);
   EXPECT_EQ(error.message, "the circuit's program exceeds its memory limit");
@@ -329,29 +321,10 @@ TEST_F(Hostile, AnInvalidWitnessIsRefused) {
 TEST_F(Hostile, MemoryKeepsNoDataFromAnEarlierCalculation) {
   // if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1
   TestModule module;
-  module.function("init").code = {TestModule::kConst,
-                                  0,
-                                  TestModule::kLoad,
-                                  2,
-                                  0x80,
-                                  0x80,
-                                  2,
-                                  TestModule::kIf,
-                                  TestModule::kNoResult,
-                                  TestModule::kConst,
-                                  4,
-                                  TestModule::kCall,
-                                  0,
-                                  TestModule::kEnd,
-                                  TestModule::kConst,
-                                  0,
-                                  TestModule::kConst,
-                                  1,
-                                  TestModule::kStore,
-                                  2,
-                                  0x80,
-                                  0x80,
-                                  2};
+  module.function("init").code = concatenated(
+      {{TestModule::kConst, 0, TestModule::kLoad, 2, 0x80, 0x80, 2},
+       call_handler_if_true(4),
+       {TestModule::kConst, 0, TestModule::kConst, 1, TestModule::kStore, 2, 0x80, 0x80, 2}});
   const auto program = Program::read(module.assemble());
   ASSERT_TRUE(program.ok());
   for (int run = 0; run < 3; ++run) {

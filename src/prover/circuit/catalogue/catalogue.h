@@ -20,6 +20,7 @@ struct NamedInput {
   std::string name;
   std::vector<std::string> values;
   bool is_list = false;
+  friend bool operator==(const NamedInput&, const NamedInput&) = default;
 };
 
 // The inputs of a request, in positional or named form. Values are the text that the client sent,
@@ -28,6 +29,7 @@ struct Inputs {
   bool named = false;
   std::vector<std::string> public_inputs, private_inputs;  // positional form
   std::vector<NamedInput> inputs;                          // named form
+  friend bool operator==(const Inputs&, const Inputs&) = default;
 };
 
 using statement::CatalogueEntry;

@@ -143,10 +143,9 @@ TEST(Inputs, LimitsTheNumberOfErrors) {
   EXPECT_EQ(shape_of("test", inputs).error().details.size(), base::InputErrors::kMaxDetails);
 }
 
+std::string decimal(std::string_view text) { return field_element_of_text(text)->to_decimal(); }
+
 TEST(ElementText, ReadsNumbers) {
-  const auto decimal = [](std::string_view text) {
-    return field_element_of_text(text).value().to_decimal();
-  };
   EXPECT_EQ(decimal("0"), "0");
   EXPECT_EQ(decimal("007"), "7");
   EXPECT_EQ(decimal("0xfF"), "255");
@@ -156,9 +155,6 @@ TEST(ElementText, ReadsNumbers) {
 }
 
 TEST(ElementText, HashesOtherText) {
-  const auto decimal = [](std::string_view text) {
-    return field_element_of_text(text).value().to_decimal();
-  };
   // int.from_bytes(hashlib.sha256(text.encode()).digest()[:31], "big") in Python
   EXPECT_EQ(decimal("secret1"),
             "160903042460308550490807131169986537640046798689499777748752519788138781559");

@@ -23,20 +23,6 @@ base::Error error_of(std::string_view text) {
   return inputs.error();
 }
 
-bool equal(const Inputs& a, const Inputs& b) {
-  if (a.named != b.named || a.public_inputs != b.public_inputs ||
-      a.private_inputs != b.private_inputs || a.inputs.size() != b.inputs.size()) {
-    return false;
-  }
-  for (std::size_t i = 0; i < a.inputs.size(); ++i) {
-    if (a.inputs[i].name != b.inputs[i].name || a.inputs[i].values != b.inputs[i].values ||
-        a.inputs[i].is_list != b.inputs[i].is_list) {
-      return false;
-    }
-  }
-  return true;
-}
-
 TEST(Wipe, OverwritesEveryInput) {
   Inputs inputs{
       .public_inputs = {"12"}, .private_inputs = {"3", "45"}, .inputs = {{"a", {"678", "9"}}}};
@@ -121,11 +107,11 @@ TEST(ReadInputs, NeverQuotesAnInput) {
 
 TEST(WriteInputs, AreReadBackAsTheyWere) {
   const Inputs positional{.public_inputs = {"1", "é \"\\\n"}, .private_inputs = {""}};
-  EXPECT_TRUE(equal(parse_inputs(write_inputs(positional).reveal()).value(), positional));
+  EXPECT_EQ(*parse_inputs(write_inputs(positional).reveal()).value(), positional);
   const Inputs named{.named = true, .inputs = {{"a", {"1"}, false}, {"b", {"1"}, true}}};
-  EXPECT_TRUE(equal(parse_inputs(write_inputs(named).reveal()).value(), named));
+  EXPECT_EQ(*parse_inputs(write_inputs(named).reveal()).value(), named);
   const Inputs nothing{.named = true};
-  EXPECT_TRUE(equal(parse_inputs(write_inputs(nothing).reveal()).value(), nothing));
+  EXPECT_EQ(*parse_inputs(write_inputs(nothing).reveal()).value(), nothing);
   EXPECT_EQ(base::as_text(write_inputs(positional).reveal()).substr(0, 20),
             R"({"private_inputs":[")");
 }

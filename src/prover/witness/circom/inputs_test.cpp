@@ -14,14 +14,7 @@ using field::Fr;
 using field::Uint256;
 using testing::ElementsAre;
 
-Inputs read(std::string_view json) {
-  auto inputs = read_inputs_json(json);
-  if (!inputs.ok()) {
-    ADD_FAILURE() << inputs.error().message;
-    return {};
-  }
-  return std::move(inputs).value();
-}
+Inputs read(std::string_view json) { return read_inputs_json(json).value(); }
 
 Error error_of(std::string_view json) {
   const auto inputs = read_inputs_json(json);

@@ -64,31 +64,9 @@ class WasmReader {
     return 0;
   }
   // A signed 32-bit LEB128 number, returned as its two's complement.
-  std::uint32_t i32() {
-    std::uint64_t value = 0;
-    for (unsigned shift = 0; shift < 35; shift += 7) {
-      const std::uint8_t next = byte();
-      value |= std::uint64_t{next & 0x7FU} << shift;
-      if (next >= 0x80) continue;
-      if ((next & 0x40) != 0) value |= ~std::uint64_t{0} << (shift + 7);
-      return static_cast<std::uint32_t>(value);
-    }
-    fail();
-    return 0;
-  }
+  std::uint32_t i32() { return static_cast<std::uint32_t>(signed_number<5>()); }
   // A signed LEB128 number of at most 64 bits, returned as its two's complement.
-  std::uint64_t i64() {
-    std::uint64_t value = 0;
-    for (unsigned shift = 0; shift < 70; shift += 7) {
-      const std::uint8_t next = byte();
-      value |= std::uint64_t{next & 0x7FU} << shift;
-      if (next >= 0x80) continue;
-      if ((next & 0x40) != 0 && shift + 7 < 64) value |= ~std::uint64_t{0} << (shift + 7);
-      return value;
-    }
-    fail();
-    return 0;
-  }
+  std::uint64_t i64() { return signed_number<10>(); }
   // Skips a signed or unsigned LEB128 number of at most ten bytes.
   void skip_number() {
     for (int i = 0; i < 10; ++i) {
@@ -100,6 +78,20 @@ class WasmReader {
   base::ByteView block() { return bytes(u32()); }
 
  private:
+  template <unsigned kMaxBytes>
+  std::uint64_t signed_number() {
+    std::uint64_t value = 0;
+    for (unsigned shift = 0; shift < 7 * kMaxBytes; shift += 7) {
+      const std::uint8_t next = byte();
+      value |= std::uint64_t{next & 0x7FU} << shift;
+      if (next >= 0x80) continue;
+      if ((next & 0x40) != 0 && shift + 7 < 64) value |= ~std::uint64_t{0} << (shift + 7);
+      return value;
+    }
+    fail();
+    return 0;
+  }
+
   void fail() {
     failed_ = true;
     rest_ = {};

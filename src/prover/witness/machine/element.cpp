@@ -29,9 +29,7 @@ void set_integer(Element& to, std::int64_t value) {
     to.form = 0;
     return;
   }
-  const auto magnitude = static_cast<std::uint64_t>(value < 0 ? -value : value);
-  const Uint256 limbs{magnitude, 0, 0, 0};
-  set_standard(to, value < 0 ? negative_of(limbs) : limbs);
+  set_standard(to, from_signed(value));
 }
 
 // The program may have stored any number.
@@ -145,13 +143,9 @@ bool Element::is_true() const {
 }
 
 Uint256 Element::standard() const {
-  if (is_long()) {
-    const Uint256 own = reduced_limbs(*this);
-    return (form & kMontgomery) != 0 ? Fr{own}.to_standard() : own;
-  }
-  const std::int64_t wide = value;
-  const Uint256 magnitude{static_cast<std::uint64_t>(wide < 0 ? -wide : wide), 0, 0, 0};
-  return wide < 0 ? negative_of(magnitude) : magnitude;
+  if (!is_long()) return from_signed(value);
+  const Uint256 stored = reduced_limbs(*this);
+  return (form & kMontgomery) != 0 ? Fr{stored}.to_standard() : stored;
 }
 
 Fr Element::montgomery() const {

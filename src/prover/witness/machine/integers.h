@@ -33,5 +33,10 @@ Uint256 shift_right(const Uint256& a, unsigned count);
 Uint256 shift(const Uint256& a, const Uint256& count);
 // r - a, and 0 for 0.
 Uint256 negative_of(const Uint256& a);
+// Returns the field element that a signed integer stands for, in standard form.
+inline Uint256 from_signed(std::int64_t value) {
+  const auto bits = static_cast<std::uint64_t>(value);
+  return value >= 0 ? Uint256{bits} : negative_of({0 - bits});
+}
 
 }  // namespace zkp::prover::witness

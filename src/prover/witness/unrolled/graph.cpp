@@ -102,8 +102,7 @@ NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
 }
 
 void Graph::grow() {
-  const std::vector<NodeId> old(std::max<std::size_t>(1024, 2 * buckets_.size()));
-  buckets_ = old;
+  buckets_.assign(std::max<std::size_t>(1024, 2 * buckets_.size()), 0);
   const std::size_t mask = buckets_.size() - 1;
   for (NodeId id = 0; id < nodes_.size(); ++id) {
     const Node& node = nodes_[id];

@@ -19,11 +19,6 @@ bool can_divide(std::int64_t a, std::int64_t b) {
   return b != 0 && a != std::numeric_limits<std::int64_t>::min();
 }
 
-Uint256 standard(std::int64_t value) {
-  if (value >= 0) return {as_unsigned(value), 0, 0, 0};
-  return negative_of({0 - as_unsigned(value), 0, 0, 0});
-}
-
 std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
   const std::size_t limb = shift / 64;
   const unsigned offset = shift % 64;
@@ -152,16 +147,16 @@ std::optional<circuit::Witness> run(const Steps& program, std::span<const Uint25
         wide[step.to] = fr(a).to_standard();
         break;
       case StepKind::small_to_standard:
-        wide[step.to] = standard(small[a]);
+        wide[step.to] = from_signed(small[a]);
         break;
       case StepKind::small_to_montgomery:
-        wide[step.to] = Fr::from_standard(standard(small[a])).limb;
+        wide[step.to] = Fr::from_standard(from_signed(small[a])).limb;
         break;
       case StepKind::standard_to_small:
         small[step.to] = as_signed(wide[a][0]);
         break;
       case StepKind::write_small:
-        wires[step.to] = standard(small[a]);
+        wires[step.to] = from_signed(small[a]);
         break;
       case StepKind::write_standard:
         wires[step.to] = wide[a];
