@@ -8,11 +8,12 @@
 #include "base/secret.h"
 #include "prover/field/field.h"
 
+// Rank-1 constraint systems and their witnesses. A wire is a variable of a constraint system.
 namespace zkp::prover::circuit {
 
 using field::Fr;
 
-// coefficient * wire
+// One term of a linear combination: coefficient * wire.
 struct Term {
   std::uint32_t wire;
   Fr coefficient;
@@ -43,23 +44,23 @@ struct ConstraintSystem {
   std::uint32_t public_output_count = 0;
   std::uint32_t public_input_count = 0;
   std::uint32_t private_input_count = 0;
-  std::uint64_t label_count = 0;           // size of circom's symbol table; built-in: wire_count
-  std::vector<std::uint64_t> wire_labels;  // wire -> label; empty means the identity
-  SparseMatrix a, b, c;                    // all with the same number of rows
+  // The size of circom's symbol table. Built-in circuits use wire_count.
+  std::uint64_t label_count = 0;
+  std::vector<std::uint64_t> wire_labels;  // The label of each wire. If empty, wire i has label i.
+  SparseMatrix a, b, c;                    // All three matrices have the same number of rows.
 
   [[nodiscard]] std::size_t constraint_count() const { return a.row_count(); }
-  // Public signals: outputs, then inputs.
+  // Returns the number of public signals, which are the outputs and the public inputs.
   [[nodiscard]] std::uint32_t public_count() const {
     return public_output_count + public_input_count;
   }
 };
 
-// The values of all wires as integers below r, in standard form like in
-// a .wtns file. The first is 1.
+// The values of all wires, as integers below r in standard form, like a .wtns file. The first is 1.
 using Witness = base::SecretVector<field::Uint256>;
 
-// Checks every constraint. failed_precondition with the number of the first violated one, but no
-// values. invalid_argument if the sizes differ or wire 0 is not 1.
+// Checks every constraint. Fails with failed_precondition and the number of the first violated one,
+// but no values. Fails with invalid_argument if the system or the witness is malformed.
 base::Status check_satisfied(const ConstraintSystem& system, const Witness& witness);
 
 }  // namespace zkp::prover::circuit

@@ -5,14 +5,15 @@
 
 #include "prover/circuit/constraint_system.h"
 
+// The two parts of check_satisfied(), for callers that need the index of the violated constraint.
 namespace zkp::prover::circuit {
 
-// The first constraint that the witness breaks, if any. Errors: those of check_satisfied() for a system
-// and a witness that do not fit.
+// Returns the first constraint that the witness violates, if any. Fails like check_satisfied() if
+// the system or the witness is malformed.
 base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem& system,
                                                           const Witness& witness);
 
-// The error of check_satisfied() for this constraint.
+// Returns the error that check_satisfied() gives for this constraint.
 base::Error unsatisfied(const ConstraintSystem& system, std::size_t constraint);
 
 }  // namespace zkp::prover::circuit

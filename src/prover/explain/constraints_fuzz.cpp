@@ -36,7 +36,7 @@ void explain_inputs_of(const circuit::ConstraintSystem& system,
 
 }  // namespace
 
-// Takes the input as the .r1cs of each test circuit that it fits.
+// Parses the input as a .r1cs, and explains failures with each test circuit that matches it.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   static const explain::TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");

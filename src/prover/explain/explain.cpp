@@ -12,10 +12,10 @@ namespace {
 using circuit::ConstraintSystem;
 using Wires = std::vector<std::uint32_t>;
 
-// The signals that have a value, and the wires for which they stand.
+// The known values of a circuit's signals, and the signal that represents each wire.
 class Values {
  public:
-  // Only the wires have values.
+  // Takes the values from a witness, so only signals with a wire get one.
   Values(Symbols symbols, const circuit::Witness& witness)
       : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
     for (Label label = 0; label < symbols.size(); ++label) {
@@ -24,7 +24,7 @@ class Values {
     name_wires();
   }
 
-  // The signals that the program has assigned have values, also those that circom has removed.
+  // Takes the value of every assigned signal from a trace, even if circom has removed its wire.
   Values(Symbols symbols, const Trace& trace)
       : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
     for (Label label = 0; label < symbols.size(); ++label) {
@@ -38,7 +38,7 @@ class Values {
     }
   }
 
-  // Returns the signal that has the wire's value, if there is one yet.
+  // Returns the signal that represents the wire, or nothing if the wire has no value yet.
   [[nodiscard]] std::optional<Label> label_of(std::uint32_t wire) const { return labels_[wire]; }
 
   // REQUIRES: the wires have values.
@@ -64,7 +64,7 @@ class Values {
     return listed;
   }
 
-  // Returns the signals that the wires stand for.
+  // Returns the signals that represent wires.
   [[nodiscard]] std::vector<Label> wired_labels() const {
     std::vector<Label> labels;
     for (const std::optional<Label> label : labels_) {
@@ -101,7 +101,7 @@ class Values {
     has_value_[label] = true;
   }
 
-  // With circom 0.5, several signals share a wire.
+  // Chooses the first signal with a value for each wire. In circom 0.5, a wire can have several.
   void name_wires() {
     for (Label label = 0; label < symbols_.size(); ++label) {
       const auto wire = symbols_[label].wire;
@@ -156,8 +156,8 @@ void set_inputs(Explanation& explanation, const Values& values, std::span<const 
   explanation.input_names = as_ranges(values.names_of(inputs));
 }
 
-// Recursive templates and functions can be thousands of calls deep. This keeps both ends of a stack,
-// and returns the number of the calls that it removes.
+// Keeps only both ends of a deep stack, and returns the number of removed calls. Recursive
+// templates and functions can be thousands of calls deep.
 template <class T>
 std::size_t shorten_stack(std::vector<T>& stack) {
   constexpr std::ptrdiff_t kKeptAtEachEnd = 32;
@@ -168,10 +168,10 @@ std::size_t shorten_stack(std::vector<T>& stack) {
   return size - stack.size();
 }
 
-// --- A witness that breaks a constraint -----------------------------------------------------------
+// --- A witness that breaks a constraint ----------------------------------------------------------
 
-// circom 2 numbers the signals like the wires, beginning with the outputs and the inputs, and may
-// remove private inputs. circom 0.5 numbers signals as they are declared.
+// Returns the input signals. circom 2 numbers signals like wires, beginning with the outputs and
+// inputs, and may remove private inputs. circom 0.5 numbers signals in order of declaration.
 std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols,
                              const Values& values) {
   const bool is_in_order = std::ranges::is_sorted(system.wire_labels);
@@ -197,7 +197,7 @@ void set_stack(Explanation& explanation, std::string_view instance) {
   }
 }
 
-// Returns the innermost instance that has all of these signals, itself or in its components.
+// Returns the innermost instance that contains all these signals, directly or in its components.
 std::string_view enclosing_instance(Symbols symbols, const Owners& owners,
                                     std::span<const Label> labels) {
   std::string_view instance = labels.empty() ? "" : owners.owner_of(symbols[labels[0]]);
@@ -209,9 +209,9 @@ std::string_view enclosing_instance(Symbols symbols, const Owners& owners,
   return instance;
 }
 
-// As it is written, a constraint has signals of an instance and of its components. If all are of one
-// component, as in `c.out === 1`, the order tells: circom lists an instance's constraints before
-// those of its components.
+// Finds the instance of a constraint that circom has not simplified. Such a constraint has signals
+// of its instance and of that instance's components. If all belong to one component, as in
+// `c.out === 1`, the order decides: circom lists an instance's constraints before its components'.
 void find_instance_as_written(Explanation& explanation, const ConstraintSystem& system,
                               std::size_t constraint, Symbols symbols, const Values& values) {
   constexpr std::size_t kMaxFollowing = 10'000;
@@ -228,13 +228,14 @@ void find_instance_as_written(Explanation& explanation, const ConstraintSystem& 
   for (std::size_t i = constraint + 1; is_one_level && i < end; ++i) {
     if (instance_at(i) == parent) return set_stack(explanation, parent);
   }
-  // It may still be among the last constraints of the parent.
+  // The constraint may still be one of the parent's last constraints.
   explanation.is_instance_inferred =
       is_one_level && constraint > 0 && instance_at(constraint - 1) != instance;
   set_stack(explanation, instance);
 }
 
-// Sets everything but the inputs. `last_of` gets wires, and returns the signal that is calculated last.
+// Explains broken[0], except for the inputs involved. The callback `last_of` takes wires and
+// returns the signal among them that is calculated last.
 template <class LastOf>
 Explanation describe_broken(const ConstraintSystem& system, std::span<const std::size_t> broken,
                             Symbols symbols, const Values& values, const LastOf& last_of) {
@@ -251,7 +252,8 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
   }
   explanation.common_signals = values.list(values.labels_of(overlap));
   if (is_simplified(system) && !wires.empty()) {
-    // Simplification replaces signals with equal ones from anywhere, but mostly keeps the assigned one.
+    // Simplification replaces signals with equal ones from anywhere, but usually keeps the signal
+    // that the constraint assigns.
     explanation.is_instance_inferred = true;
     set_stack(explanation, Owners(symbols).owner_of(symbols[last_of(wires)]));
   } else {
@@ -262,9 +264,10 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
   return explanation;
 }
 
-// --- A program that stops -------------------------------------------------------------------------
+// --- A program that stops ------------------------------------------------------------------------
 
-// circom 2 calls its functions TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
+// Returns the name in the circuit's source. circom 2 names the program's functions
+// TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
 std::string source_name(const witness::Image& image, const Call& call) {
   if (call.function >= image.function_names.size()) return "";
   std::string name = image.function_names[call.function];
@@ -272,7 +275,8 @@ std::string source_name(const witness::Image& image, const Call& call) {
   return name.substr(0, name.rfind('_'));
 }
 
-// `depth` is 1 for `main`. The depth separates the instance from the buses in a signal's name.
+// Returns the full name of an instance. `depth`, which is 1 for `main`, tells where in a signal's
+// name the instance ends and the buses begin.
 std::string_view instance_name(const witness::Image& image, Symbols symbols, std::uint32_t instance,
                                std::size_t depth) {
   if (image.compiler == witness::Compiler::circom_2) {
@@ -314,7 +318,7 @@ void set_stack(Explanation& explanation, const Stop& stop, const witness::Image&
   stack[0].file = stop.file;
 }
 
-// Signals that are copies of each other become one. The result is sorted.
+// Replaces each signal with the one that it is a copy of, sorts them, and removes duplicates.
 std::vector<Label> originals_of(std::vector<Label> labels, const Trace& trace) {
   for (Label& label : labels) label = trace.originals[label];
   std::ranges::sort(labels);
@@ -327,10 +331,10 @@ std::size_t count_among(const std::vector<Label>& labels, const std::vector<Labe
       labels, [&](Label label) { return std::ranges::binary_search(sorted, label); }));
 }
 
-// Later lines may have broken constraints on the assigned signals too. The constraint of the failed
-// line has only signals that the line reads, and its sides differ by as much as those of the line.
-// But if circom has replaced one of these signals, the line may be merged into any constraint on the
-// signals that they are calculated from. Then the one that is most like the line is returned.
+// Returns the constraint that belongs to the failed line. Constraints of later lines may be broken
+// too. The right one has only signals that the line reads, and its sides differ by the same amount
+// as the line's sides. But if circom has replaced one of these signals, the line may be merged into
+// any constraint on their sources. In that case, the most similar constraint is returned.
 std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& system,
                                                        const Values& values, const Trace& trace,
                                                        const Stop& stop,
@@ -344,7 +348,7 @@ std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& s
   const bool may_be_merged =
       count_among(wanted, originals_of(values.wired_labels(), trace)) < wanted.size();
   std::optional<std::size_t> best;
-  // A distance tells whether a constraint is off by another amount, and counts its foreign and lacking signals.
+  // A distance says whether the sides' difference is wrong, and counts extra and missing signals.
   std::tuple<bool, std::size_t, std::size_t> min;
   for (const std::size_t index : values.find_broken(system)) {
     const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);
@@ -455,7 +459,7 @@ Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
   const std::vector<bool> is_source = flow.sources_of(wires_of(system, broken[0]));
   std::erase_if(inputs, [&](Label label) { return !is_source[symbols[label].wire.value_or(0)]; });
   set_inputs(explanation, values, inputs);
-  // `x <-- input; x === 5;` has the constraint of `x <== 5`, so an empty list proves nothing.
+  // `x <-- input; x === 5;` looks like `x <== 5` in a .r1cs, so an empty list proves nothing.
   explanation.may_lack_inputs = inputs.empty();
   for (std::uint32_t wire = 1; wire < system.wire_count; ++wire) {
     if (is_source[wire] && !flow.is_reached(wire)) explanation.may_lack_inputs = true;

@@ -9,8 +9,8 @@
 #include "prover/explain/origins.h"
 #include "prover/witness/program.h"
 
-// Finds out why a witness is wrong. source_lines.h adds the text of the lines.
-// REQUIRES: the arguments fit each other, which fit.h checks.
+// Finds out why a witness is wrong. source_lines.h can then add the text of the source lines.
+// REQUIRES: all arguments come from the same compilation of a circuit, which fit.h checks.
 namespace zkp::prover::explain {
 
 struct ExplainLimits {
@@ -18,16 +18,16 @@ struct ExplainLimits {
   Origins::Id max_origins = Origins::kDefaultMaxSize;
 };
 
-// Explains why the program fails with these inputs, or else why its witness does not satisfy `system`.
-// `system` may be null. It fails like trace(), and with failed_precondition if nothing is wrong.
+// Explains why the program fails with these inputs, or else why its witness does not satisfy
+// `system`, which may be null. Fails like trace(), or with failed_precondition if all is correct.
 base::Result<Explanation> explain_inputs(const witness::Program& program,
                                          const witness::Inputs& inputs, Symbols symbols,
                                          const circuit::ConstraintSystem* system,
                                          const std::stop_token& stop,
                                          const ExplainLimits& limits = {});
 
-// Explains the first constraint that the witness breaks. Without the program, the instance and the
-// inputs are inferred from the constraints: see flow.h.
+// Explains the first constraint that the witness violates. There is no program to trace, so the
+// failing instance and the inputs involved are inferred from the constraints (see flow.h).
 // REQUIRES: circuit::find_unsatisfied() finds a constraint.
 Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
                             const circuit::ConstraintSystem& system);

@@ -147,7 +147,7 @@ TEST(ExplainWitness, ADeepInstanceHasAShortStack) {
   EXPECT_EQ(to_json(found)["omitted"]["stack"], depth - 64);
 }
 
-// This would take hours if each hint made the solver read the row again.
+// This test would take hours if the solver read the row again for each of its wires.
 TEST(Flow, ALongRowIsReadOnce) {
   constexpr std::uint32_t kHints = 1'000'000, kSum = kHints + 1, kResult = kHints + 2;
   circuit::ConstraintSystem system{.wire_count = kResult + 1};
@@ -200,7 +200,7 @@ TEST(Text, ShowsFractionsAndCountsTerms) {
 }
 
 TEST(MatchStatement, ComparesEquations) {
-  BrokenConstraint constraint;  // It is a[1] * (x - 1) = 0, where x is of another instance.
+  BrokenConstraint constraint;  // It is a[1] * (x - 1) = 0, where x belongs to another instance.
   constraint.a.terms.items = {{Fr::one(), 1, "main.c.a[1]", {}}};
   constraint.b.terms.items = {{-Fr::one(), 0, "one", {}}, {Fr::one(), 2, "main.x", {}}};
   const auto match = [&](const std::string& statement) {

@@ -9,16 +9,16 @@
 
 #include "prover/field/field.h"
 
-// An explanation says why a witness is wrong. It has the values of private signals, so it is only for the
-// caller who has asked for it. It must never get into an Error, into a log or onto a network.
+// An explanation says why a witness is wrong. It contains the values of private signals, so only
+// the caller that asked for it may see it. It must never reach an Error, a log or a network.
 namespace zkp::prover::explain {
 
 using field::Fr;
 
-// No list of an explanation is longer.
+// The maximum length of each list in an explanation.
 inline constexpr std::size_t kMaxListed = 1000;
 
-// The shown items of a list, and the number of the others.
+// The items of a list that are shown, and the number of those that are left out.
 template <class T>
 struct Listed {
   std::vector<T> items;
@@ -47,7 +47,7 @@ struct LinearCombination {
 struct BrokenConstraint {
   std::size_t index = 0;
   LinearCombination a, b, c;
-  // It has other signals than the failed line, because circom has merged it with other constraints.
+  // Whether circom has merged the failed line with other constraints, so that the signals differ.
   bool is_simplified = false;
 };
 
@@ -55,17 +55,17 @@ struct BrokenConstraint {
 struct Location {
   std::string instance;
   bool is_function = false;
-  std::string name;        // It names the template or function, and is empty if that is unknown.
-  std::uint32_t line = 0;  // It is 0 if the line is unknown.
-  std::string file;        // It is empty if the file is unknown.
-  std::string source;      // This is the text of the line, or empty if the file was not found.
-  // The file is newer than circom's files, so `source` may be another statement.
+  std::string name;        // The name of the template or function, or empty if it is unknown.
+  std::uint32_t line = 0;  // The line number, or 0 if it is unknown.
+  std::string file;        // The path of the source file, or empty if it is unknown.
+  std::string source;      // The text of the line, or empty if the file was not found.
+  // Whether the file is newer than circom's output, in which case `source` may be the wrong line.
   bool is_file_newer = false;
 };
 
 // The comparison that was false.
 struct Comparison {
-  std::string op;  // It is written as in circom, such as "==" or "<".
+  std::string op;  // The operator as circom writes it, such as "==" or "<".
   Fr left, right;
 };
 
@@ -77,34 +77,34 @@ enum class Failure : std::uint8_t {
 
 struct Explanation {
   Failure failure = Failure::assertion;
-  // The failure's location comes first, and then its callers up to `main`. It is never empty.
+  // The call stack, from the failure's location up to `main`. It is never empty.
   std::vector<Location> stack;
-  // This many locations are left out in the middle of a very deep stack.
+  // The number of locations that are left out in the middle of a very deep stack.
   std::size_t omitted_locations = 0;
-  // The instance is inferred from a constraint that may have come from a neighbour.
+  // Whether the instance is inferred from a constraint that may belong to a neighboring instance.
   bool is_instance_inferred = false;
   std::optional<Comparison> comparison;
-  Listed<SignalValue> signals;  // The failed line or constraint reads these.
-  // These lists may lack signals, because the calculation was too long to follow all values, or
-  // because there is no program to tell where a hint comes from.
+  Listed<SignalValue> signals;  // The signals that the failed line or constraint reads.
+  // Whether `signals` and `inputs` may be incomplete, because the calculation was too long to
+  // trace, or because there is no program to tell where a hint (the result of a `<--`) comes from.
   bool may_lack_signals = false, may_lack_inputs = false;
 
   bool has_program = false, has_r1cs = false;
   std::optional<BrokenConstraint> constraint;
-  // Only Failure::constraint sets how many constraints fail, and, if there are several, the signals
-  // that all of them have.
+  // The number of broken constraints and, if there are several, the signals that occur in all of
+  // them. Both are set only for Failure::constraint.
   std::size_t broken_count = 0;
   Listed<SignalValue> common_signals;
 
   Listed<SignalValue> instance_signals;
-  Listed<SignalValue> inputs;  // The failure depends on these.
-  // These are the names of `inputs`, with ranges such as "main.siblings[0..19]".
+  Listed<SignalValue> inputs;  // The inputs that the failure depends on.
+  // The names of `inputs`, joined into ranges such as "main.siblings[0..19]".
   Listed<std::string> input_names;
-  // These inputs are not in the witness, so nothing tells whether the failure depends on them.
+  // The inputs that are not in the witness. It is unknown whether the failure depends on them.
   Listed<std::string> removed_inputs;
 };
 
-// Returns several lines for people, without a line feed at the end. Long lists are shortened.
+// Formats the explanation for people, without a final line feed. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
 // The type Explanation of clients/js/src/explain.ts describes the result.
 nlohmann::ordered_json to_json(const Explanation& explanation);

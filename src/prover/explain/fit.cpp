@@ -18,16 +18,16 @@ constexpr const char* kOtherCircuit = "it is of another circuit, or of another v
 constexpr const char* kOtherLevel =
     "it was compiled with another of --O0, --O1 and --O2, or from another version of the circuit";
 
-// What the files of a circuit agree on.
+// The properties on which all files of a circuit must agree.
 struct Shape {
   const char* file;
-  std::uint64_t signal_count;  // It includes the constant 1, and is 0 if it is unknown.
+  std::uint64_t signal_count;  // This count includes the constant 1. It is 0 if unknown.
   std::uint64_t wire_count;
-  std::vector<std::uint64_t> labels;  // Each wire has one, unless they are unknown.
+  std::vector<std::uint64_t> labels;  // The label of each wire, or empty if they are unknown.
 };
 
 Shape shape_of(const circuit::ConstraintSystem& system) {
-  // A file without labels has none to count.
+  // The label count of a file without labels is meaningless.
   const bool has_labels = !system.wire_labels.empty() || system.label_count >= system.wire_count;
   return {"constraint system", has_labels ? system.label_count : 0, system.wire_count,
           system.wire_labels};
@@ -67,7 +67,7 @@ base::Error other_signal(Subject subject, std::size_t wire, const Shape& other) 
 }
 
 base::Status check_symbols(std::span<Symbol> symbols, const Shape& other) {
-  std::size_t same = 0;  // This many wires at the start are the same signals in both files.
+  std::size_t same = 0;  // The number of leading wires that are the same signals in both files.
   while (same < other.labels.size() && other.labels[same] < symbols.size() &&
          symbols[static_cast<Label>(other.labels[same])].wire == same) {
     ++same;
@@ -87,7 +87,7 @@ base::Status check_symbols(std::span<Symbol> symbols, const Shape& other) {
                                             gap - is_named.begin(), kOtherLevel));
 }
 
-// Returns the name of this value of the inputs without "main.", if the program knows it.
+// Returns the name of an input signal without "main.", if the program declares that input.
 std::optional<std::string_view> input_name(Symbols symbols, const witness::Image& program,
                                            Label label) {
   if (label >= symbols.size() || !symbols[label].name.starts_with(kMainPrefix)) return std::nullopt;
@@ -133,7 +133,7 @@ std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness
   for (const witness::DeclaredInput& input : program.inputs.all()) {
     if (!mark(input, true)) return {};
   }
-  std::set<std::string_view> partly_given_buses;  // A field of each of these buses is given.
+  std::set<std::string_view> partly_given_buses;
   for (const witness::Input& input : inputs) {
     const auto* declared = program.inputs.find(witness::hash_of_name(input.name));
     if (declared == nullptr || input.values.empty()) continue;

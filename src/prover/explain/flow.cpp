@@ -41,7 +41,8 @@ class Solver {
   void solve(std::span<const std::uint32_t> input_wires) {
     for (const std::uint32_t wire : input_wires) assign(wire, kNever);
     for (std::uint32_t i = 0; i < states_.size(); ++i) {
-      if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);  // It assigns a constant.
+      // The constraint assigns a constant.
+      if (rank_of(i) == kAssignment) queues_[kAssignment].push(i);
     }
     while (true) {
       const std::span<Queue> queues = queues_;
@@ -54,7 +55,7 @@ class Solver {
   }
 
  private:
-  // A rank tells how sure it is that a constraint assigns its unknown wires. The surest come first.
+  // A rank says how likely a constraint is to assign its unknown wires. The likeliest comes first.
   enum Rank : std::uint8_t {
     kAssignment,
     kOnlyHints,
@@ -97,7 +98,7 @@ class Solver {
         ++states_[i].unknown;
         if (!is_hint_[wire]) ++states_[i].unknown_without_hints;
       });
-      // The wire's latest use is one in this constraint.
+      // At this point, use_starts_[wire] is one of the wire's uses in constraint i.
       for (const circuit::Term& term : system_.c.row(i)) {
         if (!may_be_assigned(term) || is_assignable_use_[use_starts_[term.wire]]) continue;
         is_assignable_use_[use_starts_[term.wire]] = true;
@@ -141,13 +142,13 @@ class Solver {
   const ConstraintSystem& system_;
   std::vector<std::uint32_t>& definers_;
   std::vector<std::uint32_t>& times_;
-  std::vector<State> states_;  // Each constraint has one.
+  std::vector<State> states_;  // The state of each constraint.
   std::vector<bool> is_hint_;
-  // The constraints of a wire's terms are uses_[use_starts_[wire] .. use_starts_[wire + 1]).
+  // The constraints that use a wire are uses_[use_starts_[wire] .. use_starts_[wire + 1]).
   std::vector<std::size_t> use_starts_;
   std::vector<std::uint32_t> uses_;
-  std::vector<bool>
-      is_assignable_use_;  // It marks one use in each constraint that may assign the wire.
+  // This marks one use of a wire in each constraint that may assign the wire.
+  std::vector<bool> is_assignable_use_;
   std::array<Queue, kRanks> queues_;
   std::uint32_t now_ = 0;
 };
@@ -173,8 +174,8 @@ std::uint32_t Flow::last_of(std::span<const std::uint32_t> wires) const {
 
 bool Flow::is_reached(std::uint32_t wire) const { return times_[wire] != kNever; }
 
-// `x === y` looks like `x <== y`, and may have been taken for the assignment of x. So this follows all
-// constraints of that form.
+// `x === y` looks like `x <== y`, so the solver may have mistaken it for the assignment of x.
+// Therefore this function follows all constraints of that form.
 std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {
   // Each pair is a wire and a constraint that may assign it.
   std::vector<std::pair<std::uint32_t, std::uint32_t>> definitions;

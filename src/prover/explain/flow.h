@@ -8,7 +8,7 @@
 
 namespace zkp::prover::explain {
 
-// Returns the wires of a constraint without the constant 1. The result is sorted.
+// Returns the wires of a constraint in sorted order, without the constant 1.
 std::vector<std::uint32_t> wires_of(const circuit::ConstraintSystem& system,
                                     std::size_t constraint);
 
@@ -19,17 +19,17 @@ class Flow {
   // REQUIRES: `system` outlives this object, and its terms name existing wires.
   Flow(const circuit::ConstraintSystem& system, std::span<const std::uint32_t> input_wires);
 
-  // Returns the one of these wires that is calculated last. REQUIRES: there is a wire.
+  // Returns the wire that is calculated last. REQUIRES: `wires` is not empty.
   [[nodiscard]] std::uint32_t last_of(std::span<const std::uint32_t> wires) const;
-  // Tells whether the wire is an input, or constraints lead to it from the inputs or from constants.
+  // Returns whether the wire is an input, or constraints lead to it from inputs or constants.
   [[nodiscard]] bool is_reached(std::uint32_t wire) const;
-  // Tells for each wire whether it is one of these or they are calculated from it.
+  // Returns a flag for each wire, which is set for `wires` and all that they are calculated from.
   [[nodiscard]] std::vector<bool> sources_of(std::vector<std::uint32_t> wires) const;
 
  private:
   const circuit::ConstraintSystem& system_;
-  std::vector<std::uint32_t> definers_;  // It tells which constraint assigns each wire.
-  std::vector<std::uint32_t> times_;     // It tells when each wire is assigned.
+  std::vector<std::uint32_t> definers_;  // For each wire, the constraint that assigns it.
+  std::vector<std::uint32_t> times_;     // For each wire, its position in the order of assignments.
 };
 
 }  // namespace zkp::prover::explain

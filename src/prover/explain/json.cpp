@@ -1,5 +1,6 @@
 #include "prover/explain/explanation.h"
 
+// Implements to_json() of explanation.h.
 namespace zkp::prover::explain {
 namespace {
 

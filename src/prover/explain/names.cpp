@@ -10,7 +10,7 @@
 namespace zkp::prover::explain {
 namespace {
 
-// Buses are taken to be nested no deeper, so that the work for a name is linear in its length.
+// Buses are assumed to be nested no deeper, so that the work for a name is linear in its length.
 constexpr int kMaxBusDepth = 16;
 
 struct ArrayElement {
@@ -18,7 +18,7 @@ struct ArrayElement {
   std::uint64_t index = 0;
 };
 
-// Takes the last index off a name that ends with one.
+// Splits off the last index, if the name ends with an index.
 std::optional<ArrayElement> as_element(std::string_view name) {
   const std::size_t open = name.rfind('[');
   if (!name.ends_with(']') || open == std::string_view::npos) return std::nullopt;

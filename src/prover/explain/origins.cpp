@@ -30,7 +30,7 @@ Origins::Sources Origins::nearest_signals(std::span<const Id> ids) const {
 
 Origins::Sources Origins::all_signals(std::span<const Id> ids) const { return collect(ids, true); }
 
-// An origin refers only to older ones, so one pass from the newest to the oldest finds all.
+// An origin refers only to older origins, so one pass from the newest to the oldest is enough.
 Origins::Sources Origins::collect(std::span<const Id> ids, bool passes_signals) const {
   std::vector<Label> labels;
   std::vector<bool> is_reached(nodes_.size());

@@ -9,8 +9,8 @@
 
 namespace zkp::prover::explain {
 
-// A graph that tells from which signals the values of a calculation come. An origin is a signal, or
-// the union of two older origins. Origins are numbered in the order in which they are made.
+// A graph that records from which signals the values of a calculation come. An origin is a signal,
+// or the union of two older origins. Origins are numbered in order of creation.
 class Origins {
  public:
   using Id = std::uint32_t;
@@ -20,8 +20,8 @@ class Origins {
 
   // The signals from which values come.
   struct Sources {
-    std::vector<Label> labels;  // They are sorted.
-    bool is_complete = true;    // It is false if the graph was too full to note all of them.
+    std::vector<Label> labels;  // The labels are sorted.
+    bool is_complete = true;    // This is false if the graph was too full to record all sources.
   };
 
   // Once the graph has `max_size` origins, it adds only signals, and new unions are unknown.
@@ -44,7 +44,7 @@ class Origins {
   static constexpr std::uint32_t kSignalBit = 0x80000000;
   struct Node {
     Id first = kNone;
-    std::uint32_t second = kNone;  // This is an origin, or kSignalBit and a label.
+    std::uint32_t second = kNone;  // Either an origin, or kSignalBit combined with a label.
   };
   [[nodiscard]] Sources collect(std::span<const Id> ids, bool passes_signals) const;
 

@@ -13,7 +13,7 @@ using witness::Kind;
 constexpr std::uint8_t kAddOpcode = 0x6a, kMultiplyOpcode = 0x6c;
 constexpr std::size_t kMaxIndices = 16;
 
-// What is known of a register: its value is `base` plus `offset` if all of its indices are 0.
+// What is known about a register: its value is `base` plus `offset` if all its array indices are 0.
 struct Address {
   std::uint16_t base = 0;
   std::uint32_t offset = 0;
@@ -43,8 +43,8 @@ Address combine_addresses(std::uint8_t opcode, Address a, const Address& b) {
   return a;
 }
 
-// Follows the registers through a function. It ignores jumps, because circom calculates each address
-// just before it is used.
+// Follows the registers through a function. Jumps are ignored, because circom calculates each
+// address just before it is used.
 class Addresses {
  public:
   Addresses(std::span<const Instruction> body, std::uint16_t locals) : locals_(locals) {
@@ -94,23 +94,23 @@ class Addresses {
   }
 
   std::uint16_t locals_;
-  std::set<std::uint16_t> changing_locals_;  // They are set after the function's prologue.
-  // circom 0.5 keeps indices in its memory. The key is their base and offset.
+  std::set<std::uint16_t> changing_locals_;  // The locals that are set after the prologue.
+  // The indices that circom 0.5 has stored in memory, by the base and offset of their address.
   std::map<std::pair<std::uint16_t, std::uint32_t>, std::vector<const Instruction*>> stored_;
   std::unordered_map<std::uint16_t, Address> values_;
-  Address loop_count_;  // This is the latest constant that a local has got.
+  Address loop_count_;  // The latest constant that was assigned to a local.
 };
 
 }  // namespace
 
-// Operators store only temporary values. Variables and signals get theirs by copies, and from
-// functions, whose arguments are the address and the size of the result.
+// Operators store only temporary values. Variables and signals are written by copies, and by calls
+// of functions, whose arguments are the address and the size of the result.
 PossibleWrites::PossibleWrites(const witness::Code& code, const witness::Function& function) {
   const auto body =
       std::span(code.instructions).subspan(function.start, function.end - function.start);
   Addresses addresses(body, function.locals);
   const auto add = [&](const Instruction& i, const Address& to, const Address& size) {
-    if (to.base == 0 && to.is_exact) return;  // The program's runtime has the constant addresses.
+    if (to.base == 0 && to.is_exact) return;  // Constant addresses belong to the runtime.
     for (const Instruction* index : to.indices) positions_by_index_[index] = writes_.size();
     const bool is_exact = to.is_exact && size.is_exact && size.base == 0;
     writes_.push_back({&i, to.base, to.offset, is_exact ? size.offset : 0});

@@ -9,25 +9,25 @@
 
 namespace zkp::prover::explain {
 
-// Tells, without running a template or function, where its statements store their results. A trace needs this
-// for the writes that do not happen: those of a skipped branch, and those to the elements of an array
-// that an index has not selected.
+// A static analysis that finds where the statements of a template or function store their results.
+// A trace needs it for writes that do not happen: those in a skipped branch, and those to the array
+// elements that an index did not select.
 class PossibleWrites {
  public:
-  // The address of a write is the sum of a register and an offset. The register is a local that the
-  // function sets only at its start, such as the address of its variables, or 0 if the address is unknown.
+  // The address of a write is the register `base` plus `offset`. `base` is a local that the
+  // function sets only at its start, such as its variables' address, or 0 if that is unknown.
   struct Write {
     const witness::Instruction* instruction = nullptr;
     std::uint16_t base = 0;
     std::uint32_t offset = 0;
-    // This many elements are written. If it is 0, they are anywhere at or after the address.
+    // The number of elements written, or 0 if they can be anywhere at or after the address.
     std::uint32_t count = 0;
   };
 
   // REQUIRES: `code` outlives this object.
   PossibleWrites(const witness::Code& code, const witness::Function& function);
 
-  // Returns the writes of the instructions from `start` to before `end`.
+  // Returns the writes of the instructions in the range [start, end).
   [[nodiscard]] std::span<const Write> between(const witness::Instruction* start,
                                                const witness::Instruction* end) const;
   // Returns the write for whose address this instruction calculates an index, or null.

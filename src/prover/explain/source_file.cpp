@@ -42,7 +42,7 @@ std::size_t size_of_first(std::string_view text) {
   return std::max<std::size_t>(static_cast<std::size_t>(word), 1);
 }
 
-// circom calls an anonymous component TEMPLATE_LINE_POSITION.
+// Parses the name of an anonymous component, which circom forms as TEMPLATE_LINE_POSITION.
 std::optional<SourceFile::Instantiation> anonymous_instantiation(std::string_view name) {
   std::uint32_t number = 0;
   for (int i = 0; i < 2; ++i) {
@@ -89,7 +89,7 @@ void SourceFile::find_definitions() {
       while (i < tokens_.size() && token(i) != "=") ++i;
       main_template_ = token(token(i + 1) == "parallel" ? i + 2 : i + 1);
     } else if (word == "template" || word == "function") {
-      // Words such as `parallel` and `custom` stand before the name.
+      // Words such as `parallel` and `custom` can precede the name.
       std::size_t open = i + 1;
       while (open < tokens_.size() && token(open) != "(" && token(open) != "{") ++open;
       const std::string_view name = token(open - 1);
@@ -120,7 +120,7 @@ bool SourceFile::contains(const Definition& definition, std::uint32_t line) cons
 
 bool SourceFile::has_token(std::uint32_t line, std::string_view wanted) const {
   const auto first = std::ranges::lower_bound(tokens_, line, {}, &Token::line) - tokens_.begin();
-  bool is_open = false;  // An open statement goes on in the next line.
+  bool is_open = false;  // An open statement continues on the next line.
   for (auto i = static_cast<std::size_t>(first);
        i < tokens_.size() && (is_open || tokens_[i].line == line); ++i) {
     if (token(i) == wanted) return true;

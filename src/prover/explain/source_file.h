@@ -10,20 +10,19 @@
 
 namespace zkp::prover::explain {
 
-// A .circom file, read just far enough to find its includes, templates, functions and statements. Any
-// text is accepted.
+// A .circom file, parsed just enough to find includes, definitions and statements. Any text parses.
 class SourceFile {
  public:
   struct Token {
     std::uint32_t start = 0, size = 0, line = 0;
   };
-  // A template or a function. Its tokens are those from `first` to before `end`.
+  // A template or a function. Its tokens are those in the range [first, end).
   struct Definition {
     std::string name;
     bool is_function = false;
     std::size_t first = 0, end = 0;
   };
-  // Where a component gets its template.
+  // The statement that assigns a template to a component.
   struct Instantiation {
     std::string template_name;
     std::uint32_t line = 0;
@@ -37,33 +36,33 @@ class SourceFile {
 
   static constexpr std::size_t kMaxBytes = 64 << 20;
 
-  // Reads no more than kMaxBytes of the text. `is_newer` tells that the file was written after
-  // circom's files.
+  // Reads at most kMaxBytes of the text. `is_newer` is set if the file postdates circom's output.
   SourceFile(std::string path, std::string text, bool is_newer = false);
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] bool is_newer() const { return is_newer_; }
   [[nodiscard]] std::span<const std::string> includes() const { return includes_; }
   [[nodiscard]] std::span<const Definition> definitions() const { return definitions_; }
-  // Returns the template of `component main`, or nothing.
+  // Returns the template of `component main`, or an empty name.
   [[nodiscard]] const std::string& main_template() const { return main_template_; }
 
   [[nodiscard]] bool contains(const Definition& definition, std::uint32_t line) const;
-  // Tells whether a statement that begins in this line has the token, such as "===".
+  // Returns whether a statement that begins on this line contains the token, such as "===".
   [[nodiscard]] bool has_token(std::uint32_t line, std::string_view wanted) const;
-  // `component` has no indices. There is no result unless the component gets exactly one template.
+  // Finds the template of a component, which is named without indices. Returns nothing unless the
+  // component gets exactly one template.
   [[nodiscard]] std::optional<Instantiation> instantiation(const Definition& parent,
                                                            std::string_view component) const;
   [[nodiscard]] std::vector<Constraint> constraints(const Definition& definition) const;
-  // Returns the line in printable ASCII, without the spaces around it. A very long one is shortened.
+  // Returns the line in printable ASCII, without surrounding spaces. A very long line is truncated.
   [[nodiscard]] std::string text_of_line(std::uint32_t line) const;
-  // The same, but if a statement goes on in the next lines, its rest is added.
+  // Works like text_of_line(), but includes the rest of a statement that spans several lines.
   [[nodiscard]] std::string text_of_statement(std::uint32_t line) const;
 
  private:
   void split_into_tokens();
   void find_definitions();
-  // The result is empty beyond the last token.
+  // Returns the text of a token, which is empty beyond the last token.
   [[nodiscard]] std::string_view token(std::size_t index) const;
   // Returns the index after the bracket that closes the one at `index`.
   [[nodiscard]] std::size_t after_brackets(std::size_t index, std::string_view close) const;

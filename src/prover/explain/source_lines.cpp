@@ -14,7 +14,8 @@ struct Place {
   const SourceFile::Definition* definition = nullptr;
 };
 
-// Returns the definition that is accepted. Several count as one if they are copies of a file.
+// Returns the only definition that the callback accepts. Several count as one if their files have
+// the same text on `line`, as copies of a file do.
 template <class Accept>
 std::optional<Place> find_definition(std::span<const SourceFile> files, std::uint32_t line,
                                      const Accept& accept) {
@@ -45,7 +46,7 @@ std::string_view file_name_of(std::string_view path) {
   return path.substr(path.find_last_of("/\\") + 1);
 }
 
-// Returns the file of the line, or null.
+// Completes a location whose line the program has reported. Returns its file, or null.
 const SourceFile* complete_known_line(Location& location, bool is_assertion,
                                       std::span<const SourceFile> files) {
   const auto place = find_definition(
@@ -62,7 +63,7 @@ const SourceFile* complete_known_line(Location& location, bool is_assertion,
   return place->file;
 }
 
-// Returns the words by which a template refers to a signal: "step" and "out" for "step[2].out".
+// Adds the words by which a template refers to a signal: "step" and "out" for "step[2].out".
 void add_words(std::string_view local_name, Words& words) {
   while (!local_name.empty()) {
     words.insert(local_name.substr(0, local_name.find_first_of("[.")));
@@ -70,7 +71,7 @@ void add_words(std::string_view local_name, Words& words) {
   }
 }
 
-// Returns the line of the only statement that can have made the constraint, or 0.
+// Returns the line of the only statement that can have produced the constraint, or 0.
 std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols,
                                  const Place& place) {
   if (!explanation.constraint) return 0;
@@ -94,7 +95,7 @@ std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols
     if (match == Match::same) matching.push_back(statement.line);
     if (match == Match::unknown && !has_others) possible.push_back(statement.line);
   }
-  // Names alone prove nothing if the constraint may be of another instance.
+  // Matching names prove nothing if the constraint may belong to another instance.
   if (matching.empty() && !explanation.is_instance_inferred) matching = possible;
   return matching.size() == 1 ? matching[0] : 0;
 }
@@ -131,7 +132,7 @@ void add_source_lines(Explanation& explanation, Symbols symbols,
                       std::span<const SourceFile> files) {
   if (explanation.failure == Failure::constraint) {
     follow_instantiations(explanation, symbols, files);
-    // If no statement confirms an inferred instance, its callers' lines may have no part in the failure.
+    // If no statement confirms an inferred instance, its callers' lines may be irrelevant.
     if (explanation.is_instance_inferred && explanation.stack[0].line == 0) {
       for (Location& location : explanation.stack) {
         location.line = 0;
@@ -144,7 +145,7 @@ void add_source_lines(Explanation& explanation, Symbols symbols,
   bool is_assertion = explanation.failure == Failure::assertion;
   for (Location& location : explanation.stack) {
     const SourceFile* const file = complete_known_line(location, is_assertion, files);
-    // A program does not tell `assert(a == b)` from `a === b`, but only the second has a constraint.
+    // `assert(a == b)` and `a === b` look alike in a program, but only the latter has a constraint.
     if (is_assertion && file != nullptr && !file->is_newer() &&
         !file->has_token(location.line, "===")) {
       explanation.constraint.reset();

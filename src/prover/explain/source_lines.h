@@ -8,13 +8,13 @@
 
 namespace zkp::prover::explain {
 
-// Completes the locations of an explanation from the source files, of which the circuit's main file
-// should be the first. A line is left out if the files have several candidates, or have changed so
-// that it cannot be the right one.
+// Adds files, lines and source text to the locations of an explanation. The circuit's main file
+// should be the first of `files`. A line is left out if there are several candidates, or if its
+// file has changed so that the line cannot be right.
 //
-// A witness program tells the lines of its assertions and calls. A .r1cs has no lines, so for
-// Failure::constraint they are those that give each component its template, and the only statement
-// that can have made the constraint.
+// A witness program reports the lines of its assertions and calls, but a .r1cs has no lines. So
+// Failure::constraint gets the lines that instantiate each component, and the line of the only
+// statement that can have produced the constraint.
 void add_source_lines(Explanation& explanation, Symbols symbols, std::span<const SourceFile> files);
 
 }  // namespace zkp::prover::explain

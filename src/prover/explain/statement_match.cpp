@@ -21,7 +21,7 @@ std::optional<std::uint64_t> number_of(std::string_view token) {
   return error == std::errc() && stopped == end ? std::optional(number) : std::nullopt;
 }
 
-// Returns an arbitrary value for a wire. Different equations are most unlikely to agree on these.
+// Returns a pseudorandom value for a wire. Different equations almost never agree on such samples.
 Fr sample_of(std::uint32_t wire) {
   Fr value = Fr::from_standard(field::Uint256{wire});
   for (int i = 0; i < 8; ++i) value = value * value * value + Fr::from_standard(field::Uint256{7});
@@ -36,14 +36,14 @@ Fr sample_of(const LinearCombination& sum) {
   return value;
 }
 
-// A statement has one of these for each use of a signal.
+// A use of a signal in a statement.
 struct Reference {
-  std::string pattern;          // It is a name in which each index that is no number is "[]".
-  std::vector<Fr> values = {};  // These are the samples of the wires that it may stand for.
+  std::string pattern;          // The name, with "[]" for each index that is not a plain number.
+  std::vector<Fr> values = {};  // The samples of the wires that the reference may stand for.
   std::size_t chosen = 0;
 };
 
-// Tells whether the pattern names this signal, or an array or a bus that has it.
+// Returns whether the pattern names this signal, or an array or a bus that contains it.
 bool is_named(std::string_view name, std::string_view pattern) {
   for (const char c : pattern) {
     if (c == ']') name.remove_prefix(std::min(name.find(']'), name.size()));
@@ -53,15 +53,16 @@ bool is_named(std::string_view name, std::string_view pattern) {
   return name.empty() || name[0] == '[' || name[0] == '.';
 }
 
+// Parses a statement by recursive descent, and evaluates it with the chosen sample of each signal.
 class Equation {
  public:
   Equation(Tokens tokens, const std::set<std::string_view>& own_signals)
       : tokens_(tokens), own_signals_(own_signals) {}
 
-  // The key is the text of a reference. The first call of difference() finds them.
+  // Returns the references by their text. The first call of difference() collects them.
   std::map<std::string, Reference>& references() { return references_; }
 
-  // Returns the left side minus the right side, or nothing if the statement is of another form.
+  // Returns the left side minus the right side, or nothing if the statement has another form.
   std::optional<Fr> difference() {
     rest_ = tokens_;
     if (take("signal") && !take("output")) take("input");

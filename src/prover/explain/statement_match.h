@@ -6,17 +6,18 @@
 
 #include "prover/explain/explanation.h"
 
+// Compares a statement in a circuit's source with a constraint of its .r1cs.
 namespace zkp::prover::explain {
 
 enum class Match : std::uint8_t {
   same,
   different,
-  unknown,  // The statement has more than signals, numbers, `+`, `-` and `*`, or is too large.
+  unknown,  // The statement is too large, or has more than signals, numbers, `+`, `-` and `*`.
 };
 
-// Tells whether a statement of an instance's template is the same equation as the constraint.
-// `own_signals` has the names of the template's signals. A signal of the statement that the
-// constraint lacks may stand for one outside the instance, because circom replaces copies.
+// Returns whether a statement in an instance's template is the same equation as the constraint.
+// `own_signals` has the names of the template's signals. A signal that only the statement has may
+// stand for a signal outside the instance, because circom replaces copies.
 Match match_statement(std::span<const std::string_view> tokens,
                       const std::set<std::string_view>& own_signals, std::string_view instance,
                       const BrokenConstraint& constraint);

@@ -9,13 +9,14 @@
 #include "prover/formats/sym.h"
 #include "prover/witness/program.h"
 
+// Loads the circuits in witness/testdata for the tests and fuzz targets of this folder.
 namespace zkp::prover::explain {
 
 inline std::string test_file(const std::string& name) {
   return base::read_file(base::source_path("src/prover/witness/testdata/" + name)).value();
 }
 
-// Tests and fuzz targets use this circuit. It must not be moved, because the symbols point into `sym`.
+// The files of one circuit. The object must not be moved, because `symbols` points into `sym`.
 struct TestCircuit {
   TestCircuit(const std::string& wasm_name, const std::string& sym_name,
               const std::string& r1cs_name)

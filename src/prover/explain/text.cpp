@@ -6,6 +6,7 @@
 #include "prover/explain/explanation.h"
 #include "prover/explain/names.h"
 
+// Implements to_text() of explanation.h.
 namespace zkp::prover::explain {
 namespace {
 
@@ -19,21 +20,21 @@ bool is_negative(const Fr& value) {
   return field::less_than((-value).to_standard(), value.to_standard());
 }
 
-// A value just below r is mostly the result of a subtraction, so it is shown as negative.
+// A value just below r is usually the result of a subtraction, so it is shown as negative.
 std::string value_text(const Fr& value) {
   const field::Uint256 negated = (-value).to_standard();
   const bool is_near_r = is_negative(value) && negated[2] == 0 && negated[3] == 0;
   return is_near_r ? "-" + (-value).to_decimal() : value.to_decimal();
 }
 
-// This is how a coefficient is printed, apart from its sign.
+// A coefficient's sign, and the text of its magnitude.
 struct Factor {
   bool is_negative = false;
   std::string text;
 };
 
-// --O2 divides constraints by their coefficients, which are mostly small numbers and powers of two.
-// Such quotients are shown as fractions.
+// Formats a coefficient, as a fraction if that is short. Fractions arise because circom's --O2
+// divides constraints by their coefficients, which are usually small numbers or powers of two.
 Factor factor_of(const Fr& coefficient) {
   constexpr int kMaxDoublings = 240, kMaxOdd = 255;
   static_assert(kMaxDoublings + 8 < Fr::kBits, "every denominator must be less than r");

@@ -17,11 +17,11 @@ using witness::Import;
 using witness::Instruction;
 using witness::Kind;
 
-// A failed assertion may have guarded an endless loop. A step is an operation or a copied element.
-// So many steps take several seconds.
+// This limits the run after a failed assertion, which may have guarded an endless loop. A step is
+// an operation or a copied element, and this many steps take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
-// A skipped branch is taken to change all variables if it has more writes than the first limit, or
-// once all skipped branches together have had more elements than the second.
+// A skipped branch is assumed to change all variables if it has more writes than the first limit,
+// or once all skipped branches together have covered more elements than the second.
 constexpr std::size_t kMaxSkippedWrites = 1024;
 constexpr std::uint64_t kMaxSkippedElements = 1 << 24;
 constexpr std::uint32_t kMaxElementsOfWrite = 64;
@@ -41,14 +41,15 @@ bool is_branch(const Instruction& instruction) {
   return instruction.kind == Kind::jump_if || instruction.kind == Kind::jump_unless;
 }
 
-// circom 2 follows each assertion with `if (failed) { buildBufferMessage(text, line); report(); }`,
-// and from version 2.0.7 on also each call.
+// The code that reports a failure. circom 2 follows each assertion, and since version 2.0.7 also
+// each call, with `if (failed) { buildBufferMessage(text, line); report(); }`.
 struct Report {
   const Instruction* import = nullptr;
   std::uint32_t line = 0;
 };
 
-// Each function ends with Kind::leave, so this reads nothing beyond it.
+// Returns the report that begins at `next`, if any. Each function ends with Kind::leave, so the
+// search cannot run past the function's end.
 Report report_after(const Instruction* next) {
   constexpr int kMaxMoves = 4;
   for (int i = 0; i < kMaxMoves && next->kind == Kind::move; ++i) ++next;
@@ -62,7 +63,7 @@ Report report_after(const Instruction* next) {
   return {call + 1, line == call ? 0 : static_cast<std::uint32_t>(line->offsets[0])};
 }
 
-// Tells whether the instruction is the jump with which a function returns after a report.
+// Returns whether the instruction is the jump with which a function returns after a report.
 // REQUIRES: `first` is an earlier instruction of the same function.
 bool returns_after_report(const Instruction* jump, const Instruction* first) {
   constexpr int kMaxMoves = 4;
@@ -95,9 +96,9 @@ T load_or_zero(base::ByteView memory, std::uint64_t address) {
   return address + sizeof(T) <= memory.size() ? base::load_le<T>(memory.data() + address) : T{};
 }
 
-// A value depends on the operands and indices from which it is calculated, and on the conditions under
-// which that happens. It also depends on the conditions and indices that have kept it from being
-// overwritten.
+// Tracks the origin of every field element while the program runs. A value depends on the operands
+// and indices from which it is calculated, and on the conditions under which that happens. It also
+// depends on the conditions and indices that kept it from being overwritten.
 class Tracer final : public witness::Observer {
  public:
   Tracer(const witness::Image& image, const TraceOptions& options)
@@ -182,38 +183,39 @@ class Tracer final : public witness::Observer {
 
  private:
   using Id = Origins::Id;
-  // Marks a value that is not a plain copy of its origin.
+  // A "marked" origin has this bit set if the value is not a plain copy of that origin.
   static constexpr Id kCalculated = 0x80000000;
 
   struct Frame {
     Call call;
     const Instruction* return_to = nullptr;
-    Id condition = Origins::kNone;  // It holds until the function returns.
+    Id condition = Origins::kNone;  // The origin of a condition that holds until the return.
     std::size_t first_branch = 0;
   };
-  // What is known of the memory of a running template.
+  // What is known about the memory of a running template.
   struct Scope {
     std::uint16_t locals = 0;
-    // These are the values of the registers to which its copies have added their offsets, or 0.
+    // The value of each register that the template's copies have used as a base address, or 0.
     std::array<std::uint32_t, 32> bases{};
-    // A signal that it or its components have left unassigned depends on these conditions.
+    // The conditions under which the template or its components have left a signal unassigned.
     Id skipped_signals = Origins::kNone;
-    // A program does not tell where an array ends. So a write to an unknown element makes all
-    // variables from `first_uncertain` on depend on `uncertainty`, if they are older than `epoch`.
+    // A program does not reveal where an array ends. So a write to an unknown element makes all
+    // variables at or after `first_uncertain` depend on `uncertainty`, if they predate `epoch`.
     std::uint32_t first_uncertain = UINT32_MAX;
     Id uncertainty = Origins::kNone;
     std::uint32_t epoch = 0;
   };
-  // What is known of an element in the program's memory.
+  // What is known about an element in the program's memory.
   struct Shadow {
     Id marked = Origins::kNone;
-    std::uint32_t epoch = 0;  // It was written in this epoch.
+    std::uint32_t epoch = 0;  // The epoch in which the element was written.
   };
   // Instructions of a template that run only under a condition.
   struct Branch {
     const Instruction *start = nullptr, *end = nullptr;
     Id condition = Origins::kNone;
   };
+  // The latest operation on field elements.
   struct Operation {
     FieldOperator op = FieldOperator::add;
     std::uint32_t result_address = 0;
@@ -234,7 +236,7 @@ class Tracer final : public witness::Observer {
     return image_.code.instructions.data() + static_cast<std::uint32_t>(jump.offsets[2]);
   }
 
-  // After the stop, it matters only whether a value comes from a signal, so the graph gets no unions.
+  // After the stop, no unions are needed: it only matters whether a value comes from a signal.
   Id join(Id a, Id b) { return trace_.stop ? std::max(a, b) : trace_.origins.join(a, b); }
 
   Shadow& shadow_at(std::uint32_t address) {
@@ -294,7 +296,7 @@ class Tracer final : public witness::Observer {
         .first->second;
   }
 
-  // Tells whether the operand has a fixed address in the running template.
+  // Returns whether the operand has a fixed address in the running template.
   [[nodiscard]] bool is_fixed(const Instruction& i, std::size_t operand) const {
     const std::uint16_t base = i.registers[operand];
     return frames_.back().call.instance && base != 0 && base <= scopes_.back().locals &&
@@ -308,8 +310,7 @@ class Tracer final : public witness::Observer {
     scope.epoch = ++epoch_;
   }
 
-  // Notes that this write could have happened, or could have gone to another element, if `cause` had
-  // other values.
+  // Records that with other values of `cause`, this write could happen or hit another element.
   void note_possible_write(const PossibleWrites::Write& possible, Id cause) {
     ++skipped_elements_;
     Scope& scope = scopes_.back();
@@ -356,8 +357,8 @@ class Tracer final : public witness::Observer {
     }
   }
 
-  // The variables that a loop compares are no elements of an array. If they became uncertain, all
-  // that the loop calculates would.
+  // Keeps the variables that a loop compares from becoming uncertain. They are not array elements,
+  // and their uncertainty would spread to everything that the loop calculates.
   void keep_loop_counters(std::uint32_t tested_address) {
     if (comparison_sign(last_.op) == nullptr || last_.result_address != tested_address) return;
     for (const std::size_t operand : {1U, 2U}) {
@@ -370,7 +371,7 @@ class Tracer final : public witness::Observer {
 
   const Instruction* calculate(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
                                base::ByteView memory) {
-    if (operands[0] >= memory.size()) return nullptr;  // The machine refuses it.
+    if (operands[0] >= memory.size()) return nullptr;  // The machine will reject this address.
     const auto op = static_cast<FieldOperator>(i.detail);
     const Id right = is_unary(op) ? Origins::kNone : origin_at(operands[2]);
     const Id context = context_at(i);
@@ -443,7 +444,7 @@ class Tracer final : public witness::Observer {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
     if (!reports_error(i)) return nullptr;
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
-    if (report.import != &i) return nullptr;  // It is no assertion of the circuit.
+    if (report.import != &i) return nullptr;  // This is not an assertion of the circuit.
     stop(failed_test(), report.line, memory);
     const bool continues =
         options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
@@ -478,7 +479,7 @@ class Tracer final : public witness::Observer {
     return failed;
   }
 
-  // Only the first failure counts.
+  // Records the failure, unless there was an earlier one.
   void stop(Stop failed, std::uint32_t line, base::ByteView memory) {
     if (trace_.stop) return;
     for (std::size_t i = 0; i < frames_.size(); ++i) {
@@ -517,8 +518,8 @@ class Tracer final : public witness::Observer {
   std::vector<Scope> scopes_{1};  // The first stands for the code around `main`.
   std::vector<Branch> branches_;
   std::unordered_map<std::uint32_t, PossibleWrites> writes_;  // The key is a function's position.
-  std::uint32_t epoch_ = 0;    // It counts the writes to unknown elements.
-  Id index_ = Origins::kNone;  // The next value is read or written with indices of this origin.
+  std::uint32_t epoch_ = 0;    // The number of writes to unknown elements so far.
+  Id index_ = Origins::kNone;  // The origin of the indices for the next read or write.
   Operation last_;
   const Instruction* last_test_ = nullptr;
   std::uint32_t tested_address_ = 0;

@@ -11,32 +11,32 @@
 #include "prover/explain/origins.h"
 #include "prover/witness/program.h"
 
-// Runs a witness program, and notes where each value comes from and where the program fails.
+// Runs a witness program, and records where each value comes from and where the program fails.
 namespace zkp::prover::explain {
 
 // A template or a function that is running.
 struct Call {
-  std::uint32_t function = 0;  // This is its position in the program's code.
-  // Only templates have this. For circom 2, it is the label of the instance's first signal. For circom
-  // 0.5, it is the number of the component.
+  std::uint32_t function = 0;  // The function's position in the program's code.
+  // The instance of a template, which is unset for a function. For circom 2, it is the label of the
+  // instance's first signal. For circom 0.5, it is the number of the component.
   std::optional<std::uint32_t> instance;
-  std::uint32_t line = 0;  // It is 0 if the program does not tell it.
+  std::uint32_t line = 0;  // The line in the source, or 0 if the program does not report it.
 };
 
-// Where a program has failed first.
+// The first failure of a program, which this module calls its stop.
 struct Stop {
   Failure failure = Failure::assertion;
-  std::vector<Call> calls;              // The first is `main`.
-  std::string file;                     // Only programs of circom 0.5 tell it.
-  Origins::Id origin = Origins::kNone;  // This is the origin of the tested value.
+  std::vector<Call> calls;              // The call stack, beginning with `main`.
+  std::string file;                     // Only programs of circom 0.5 report the source file.
+  Origins::Id origin = Origins::kNone;  // The origin of the tested value.
   std::optional<Comparison> comparison;
 };
 
 struct Trace {
   std::optional<Stop> stop;
   Origins origins;
-  // The vectors are indexed by labels. These two have the state at the stop, if there is one. A signal
-  // that is not assigned has the origin kNone, unless the program has read its initial 0.
+  // The following vectors are indexed by label. The first two hold the state at the stop, if there
+  // is one. An unassigned signal has the origin kNone, unless the program has read its initial 0.
   std::vector<Origins::Id> signal_origins;
   base::SecretVector<field::Uint256> values;
   // A signal's original is the first signal of which it is a plain copy, or else itself.
@@ -48,16 +48,16 @@ struct Trace {
 };
 
 struct TraceOptions {
-  // Go on after a failed assertion, to learn which later signals are copies of assigned ones. circom
-  // often gives a wire to such a copy instead of the original.
+  // Whether to continue after a failed assertion, to learn which later signals are copies of
+  // assigned ones. circom often gives the wire to such a copy instead of the original.
   bool finds_later_copies = false;
   std::stop_token stop = {};
   witness::Limits limits = {};
   Origins::Id max_origins = Origins::kDefaultMaxSize;
 };
 
-// It fails with failed_precondition if the layout of the program's memory is unknown, and like
-// witness::calculate(), except for the failures that a Stop describes.
+// Traces one calculation. Fails with failed_precondition if the layout of the program's memory is
+// unknown, and otherwise like witness::calculate(), except for the failures that a Stop describes.
 base::Result<Trace> trace(const witness::Program& program, const witness::Inputs& inputs,
                           const TraceOptions& options);
 

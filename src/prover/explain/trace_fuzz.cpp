@@ -35,7 +35,7 @@ void explain_if_it_fits(const witness::Program& program, const witness::Inputs& 
 
 }  // namespace
 
-// Traces modules that may do anything, and explains them with the files of the seeds' circuits.
+// Traces arbitrary modules, and explains their failures with the files of the seed circuits.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   static const explain::TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");

@@ -14,7 +14,7 @@ namespace zkp::prover::solidity {
 
 std::string contract_for(std::string_view verification_key_json,
                          std::span<const std::string> warnings) {
-  // In the order of templates().
+  // The protocols are in the order of templates().
   constexpr std::array<std::string_view, 3> kProtocols = {"fflonk", "groth16", "plonk"};
   ZKP_ASSERT(templates().size() == kProtocols.size());
 

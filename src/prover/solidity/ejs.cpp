@@ -24,7 +24,7 @@ class Renderer {
   }
 
  private:
-  // Up to the tag that closes the block, or to the end of the text.
+  // Reads up to the tag that closes the block, or to the end of the text. Prints it if `shown`.
   void block(bool shown) {
     while (!rest_.empty() && !rest_.starts_with("<% }")) {
       if (accept("<%= ")) {
@@ -37,7 +37,7 @@ class Renderer {
         loop(shown);
       } else {
         const std::string_view text = take_until("<%");
-        ZKP_ASSERT(!text.empty());  // an unknown tag
+        ZKP_ASSERT(!text.empty());  // An empty text means an unknown tag.
         if (shown) output_ += text;
       }
     }
@@ -63,7 +63,7 @@ class Renderer {
     expect("<% } -%>\n");
   }
 
-  // Values are kept as they are printed: most are too large for a number.
+  // Evaluates an expression. Values stay strings, because most are too large for an integer.
   std::string expression() {
     if (accept("2 ** ")) return std::to_string(std::uint64_t{1} << std::stoul(operand()));
     std::string left = operand();

@@ -7,18 +7,20 @@
 
 namespace zkp::prover::solidity {
 
-// Fills in a template as EJS does. It knows only what the files of api/solidity use:
+// Fills in a template of EJS, the JavaScript template language. Only the features that the files in
+// api/solidity use are supported:
 //
 //   <%= EXPRESSION %>
 //   <% if (COMPARISON) { -%> ... <% } else { -%> ... <% } -%>
 //   <% for (let i = 0; i < EXPRESSION; i++) { -%> ... <% } -%>
 //
-// An operand is a number, which may be in double quotes, `i`, or a member of `data` with any number of [EXPRESSION] after it.
-// An expression is an operand, `2 ** A`, `A * B + C` of small numbers or a part of that, the
-// comparison `A == B`, or `A == B ? C : D`. The spaces are as shown, and "-%>" ends a line.
+// An operand is a number (optionally in double quotes), `i`, or a member of `data` followed by any
+// number of [EXPRESSION]. An expression is an operand, `2 ** A`, `A * B + C` of small numbers or a
+// part of that, the comparison `A == B`, or `A == B ? C : D`. Spaces must be as shown, and "-%>"
+// ends a line.
 //
-// REQUIRES: the template keeps to this, its loops are not nested, and each operand is a number or a
-// string of digits.
+// REQUIRES: the template follows these rules, its loops are not nested, and each operand is a
+// number or a string of digits.
 std::string render_ejs(std::string_view text, const nlohmann::json& data);
 
 }  // namespace zkp::prover::solidity

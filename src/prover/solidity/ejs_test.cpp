@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-// test/interop compares the contracts with those that the real EJS makes.
+// test/interop also compares the contracts with those that the real EJS generates.
 namespace zkp::prover::solidity {
 namespace {
 

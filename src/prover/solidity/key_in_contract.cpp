@@ -31,7 +31,7 @@ json g2_of_swapped(Numbers parts) {
   return json::array({json::array({parts[1], parts[0]}), json::array({parts[3], parts[2]})});
 }
 
-// The named numbers of a contract. The first missing or ambiguous one is remembered.
+// The numeric constants of a contract. finish() reports the first that was missing or ambiguous.
 class Constants {
  public:
   explicit Constants(const Tokens& contract) {
@@ -44,7 +44,7 @@ class Constants {
 
   [[nodiscard]] bool has(const std::string& name) const { return values_.contains(name); }
 
-  // `old_name` is that of zkp's release 3.
+  // Returns a constant's value. `old_name` is the name that zkp's release 3 used.
   std::string_view get(const std::string& name, const std::string& old_name = {}) {
     const auto found = values_.find(has(name) ? name : old_name);
     if (found == values_.end()) return fail("has no constant " + name);
@@ -75,7 +75,7 @@ class Constants {
   std::string fault_;
 };
 
-// From the numbers of alpha, beta, gamma and delta, and then those of IC.
+// Builds a key from the coordinates of alpha, beta, gamma and delta, followed by those of IC.
 base::Result<json> groth16_key_of(const std::vector<std::string_view>& all) {
   constexpr std::size_t kIcAt = 14;
   if (all.size() < kIcAt + 2 || all.size() % 2 != 0) return no_key("has only a part of a key");
@@ -94,7 +94,7 @@ void append(std::vector<std::string_view>& all, Numbers more) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
-// zkp, and snarkjs from 0.7 on.
+// Reads the key of a current zkp, or of snarkjs 0.7 and later.
 base::Result<json> groth16_key_in_constants(Constants& constants) {
   std::vector<std::string_view> all = constants.get_all("alpha", {"x", "y"});
   for (const char* point : {"beta", "gamma", "delta"}) {
@@ -107,7 +107,7 @@ base::Result<json> groth16_key_in_constants(Constants& constants) {
   return constants.finish(std::move(key));
 }
 
-// snarkjs up to 0.6.
+// Reads the key of snarkjs 0.6 and earlier.
 base::Result<json> groth16_key_in_function(const Tokens& contract) {
   std::vector<std::string_view> all;
   for (const char* pattern :
@@ -127,7 +127,7 @@ base::Result<json> groth16_key_in_function(const Tokens& contract) {
   return groth16_key_of(all);
 }
 
-// The last `count` captures of each match, one after the other.
+// Concatenates the last `count` captures of each match.
 std::vector<std::string_view> last_numbers_of(const std::vector<Tokens::Match>& matches,
                                               std::size_t count) {
   std::vector<std::string_view> all;
@@ -135,7 +135,7 @@ std::vector<std::string_view> last_numbers_of(const std::vector<Tokens::Match>& 
   return all;
 }
 
-// Releases 1 and 2 of zkp wrote IC, alpha, beta, gamma and delta into their code.
+// Reads the key of zkp's releases 1 and 2, whose code has IC, alpha, beta, gamma and delta in turn.
 base::Result<json> groth16_key_of_release_1(const Tokens& contract) {
   auto all = last_numbers_of(contract.find_all("store_pair(add(p, #), #, #)"), 2);
   if (all.size() != 14) return no_key("has no whole key, or several");
@@ -144,7 +144,7 @@ base::Result<json> groth16_key_of_release_1(const Tokens& contract) {
   return groth16_key_of(all);
 }
 
-// Release 3 wrote IC, gamma, alpha, beta and delta.
+// Reads the key of zkp's release 3, whose code has IC, gamma, alpha, beta and delta in turn.
 base::Result<json> groth16_key_of_release_3(const Tokens& contract) {
   auto all = last_numbers_of(contract.find_all_of({"mstore(p, #)", "mstore(add(p, #), #)",
                                                    "mstore(add(p, #), sub(Q, #))"}),
@@ -163,7 +163,8 @@ std::optional<std::uint32_t> small_number(std::string_view digits) {
   return number;
 }
 
-// snarkjs' contract for FFLONK has no constant for it, and takes one signal if the circuit has none.
+// Returns the number of public signals. snarkjs' contract for FFLONK has no constant for that
+// number, and takes one signal even if the circuit has none.
 std::string_view public_count_in(const Tokens& contract, Constants& constants) {
   const auto sizes = contract.find_all("uint256[#] calldata pubSignals");
   if (constants.has("nPublic") || constants.has("SIGNAL_COUNT") || sizes.empty()) {

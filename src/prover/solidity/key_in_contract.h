@@ -6,14 +6,15 @@
 #include "base/result.h"
 #include "prover/solidity/tokens.h"
 
+// Extracts the verification key from the source of a Solidity verifier.
 namespace zkp::prover::solidity {
 
-// Ethereum's contracts are a hundred times smaller, but a file may have many.
+// Ethereum's contracts are a hundred times smaller, but a file may contain many of them.
 inline constexpr std::size_t kMaxContractBytes = 16 << 20;
 
-// The verification key in a contract of any version of zkp or snarkjs, as JSON. Its numbers are not
-// checked. This reads where these programs put the key, and cannot tell whether the code uses it.
-// invalid_argument: there is no such key, or more than one.
+// Returns, as JSON, the verification key in a contract from any version of zkp or snarkjs. It looks
+// where these programs put the key, and checks neither the numbers nor that the code uses them.
+// Fails with invalid_argument if there is no such key, or more than one.
 base::Result<std::string> key_in_contract(const Tokens& contract);
 
 }  // namespace zkp::prover::solidity

@@ -4,7 +4,7 @@
 
 namespace zkp::prover::solidity {
 
-// The files of api/solidity, in the order of their names.
+// Returns the texts of the contract templates in api/solidity, in the order of their file names.
 std::span<const char* const> templates();
 
 }  // namespace zkp::prover::solidity

@@ -16,7 +16,7 @@ bool is_word_character(unsigned char letter) {
 
 bool is_number(std::string_view token) { return token[0] >= '0' && token[0] <= '9'; }
 
-// The size of the space, comment or string with which the text begins, or 0.
+// Returns the size of the space, comment or string with which the text begins, or 0.
 std::size_t ignored_size(std::string_view text) {
   const auto through = [&](std::string_view end, std::size_t from) {
     const std::size_t at = text.find(end, from);
@@ -66,7 +66,8 @@ std::optional<Tokens::Match> match(std::span<const std::string_view> tokens, con
   return found;
 }
 
-// In assembly, `pragma` and `contract` are ordinary names, so they count only outside of all braces.
+// Removes pragmas and the names of contracts. In assembly, `pragma` and `contract` are ordinary
+// names, so they count as keywords only outside of all braces.
 Words code_in(const Words& tokens) {
   Words code;
   std::ptrdiff_t depth = 0;

@@ -6,22 +6,22 @@
 
 namespace zkp::prover::solidity {
 
-// The words, numbers and signs of a contract, without comments, strings and layout. A number in
-// `uint256(...)` stands alone. Holds views into the text.
+// The tokens of a Solidity source: its words, numbers and punctuation, without comments and
+// strings. `uint256(NUMBER)` counts as the number alone. The source must outlive this object.
 class Tokens {
  public:
   explicit Tokens(std::string_view source);
 
-  // What the placeholders of a pattern stand for, in their order.
+  // The tokens that the placeholders of a pattern have captured, in order.
   using Match = std::vector<std::string_view>;
 
-  // The pattern is a list of tokens between spaces. `#` stands for a number, and `@` for any token.
+  // Returns all matches of a pattern of tokens, in which `#` matches a number and `@` any token.
   [[nodiscard]] std::vector<Match> find_all(std::string_view pattern) const;
-  // The matches of any of these patterns, in the order of the text.
+  // Returns the matches of any of these patterns, in the order of the text.
   [[nodiscard]] std::vector<Match> find_all_of(const std::vector<std::string_view>& patterns) const;
   [[nodiscard]] bool has(std::string_view pattern) const { return !find_all(pattern).empty(); }
 
-  // Whether both have the same code, apart from their pragmas and the names of their contracts.
+  // Returns whether both sources have the same code, apart from pragmas and the names of contracts.
   [[nodiscard]] bool has_code_of(const Tokens& other) const;
 
  private:

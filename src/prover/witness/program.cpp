@@ -102,7 +102,7 @@ bool is_well_formed(const circuit::Witness& witness) {
          std::ranges::all_of(witness.reveal(), is_reduced);
 }
 
-// The steps take the values in the order of the inputs that the program was unrolled with.
+// Runs the steps. They take the values in the order of the inputs that were passed to unroll().
 std::optional<circuit::Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
                                           std::span<const Uint256> arranged) {
   base::SecretVector<Uint256> values(arranged.size());
@@ -230,7 +230,7 @@ base::Status observe(const Program& program, const Inputs& inputs, const Calcula
 std::vector<Signal> signals_of(const Inputs& inputs) {
   std::vector<Signal> signals;
   for (const Input& input : inputs) {
-    if (input.values.empty()) continue;  // the program ignores it, also if it has another name
+    if (input.values.empty()) continue;  // The program ignores empty inputs, even unknown ones.
     signals.push_back({hash_of_name(input.name), input.values.size()});
   }
   return signals;

@@ -15,28 +15,27 @@
 #include "prover/witness/machine/observer.h"
 #include "prover/witness/unrolled/steps.h"
 
-// Runs the witness programs (.wasm) of circom 0.5 and 2. Programs are not trusted: they can only
-// access their inputs, and their time and memory are limited.
+// Runs the witness programs (.wasm) of circom 0.5 and 2, which calculate all wires of a circuit
+// from its inputs. Programs are not trusted: they can access only their inputs, and their time and
+// memory are limited.
 namespace zkp::prover::witness {
 
-// Limits for a program.
 struct Limits {
-  std::chrono::milliseconds time{std::chrono::minutes(10)};  // of one calculation
-  std::uint64_t memory_bytes = ModuleLimits{}.memory_bytes;  // the program's own memory
-  std::uint64_t module_bytes = ModuleLimits{}.module_bytes;  // the .wasm
+  std::chrono::milliseconds time{std::chrono::minutes(10)};  // This limits each calculation.
+  std::uint64_t memory_bytes = ModuleLimits{}.memory_bytes;  // This limits the program's memory.
+  std::uint64_t module_bytes = ModuleLimits{}.module_bytes;  // This limits the .wasm.
 };
 
-// A witness program. Thread-safe. Copies share everything.
+// A witness program. It is thread-safe, and copies refer to the same state.
 //
-// A program that was just read is interpreted. unroll() makes it 7 to 50 times faster: it finds out
-// which steps the program takes for all inputs, without its loops, calls and memory. Where these
-// steps are not enough, such as for inputs that the circuit rejects, the program is interpreted.
+// A program is interpreted at first. unroll() makes it 7 to 50 times faster by compiling it into
+// "steps": a straight list of operations without loops, calls or memory accesses. Inputs that the
+// steps do not cover, such as those that the circuit rejects, still go to the interpreter.
 class Program {
  public:
-  // Reads a .wasm, and checks that it is a witness program of circom over BN254. The memory limit
-  // applies to all later calculations.
-  // Errors: invalid_argument if it is not such a program (see read_image()); too_large if it exceeds
-  // the limits.
+  // Parses a .wasm, and checks that it is a circom witness program for the field Fr. The memory
+  // limit applies to all later calculations. Fails with invalid_argument if it is not such a
+  // program (see read_image()), and with too_large if it exceeds the limits.
   static base::Result<Program> read(base::ByteView wasm, const Limits& limits = {});
 
   [[nodiscard]] std::uint32_t witness_size() const { return image().witness_size; }
@@ -44,29 +43,30 @@ class Program {
   [[nodiscard]] const Image& image() const;
   [[nodiscard]] std::uint64_t memory_bytes() const;
 
-  // Blocks: for 0.1 s (10,000 wires) to 10 s (700,000 wires). Other threads can calculate meanwhile.
-  // Needs 0.7 GB of memory for 700,000 wires. `inputs`: all signals of the circuit.
-  // Errors: see unrolled/unroll.h. The program can still be interpreted.
+  // Compiles the program into steps. `inputs` lists all input signals. This blocks for 0.1 s
+  // (10,000 wires) to 10 s (700,000 wires, with 0.7 GB of memory), but other threads can calculate
+  // meanwhile. After an error (see unrolled/unroll.h), the program can still be interpreted.
   base::Status unroll(std::span<const Signal> inputs, const UnrollLimits& limits = {}) const;
 
-  // How the steps of an unrolled program are used. The first witness that they give is compared with the
-  // interpreter's.
+  // Says how far the steps can be trusted. The first witness from untested steps is compared with
+  // the interpreter's, which confirms or refutes them.
   enum class Trust : std::uint8_t {
     untested,
     confirmed,
-    refuted,  // they gave another witness: the program is interpreted from now on
-    // Anybody may have made them. They are only used for a witness whose proof will be verified, and
-    // which has the right inputs. The constraints then leave them no choice.
+    refuted,  // The steps gave a wrong witness, so the program is interpreted from now on.
+    // The steps come from an untrusted source. They are used only if the proof will be verified and
+    // the witness has the right inputs. The constraints then determine all other wires.
     foreign,
   };
   struct Unrolled {
-    std::shared_ptr<const Steps> steps;  // null: the program is not unrolled
+    std::shared_ptr<const Steps> steps;  // The steps are null if the program is not unrolled.
     Trust trust = Trust::untested;
   };
   [[nodiscard]] Unrolled unrolled() const;
-  // Uses steps from disk. REQUIRES: steps.is_valid(); image().inputs_are_wires if they are foreign.
+  // Installs steps that were loaded from disk.
+  // REQUIRES: the steps are valid. If they are foreign, image().inputs_are_wires is true.
   void use(std::shared_ptr<const Steps> steps, Trust trust = Trust::untested) const;
-  // Call it if a witness turns out to be wrong: the program is interpreted from now on.
+  // Discards the steps. Call this if a witness turns out to be wrong.
   void refute() const;
 
  private:
@@ -82,10 +82,10 @@ class Program {
 struct CalculateOptions {
   Limits limits = {};
   std::stop_token stop = {};
-  // Called with each line that the circuit logs with log(). Lines may contain private inputs. A
-  // program that logs is interpreted then.
+  // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
+  // If the callback is set, a program that may log is always interpreted.
   std::function<void(std::string_view line)> log = {};
-  // The caller proves the witness, verifies the proof, and calls refute() if it is invalid.
+  // Whether the caller will verify the witness's proof, and call refute() if the proof is invalid.
   bool is_verified = false;
 };
 
@@ -104,11 +104,11 @@ struct CalculateOptions {
 base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
                                          const CalculateOptions& options = {});
 
-// Interprets the program in front of an observer, and returns no witness. Errors: those of calculate().
+// Interprets the program and reports its execution to the observer. Fails like calculate().
 base::Status observe(const Program& program, const Inputs& inputs, const CalculateOptions& options,
                      Observer& observer);
 
-// The names and sizes of these inputs.
+// Returns the name hashes and sizes of these inputs, as Program::unroll() needs them.
 std::vector<Signal> signals_of(const Inputs& inputs);
 
 }  // namespace zkp::prover::witness

@@ -38,7 +38,7 @@ Error calculation_error(const base::Bytes& wasm, std::string_view json,
   return witness.ok() ? kNone : witness.error();
 }
 
-// Checks that the process has survived and can still calculate a witness.
+// Checks the witness of weigh.wasm against that of snarkjs.
 void expect_good_witness() {
   const auto program = Program::read(test_file("weigh.wasm"));
   ASSERT_TRUE(program.ok()) << program.error().message;
@@ -139,7 +139,7 @@ TEST(Program, RefusesAnInputGivenTwice) {
   EXPECT_EQ(witness.error().message, "input b is given twice");
 }
 
-// Programs that circom would not generate.
+// The following tests use programs that circom would not generate.
 
 using Code = TestModule::Code;
 
@@ -173,7 +173,7 @@ Code repeated(const Code& code, std::size_t count) {
   return all;
 }
 
-// Runs code that leaves a number, in a function whose local 0 is 1. Returns it as wire 1.
+// Runs code that pushes a number, in a function whose local 0 is 1, and returns the number.
 base::Result<std::uint64_t> result_of(std::initializer_list<Code> parts) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 2};
@@ -187,7 +187,7 @@ base::Result<std::uint64_t> result_of(std::initializer_list<Code> parts) {
   return witness.reveal()[1][0];
 }
 
-constexpr std::uint8_t kResult = 0x7f;  // of a block
+constexpr std::uint8_t kResult = 0x7f;  // This block type means that the block returns an i32.
 
 TEST(Limits, ASumKeepsAllItsTerms) {
   const auto sum = [](std::size_t terms) {
@@ -209,7 +209,7 @@ TEST(Limits, BlocksCanBeNestedDeeply) {
             7U);
 }
 
-// The translator joins an instruction with the one that uses its result, but not across a branch.
+// The translator fuses an instruction with the user of its result, but never across a branch.
 TEST(Program, TheResultOfABlockCanComeFromEitherBranch) {
   constexpr std::uint8_t kElse = 0x05, kIsZero = 0x45;
   const Code five = {
@@ -227,7 +227,8 @@ TEST(Program, BranchesByATable) {
   const auto branch = [](std::uint8_t index) {
     return result_of({repeated({TestModule::kBlock, kResult}, 3),
                       {TestModule::kConst, 5, TestModule::kConst, index},
-                      repeated({TestModule::kBranchTable, 2, 2, 0, 1}, 2),  // one is never reached
+                      // The second is dead code.
+                      repeated({TestModule::kBranchTable, 2, 2, 0, 1}, 2),
                       repeated({TestModule::kEnd, TestModule::kConst, 10, TestModule::kAdd}, 3)})
         .value();
   };
@@ -257,7 +258,7 @@ TEST_F(Hostile, AnEndlessLoopEndsInTime) {
   EXPECT_LT(std::chrono::steady_clock::now() - begin, 10s);
 }
 
-// A program could otherwise take any time in calls that are short enough.
+// Otherwise, a program could run for any length of time by keeping each call short.
 TEST_F(Hostile, ShortCallsCountTowardsTheTimeout) {
   const auto program = Program::read(test_file("weigh.wasm"));
   ASSERT_TRUE(program.ok());
@@ -287,7 +288,7 @@ TEST_F(Hostile, DeepRecursionEnds) {
 }
 
 TEST_F(Hostile, MemoryGrowsToTheLimitOnly) {
-  // while (grow(1) != -1); exceptionHandler(5)
+  // The code is: loop { if (grow(1) == -1) exceptionHandler(5); }
   const Code code = concatenated(
       {{TestModule::kLoop, TestModule::kNoResult},
        {TestModule::kConst, 1, TestModule::kGrow, 0, TestModule::kConst, 0x7f, TestModule::kEqual},
@@ -302,7 +303,7 @@ TEST_F(Hostile, ATrapIsTheProgramsFault) {
   const Error error = error_with("getWitness", {TestModule::kUnreachable});
   EXPECT_EQ(error.code, ErrorCode::internal);
   EXPECT_THAT(error.message, HasSubstr("unreachable"));
-  // Reads past the end of the program's memory.
+  // This program reads past the end of its memory.
   EXPECT_THAT(
       error_with("init", {TestModule::kConst, 0x7f, TestModule::kLoad, 2, 0, TestModule::kDrop})
           .message,
@@ -319,7 +320,7 @@ TEST_F(Hostile, AnInvalidWitnessIsRefused) {
 
 // Otherwise, a hostile circuit could publish the inputs of an earlier request.
 TEST_F(Hostile, MemoryKeepsNoDataFromAnEarlierCalculation) {
-  // if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1
+  // The code is: if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1;
   TestModule module;
   module.function("init").code = concatenated(
       {{TestModule::kConst, 0, TestModule::kLoad, 2, 0x80, 0x80, 2},
@@ -370,11 +371,11 @@ TEST_F(Hostile, AnotherCircomVersionIsRefused) {
             "wasm: it is a program of circom 1, want 0.5 or 2");
 }
 
-// The witness is stored in this process, outside the program's memory, so its
-// size must be limited separately.
+// The witness is stored outside the program's memory, so its size must be limited separately.
 TEST_F(Hostile, AWitnessLargerThanTheProgramsMemoryIsRefused) {
   TestModule module;
-  module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x20};  // 2^26
+  // The program claims 2^26 wires.
+  module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x20};
   const Error error = read_error(module.assemble(), {.memory_bytes = std::uint64_t{2} << 30});
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
   EXPECT_EQ(error.message,

@@ -25,7 +25,7 @@ const Inputs& weighed() {
   return inputs;
 }
 
-// The cases of testdata/operators.json: a, b, and the outputs of the circuit.
+// Returns the rows of testdata/operators.json. Each has a, b and the outputs of the circuit.
 std::vector<std::vector<Uint256>> operator_cases() {
   const base::Bytes file = test_file("operators.json");
   std::vector<std::vector<Uint256>> cases;

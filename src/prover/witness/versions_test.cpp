@@ -5,8 +5,8 @@
 #include "prover/witness/circom/test_module.h"
 #include "prover/witness/program.h"
 
-// What differs between the versions of circom. test/interop/versions.mjs compares the same programs
-// with snarkjs.
+// Tests the differences between the versions of circom. test/interop/versions.mjs compares the same
+// programs with snarkjs.
 namespace zkp::prover::witness::versions_test {
 namespace {
 
@@ -15,14 +15,14 @@ using testing::ElementsAre;
 Program program_of(const std::string& name) { return Program::read(test_file(name)).value(); }
 Inputs parse(std::string_view json) { return read_inputs_json(json).value(); }
 
-// The program with another name for an export or a section.
+// Returns the program with an export or a section hidden by changing its name.
 Program program_without(std::string_view name, const std::string& file) {
   base::Bytes wasm = test_file(file);
   wasm.at(base::as_text(wasm).find(name) + name.size() - 1) = '_';
   return Program::read(wasm).value();
 }
 
-// The value of a wire, or the error.
+// Returns the value of a wire, or the error message.
 std::string wire(const Program& program, std::size_t index, std::string_view json) {
   const auto witness = calculate(program, parse(json));
   if (!witness.ok()) return witness.error().message;
@@ -88,7 +88,7 @@ TEST_P(OldVersion, EachLoggedNumberIsALine) {
   EXPECT_THAT(lines, ElementsAre("7"));
 }
 
-// Its programs differ from those of 2.0.3 in that they lack getInputSize.
+// The programs of circom 2.0.0 differ from those of 2.0.3 in that they lack getInputSize.
 TEST(Circom200, CalculatesAndNamesAFailedAssertion) {
   const Program program = program_without("getInputSize", "weigh-2.0.3.wasm");
   EXPECT_EQ(program.input_count(), 7U);

@@ -2,6 +2,7 @@
 
 #include "prover/circuit/catalogue/family.h"
 
+// The built-in circuit `addition`, which proves knowledge of two numbers with a public sum.
 namespace zkp::prover::circuit {
 namespace {
 

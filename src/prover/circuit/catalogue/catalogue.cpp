@@ -33,7 +33,7 @@ base::Result<Request> read(const Family& family, const Inputs& inputs,
   return request;
 }
 
-// Calculates the values of all wires. Errors: those of solve().
+// Calculates the values of all wires. Fails like solve().
 base::Result<Builder> run_circuit(const Shape& shape, const Inputs& inputs) {
   ZKP_TRY(const Family* family, find_family(shape.circuit_type));
   ZKP_TRY(const Request request, read(*family, inputs, InputReader::Purpose::values));

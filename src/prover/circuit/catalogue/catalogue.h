@@ -11,8 +11,8 @@
 #include "statement/catalogue_entry.h"
 #include "statement/shape.h"
 
-// The built-in circuits. Each entry of the catalogue is a family of circuits. A *shape* (number of
-// inputs, depth) selects one circuit of the family, which has its own key pair.
+// The built-in circuits, which exist only for BN254. Each entry of the catalogue is a family of
+// circuits. A shape, such as a tree's depth, selects one circuit, which has its own keys.
 namespace zkp::prover::circuit {
 
 // A named input: one value or a list. Values are numbers or text.
@@ -23,12 +23,12 @@ struct NamedInput {
   friend bool operator==(const NamedInput&, const NamedInput&) = default;
 };
 
-// The inputs of a request, in positional or named form. Values are the text that the client sent,
-// for JSON numbers their digits.
+// The inputs of a request, in positional or named form. Each value is the text that the client
+// sent, or the digits of a JSON number.
 struct Inputs {
   bool named = false;
-  std::vector<std::string> public_inputs, private_inputs;  // positional form
-  std::vector<NamedInput> inputs;                          // named form
+  std::vector<std::string> public_inputs, private_inputs;  // These hold the positional form.
+  std::vector<NamedInput> inputs;                          // This holds the named form.
   friend bool operator==(const Inputs&, const Inputs&) = default;
 };
 
@@ -41,37 +41,35 @@ const CatalogueEntry* find_entry(std::string_view name);
 
 inline constexpr std::size_t kMaxLeaves = 1024;
 
-// Returns the shape that these inputs need. Checks everything except whether the statement is true:
-// the number of inputs, their names, and the range of each number.
-// Errors: not_found for an unknown circuit type; invalid_argument with up to 100 details, each with
-// a JSON pointer into the request body ("/public_inputs/0", "/inputs/leaves/3").
+// Returns the shape that these inputs need. Validates the number of inputs, their names and their
+// ranges, but not whether the statement is true. Fails with not_found for an unknown circuit type,
+// or with invalid_argument and up to 100 details, each with a JSON pointer into the request body
+// ("/public_inputs/0", "/inputs/leaves/3").
 base::Result<Shape> shape_of(std::string_view circuit_type, const Inputs& inputs);
 
-// invalid_argument if the family does not have this shape, not_found if the family does not exist.
+// Fails with not_found for an unknown family, and with invalid_argument if it lacks this shape.
 base::Status check_shape(const Shape& shape);
 
-// The constraint system of a shape. It is the same on every machine.
-// invalid_argument for an unknown shape.
+// Builds a shape's constraint system, which is the same on every machine. Fails like check_shape().
 base::Result<ConstraintSystem> build(const Shape& shape);
 
-// The size of its witness. It takes as long as solve(), which needs far less time and memory than build().
+// Returns the size of a shape's witness. This costs as much as solve(), and far less than build().
 base::Result<std::size_t> wire_count(const Shape& shape);
 
-// Computes the witness. REQUIRES: shape == shape_of(type, inputs).
-// failed_precondition if the statement is false, for example because a value is outside its range.
-// The message says which part is false, but contains no private value.
+// Computes the witness. Fails with failed_precondition if the statement is false, for example
+// because a value is out of range. The message says which part is false, but contains no private
+// value. REQUIRES: `shape` is the result of shape_of() for these inputs.
 base::Result<Witness> solve(const Shape& shape, const Inputs& inputs);
 
-// The public signals of the witness that solve() computes, in order. Takes almost as long as solve(),
-// and has the same errors.
+// Returns the public signals of the witness. Takes almost as long as solve(), and fails like it.
 base::Result<std::vector<Fr>> public_signals_of(const Shape& shape, const Inputs& inputs);
 
-// The number of public signals. REQUIRES: check_shape(shape).
+// REQUIRES: check_shape() accepts the shape.
 std::size_t public_signal_count(const Shape& shape);
 
-// Converts text to a field element. Decimal or 0x-hexadecimal numbers must be below r (otherwise
-// invalid_argument). Other text is hashed: the first 31 bytes of the SHA-256 digest of its UTF-8
-// bytes, read as a big-endian number.
+// Converts text to a field element. Fails with invalid_argument for a decimal or 0x-hexadecimal
+// number that is not less than r. Any other text is hashed: the result is the first 31 bytes of its
+// SHA-256 digest, read as a big-endian number.
 base::Result<Fr> field_element_of_text(std::string_view text);
 
 }  // namespace zkp::prover::circuit

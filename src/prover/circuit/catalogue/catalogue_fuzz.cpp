@@ -10,7 +10,7 @@
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kMaxConstraints = 2000;  // larger systems are not checked, to keep runs short
+constexpr std::size_t kMaxConstraints = 2000;  // Skipping larger systems keeps the runs short.
 
 class Source {
  public:
@@ -47,7 +47,8 @@ class Source {
   }
   std::vector<std::string> texts() {
     const std::uint8_t choice = byte();
-    std::vector<std::string> result(choice < 240 ? choice % 5 : choice % 20);  // mostly small
+    // Most lists are short.
+    std::vector<std::string> result(choice < 240 ? choice % 5 : choice % 20);
     std::ranges::generate(result, [&] { return text(); });
     return result;
   }

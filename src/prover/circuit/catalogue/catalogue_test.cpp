@@ -64,7 +64,7 @@ TEST(Catalogue, KeepsItsConstraintCounts) {
   EXPECT_EQ(count_of("poseidon_preimage/2"), 240);
   EXPECT_EQ(count_of("range_proof"), 4 * 65 + 240);
   EXPECT_EQ(count_of("merkle_proof/20"), 20 * 242);
-  EXPECT_EQ(count_of("merkle_tree/3,2"), 6 * 240);  // one of the seven nodes hashes only zeros
+  EXPECT_EQ(count_of("merkle_tree/3,2"), 6 * 240);  // One of the seven nodes hashes only zeros.
   EXPECT_EQ(count_of("merkle_tree/512,512"), 1023 * 240);
 }
 
@@ -101,7 +101,7 @@ TEST(Catalogue, NumbersWiresAsCircomDoes) {
   EXPECT_EQ(system.public_input_count, 2);
   EXPECT_EQ(system.private_input_count, 2);
   const Witness witness = solve(shape, positional({"18", "65"}, {"42", "7"})).value();
-  // one, commitment, min, max, value, salt
+  // The wires are the constant 1, commitment, min, max, value and salt.
   EXPECT_EQ(witness.reveal()[0], (field::Uint256{1, 0, 0, 0}));
   EXPECT_EQ(witness.reveal()[2], (field::Uint256{18, 0, 0, 0}));
   EXPECT_EQ(witness.reveal()[3], (field::Uint256{65, 0, 0, 0}));

@@ -3,6 +3,7 @@
 #include "prover/circuit/catalogue/poseidon.h"
 #include "prover/circuit/catalogue/testing.h"
 
+// Benchmarks of Poseidon and of the largest built-in Merkle tree.
 namespace zkp::prover::circuit {
 namespace {
 

@@ -7,13 +7,13 @@
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kHashBytes = 31;  // so that every hash is below r
+constexpr std::size_t kHashBytes = 31;  // With 31 bytes, every hash is less than r.
 
 Fr hash_of(std::string_view text) {
   const base::Sha256Digest digest = base::sha256(base::as_bytes(text));
   field::Uint256 number{};
   for (std::size_t i = 0; i < kHashBytes; ++i) {
-    const std::size_t place = kHashBytes - 1 - i;  // counted from the least significant byte
+    const std::size_t place = kHashBytes - 1 - i;  // Place 0 is the least significant byte.
     number[place / 8] |= std::uint64_t{digest[i]} << (8 * (place % 8));
   }
   return Fr::from_standard(number);

@@ -5,10 +5,11 @@
 
 #include "prover/field/limbs.h"
 
+// Parses the numbers in the inputs of built-in circuits.
 namespace zkp::prover::circuit {
 
-// Parses decimal digits, or 0x and hexadecimal digits. Numbers from 2^256 on return the largest
-// 256-bit number. Other text returns nothing.
+// Parses decimal digits, or 0x and hexadecimal digits. A number that needs more than 256 bits gives
+// the largest 256-bit number. Any other text gives nothing.
 std::optional<field::Uint256> number_of_text(std::string_view text);
 
 }  // namespace zkp::prover::circuit

@@ -18,8 +18,9 @@ using Sizes = std::span<const std::uint32_t>;
 // A parsed request: the shape that it needs, and the values of the circuit's inputs.
 struct Request {
   std::vector<std::uint32_t> sizes;
-  base::SecretVector<Fr> values;  // in the order in which the circuit creates its input wires
-  std::optional<Fr> output;       // the output that the request expects
+  // The values, in the order in which the circuit creates input wires.
+  base::SecretVector<Fr> values;
+  std::optional<Fr> output;  // The output that the request expects, if it gives one.
 };
 
 // Creates the input wires of a circuit, one after the other.
@@ -39,14 +40,14 @@ class CircuitInputs {
   std::size_t taken_ = 0;
 };
 
-// A circuit has at most one output; it is then the first public signal.
+// A family of circuits. A circuit has at most one output, which is its first public signal.
 struct Family {
   CatalogueEntry entry;
-  std::string_view shapes;  // describes the valid sizes, for error messages
+  std::string_view shapes;  // A description of the valid sizes, for error messages.
   bool (*has_shape)(Sizes sizes);
   // Parses a request. The result satisfies has_shape(), or the reader has an error.
   Request (*read)(InputReader& reader);
-  // REQUIRES: has_shape(sizes).
+  // Runs the circuit's code on the builder. REQUIRES: has_shape(sizes) is true.
   void (*circuit)(Builder& builder, Sizes sizes, CircuitInputs& inputs);
 };
 
@@ -57,7 +58,6 @@ extern const Family kRangeProofFamily;
 extern const Family kAdditionFamily;
 extern const Family kPoseidonPreimageFamily;
 
-// Concatenates the parts.
 base::SecretVector<Fr> concatenate(std::initializer_list<std::span<const Fr>> parts);
 
 }  // namespace zkp::prover::circuit

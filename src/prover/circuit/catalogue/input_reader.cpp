@@ -47,7 +47,7 @@ void InputReader::match_named(std::span<const NamedInput> inputs) {
 }
 
 // Assigns the values to the fields in order. A list gets all remaining values. Optional fields get
-// a value only if there are more values than required fields: the first ones first.
+// a value only if there are more values than required fields, and earlier fields are served first.
 void InputReader::match_positional(bool is_private, std::span<const std::string> values) {
   const auto required =
       static_cast<std::size_t>(std::ranges::count_if(entry_.fields, [&](const InputField& field) {

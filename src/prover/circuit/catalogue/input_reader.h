@@ -11,14 +11,13 @@
 
 namespace zkp::prover::circuit {
 
-// Reads the inputs of a request by the names of their fields. Accepts the named and the positional
-// form. Collects errors instead of stopping at the first one, so that a client gets all of them at
-// once. A wrong value is read as zero. Errors contain the places of values, but not the values. One
-// thread. REQUIRES: entry and inputs outlive this object.
+// Reads the inputs of a request by the names of their fields, in named or positional form. It
+// collects errors instead of stopping at the first, so that a client gets all of them at once. A
+// wrong value is read as zero. Errors contain the positions of values, but not the values. The
+// reader is not thread-safe. REQUIRES: `entry` and `inputs` outlive the reader.
 class InputReader {
  public:
-  // `shape`: only the sizes of the circuit are needed, so the caller can skip expensive
-  // computations.
+  // With `shape`, only the circuit's sizes are needed, so a family can skip expensive computations.
   enum class Purpose : std::uint8_t { shape, values };
 
   InputReader(const CatalogueEntry& entry, const Inputs& inputs, Purpose purpose);
@@ -26,26 +25,24 @@ class InputReader {
   [[nodiscard]] Purpose purpose() const { return purpose_; }
   [[nodiscard]] bool has(std::string_view name) const;
 
-  // A field element: see field_element_of_text().
+  // Reads a field element, as field_element_of_text() does.
   Fr element(std::string_view name);
-  // The same for an optional input.
   std::optional<Fr> optional_element(std::string_view name);
-  // A number below 2^64.
+  // Reads a number below 2^64.
   std::uint64_t integer(std::string_view name);
-  // A list of at most `max` field elements. Empty if the input is missing.
+  // Reads a list of at most `max` field elements, which is empty if the input is missing.
   base::SecretVector<Fr> elements(std::string_view name, std::size_t max);
 
-  // Adds an error for this input.
   void add_error(std::string_view name, std::string detail);
   // Returns the collected errors, or ok.
   [[nodiscard]] base::Status status() const;
 
  private:
-  // The values of a field, and their place in the request.
+  // The values of a field, and their position in the request.
   struct Given {
     const InputField* field;
-    std::string pointer;               // to the value, or to the list that contains the values
-    std::optional<std::size_t> first;  // the index of the first value in that list
+    std::string pointer;  // The JSON pointer to the value, or to the list with the values.
+    std::optional<std::size_t> first;  // The index of the first value in that list.
     std::span<const std::string> values;
     bool present = false;
   };

@@ -4,7 +4,7 @@
 #include "base/input_errors.h"
 #include "prover/circuit/catalogue/testing.h"
 
-// Error messages for wrong inputs.
+// Tests the errors for wrong inputs, and the conversion of texts to field elements.
 namespace zkp::prover::circuit {
 namespace {
 
@@ -13,7 +13,7 @@ using ::testing::ElementsAreArray;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-// r, the field's modulus, and r - 1
+// These are the modulus r in decimal, r - 1, and r in hexadecimal.
 constexpr const char* kModulus =
     "21888242871839275222246405745257275088548364400416034343698204186575808495617";
 constexpr const char* kLargest =
@@ -155,7 +155,8 @@ TEST(ElementText, ReadsNumbers) {
 }
 
 TEST(ElementText, HashesOtherText) {
-  // int.from_bytes(hashlib.sha256(text.encode()).digest()[:31], "big") in Python
+  // The expected values come from Python:
+  //   int.from_bytes(hashlib.sha256(text.encode()).digest()[:31], "big")
   EXPECT_EQ(decimal("secret1"),
             "160903042460308550490807131169986537640046798689499777748752519788138781559");
   EXPECT_EQ(decimal("0x"),

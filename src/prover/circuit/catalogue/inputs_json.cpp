@@ -33,7 +33,7 @@ class Reader {
 
   std::vector<std::string> list(const json& value, const std::string& place) {
     std::vector<std::string> elements;
-    elements.reserve(value.size());  // a growing vector would leave copies of short texts
+    elements.reserve(value.size());  // A growing vector would leave copies of short texts behind.
     for (std::size_t i = 0; i < value.size(); ++i) {
       elements.push_back(element(value[i], pointer_to(place, i)));
     }

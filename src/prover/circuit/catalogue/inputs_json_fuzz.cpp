@@ -2,7 +2,7 @@
 #include "base/json/json_text.h"
 #include "prover/circuit/catalogue/inputs_json.h"
 
-// Any bytes: an Error, or inputs that survive being written and read again.
+// Any bytes must give either an error, or inputs that survive being written and read again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   const auto inputs = prover::circuit::parse_inputs({data, size});

@@ -6,7 +6,7 @@
 
 #include "prover/circuit/constraint_system.h"
 
-// Linear combinations of wires. The rows of a constraint system consist of them.
+// Linear combinations of wires, which make up the rows of a constraint system.
 namespace zkp::prover::circuit {
 
 // A wire of a circuit under construction. Wires are numbered in order of creation; wire 0 is the
@@ -21,19 +21,19 @@ struct Wire {
 // So equal functions have equal terms.
 class Linear {
  public:
-  Linear() = default;  // zero
+  Linear() = default;  // The default value is zero.
   Linear(Wire wire) : terms_{{wire.index, Fr::one()}} {}
   static Linear constant(const Fr& value);
   // Accepts terms in any order, and adds the coefficients of equal wires.
   static Linear from_terms(std::vector<Term> terms);
-  // sum of coefficient[i] * part[i]. REQUIRES: equal sizes.
+  // Returns the sum of coefficients[i] * parts[i]. REQUIRES: both spans have the same size.
   static Linear weighted_sum(std::span<const Fr> coefficients, std::span<const Linear> parts);
 
   [[nodiscard]] std::span<const Term> terms() const { return terms_; }
   [[nodiscard]] bool is_constant() const {
     return terms_.empty() || (terms_.size() == 1 && terms_[0].wire == 0);
   }
-  // The coefficient of wire 0.
+  // Returns the coefficient of wire 0.
   [[nodiscard]] Fr constant_part() const {
     return !terms_.empty() && terms_[0].wire == 0 ? terms_[0].coefficient : Fr::zero();
   }
@@ -44,7 +44,7 @@ class Linear {
   friend bool operator==(const Linear&, const Linear&) = default;
 
  private:
-  // a + factor * b
+  // Returns a + factor * b.
   static Linear sum(const Linear& a, const Fr& factor, const Linear& b);
 
   std::vector<Term> terms_;

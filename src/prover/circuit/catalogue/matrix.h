@@ -29,10 +29,10 @@ struct Matrix {
   std::vector<Fr> entries;
 };
 
-// REQUIRES: equal sizes.
+// REQUIRES: both spans have the same size.
 Fr dot(std::span<const Fr> a, std::span<const Fr> b);
 
-// Gauss-Jordan elimination. REQUIRES: the matrix is invertible.
+// Inverts a matrix by Gauss-Jordan elimination. REQUIRES: the matrix is invertible.
 Matrix inverse(Matrix a);
 
 }  // namespace zkp::prover::circuit

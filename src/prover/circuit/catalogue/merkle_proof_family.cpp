@@ -5,10 +5,11 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/merkle.h"
 
+// The built-in circuits `merkle_proof`, which prove that a secret leaf is in a Merkle tree.
 namespace zkp::prover::circuit {
 namespace {
 
-constexpr std::size_t kMaxDepth = 64;  // the index of a leaf has 64 bits
+constexpr std::size_t kMaxDepth = 64;  // The index of a leaf has 64 bits.
 
 constexpr std::array kSignals = {std::string_view("root")};
 constexpr std::array kFields = {

@@ -3,6 +3,7 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/merkle.h"
 
+// The built-in circuits `merkle_tree`, which compute a root from public and hidden leaves.
 namespace zkp::prover::circuit {
 namespace {
 

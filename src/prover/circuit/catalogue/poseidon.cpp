@@ -64,7 +64,7 @@ Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind)
   const Fr value = permute(values.reveal(), [&](const Powers& powers) {
     const std::size_t i = wires.size();
     SboxWires& sbox = wires.emplace_back();
-    if (i == 0) return;  // its input is a constant
+    if (i == 0) return;  // The input of S-box 0 is a constant.
     if (rows.has_input_wire(i)) sbox.x = builder.add_wire(WireKind::inner, powers.x);
     sbox.x2 = builder.add_wire(WireKind::inner, powers.x2);
     sbox.x4 = builder.add_wire(WireKind::inner, powers.x4);

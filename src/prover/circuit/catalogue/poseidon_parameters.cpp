@@ -13,8 +13,8 @@ static_assert(Fr::kBits == 254, "the S-box and the numbers of rounds are chosen 
 class Grain {
  public:
   Grain(std::size_t width, std::size_t partial_rounds) {
-    push(1, 2);  // a prime field
-    push(0, 4);  // S-box x^5
+    push(1, 2);  // The field is a prime field.
+    push(0, 4);  // The S-box is a power, x^5.
     push(Fr::kBits, 12);
     push(width, 12);
     push(kPoseidonFullRounds, 10);
@@ -23,7 +23,7 @@ class Grain {
     for (int i = 0; i < 160; ++i) step();
   }
 
-  // The next 254 bits as a number, most significant bit first.
+  // Returns the next Fr::kBits bits as a number, most significant bit first.
   field::Uint256 next_number() {
     field::Uint256 number{};
     for (std::size_t i = Fr::kBits; i-- > 0;) {
@@ -64,8 +64,8 @@ Vector round_constants(Grain& grain, std::size_t width) {
   return constants;
 }
 
-// A Cauchy matrix: entry (i, j) is 1 / (x_i + y_j). Numbers not below the modulus are reduced here;
-// for the round constants they are rejected.
+// Returns a Cauchy matrix, whose entry (i, j) is 1 / (x_i + y_j). Numbers that are not less than
+// the modulus are reduced here, whereas round_constants() rejects them.
 Matrix cauchy_matrix(Grain& grain, std::size_t width) {
   Vector seeds(2 * width);
   for (Fr& seed : seeds) {

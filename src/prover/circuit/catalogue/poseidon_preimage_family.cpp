@@ -3,6 +3,7 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/poseidon.h"
 
+// The built-in circuits `poseidon_preimage`, which prove knowledge of the inputs of a hash.
 namespace zkp::prover::circuit {
 namespace {
 

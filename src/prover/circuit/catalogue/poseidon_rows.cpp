@@ -46,7 +46,8 @@ std::size_t PoseidonRows::first_sbox(std::size_t round) const {
 void PoseidonRows::derive_partial_rounds() {
   const Matrix& m = parameters_.matrix;
   const std::size_t others = width_ - 1;
-  const std::size_t tail = partial_rounds_ + 2;  // index of the coefficients of s, later of e
+  // The coefficients of s, and later those of e, begin at this index.
+  const std::size_t tail = partial_rounds_ + 2;
   const Vector zero(tail + others);
   std::vector<Vector> state(others, zero);
   for (std::size_t i = 0; i < others; ++i) state[i][tail + i] = Fr::one();
@@ -121,7 +122,7 @@ std::vector<Linear> PoseidonRows::sbox_outputs(std::span<const Linear> x,
       z.push_back(Linear::weighted_sum(partial_output_[round - kHalf], partial));
       continue;
     }
-    std::vector<Linear> next;  // the next round's state before its constants are added
+    std::vector<Linear> next;  // The next round's state before its constants are added.
     for (std::size_t j = 0; j < width_; ++j) {
       const bool from_start = round + 1 == kHalf && j > 0;
       const Linear element = from_start ? Linear::weighted_sum(partial_start_[j - 1], partial)

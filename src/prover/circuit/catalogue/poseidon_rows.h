@@ -8,15 +8,14 @@
 
 // The constraints of one Poseidon hash.
 //
-// Each S-box x -> x^5 has three constraints: x * x = x2, x2 * x2 = x4, x4 * x = x5.
-// The usual choice makes x5 a wire and x a linear combination. This combination grows by one term
-// with each partial round, and it appears in matrices A and B, whose
-// terms cost time in every proof.
-// Here x is a wire, and x5 is a linear combination of later x, which follows from inverting the
-// linear layers. So A and B contain almost only single wires. The long combinations are in C, which
-// the prover does not read.
-// This is an invertible linear change of variables: the statement and the number of constraints
-// stay the same.
+// Each S-box x -> x^5 has three constraints: x * x = x2, x2 * x2 = x4 and x4 * x = x5. The usual
+// choice makes x5 a wire and x a linear combination. That combination grows by one term with each
+// partial round, and appears in the matrices A and B, whose terms cost time in every proof.
+//
+// Here x is a wire, and x5 is a linear combination of later x, found by inverting the linear
+// layers. So A and B contain almost only single wires, and the long combinations are in C, which
+// the prover does not read. This is an invertible linear change of variables, so the statement and
+// the number of constraints stay the same.
 namespace zkp::prover::circuit {
 
 // The wires of an S-box. See has_input_wire() and has_output_wire() for x and x5.
@@ -25,19 +24,18 @@ struct SboxWires {
 };
 
 // The constraints for one width t. S-boxes are numbered in order of execution: t in each full
-// round, one in each partial round. S-box 0 has no wires, because its input is a constant.
-// Immutable and thread-safe.
+// round, and one in each partial round. S-box 0 has no wires, because its input is a constant. The
+// object is immutable and thread-safe.
 class PoseidonRows {
  public:
   explicit PoseidonRows(const PoseidonParameters& parameters);
 
   [[nodiscard]] std::size_t sbox_count() const { return last_round_ + width_; }
-  // False in the first round, where x is a linear combination of the hash's inputs, and for S-box
-  // t. The output of S-box 0 is a constant, so one input of the second
-  // round follows from the others.
+  // Returns false in the first round, where x is a linear combination of the hash's inputs. Also
+  // returns false for S-box t, whose input follows from the others because S-box 0 is constant.
   [[nodiscard]] bool has_input_wire(std::size_t sbox) const { return sbox > width_; }
-  // True in the last round, which has no later x, except for its first
-  // S-box: there the hash is the wire.
+  // Returns true in the last round, which has no later x. The exception is that round's first
+  // S-box, whose output follows from the wire of the hash.
   [[nodiscard]] bool has_output_wire(std::size_t sbox) const { return sbox > last_round_; }
 
   // REQUIRES: wires.size() == sbox_count() and inputs.size() == width - 1.
@@ -54,16 +52,15 @@ class PoseidonRows {
 
   const PoseidonParameters& parameters_;
   std::size_t width_, partial_rounds_;
-  std::size_t last_round_;  // its first S-box
+  std::size_t last_round_;  // The number of the first S-box of the last round.
   Matrix matrix_inverse_;
-  // Linear combinations of the constant 1, the S-box inputs of the partial rounds, and those of the
-  // next full round. They give the S-box output of each partial round, and all but the first
-  // element of the state before the first partial round.
+  // The coefficients of linear combinations of the constant 1, the S-box inputs of the partial
+  // rounds, and those of the next full round. `partial_output_` gives the S-box output of each
+  // partial round. `partial_start_` gives the state before these rounds, without its first element.
   std::vector<Vector> partial_output_, partial_start_;
 };
 
-// REQUIRES: 1 <= input_count <= 16. The first call computes the result, which
-// is then cached. Thread-safe.
+// Returns the cached rows. This function is thread-safe. REQUIRES: 1 <= input_count <= 16.
 const PoseidonRows& poseidon_rows(std::size_t input_count);
 
 }  // namespace zkp::prover::circuit

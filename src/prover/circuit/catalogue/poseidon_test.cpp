@@ -11,14 +11,14 @@
 namespace zkp::prover::circuit {
 namespace {
 
-// 1, 2, ... count
+// Returns 1, 2, ..., count.
 std::vector<Fr> first_numbers(std::size_t count) {
   std::vector<Fr> numbers;
   for (std::size_t i = 1; i <= count; ++i) numbers.push_back(Fr::from_u64(i));
   return numbers;
 }
 
-// circomlibjs 0.1.7: (await buildPoseidon())([1, 2, ... n]) for n = 1 .. 16.
+// The results of (await buildPoseidon())([1, 2, ..., n]) in circomlibjs 0.1.7, for n = 1 to 16.
 constexpr std::array kHashes = {
     "18586133768512220936620570745912940619677854269274689475585506675881198879027",
     "7853200120776062878684798364095072458815029376092732009249414926327459813530",
@@ -45,14 +45,14 @@ TEST(Poseidon, EqualsCircomlibForEveryWidth) {
 }
 
 TEST(Poseidon, EqualsCircomlibAtTheFieldsEdges) {
-  // circomlibjs: poseidon([0, 0]) and poseidon([r - 1, r - 2])
+  // The expected values are circomlibjs' poseidon([0, 0]) and poseidon([r - 1, r - 2]).
   EXPECT_EQ(poseidon_hash(std::array{Fr::zero(), Fr::zero()}).to_decimal(),
             "14744269619966411208579211824598458697587494354926760081771325075741142829156");
   EXPECT_EQ(poseidon_hash(std::array{-Fr::one(), -Fr::from_u64(2)}).to_decimal(),
             "6149179154952470170078400310622041627793456726695327690341847329306121599910");
 }
 
-// A circuit that outputs the hash of `values`. If `pad` is set, the last value is a constant.
+// Builds a circuit that outputs the hash of `values`. With `pad`, the last value is a constant.
 void hash_circuit(Builder& builder, std::span<const Fr> values, bool pad) {
   std::vector<Linear> inputs;
   for (std::size_t i = 0; i < values.size(); ++i) {
@@ -81,7 +81,7 @@ TEST(PoseidonCircuit, TakesThreeConstraintsForEverySbox) {
     EXPECT_EQ(system.constraint_count(), poseidon_constraint_count(count));
     EXPECT_EQ(system.wire_count, 1 + count + poseidon_constraint_count(count));
   }
-  // circom2 -O2 on circomlib's Poseidon(2)
+  // circom 2 with --O2 needs as many constraints for circomlib's Poseidon(2).
   EXPECT_EQ(poseidon_constraint_count(2), 240);
 }
 

@@ -4,6 +4,7 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/poseidon.h"
 
+// The built-in circuit `range_proof`, which proves that a committed value is within public bounds.
 namespace zkp::prover::circuit {
 namespace {
 
@@ -31,9 +32,9 @@ Request read(InputReader& reader) {
   return request;
 }
 
-// min, max, value - min and max - value are below 2^64. The sums min + (value - min) = value and
-// value + (max - value) = max are then below r. So they also hold for
-// integers, and min <= value <= max.
+// The circuit shows that min, max, value - min and max - value are below 2^64. The sums
+// min + (value - min) = value and value + (max - value) = max are then below r. So they also hold
+// for integers, and min <= value <= max.
 void circuit(Builder& builder, Sizes, CircuitInputs& inputs) {
   const Wire min = inputs.next(WireKind::public_input);
   const Wire max = inputs.next(WireKind::public_input);

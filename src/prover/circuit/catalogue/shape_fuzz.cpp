@@ -2,8 +2,7 @@
 
 #include "prover/circuit/catalogue/catalogue.h"
 
-// If a text parses as a circuit id, it is the id of the resulting shape.
-// Only small shapes are built.
+// A text that parses as a circuit id must be the id of its shape. Only small shapes are built.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::prover::circuit;  // NOLINT(google-build-using-namespace)
   const std::string_view id = zkp::base::as_text({data, size});

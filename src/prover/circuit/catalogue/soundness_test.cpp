@@ -8,7 +8,7 @@
 #include "prover/circuit/catalogue/poseidon.h"
 #include "prover/circuit/catalogue/testing.h"
 
-// Checks that no other witness satisfies the constraints.
+// Checks that the built-in circuits are sound: no wrong witness satisfies their constraints.
 namespace zkp::prover::circuit {
 namespace {
 
@@ -57,8 +57,8 @@ class SatisfiedSystem {
     for (std::size_t wire = 1; wire < system_.wire_count; ++wire) {
       if (wire < outputs_end || wire >= inputs_end) wires.push_back(wire);
     }
-    std::vector<std::vector<Fr>>
-        derivatives;  // for each wire: the derivative of a * b - c in each row
+    // For each wire, the derivative of a * b - c in each row.
+    std::vector<std::vector<Fr>> derivatives;
     for (const std::size_t wire : wires) {
       std::vector<Fr>& derivative = derivatives.emplace_back(rows_.size());
       for (const Column& column : columns_[wire]) {
@@ -76,7 +76,7 @@ class SatisfiedSystem {
   };
   struct Column {
     std::size_t row;
-    Row coefficients;  // the wire's coefficients there
+    Row coefficients;  // The wire's coefficients in that row.
   };
 
   void read(std::size_t row, std::span<const Term> terms, Fr Row::* part) {
@@ -137,8 +137,7 @@ TEST(Soundness, InputsDetermineAllOtherWires) {
   EXPECT_FALSE(is_underconstrained("poseidon_preimage", positional({}, numbers(1, 4))));
 }
 
-// The result of running a circuit on values that no valid request contains,
-// as a dishonest prover could.
+// The result of running a circuit on values that no valid request has, as a dishonest prover could.
 struct Forgery {
   bool noticed;
   bool satisfies;
@@ -189,7 +188,7 @@ TEST(Soundness, ARangeIncludesItsBounds) {
 
 TEST(Soundness, AcceptsExactlyTheValuesInARange) {
   EXPECT_TRUE(rc::check([] {
-    const auto number = [] {  // near 0, near 2^64, or anywhere between
+    const auto number = [] {  // The number is near 0, near 2^64, or anywhere in between.
       const auto any = *rc::gen::arbitrary<std::uint64_t>();
       const auto shift = *rc::gen::inRange<std::uint64_t>(0, 64);
       return *rc::gen::arbitrary<bool>() ? any >> shift : ~(any >> shift);

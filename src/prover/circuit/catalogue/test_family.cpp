@@ -2,6 +2,7 @@
 
 #include "prover/circuit/catalogue/family.h"
 
+// The built-in circuits `test`, which square their public inputs.
 namespace zkp::prover::circuit {
 namespace {
 

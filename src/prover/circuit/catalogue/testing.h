@@ -5,7 +5,7 @@
 
 #include "prover/circuit/catalogue/catalogue.h"
 
-// Shared by the tests of this folder.
+// Builds the requests that the tests of this folder use.
 namespace zkp::prover::circuit::testing {
 
 using Texts = std::vector<std::string>;
@@ -26,7 +26,7 @@ inline NamedInput list(std::string name, Texts values) {
   return {.name = std::move(name), .values = std::move(values), .is_list = true};
 }
 
-// The texts "first", "first + 1", ..., `count` of them.
+// Returns `count` consecutive numbers as texts, beginning with `first`.
 inline Texts numbers(std::uint64_t first, std::size_t count) {
   Texts texts;
   for (std::size_t i = 0; i < count; ++i) texts.push_back(std::to_string(first + i));
@@ -38,10 +38,10 @@ struct Case {
   std::string circuit_type;
   Inputs inputs;
   std::string shape;
-  Texts public_signals = {};  // not compared if empty
+  Texts public_signals = {};  // The expected signals. They are not compared if this is empty.
 };
 
-// Requests for every family and every form of its inputs.
+// Returns requests for every family and every form of its inputs.
 std::vector<Case> good_cases();
 
 }  // namespace zkp::prover::circuit::testing

@@ -1,19 +1,19 @@
 #include "prover/circuit/catalogue/testing.h"
 
+// Implements good_cases() of testing.h. The expected hashes come from circomlibjs 0.1.7.
 namespace zkp::prover::circuit::testing {
 namespace {
 
-// circomlibjs 0.1.7, buildPoseidon(): the root of the tree with leaves 1, 2, 3, 4, 5, 0, 0, 0.
+// The root of the tree with the leaves 1, 2, 3, 4, 5, 0, 0, 0.
 constexpr const char* kRootOfFive =
     "11423905996292301557094381827471001341065978476379731588841715616195717249470";
-// The same for 1, 2, 3, H("secret1"), H("secret2"), 0, 0, 0, where H is
-// the first 31 bytes of SHA-256.
+// The root for 1, 2, 3, H("secret1"), H("secret2"), 0, 0, 0. H is the first 31 bytes of SHA-256.
 constexpr const char* kRootOfSecrets =
     "14853579994042931401904892197336207644582367521454498485713360702674141039397";
-// poseidon([22, poseidon([11, 10])])
+// This is poseidon([22, poseidon([11, 10])]).
 constexpr const char* kRootOfPath =
     "3068170742849118639159538361409165704605210796193828025160012082159891468012";
-// poseidon([42, 7]) and poseidon([1, 2, 3])
+// These are poseidon([42, 7]) and poseidon([1, 2, 3]).
 constexpr const char* kCommitment =
     "3058340958650756850333278030845923471182880899951380702275913973811505220565";
 constexpr const char* kDigest =

@@ -12,13 +12,13 @@
 namespace zkp::prover::witness {
 namespace {
 
-// A slot has the hash of the name (u64), the number of the signal (u32), and from circom 2.0.4 on
-// the number of its values (u32). Signals are numbered from 1, and the number of an empty slot is 0.
+// A slot of the hash table holds the hash of a name (u64), the signal's number (u32) and, since
+// circom 2.0.4, its count of values (u32). Signals are numbered from 1, and 0 marks an empty slot.
 // There are 256 slots, or the next power of two if there are more names.
 // Source: code_producers/src/wasm_elements in github.com/iden3/circom.
 constexpr std::size_t kSlotBytes = 16, kOldSlotBytes = 12;
 constexpr std::size_t kMinSlots = 256;
-// Far above real circuits. The network shows the signals to everybody who asks for the circuit.
+// Real circuits have far fewer inputs. The limit keeps a circuit's public description short.
 constexpr std::size_t kMaxShownSignals = 1024;
 
 std::optional<std::size_t> slot_bytes(std::size_t table_bytes) {
@@ -29,7 +29,7 @@ std::optional<std::size_t> slot_bytes(std::size_t table_bytes) {
   return std::nullopt;
 }
 
-// A bus comes before its fields.
+// Sorts the inputs so that a bus comes before its fields.
 void sort_by_position(std::vector<DeclaredInput>& inputs) {
   std::ranges::sort(inputs, {}, [](const DeclaredInput& input) {
     return std::pair(input.position, -std::int64_t{input.size});
@@ -77,7 +77,7 @@ DeclaredInputs DeclaredInputs::from_hash_table(base::ByteView table, std::uint32
   for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
     input->position = input->signal - inputs.front().signal;
     if (has_sizes) continue;
-    if (input->position >= next) return {};  // one of two signals has no values
+    if (input->position >= next) return {};  // Two signals overlap, so one has no values.
     input->size = next - input->position;
     next = input->position;
   }
@@ -118,7 +118,7 @@ base::Result<base::SecretVector<field::Uint256>> DeclaredInputs::arrange(
   return values;
 }
 
-// What is missing has no known name, but its bus has one if another field is given.
+// The names of missing inputs are unknown, but the error can name a bus that is partly given.
 base::Error DeclaredInputs::missing_inputs_error(const Inputs& inputs) const {
   std::map<std::string_view, std::size_t> counts;
   std::size_t sum = 0;

@@ -3,7 +3,7 @@
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
 
-// The sizes add up to the number of values. The first bytes of the input are this number.
+// Parses a value count (4 bytes) and a hash table. The signals' sizes must add up to the count.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (size < sizeof(std::uint32_t)) return 0;
   const auto input_count = zkp::base::load_le<std::uint32_t>(data);

@@ -10,7 +10,7 @@ namespace {
 using statement::InputSignal;
 using statement::InputSignals;
 
-// Builds the hash table of a program in the way of circom. Signals are numbered from 4.
+// Builds a program's hash table as circom does. Signals are numbered from 4.
 class Table {
  public:
   Table(std::size_t slot_count, bool has_sizes)
@@ -55,7 +55,7 @@ InputSignals declared_inputs(base::ByteView table, std::uint32_t value_count) {
 
 TEST(DeclaredInputs, AreFoundInOldAndNewTables) {
   for (const bool has_sizes : {false, true}) {
-    // The slots of 255, 511 and 256 collide, beyond the end of the table.
+    // The hashes 255, 511 and 256 collide, and probing wraps around the end of the table.
     const base::Bytes table =
         Table(256, has_sizes).add(255, 2).add(511, 1).add(256, 5).add(7, 1).bytes();
     EXPECT_EQ(declared_inputs(table, 9), signals({{255, 2}, {511, 1}, {256, 5}, {7, 1}}));

@@ -20,11 +20,11 @@ using statement::InputSignal;
 using statement::InputSignals;
 
 constexpr std::size_t kMaxNameBytes = 1024;
-constexpr std::size_t kMaxIndices = 32;  // of a line in a .sym file
+constexpr std::size_t kMaxIndices = 32;  // This limits the indices of one name in a .sym file.
 // An array with more dimensions is described as one list, so that descriptions stay short.
 constexpr std::size_t kMaxDimensions = 8;
 
-// Whether this can be the name of a signal. Another text can have the same hash.
+// Returns whether the text is a valid signal name. A matching hash does not prove that.
 bool is_name(std::string_view text) {
   const auto is_allowed = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
@@ -39,7 +39,7 @@ class SignalIndex {
   explicit SignalIndex(std::span<const InputSignal> signals) {
     for (std::size_t i = 0; i < signals.size(); ++i) places_.emplace(signals[i].name_hash, i);
   }
-  // The index of the signal, or nullopt.
+  // Returns the index of the signal with this name, if there is one.
   [[nodiscard]] std::optional<std::size_t> find(std::string_view name) const {
     const auto found = places_.find(hash_of_name(name));
     if (found == places_.end() || !is_name(name)) return std::nullopt;
@@ -67,7 +67,7 @@ void report_missing(const InputSignal& signal, base::InputErrors& errors) {
 struct Symbol {
   std::string_view name;
   Dimensions indices;
-  bool is_bus = false;  // then it has no indices
+  bool is_bus = false;  // A bus has no `indices`.
 };
 
 std::optional<Symbol> parse_symbol(std::string_view line) {
@@ -92,7 +92,7 @@ std::optional<Symbol> parse_symbol(std::string_view line) {
   return symbol;
 }
 
-// Whether an array of these dimensions has this many values.
+// Returns whether an array with these dimensions has `value_count` values.
 bool has_size(const Dimensions& dimensions, std::uint32_t value_count) {
   std::uint64_t size = 1;
   for (const std::uint32_t dimension : dimensions) {
@@ -109,7 +109,7 @@ void set_name_and_dimensions(InputSignal& signal, std::string_view name,
       dimensions.size() <= kMaxDimensions ? dimensions : Dimensions{signal.value_count};
 }
 
-// What is given for a signal, or for all fields of a bus.
+// The values that the caller has given for one signal, or for all fields of one bus.
 struct GivenSignal {
   std::string_view name;
   std::size_t value_count;
@@ -119,7 +119,8 @@ struct GivenSignal {
 
 std::vector<GivenSignal> join_fields(const Inputs& inputs) {
   std::vector<GivenSignal> joined;
-  std::unordered_map<std::string_view, std::size_t> buses;  // with their index in `joined`
+  // It maps a bus to its index in `joined`.
+  std::unordered_map<std::string_view, std::size_t> buses;
   for (const Input& input : inputs) {
     if (!is_field(input.name)) {
       joined.push_back({input.name, input.values.size(), input.dimensions});
@@ -139,7 +140,8 @@ std::vector<GivenSignal> join_fields(const Inputs& inputs) {
 base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signals) {
   if (signals.empty()) return signals;
   const SignalIndex signal_index(signals);
-  std::vector<std::string_view> given(signals.size());  // by which name
+  // The name under which each signal is given.
+  std::vector<std::string_view> given(signals.size());
   base::InputErrors errors;
   std::string snarkjs_text;
   for (const GivenSignal& input : join_fields(inputs)) {
@@ -204,9 +206,9 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
 base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals signals) {
   sym = sym.substr(0, kMaxSymbolBytes);
   const SignalIndex signal_index(signals);
-  std::uint64_t missing = 0;  // values whose lines were not found yet
+  std::uint64_t missing = 0;  // This counts the values whose lines have not been found yet.
   for (const InputSignal& signal : signals) missing += signal.value_count;
-  std::vector<Symbol> found(signals.size());  // with dimensions in place of indices
+  std::vector<Symbol> found(signals.size());  // Here, `indices` collects the dimensions.
   // The signals of the main component come first, so that most lines are not read.
   while (!sym.empty() && missing > 0) {
     const std::string_view line = sym.substr(0, sym.find_first_of("\r\n"));

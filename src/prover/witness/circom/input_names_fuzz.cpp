@@ -4,7 +4,7 @@
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
 
-// Any .sym file: an error, or a name and dimensions for each signal.
+// Any .sym file must give either an error, or a name and dimensions for each signal.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::statement::InputSignals signals{{witness::hash_of_name("a"), 6, "", {}},
                                              {witness::hash_of_name("b"), 1, "", {}}};

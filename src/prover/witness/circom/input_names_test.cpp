@@ -15,7 +15,7 @@ using base::ErrorCode;
 using statement::Dimensions;
 using statement::InputSignals;
 
-// signal input b; signal input a[2][3];
+// The circuit declares `signal input b; signal input a[2][3];`.
 const InputSignals kUnnamed{{hash_of_name("b"), 1, "", {}}, {hash_of_name("a"), 6, "", {}}};
 const InputSignals kNamed{{hash_of_name("b"), 1, "b", Dimensions{}},
                           {hash_of_name("a"), 6, "a", Dimensions{2, 3}}};
@@ -40,7 +40,7 @@ TEST(InputNames, ComeFromInputsThatMatch) {
   InputSignals flat = kNamed;
   flat[1].dimensions = Dimensions{6};
   EXPECT_EQ(match(R"({"a": [1, 2, 3, 4, 5, 6], "b": 7})", kUnnamed).value(), flat);
-  // More than eight dimensions.
+  // An array with more than eight dimensions is described as one list.
   EXPECT_EQ(match(R"({"a": [[[[[[[[[1, 2, 3, 4, 5, 6]]]]]]]]], "b": 7})", kUnnamed).value(), flat);
 }
 

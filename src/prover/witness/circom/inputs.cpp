@@ -20,8 +20,8 @@ using field::Fr;
 using field::Uint256;
 using nlohmann::json;
 
-constexpr std::size_t kMaxDepth = 32;  // nested lists and buses; circuits have far fewer
-// Of all names together. Each field repeats the name of its bus, so a short text can have long names.
+constexpr std::size_t kMaxDepth = 32;  // Real circuits nest lists and buses far less deeply.
+// The total size of all names. A short text can exceed it, as each field repeats its bus's name.
 constexpr std::size_t kMaxBytesOfNames = std::size_t{16} << 20;
 
 constexpr const char* kReducedWarning =
@@ -30,7 +30,7 @@ constexpr const char* kRoundedWarning =
     "the number may have lost digits, because JavaScript rounds from 2^53 on: write it in quotes";
 constexpr const char* kMixedListError = "want a list of values or a list of buses, got both";
 
-// Finds out the dimensions of an input from the lengths of its lists.
+// Infers the dimensions of an input from the lengths of its lists.
 class DimensionFinder {
  public:
   // `depth` is the number of lists that are open around the value.
@@ -39,7 +39,7 @@ class DimensionFinder {
     if (lengths_.size() <= depth) lengths_.resize(depth + 1);
     set(lengths_[depth], length);
   }
-  // Returns the dimensions of an input with this number of values, and forgets them.
+  // Returns the dimensions of an input with this number of values, and resets the finder.
   std::vector<std::uint32_t> take(std::size_t value_count) {
     const DimensionFinder done = std::exchange(*this, {});
     std::vector<std::uint32_t> dimensions;
@@ -56,13 +56,13 @@ class DimensionFinder {
     is_regular_ &= *known == value;
   }
 
-  std::vector<std::optional<std::size_t>> lengths_;  // of the lists at each depth
+  std::vector<std::optional<std::size_t>> lengths_;  // The length of the lists at each depth.
   std::optional<std::size_t> value_depth_;
   bool is_regular_ = true;
 };
 
-// Handles the parser's events. Each member of an object is taken for an input, until its value turns
-// out to contain an object: then it is a bus, and the members of that object are the inputs.
+// Handles the JSON parser's events. Each member of an object is assumed to be an input. If its
+// value turns out to contain an object, it is a bus, and the members of that object are inputs.
 class Reader final : public nlohmann::json_sax<json> {
  public:
   explicit Reader(std::string_view text) : text_(text) {}
@@ -83,13 +83,13 @@ class Reader final : public nlohmann::json_sax<json> {
   bool number_integer(number_integer_t value) override {
     return add_unquoted(field::integer_of_text(fmt::format_int(value).c_str()));
   }
-  // Also called for integers above 64 bits. `text` has the original digits.
+  // The parser also calls this for integers above 64 bits. `text` has the original digits.
   bool number_float(number_float_t value, const string_t& text) override {
     const bool is_exact = text.find_first_of(".eE") == string_t::npos;
     return add_unquoted(is_exact ? field::integer_of_text(text) : field::integer_of_double(value));
   }
   bool string(string_t& value) override { return add(field::integer_of_text(value)); }
-  bool binary(binary_t& /*value*/) override { return false; }  // does not occur in JSON text
+  bool binary(binary_t& /*value*/) override { return false; }  // JSON text has no binary values.
 
   bool start_object(std::size_t /*size*/) override {
     if (values_.size() > 0) return stop(kMixedListError);
@@ -128,7 +128,7 @@ class Reader final : public nlohmann::json_sax<json> {
   }
 
  private:
-  // An open list or object, and the place in it.
+  // An open list or object, and the current position in it.
   struct Level {
     bool is_list;
     std::size_t index = 0;
@@ -161,7 +161,7 @@ class Reader final : public nlohmann::json_sax<json> {
     dimensions_.add_value(path_.size() - input_depth_);
     return value_done();
   }
-  // Called after each complete value: a member, or an element of the innermost list.
+  // Advances past a complete value, which is a member or an element of the innermost list.
   bool value_done() {
     if (path_.back().is_list) {
       ++path_.back().index;
@@ -172,7 +172,7 @@ class Reader final : public nlohmann::json_sax<json> {
     return true;
   }
 
-  // The current place as circom names it, "tiles[0].size", and as a pointer, "/tiles/0/size".
+  // These return the current position as circom names it ("tiles[0].size") and as a JSON pointer.
   [[nodiscard]] std::string qualified_name() const {
     std::string name;
     for (const Level& level : path_) {
@@ -195,7 +195,7 @@ class Reader final : public nlohmann::json_sax<json> {
     const bool is_shown = errors_.count() < base::InputErrors::kMaxDetails;
     errors_.add(is_shown ? pointer() : "", std::move(what));
   }
-  // For errors after which the rest makes no sense.
+  // Records an error after which parsing cannot continue.
   bool stop(std::string what) {
     add_error(std::move(what));
     return false;
@@ -204,10 +204,10 @@ class Reader final : public nlohmann::json_sax<json> {
   std::string_view text_;
   std::vector<Level> path_;
   Inputs inputs_;
-  std::set<std::string> names_;  // of inputs and buses
+  std::set<std::string> names_;  // The names of all inputs and buses so far.
   std::size_t name_bytes_ = 0;
 
-  // The input that is being read. There is none between the buses of a list.
+  // The input that is being read. `name_` is unset between the buses of a list.
   std::optional<std::string> name_;
   std::size_t input_depth_ = 0;
   base::GrowingSecret<Uint256> values_;

@@ -43,7 +43,7 @@ TEST(Inputs, HaveTheDimensionsOfTheirLists) {
 }
 
 TEST(Inputs, NumbersAreExactWhateverTheirSize) {
-  // Beyond 2^53, beyond 2^64, and r - 1.
+  // The numbers are 2^53 + 1, 2^64 + 1 and r - 1.
   const Inputs inputs =
       read(R"({"a": [9007199254740993, 18446744073709551617, )" + (-Fr::one()).to_decimal() + "]}");
   const Uint256 last = (-Fr::one()).to_standard();

@@ -12,8 +12,8 @@
 #include "base/test_source_path.h"
 #include "prover/field/field.h"
 
-// Shared by the tests of this folder: access to testdata/, and hand-assembled modules that look
-// like circom's witness programs but misbehave.
+// Test support: access to the files in testdata/, and hand-assembled WebAssembly modules that look
+// like circom's witness programs but can misbehave.
 namespace zkp::prover::witness {
 
 inline base::Bytes test_file(const std::string& name) {
@@ -25,21 +25,20 @@ inline base::Bytes test_file(const std::string& name) {
   return {file->bytes().begin(), file->bytes().end()};
 }
 
-// A module with circom's exports. By default it is a minimal valid program: no inputs, and one wire
-// with value 1.
+// A module with circom's exports. By default, it is valid, and has no inputs and only wire 0.
 class TestModule {
  public:
   using Code = std::vector<std::uint8_t>;
 
   struct Function {
     std::string name;
-    std::uint8_t parameters;  // i32 each
-    bool has_result;          // i32
-    Code code;                // without the last `end`
-    std::size_t locals = 0;   // i32 each
+    std::uint8_t parameters;  // Parameters, results and locals all have the type i32.
+    bool has_result;
+    Code code;  // The final `end` is added by assemble().
+    std::size_t locals = 0;
   };
 
-  // WebAssembly opcodes.
+  // These are opcodes of WebAssembly.
   static constexpr std::uint8_t kUnreachable = 0x00, kBlock = 0x02, kLoop = 0x03, kIf = 0x04,
                                 kBranch = 0x0c, kBranchTable = 0x0e, kEnd = 0x0b, kCall = 0x10,
                                 kDrop = 0x1a, kGetLocal = 0x20, kSetLocal = 0x21, kLoad = 0x28,
@@ -59,11 +58,12 @@ class TestModule {
       {"getWitness", 1, false, one_at_1024()},
       {"getMessageChar", 0, true, {kConst, 0}},
   };
-  std::vector<std::string> imports = {"exceptionHandler"};  // of "runtime", with one i32 each
+  // The functions that the module imports from "runtime". Each takes one i32.
+  std::vector<std::string> imports = {"exceptionHandler"};
   std::vector<std::uint8_t> memory_limits = {0, 1};
   std::vector<std::uint8_t> table_limits = {};
   bool export_memory = true;
-  int start = -1;  // the function to start with
+  int start = -1;  // The index of the start function, or -1 for none.
   field::Uint256 prime = field::Fr::kModulus;
 
   Function& function(const std::string& name) {
@@ -73,7 +73,7 @@ class TestModule {
     ADD_FAILURE() << name;
     return functions[0];
   }
-  // The index of a function, for call instructions.
+  // Returns the index of a function, for use in call instructions.
   std::uint8_t index_of(const std::string& name) const {
     std::size_t index = imports.size();
     for (const Function& each : functions) {
@@ -86,7 +86,7 @@ class TestModule {
 
   [[nodiscard]] base::Bytes assemble() const {
     base::Bytes out = {0, 'a', 's', 'm', 1, 0, 0, 0};
-    // One type for each function, plus the type of the imported functions.
+    // Each function has its own type, and the imported functions have type 0.
     base::Bytes types = number(functions.size() + 1);
     append(types, {0x60, 1, 0x7f, 0});
     base::Bytes imported = number(imports.size());
@@ -117,7 +117,8 @@ class TestModule {
     }
     if (export_memory) append(exported, text("memory"));
     if (export_memory) append(exported, {2, 0});
-    base::Bytes data = {1, 0, kConst, 0xd8, 0x07, kEnd, sizeof(prime)};  // 40 before the buffer
+    // The prime is at address 984, which is 40 bytes before the buffer.
+    base::Bytes data = {1, 0, kConst, 0xd8, 0x07, kEnd, sizeof(prime)};
     const auto* prime_bytes = reinterpret_cast<const std::uint8_t*>(prime.data());
     data.insert(data.end(), prime_bytes, prime_bytes + sizeof(prime));
 
@@ -156,7 +157,7 @@ class TestModule {
   static base::Bytes text(const std::string& value) {
     return joined(number(value.size()), base::to_bytes(value));
   }
-  // Writes the 256-bit number 1 to address 1024.
+  // Returns code that writes the 256-bit number 1 to address 1024.
   static Code one_at_1024() {
     Code code;
     for (std::uint8_t word = 0; word < 8; ++word) {

@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// Shared by the parsers of .wasm sections.
+// The byte reader and the errors that all parsers of .wasm sections use.
 namespace zkp::prover::witness {
 
 inline base::Error invalid_module(std::string_view what) {
@@ -22,7 +22,7 @@ inline base::Error module_over_limit(std::string_view what, std::uint64_t came, 
                   base::ErrorCode::too_large);
 }
 
-// Makes a text from the file safe for an error message.
+// Truncates a text from the file and replaces unprintable bytes, so that errors can quote it.
 inline std::string printable(base::ByteView bytes, std::size_t max_bytes) {
   std::string text(base::as_text(bytes).substr(0, max_bytes));
   std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
@@ -49,7 +49,7 @@ class WasmReader {
     rest_ = rest_.subspan(count);
     return taken;
   }
-  // An unsigned 32-bit LEB128 number, at most five bytes.
+  // Reads an unsigned 32-bit LEB128 number of at most five bytes.
   std::uint32_t u32() {
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 35; shift += 7) {
@@ -63,9 +63,8 @@ class WasmReader {
     fail();
     return 0;
   }
-  // A signed 32-bit LEB128 number, returned as its two's complement.
+  // These read a signed LEB128 number and return its two's complement.
   std::uint32_t i32() { return static_cast<std::uint32_t>(signed_number<5>()); }
-  // A signed LEB128 number of at most 64 bits, returned as its two's complement.
   std::uint64_t i64() { return signed_number<10>(); }
   // Skips a signed or unsigned LEB128 number of at most ten bytes.
   void skip_number() {

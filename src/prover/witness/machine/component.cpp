@@ -17,7 +17,7 @@ std::optional<T> item_of_array(base::ByteView memory, std::uint32_t address, std
 
 std::optional<Component::Entry> find_entry(base::ByteView memory, const Component& component,
                                            std::uint64_t name_hash) {
-  constexpr std::uint64_t kMaxProbes = 8;  // the caller counts this as one instruction
+  constexpr std::uint64_t kMaxProbes = 8;  // A lookup must be short: it counts as one instruction.
   for (std::uint64_t probe = 0; probe < kMaxProbes; ++probe) {
     const auto slot = item_of_array<Component::Slot>(memory, component.slots_address,
                                                      (name_hash + probe) % Component::kSlots);

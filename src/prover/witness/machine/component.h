@@ -3,21 +3,21 @@
 #include <cstdint>
 #include <span>
 
-// How a program of circom 0.5 describes a component in its memory.
+// The layout of a component (an instance of a template) in the memory of a circom 0.5 program.
 // Source: ports/wasm in the npm package circom.
 namespace zkp::prover::witness {
 
 struct Component {
-  // Of a hash table with the names of its signals and components.
+  // A slot of the hash table that holds the names of the component's signals and subcomponents.
   struct [[gnu::packed]] Slot {
-    std::uint64_t name_hash;  // 0 if it is empty
+    std::uint64_t name_hash;  // An empty slot has 0.
     std::uint32_t entry;
   };
   static constexpr std::uint32_t kSlots = 256;
 
   struct Entry {
-    std::uint32_t first;          // signal or component
-    std::uint32_t sizes_address;  // the first size is that of the whole array
+    std::uint32_t first;          // The number of the first signal or component.
+    std::uint32_t sizes_address;  // The address of an array's sizes, which begin with its total.
     std::uint32_t type;
   };
   static constexpr std::uint32_t kSignal = 1, kComponent = 2;
@@ -25,10 +25,11 @@ struct Component {
   std::uint32_t slots_address, entries_address, function, input_count, has_thread;
 };
 
-// Before each access to another component's signal, a program looks up as many as four names. The
-// interpreter does that itself. The functions take an address for the result, a component and a hash.
+// Native versions of the functions with which a circom 0.5 program looks up names. They save time,
+// because each access to another component's signal needs up to four lookups. The arguments of each
+// function are an address for the result, a component and the hash of a name.
 struct Lookups {
-  // Positions in Code::functions.
+  // The positions of the functions in Code::functions.
   static constexpr std::uint32_t kComponent = 84, kComponentSizes = 86, kSignal = 88,
                                  kSignalSizes = 90;
 
@@ -36,8 +37,8 @@ struct Lookups {
     return function >= kComponent && function <= kSignalSizes && function % 2 == 0;
   }
 
-  // Does what the function would do. If anything is amiss, returns false and changes nothing.
-  // REQUIRES: includes(function).
+  // Performs the function's lookup. If that fails, returns false and changes nothing.
+  // REQUIRES: includes(function) is true.
   bool run(std::uint32_t function, std::span<const std::uint64_t, 3> arguments,
            std::span<std::uint8_t> memory) const;
 

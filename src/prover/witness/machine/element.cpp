@@ -32,7 +32,7 @@ void set_integer(Element& to, std::int64_t value) {
   set_standard(to, from_signed(value));
 }
 
-// The program may have stored any number.
+// Returns the limbs modulo r, because the program may have stored any 256-bit number.
 Uint256 reduced_limbs(const Element& element) {
   static_assert(kFieldBits < 256, "reducing any 256-bit number in this way needs a spare bit");
   const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
@@ -40,7 +40,7 @@ Uint256 reduced_limbs(const Element& element) {
   return Fr::montgomery_multiply(Fr::kR, limbs);
 }
 
-// Operators for which it pays to treat small numbers separately. Returns whether it did.
+// Tries the fast path for short operands, and returns whether it has set `result`.
 bool apply_short(FieldOperator op, std::int64_t a, std::int64_t b, Element& result) {
   switch (op) {
     case FieldOperator::add:
@@ -112,7 +112,8 @@ void set_sum(Element& result, const Element& a, const Element& b) {
   if (prefers_montgomery(a) || prefers_montgomery(b)) {
     set_montgomery(result, a.montgomery() + b.montgomery());
   } else {
-    set_standard(result, (Fr{a.standard()} + Fr{b.standard()}).limb);  // the same in both forms
+    // Addition works in either form.
+    set_standard(result, (Fr{a.standard()} + Fr{b.standard()}).limb);
   }
 }
 

@@ -7,13 +7,13 @@
 
 namespace zkp::prover::witness {
 
-// A field element as circom's programs store it in their memory, at any address.
+// A field element as circom's programs store it in their memory. It need not be aligned.
 // Source: the functions named Fr_... in the programs.
 struct [[gnu::packed]] Element {
-  // `value` is the element, if it fits; otherwise `limbs` is.
+  // This bit of `form` marks a long element, stored in `limbs`. A short element is in `value`.
   static constexpr std::uint32_t kLong = 0x80000000;
-  // `limbs` is in Montgomery form, otherwise in standard form. For short elements: whether `limbs`
-  // is the element, too.
+  // If this bit of `form` is set, `limbs` holds the element in Montgomery form, even for a short
+  // element. Otherwise, the limbs of a long element are in standard form.
   static constexpr std::uint32_t kMontgomery = 0x40000000;
 
   std::int32_t value = 0;
@@ -22,19 +22,19 @@ struct [[gnu::packed]] Element {
 
   static constexpr std::size_t kBytes = 40;
 
-  static Element from_standard(const Uint256& value);  // REQUIRES: value < r
+  static Element from_standard(const Uint256& value);  // REQUIRES: `value` is less than r.
 
   [[nodiscard]] bool is_long() const { return (form & kLong) != 0; }
-  [[nodiscard]] bool is_true() const;  // not 0
+  [[nodiscard]] bool is_true() const;  // Every element except 0 is true.
   [[nodiscard]] Uint256 standard() const;
   [[nodiscard]] field::Fr montgomery() const;
-  // The lower 32 bits of the element as a signed number.
+  // Returns the lower 32 bits of the signed number that the element stands for.
   [[nodiscard]] std::uint32_t to_integer() const;
 };
 static_assert(sizeof(Element) == Element::kBytes);
 
-// Calculates a `op` b; `b` is ignored if the operator has one operand. Returns nothing for a division
-// of integers by zero, where circom's programs trap.
+// Sets `result` to a `op` b. Unary operators ignore `b`. Returns false for an integer division by
+// zero, on which circom's programs trap.
 bool apply(FieldOperator op, const Element& a, const Element& b, Element& result);
 
 }  // namespace zkp::prover::witness

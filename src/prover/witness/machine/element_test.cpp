@@ -12,7 +12,7 @@ Element stored(std::uint32_t form, const Uint256& limbs) {
   return element;
 }
 
-// Programs can store any number, also r, which is 0.
+// A program can store any number in an element, even r, which equals 0.
 TEST(Element, NumbersNotLessThanRAreReduced) {
   const Element zero = stored(Element::kLong, field::Fr::kModulus);
   const Element seven = Element::from_standard({7, 0, 0, 0});
@@ -32,7 +32,7 @@ TEST(Element, NumbersNotLessThanRAreReduced) {
 }
 
 TEST(Integers, DivisionIsTheInverseOfMultiplication) {
-  // Digits at their extremes let the estimated digits of long division be wrong.
+  // Extreme digits make long division misestimate the digits of the quotient.
   constexpr std::uint64_t kOnes = ~std::uint64_t{0};
   constexpr std::uint64_t kHalf = std::uint64_t{1} << 63;
   const std::array<std::uint64_t, 6> digits = {0, 1, kHalf - 1, kHalf, kOnes - 1, kOnes};
@@ -50,7 +50,7 @@ TEST(Integers, DivisionIsTheInverseOfMultiplication) {
       const Uint256 b = number(j);
       const Division division = divide(a, b);
       ASSERT_TRUE(field::less_than(division.remainder, b));
-      // quotient * b + remainder, modulo 2^256
+      // Computes quotient * b + remainder modulo 2^256.
       Uint256 sum = division.remainder;
       for (std::size_t k = 0; k < 4; ++k) {
         std::uint64_t carry = 0;

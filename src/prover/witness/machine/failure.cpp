@@ -14,11 +14,11 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::string_view kPrefix = "Error in ";
-constexpr std::size_t kMaxLocationLength = 240;  // circom's limit
+constexpr std::size_t kMaxLocationLength = 240;  // circom has the same limit.
 constexpr std::size_t kMaxLocations = 100'000;
 constexpr std::uint32_t kMaxPathBytes = 1024;
 
-// Source: ports/wasm/errs.js in the npm package circom.
+// The error codes of runtime.error. Source: ports/wasm/errs.js in the npm package circom.
 enum Check : std::uint8_t {
   stack_below_zero = 1,
   stack_reaches_data = 2,
@@ -50,7 +50,7 @@ AssertionLocations::AssertionLocations(base::ByteView wasm) {
 bool AssertionLocations::contains(std::string_view message) const {
   constexpr std::string_view kLine = " line: ";
   constexpr std::size_t kMaxDigits = 7;
-  // By text: this message is circom's.
+  // By text: circom composes this message, and gives no code for it.
   const std::size_t end = message.rfind(kLine);
   if (end == std::string_view::npos) return false;
   const std::string_view number = message.substr(end + kLine.size());

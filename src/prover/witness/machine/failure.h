@@ -12,6 +12,7 @@
 #include "base/result.h"
 #include "prover/witness/wasm/module.h"
 
+// Turns the failures that a witness program reports into errors without private values.
 namespace zkp::prover::witness {
 
 // The source locations that a program can print when an assertion fails, such as "Error in template
@@ -25,31 +26,32 @@ class AssertionLocations {
   [[nodiscard]] bool contains(std::string_view message) const;
 
  private:
-  std::vector<std::string> locations_;  // sorted
+  std::vector<std::string> locations_;  // The locations, in sorted order.
 };
 
-// The error for a call of runtime.exceptionHandler, after the program has printed `messages`.
+// Returns the error for a call of runtime.exceptionHandler after the program printed `messages`.
 base::Error error_of_exception(std::uint32_t code, std::span<const std::string> messages,
                                const AssertionLocations& locations);
 
-// A program of circom 0.5 calls runtime.error for each check that fails, and can go on afterwards.
-// snarkjs switches most checks off, so published circuits may fail some that do no harm.
+// Decides which failed checks end a circom 0.5 program. Such a program calls runtime.error for each
+// failed check, and can continue afterwards. snarkjs disables most checks, so published circuits
+// may fail harmless ones.
 class FailedChecks {
  public:
-  // Notes a call with this code, and returns whether the calculation ends.
+  // Records a call of runtime.error with this code, and returns whether the calculation must end.
   bool is_fatal(std::uint32_t code);
 
  private:
-  // Then a constraint can fail although the witness will satisfy it.
+  // After such a read, a constraint can fail although the final witness will satisfy it.
   bool has_read_unassigned_signal_ = false;
 };
 
-// "FILE:LINE:COLUMN" if the call of runtime.error is for a constraint or an assertion.
+// Returns "FILE:LINE:COLUMN" if the call of runtime.error reports a constraint or an assertion.
 std::optional<std::string> location_of_check(const std::array<std::uint32_t, 3>& arguments,
                                              std::span<const DataSegment> data);
 
-// The error for a call of runtime.error. The source location comes from `data`, which is constant.
-// `arguments`: see Kind::call_import.
+// Returns the error for a call of runtime.error. The source location comes from `data`, which is
+// constant and so reveals no input. Kind::call_import describes `arguments`.
 base::Error error_of_check(const std::array<std::uint32_t, 3>& arguments,
                            std::span<const DataSegment> data);
 

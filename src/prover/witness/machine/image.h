@@ -12,20 +12,22 @@
 
 namespace zkp::prover::witness {
 
-// A witness program that is ready to run. Immutable.
+// A witness program that is parsed, translated and ready to run. It is immutable.
 struct Image : Interface {
   Code code;
-  std::vector<std::uint32_t> table;  // positions in code.functions, or Module::kNoFunction
+  // The targets of indirect calls: positions in code.functions, or Module::kNoFunction.
+  std::vector<std::uint32_t> table;
   std::vector<DataSegment> data;
-  std::uint32_t memory_pages = 0, max_memory_pages = 0;  // of Module::kPageBytes
+  std::uint32_t memory_pages = 0, max_memory_pages = 0;  // A page has Module::kPageBytes.
   AssertionLocations locations;
-  std::vector<std::string> function_names;  // by position; empty if the program has no names
+  // The name of each function in code.functions. It is empty if the program has no names.
+  std::vector<std::string> function_names;
 };
 
-// Errors: see read_module(), translate() and read_interface().
+// Parses a .wasm. Fails with the errors of read_module(), translate() and read_interface().
 base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits);
 
-// Zeros, as many as the program's memory has at first. They can grow with it.
+// Reserves zeroed pages for the program's initial memory. They can grow to its maximum size.
 base::Result<base::Pages> reserve_memory(const Image& image);
 
 }  // namespace zkp::prover::witness

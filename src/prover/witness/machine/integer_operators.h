@@ -8,12 +8,12 @@
 
 #include "base/bytes.h"
 
-// WebAssembly's operators on integers of 32 and 64 bits, by their opcodes. Integers of 32 bits are in
-// the lower half of a register; the upper half can have any value.
+// WebAssembly's operators on 32-bit and 64-bit integers, selected by opcode. A 32-bit integer is in
+// the lower half of a register, whose upper half can have any value.
 // Source: WebAssembly Core Specification 2.0, sections 4.3.2 and 5.4.
 namespace zkp::prover::witness {
 
-// The size in bytes that a load or store accesses.
+// Returns the number of bytes that a load or store accesses.
 constexpr std::size_t size_of_access(std::uint8_t opcode) {
   switch (opcode) {
     case 0x2c:  // i32.load8_s
@@ -61,13 +61,14 @@ inline std::uint64_t load(std::uint8_t opcode, const std::uint8_t* memory) {
 // REQUIRES: the memory has size_of_access(opcode) bytes.
 inline void store(std::uint8_t opcode, std::uint8_t* memory, std::uint64_t value) {
   if (opcode == 0x36) {
-    std::memcpy(memory, &value, sizeof(std::uint32_t));  // a constant size needs no call
+    std::memcpy(memory, &value, sizeof(std::uint32_t));  // A constant size avoids a call.
   } else {
     std::memcpy(memory, &value, size_of_access(opcode));
   }
 }
 
-// The 15 operators of both sizes, in the order of their opcodes.
+// Applies one of the 15 binary operators. `op` is the opcode minus that of `add`. Returns nothing
+// if the operator traps.
 template <class Unsigned, class Signed>
 std::optional<Unsigned> arithmetic(unsigned op, Unsigned a, Unsigned b) {
   constexpr unsigned kBits = std::numeric_limits<Unsigned>::digits;
@@ -111,7 +112,7 @@ std::optional<Unsigned> arithmetic(unsigned op, Unsigned a, Unsigned b) {
   }
 }
 
-// The 10 comparisons of both sizes, in the order of their opcodes.
+// Applies one of the 10 comparisons. `op` is the opcode minus that of `eq`.
 template <class Unsigned, class Signed>
 bool compare(unsigned op, Unsigned a, Unsigned b) {
   const auto signed_a = static_cast<Signed>(a);
@@ -140,7 +141,7 @@ bool compare(unsigned op, Unsigned a, Unsigned b) {
   }
 }
 
-// a `opcode` b, or nothing if the operator traps. b is ignored by operators with one operand.
+// Returns a `opcode` b, or nothing if the operator traps. Unary operators ignore `b`.
 inline std::optional<std::uint64_t> calculate_any(std::uint8_t opcode, std::uint64_t a,
                                                   std::uint64_t b) {
   const auto a32 = static_cast<std::uint32_t>(a);
@@ -191,7 +192,7 @@ inline std::optional<std::uint64_t> calculate_any(std::uint8_t opcode, std::uint
   }
 }
 
-// The same, and quicker for the operators with which programs find their signals.
+// Works like calculate_any(), with a fast path for the operators that compute signals' addresses.
 [[gnu::always_inline]] inline std::optional<std::uint64_t> calculate(std::uint8_t opcode,
                                                                      std::uint64_t a,
                                                                      std::uint64_t b) {

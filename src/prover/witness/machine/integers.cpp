@@ -8,7 +8,7 @@ namespace {
 using field::Fr;
 using field::Wide;
 
-constexpr Uint256 kHalf = [] {  // (r - 1) / 2
+constexpr Uint256 kHalf = [] {  // This is (r - 1) / 2.
   Uint256 half{};
   for (std::size_t i = 0; i < 4; ++i) {
     half[i] = Fr::kModulus[i] >> 1;
@@ -19,6 +19,7 @@ constexpr Uint256 kHalf = [] {  // (r - 1) / 2
 
 constexpr std::uint64_t kTopMask = ~std::uint64_t{0} >> (256 - kFieldBits);
 
+// One subtraction is enough, because 2^kFieldBits is less than 2 r for every prime.
 Uint256 mask_and_reduce(Uint256 value) {
   value[3] &= kTopMask;
   return field::reduce_once(value, Fr::kModulus);
@@ -37,7 +38,6 @@ std::size_t limb_count(const Uint256& value) {
   return length;
 }
 
-// Division by one limb, from the top.
 Division divide_by_limb(const Uint256& a, std::uint64_t b) {
   Division result;
   std::uint64_t remainder = 0;
@@ -50,8 +50,8 @@ Division divide_by_limb(const Uint256& a, std::uint64_t b) {
   return result;
 }
 
-// Knuth, The Art of Computer Programming, volume 2, algorithm 4.3.1 D, with digits of 64 bits.
-// REQUIRES: b has at least two limbs.
+// Source: Knuth, The Art of Computer Programming, volume 2, algorithm 4.3.1 D, with 64-bit digits.
+// REQUIRES: `b` has at least two significant limbs.
 Division divide_long(const Uint256& a, const Uint256& b) {
   const std::size_t n = limb_count(b);
   const auto shift = static_cast<unsigned>(std::countl_zero(b[n - 1]));
@@ -66,7 +66,7 @@ Division divide_long(const Uint256& a, const Uint256& b) {
 
   Division result;
   for (std::size_t j = 5 - n; j-- > 0;) {
-    // Estimates the digit from the two highest ones; it is at most 2 too large.
+    // Estimates the quotient's digit from the two highest digits. It is at most 2 too large.
     const Wide top = Wide{u[j + n]} << 64 | u[j + n - 1];
     Wide digit = top / v[n - 1];
     Wide rest = top % v[n - 1];
@@ -83,7 +83,7 @@ Division divide_long(const Uint256& a, const Uint256& b) {
       u[i + j] = field::subtract_borrow(u[i + j], static_cast<std::uint64_t>(product), borrow);
     }
     u[j + n] = field::subtract_borrow(u[j + n], carry, borrow);
-    if (borrow != 0) {  // the digit was 1 too large
+    if (borrow != 0) {  // The digit was 1 too large.
       --digit;
       carry = 0;
       for (std::size_t i = 0; i < n; ++i) u[i + j] = field::add_carry(u[i + j], v[i], carry);
@@ -114,7 +114,7 @@ Division divide(const Uint256& a, const Uint256& b) {
 }
 
 Uint256 bit_and(const Uint256& a, const Uint256& b) {
-  return map_limbs(a, b, [](auto x, auto y) { return x & y; });  // not above a
+  return map_limbs(a, b, [](auto x, auto y) { return x & y; });  // The result is at most a.
 }
 Uint256 bit_or(const Uint256& a, const Uint256& b) {
   return mask_and_reduce(map_limbs(a, b, [](auto x, auto y) { return x | y; }));

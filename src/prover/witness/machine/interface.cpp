@@ -39,7 +39,7 @@ base::Result<std::uint32_t> exported_function(const Module& module, std::string_
   return function - static_cast<std::uint32_t>(module.imports.size());
 }
 
-// Returns an item of the array at this address, before the program runs.
+// Returns an item of the array at this address in the program's initial memory.
 template <class T = std::uint32_t>
 T initial_value(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
   constexpr std::uint32_t kBytes = sizeof(T);
@@ -50,7 +50,7 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
   const base::Bytes prime =
       initial_bytes(module.data, address, std::min(size_bytes, kMaxPrimeBytes));
   if (prime.size() == sizeof(Uint256)) {
-    // A stand-in, for a circuit whose clients send witnesses, need not have a prime.
+    // A placeholder program, for a circuit whose clients send witnesses, need not have a prime.
     const auto limbs = base::load_le<Uint256>(prime.data());
     if (limbs == field::Fr::kModulus || limbs == Uint256{}) return {};
   }
@@ -60,7 +60,7 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
       .with(base::Reason::unsupported_curve);
 }
 
-// Returns the signals if there is room for them, and for the table of their wires.
+// Returns the signals if they and the table of labels fit into the program's memory.
 std::optional<SignalMemory> validate_signal_memory(const SignalMemory& signals,
                                                    const Module& module,
                                                    std::uint32_t witness_size) {
@@ -85,7 +85,7 @@ struct Counter {
   std::uint32_t address, value;
 };
 
-// Setting the counter is the first thing that `init` does.
+// Finds the counter of missing input values. The first store of `init` sets it.
 std::optional<Counter> find_counter(const Code& code, const Function& init) {
   const auto body = std::span(code.instructions).subspan(init.start, init.end - init.start);
   const auto store = std::ranges::find(body, Kind::store, &Instruction::kind);
@@ -96,7 +96,7 @@ std::optional<Counter> find_counter(const Code& code, const Function& init) {
                  static_cast<std::uint32_t>(store->offsets[1])};
 }
 
-// `init` sets the word after the signals to the address that follows it.
+// Finds the end of the signals: `init` stores into the next word that word's own address plus 4.
 std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
                                          const Counter& counter, const Interface& found) {
   SignalMemory signals{.labels_address = counter.address + 4 * (1 + found.input_count)};
@@ -116,7 +116,7 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
   return std::nullopt;
 }
 
-// Signals begin with 1, the outputs, and the inputs.
+// Returns whether the first wires are the first signals: the constant 1, outputs and all inputs.
 bool begins_with_all_inputs(const Module& module, const Counter& counter, const Interface& found) {
   const std::uint64_t count = found.inputs.end_of_numbers();
   if (!found.inputs.are_known() || count > found.witness_size || 4 * count > kMaxTableBytes) {
@@ -153,7 +153,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
   found.logs_texts = std::ranges::count(module.imports, Import::write_buffer_message) != 0;
 
   const auto counter = find_counter(code, code.functions[found.init]);
-  if (counter && !module.exports.contains("getInputSize")) {  // It is older than circom 2.0.2.
+  if (counter && !module.exports.contains("getInputSize")) {  // Before circom 2.0.2, it is missing.
     found.input_count = counter->value;
   } else {
     ZKP_TRY(found.input_count, exported_constant(module, "getInputSize"));
@@ -207,7 +207,7 @@ std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& he
   return inputs;
 }
 
-// The exported getSignalOffset32 stands between them.
+// Returns whether the lookup functions are in their usual positions, around getSignalOffset32.
 bool has_lookups_in_place(const Module& module, const Code& code) {
   const auto between = exported_function(module, "getSignalOffset32", {4, false});
   if (!between.ok() || *between != Lookups::kSignal + 1) return false;
@@ -217,14 +217,15 @@ bool has_lookups_in_place(const Module& module, const Code& code) {
   return true;
 }
 
-// Signals are numbered as they are declared. Wires begin with 1, the outputs, and the inputs.
+// Sets the wire and the position of each input. Signals are numbered in order of declaration, but
+// wires begin with the constant 1, the outputs and the inputs.
 void order_by_wires(const Module& module, const Header& header,
                     std::vector<DeclaredInput>& inputs) {
   const base::Bytes wires =
       initial_bytes(module.data, header.signals_of_wires,
                     std::min(4 * (1 + header.output_count + header.input_count), kMaxTableBytes));
   std::ranges::sort(inputs, {}, &DeclaredInput::signal);
-  // `run` counts the wires with consecutive signals, from the end.
+  // Going backwards, `run` counts the wires that have consecutive signals.
   std::uint32_t run = 0, next = 0;
   for (auto wire = static_cast<std::uint32_t>(wires.size() / 4); wire-- > 0;) {
     const auto signal = base::load_le<std::uint32_t>(&wires[4 * wire]);

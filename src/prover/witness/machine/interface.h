@@ -12,12 +12,12 @@
 
 namespace zkp::prover::witness {
 
-// Where a program keeps its signals: an Element for each, also for those that are no wire. They are in
-// the order of their labels, which are the first numbers in the lines of a .sym file.
+// The location of a program's signals in its memory. Each signal has an Element, even if circom has
+// optimized its wire away. The order is that of the labels, the first column of a .sym file.
 struct SignalMemory {
   std::uint32_t address = 0;
-  std::uint32_t count = 0;           // It includes the constant 1.
-  std::uint32_t labels_address = 0;  // A table there has the label of each wire.
+  std::uint32_t count = 0;           // The number of signals, including the constant 1.
+  std::uint32_t labels_address = 0;  // The address of a table with the label of each wire.
 
   [[nodiscard]] std::uint32_t address_of(std::uint32_t label) const {
     return address + label * std::uint32_t{Element::kBytes};
@@ -28,32 +28,34 @@ struct SignalMemory {
   }
 };
 
-// How a program takes its inputs and returns its witness. The caller puts a value into the buffer,
-// and calls set_input. The program calculates all signals when it gets the last value.
+// Describes how a program takes its inputs and returns its witness. The caller puts each value into
+// a buffer and calls set_input. The program calculates all signals when it gets the last value.
 //
-//                circom 2                                  circom 0.5
-//   set_input    (high and low half of the hash, index)    (0, 0, signal, address of an Element)
-//   get_witness  (wire) puts the value into the buffer     (wire) returns the address of an Element
+//                 circom 2                                 circom 0.5
+//   set_input    (high and low half of the hash, index)   (0, 0, signal, address of an Element)
+//   get_witness  (wire) puts the value into the buffer    (wire) returns the address of an Element
 struct Interface {
   Compiler compiler = Compiler::circom_2;
   // These are positions in Code::functions.
   std::uint32_t init = 0, set_input = 0, get_witness = 0;
-  std::optional<std::uint32_t> input_size;         // Programs have it from circom 2.0.4 on.
-  std::optional<std::uint32_t> message_character;  // Programs have it from circom 2 on.
-  // Before circom 2.0.7, a program logs only numbers, and each is a line.
+  std::optional<std::uint32_t> input_size;         // This function exists since circom 2.0.4.
+  std::optional<std::uint32_t> message_character;  // This function exists since circom 2.
+  // Before circom 2.0.7, a program logs only numbers, each on its own line.
   bool logs_texts = false;
-  std::uint32_t buffer_address = 0;  // The buffer has four limbs, or an Element for circom 0.5.
-  std::uint32_t witness_size = 0;    // It counts the wires, including the constant 1.
-  std::uint32_t input_count = 0;     // It counts the values of all input signals.
-  DeclaredInputs inputs;             // They are always known for circom 0.5.
-  bool inputs_are_wires = false;  // circom has removed none, and DeclaredInput::number is the wire
-  // A program of circom 0.5 has them, unless its functions were rearranged.
+  std::uint32_t buffer_address = 0;  // The buffer holds four limbs, or an Element for circom 0.5.
+  std::uint32_t witness_size = 0;    // The number of wires, including the constant 1.
+  std::uint32_t input_count = 0;     // The number of values of all input signals.
+  DeclaredInputs inputs;             // The inputs are always known for circom 0.5.
+  // Whether circom has kept a wire for every input, so that DeclaredInput::number is that wire.
+  bool inputs_are_wires = false;
+  // Only circom 0.5 has lookups, and they are unset if the program's functions were rearranged.
   std::optional<Lookups> lookups;
-  // They are absent if the program has another layout than circom gives it.
+  // The signals are unset if the program does not have circom's usual memory layout.
   std::optional<SignalMemory> signals;
 };
 
-// Does not run the program. It fails with invalid_argument if it is not from circom, or has another field.
+// Finds the interface without running the program. Fails with invalid_argument if the module does
+// not come from circom, or was compiled for another prime.
 base::Result<Interface> read_interface(const Module& module, const Code& code,
                                        const ModuleLimits& limits);
 

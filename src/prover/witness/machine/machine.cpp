@@ -58,7 +58,7 @@ base::Result<Machine> Machine::start(const Image& image, const MachineOptions& o
 base::Result<std::uint32_t> Machine::call(std::uint32_t function,
                                           std::initializer_list<std::uint32_t> arguments) {
   ZKP_ASSERT(image_->code.functions[function].type.parameters == arguments.size());
-  ZKP_CHECK(check_limits());  // Many short calls take long, too.
+  ZKP_CHECK(check_limits());  // Many short calls must not escape the timeout.
   auto* registers = reinterpret_cast<std::uint64_t*>(registers_.data());
   std::ranges::copy(arguments, registers + 1);
   ZKP_TRY(const std::uint64_t result, (this->*run_)(function, registers));
@@ -83,7 +83,7 @@ base::Status Machine::check_limits() const {
       fmt::format("the circuit's program did not finish within {} ms", options_->time.count())};
 }
 
-// The arguments are in registers 1 and following.
+// Interprets a function whose arguments are in registers[1], registers[2] and so on.
 template <bool kIsObserved>
 base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* const registers) {
   const Code& code = image_->code;
@@ -92,7 +92,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     std::uint64_t* registers;
   };
   std::vector<Caller> callers;
-  std::size_t depth = 0;  // This many callers wait.
+  std::size_t depth = 0;  // The number of entries of `callers` that are in use.
   std::int64_t budget = kInstructionsBetweenChecks;
   std::uint8_t* memory = memory_.data();
   std::uint64_t* r = registers;
@@ -100,7 +100,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
       reinterpret_cast<std::uint64_t*>(registers_.data()) + kMaxRegisters;
   const Instruction* next = nullptr;
 
-  // Returns whether there is room for the function's registers.
+  // Starts a call. Returns false if there is no room for the function's registers.
   const auto enter = [&](std::uint32_t entered,
                          std::uint16_t first_register) __attribute__((always_inline)) {
     if (depth == callers.size()) callers.resize(2 * depth + 4);
@@ -331,7 +331,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
   return {};
 }
 
-// The program returns its message character by character.
+// Reads the program's current message, which the program returns character by character.
 base::Result<std::string> Machine::read_message(std::uint64_t* registers) {
   std::string text;
   if (!image_->message_character) return text;

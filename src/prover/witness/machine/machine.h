@@ -20,36 +20,34 @@ namespace zkp::prover::witness {
 struct MachineOptions {
   std::chrono::milliseconds time;
   std::stop_token stop = {};
-  // It is called with each line that the circuit logs with log(). Lines may contain private inputs.
+  // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
   std::function<void(std::string_view line)> log = {};
 };
 
-// Runs a program's functions. Each machine has its own memory, which begins as in the .wasm.
-//
-// Programs are not trusted: every access to memory is checked, and time, memory and the depth of
-// calls are limited.
+// The interpreter that runs a witness program's functions. Each machine has its own memory, which
+// is initialized from the .wasm. Programs are not trusted: every memory access is checked, and
+// time, memory and the depth of calls are limited.
 class Machine {
  public:
   // REQUIRES: `image` and `options` outlive the machine.
   static base::Result<Machine> start(const Image& image, const MachineOptions& options);
 
-  // Runs a function to its end, and returns its result, or 0 if it has none.
-  //   invalid_argument, failed_precondition, too_large: the program refused its inputs, or an
-  //     assertion of the circuit failed: see failure.h
-  //   deadline_exceeded, cancelled   because of the options
-  //   too_large                      the calls are nested too deeply
-  //   internal                       the program trapped
-  // REQUIRES: the function has this number of parameters.
+  // Runs a function to its end, and returns its result, or 0 if it has none. The errors are:
+  //   invalid_argument, failed_precondition  an input or an assertion is wrong (failure.h)
+  //   deadline_exceeded, cancelled           the options' timeout or stop token ended the run
+  //   too_large                              the program ran out of memory or stack
+  //   internal                               the program trapped
+  // REQUIRES: the function has as many parameters as there are arguments.
   base::Result<std::uint32_t> call(std::uint32_t function,
                                    std::initializer_list<std::uint32_t> arguments);
 
-  // Shows all later calls to the observer. REQUIRES: it outlives the machine.
+  // Reports all later execution to the observer. REQUIRES: the observer outlives the machine.
   void set_observer(Observer& observer);
 
   [[nodiscard]] base::ByteView memory() const {
     return {memory_.data(), static_cast<std::size_t>(memory_bytes_)};
   }
-  // These read and write the program's memory. T is Limbs or Element.
+  // These read and write the program's memory. T is Uint256 or Element.
   template <class T>
   base::Result<T> read(std::uint32_t address) const {
     ZKP_CHECK(check_access(address, sizeof(T)));
@@ -66,7 +64,7 @@ class Machine {
   Machine(const Image& image, const MachineOptions& options, base::Pages memory,
           base::Pages registers);
 
-  // The interpreter is compiled twice, so that an ordinary calculation does not look for an observer.
+  // The loop is compiled twice, so that an ordinary calculation does not check for an observer.
   template <bool kIsObserved>
   base::Result<std::uint64_t> run(std::uint32_t function, std::uint64_t* registers);
   base::Status check_limits() const;
@@ -83,8 +81,8 @@ class Machine {
   base::Pages memory_;
   base::Pages registers_;
   std::uint64_t memory_bytes_;
-  std::vector<std::string> messages_;  // The program printed these before it failed.
-  std::string line_;                   // It has logged this much of the current line.
+  std::vector<std::string> messages_;  // The error messages that the program has printed.
+  std::string line_;                   // The part of the current log line that is complete.
   FailedChecks failed_checks_;
   bool in_import_ = false;
   Observer* observer_ = nullptr;

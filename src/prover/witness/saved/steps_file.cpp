@@ -67,7 +67,7 @@ base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::pat
   base::ArrayReader arrays(content);
   auto steps = read_steps(arrays);
   if (!steps || !arrays.is_complete()) return damaged;
-  base::touch(path);  // the time decides what trim_steps() removes first
+  base::touch(path);  // trim_steps() evicts files in the order of this time.
   return steps;
 }
 

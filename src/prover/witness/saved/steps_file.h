@@ -8,18 +8,19 @@
 #include "base/result.h"
 #include "prover/witness/unrolled/steps.h"
 
-// Unrolled programs on disk. Only for files that this machine wrote itself: their checksum finds damage,
-// not manipulation.
+// A cache of unrolled programs on disk. Use it only for files that this machine wrote itself: their
+// checksum detects damage, but not tampering.
 namespace zkp::prover::witness {
 
-// Saves the steps of the program with this digest of its .wasm. Errors: see base/os/file.h.
+// Saves the steps of the program whose .wasm has this digest. Fails like base::write_file().
 base::Status save_steps(const std::filesystem::path& folder, const base::Sha256Digest& program,
                         const Steps& steps);
 
-// Removes the files that were not used for the longest time, until the others have at most this size.
+// Evicts the least recently used files until the remaining ones take at most `max_bytes`.
 void trim_steps(const std::filesystem::path& folder, std::uint64_t max_bytes);
 
-// not_found if there are none; data_loss if the file is damaged or of another version of this code.
+// Loads a program's steps. Fails with not_found if there is no file, and with data_loss if the file
+// is damaged or has another version of the format.
 base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::path& folder,
                                                       const base::Sha256Digest& program);
 

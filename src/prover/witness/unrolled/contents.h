@@ -10,48 +10,48 @@
 #include "prover/witness/machine/element.h"
 #include "prover/witness/unrolled/paths.h"
 
-// What registers and memory contain while a program is unrolled. A place can have different contents
-// on different paths.
+// The symbolic contents of registers and memory while a program is unrolled. A register or memory
+// location can hold different values on different paths (see paths.h).
 namespace zkp::prover::witness {
 
 // An integer in a register or in memory.
 struct Integer {
   enum class Kind : std::uint8_t {
     known,
-    truth,      // whether a node is not 0
-    falsehood,  // whether a node is 0
-    choice,     // see Choice
+    truth,      // The integer is 1 if a node of the graph is not 0, and otherwise 0.
+    falsehood,  // The integer is 1 if a node of the graph is 0, and otherwise 0.
+    choice,     // The integer is a Choice.
     unknown,
   };
   Kind kind = Kind::known;
-  std::uint64_t value = 0;  // or the node, or the number of the choice
+  std::uint64_t value = 0;  // The known integer, the node, or the index of the Choice.
 
   friend bool operator==(const Integer&, const Integer&) = default;
 };
 
-// An integer that is `a` on a path, and `b` on the rest of `within`. For `c ? x : y`, circom 0.5
-// chooses between the addresses of x and y.
+// An integer that is `a` on `path`, and `b` on the rest of the path `within`. It is needed because
+// circom 0.5 compiles `c ? x : y` into a choice between the addresses of x and y.
 struct Choice {
   PathId path, within;
-  Integer a, b;        // known, or choices
-  std::uint32_t size;  // number of known integers in both
+  Integer a, b;        // Both are known integers or further choices.
+  std::uint32_t size;  // The number of known integers in `a` and `b` together.
 };
 
-// What a place contains on some path, and what it contains on others.
+// A value that was written to a location on one path. A location's versions form a linked list.
 template <class Value>
 struct Version {
   PathId path;
   Value value;
-  std::uint32_t older;  // another version, or 0: what the place contained first
+  std::uint32_t older;  // The index of the previous version, or 0 for the location's initial value.
 };
 
-// The versions of all places of one kind. A place has the number of its newest version.
+// The versions of all locations of one kind. A location stores the index of its newest version.
 template <class Value>
 class Versions {
  public:
   explicit Versions(const Paths& paths) : paths_(paths), versions_(1) {}
 
-  // Drops versions that `path` overwrites, and adds a new one.
+  // Adds a version, unlinks the latest versions that it overwrites, and returns its index.
   std::uint32_t add(std::uint32_t newest, PathId path, const Value& value) {
     while (newest != 0 && paths_.implies(versions_[newest].path, path)) {
       newest = versions_[newest].older;
@@ -60,8 +60,8 @@ class Versions {
     return static_cast<std::uint32_t>(versions_.size() - 1);
   }
 
-  // The content on `path`. `first` returns what the place contained first, and `choose(path, a, b)`
-  // the choice of a on this path and b elsewhere.
+  // Returns a location's value on `path`. The callback `first` returns the initial value, and
+  // `choose(path, a, b)` returns a value that is `a` on that path and `b` elsewhere.
   template <class First, class Choose>
   Value read(std::uint32_t newest, PathId path, const First& first, const Choose& choose) const {
     std::vector<std::pair<PathId, Value>> choices;
@@ -71,7 +71,8 @@ class Versions {
         const Version<Value>& version = versions_[newest];
         if (paths_.implies(path, version.path)) return version.value;
         if (paths_.are_disjoint(path, version.path)) continue;
-        if (paths_.is_covered(version.path, covered)) continue;  // overwritten
+        // Newer versions overwrite this one.
+        if (paths_.is_covered(version.path, covered)) continue;
         paths_.add(covered, version.path);
         if (paths_.is_covered(path, covered)) return version.value;
         choices.emplace_back(version.path, version.value);

@@ -18,7 +18,7 @@ std::optional<Range> small_range(Wide min, Wide max) {
   return Range{static_cast<std::int64_t>(min), static_cast<std::int64_t>(max)};
 }
 
-// The number that a field element stands for, if it is small.
+// Returns the signed number that a field element stands for, if that number is small.
 std::optional<std::int64_t> small_number(const Uint256& value) {
   const bool negative = is_negative(value);
   const Uint256 magnitude = negative ? negative_of(value) : value;
@@ -30,7 +30,7 @@ std::optional<std::int64_t> small_number(const Uint256& value) {
   return negative ? -number : number;
 }
 
-// n if value = 2^n.
+// Returns n if `value` is 2^n.
 std::optional<unsigned> power_of_two(const Uint256& value) {
   unsigned power = 0;
   unsigned ones = 0;
@@ -47,7 +47,7 @@ std::uint64_t hash_of(const Node& node) {
   std::uint64_t hash = std::uint64_t{node.a} << 32 | node.b;
   hash ^= std::uint64_t{node.c} << 16 ^ std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 60 ^
           std::uint64_t{static_cast<std::uint8_t>(node.op)} << 52;
-  hash *= 0x9e3779b97f4a7c15;  // 2^64 / golden ratio (Knuth, multiplicative hashing)
+  hash *= 0x9e3779b97f4a7c15;  // This is 2^64 / golden ratio (Knuth's multiplicative hashing).
   return hash ^ hash >> 29;
 }
 
@@ -183,7 +183,7 @@ NodeId Graph::operation(FieldOperator op, NodeId a, NodeId b) {
 }
 
 std::optional<NodeId> Graph::simplify(FieldOperator op, NodeId a, NodeId b) {
-  // Constants have an operand's place; which one depends on when they were made.
+  // Commutative operands are sorted by node, so a constant can be on either side.
   const NodeId other = constant_of(a) ? b : a;
   const NodeId fixed = constant_of(a) ? a : b;
   switch (op) {
@@ -309,7 +309,7 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
     case FieldOperator::shift_left:
     case FieldOperator::shift_right:
       if (is_constant(b, 0)) return a;
-      // So that the count of a shift is never negative.
+      // A negative count reverses the direction, so that constant counts are never negative.
       if (right && is_negative(*right)) {
         return operation(op == FieldOperator::shift_left ? FieldOperator::shift_right
                                                          : FieldOperator::shift_left,

@@ -9,16 +9,17 @@
 #include "prover/witness/machine/integers.h"
 #include "prover/witness/wasm/code.h"
 
+// The graph of the expressions by which a witness program calculates wires from its inputs.
 namespace zkp::prover::witness {
 
 using NodeId = std::uint32_t;
 
-// The expressions by which a program calculates field elements from its inputs. Equal expressions
-// are one node. Operands come before the nodes that use them.
+// One expression. Equal expressions are the same node. Operands come before the nodes that use
+// them. The comments give the node's value in terms of its members.
 struct Node {
   enum class Kind : std::uint8_t {
-    constant,   // number a of constants()
-    input,      // value a of all inputs
+    constant,   // Graph::constant_at(a)
+    input,      // the input value with index a
     operation,  // a `op` b
     select,     // c != 0 ? a : b
     bits,       // the b lowest bits of a >> c
@@ -30,8 +31,9 @@ struct Node {
   friend bool operator==(const Node&, const Node&) = default;
 };
 
-// The least and the largest value of a node, if they are small: |value| < 2^62. Field elements
-// above r / 2 count as negative.
+// The bounds of a node's value. A node has them only if it is "small", which means
+// value
+//  < 2^62. Field elements above r / 2 count as negative.
 struct Range {
   std::int64_t min = 0, max = 0;
 
@@ -40,15 +42,15 @@ struct Range {
 
 class Graph {
  public:
-  // REQUIRES: value < r.
+  // REQUIRES: `value` is less than r.
   NodeId constant(const Uint256& value);
   NodeId constant(std::uint64_t value) { return constant(Uint256{value, 0, 0, 0}); }
   NodeId input(std::uint32_t index);
-  // Simplifies the expression if it can. `b` is ignored if the operator has one operand.
-  // Operators that divide integers return 0 if b is 0.
+  // Returns the node for a `op` b, simplified if possible. Unary operators ignore `b`. Integer
+  // division and modulo give 0 if `b` is 0.
   NodeId operation(FieldOperator op, NodeId a, NodeId b);
   NodeId select(NodeId condition, NodeId a, NodeId b);
-  // 1 if the node is not 0, otherwise 0.
+  // Returns a node that is 1 if `node` is not 0, and otherwise 0.
   NodeId truth(NodeId node);
   NodeId opposite(NodeId node) { return operation(FieldOperator::logical_not, node, node); }
 
@@ -68,9 +70,9 @@ class Graph {
   NodeId bits(NodeId a, unsigned count, unsigned shift);
 
   std::vector<Node> nodes_;
-  std::vector<Range> ranges_;  // least > most if the values are not small
+  std::vector<Range> ranges_;  // The range of each node. A node that is not small has min > max.
   std::vector<Uint256> constants_;
-  std::vector<NodeId> buckets_;  // of a hash table: node + 1, or 0
+  std::vector<NodeId> buckets_;  // A hash table of the nodes. A bucket holds a node + 1, or 0.
 };
 
 }  // namespace zkp::prover::witness

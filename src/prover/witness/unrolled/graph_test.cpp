@@ -12,7 +12,7 @@
 namespace zkp::prover::witness {
 namespace {
 
-// Edge cases, so that operators get many equal, small and negative numbers.
+// These edge cases give the operators many equal, small and negative operands.
 const std::array<Uint256, 14> kValues = {{
     {0, 0, 0, 0},
     {1, 0, 0, 0},
@@ -30,7 +30,7 @@ const std::array<Uint256, 14> kValues = {{
     (-field::Fr::one()).to_standard(),
 }};
 
-// Random expressions, as nodes and as values.
+// Builds random expressions, both as nodes of a graph and as the values that they must have.
 class Expressions {
  public:
   explicit Expressions(unsigned seed) : random_(seed) {
@@ -120,7 +120,7 @@ TEST(Paths, AConditionIsDecidedOnce) {
   EXPECT_EQ(paths.simplified(with), Paths::kAlways);
 }
 
-// A hostile program can have a variable that it sets in many conditions.
+// A hostile program can set one variable under very many conditions.
 TEST(Paths, ComparingManyPathsCanBeStopped) {
   std::stop_source stop;
   Graph graph;

@@ -6,13 +6,13 @@ namespace zkp::prover::witness {
 
 namespace {
 
-// The largest program that we know of, the header of an email, needs 40,000 paths of at most 120
+// The largest program that we know, which checks an email header, needs 40,000 paths of at most 120
 // conditions, and 20 million steps.
 constexpr std::size_t kMaxPaths = 4'000'000;
-constexpr std::uint64_t kMaxParts = 20'000'000;  // of joined paths
-constexpr std::uint32_t kMaxConditions = 5000;   // functions call themselves as often
+constexpr std::uint64_t kMaxParts = 20'000'000;  // This limits the parts of all joined paths.
+constexpr std::uint32_t kMaxConditions = 5000;   // This also limits the depth of recursion.
 constexpr std::uint64_t kMaxSteps = 10'000'000'000;
-constexpr std::size_t kMaxAnswers = 10'000'000;  // of about 50 bytes
+constexpr std::size_t kMaxAnswers = 10'000'000;  // A cached answer takes about 50 bytes.
 constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
 
 }  // namespace
@@ -67,7 +67,7 @@ void Paths::add(std::vector<PathId>& parts, PathId path) const {
     return;
   }
   path = simplified(path);
-  // Two halves make a whole.
+  // Two matching halves are replaced with their parent.
   while (is_half(path)) {
     const auto half = std::ranges::find(parts, other_half(path));
     if (half == parts.end()) break;
@@ -94,7 +94,7 @@ PathId Paths::join(PathId a, PathId b) {
   exhausted_ |= part_count_ > kMaxParts || paths_.size() > kMaxPaths;
   const auto joined = static_cast<PathId>(paths_.size());
   paths_.push_back({.parts = std::move(parts), .depth = depth + 1});
-  paths_.emplace_back();  // keeps halves at even numbers
+  paths_.emplace_back();  // This padding keeps the first half of each split at an even id.
   return joined;
 }
 
@@ -109,7 +109,7 @@ bool Paths::all_parts(Answers& answers, PathId joined, PathId other, const Test&
 
 bool Paths::implies(PathId path, PathId other) const {
   other = simplified(other);
-  // A path is newer than those that it is part of.
+  // A path has a higher id than the paths from which it was split.
   for (PathId at = path; count_work(); at = paths_[at].parent) {
     if (at == other || other == kAlways) return true;
     if (!paths_[at].parts.empty()) {
@@ -136,7 +136,7 @@ bool Paths::are_disjoint(PathId a, PathId b) const {
 }
 
 bool Paths::is_covered(PathId path, std::span<const PathId> parts) const {
-  std::unordered_map<PathId, bool> answers;  // for joined paths
+  std::unordered_map<PathId, bool> answers;  // This caches the results for joined paths.
   return is_covered(path, parts, answers);
 }
 

@@ -4,6 +4,7 @@
 #include "prover/witness/machine/integers.h"
 #include "prover/witness/unrolled/steps.h"
 
+// Implements run() of steps.h, which executes the steps of an unrolled program.
 namespace zkp::prover::witness {
 namespace {
 
@@ -14,7 +15,7 @@ constexpr unsigned kShiftMask = 63;
 std::int64_t as_signed(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 std::uint64_t as_unsigned(std::int64_t value) { return static_cast<std::uint64_t>(value); }
 
-// Only forged steps overflow.
+// Only forged steps can make a division overflow.
 bool can_divide(std::int64_t a, std::int64_t b) {
   return b != 0 && a != std::numeric_limits<std::int64_t>::min();
 }

@@ -3,8 +3,7 @@
 namespace zkp::prover::witness {
 namespace {
 
-// Change it whenever the meaning or the layout of a step changes, and with each corrected error in
-// this folder.
+// Increase this whenever a step's meaning or layout changes, or a bug in this folder is fixed.
 constexpr std::uint32_t kStepsVersion = 2;
 
 struct StepsHead {

@@ -5,12 +5,12 @@
 #include "base/arrays.h"
 #include "prover/witness/unrolled/steps.h"
 
-// Unrolled programs in caches.
+// Serializes unrolled programs for caches.
 namespace zkp::prover::witness {
 
 void write_steps(const Steps& steps, base::ArrayWriter& out);
 
-// Null unless the next arrays are valid steps of this version of the code.
+// Returns null unless the next arrays hold valid steps in the current version of the format.
 std::shared_ptr<const Steps> read_steps(base::ArrayReader& in);
 
 }  // namespace zkp::prover::witness

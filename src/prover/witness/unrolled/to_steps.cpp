@@ -4,10 +4,11 @@
 
 #include "prover/witness/unrolled/steps.h"
 
+// Compiles the graph of an unrolled program into steps (see steps.h), and validates steps.
 namespace zkp::prover::witness {
 namespace {
 
-// What a member of Step means.
+// Says what a member of Step refers to.
 enum class Use : std::uint8_t { nothing, small, wide, wire, number };
 struct Uses {
   Use to, a, b = Use::nothing, c = Use::nothing;
@@ -57,7 +58,7 @@ constexpr std::uint32_t kMaxPlaces = 1 << 22;
 constexpr std::uint32_t kConstant = 1 << 23;
 constexpr std::uint32_t kInput = 1 << 30;
 
-// Places for values that are needed later.
+// Allocates places for intermediate values, and reuses those that were released.
 class PlaceAllocator {
  public:
   std::uint32_t take() {
@@ -67,7 +68,7 @@ class PlaceAllocator {
     return place;
   }
   void release(std::uint32_t place) {
-    if ((place & (kConstant | kInput)) == 0) free_.push_back(place);  // not kNone either
+    if ((place & (kConstant | kInput)) == 0) free_.push_back(place);  // This also skips kNone.
   }
   [[nodiscard]] std::uint32_t count() const { return count_; }
 
@@ -76,6 +77,7 @@ class PlaceAllocator {
   std::uint32_t count_ = 0;
 };
 
+// Visits the nodes that are used, in order, and emits the steps that calculate them.
 class Emitter {
  public:
   Emitter(const Unrolled& unrolled, std::span<const Signal> inputs)
@@ -90,7 +92,7 @@ class Emitter {
 
   base::Result<Steps> run() {
     count_uses();
-    // The wires and checks of each node.
+    // Each pair is a node and the wire that takes its value, or kNone for a check.
     std::vector<std::pair<NodeId, std::uint32_t>> ends;
     for (std::uint32_t wire = 0; wire < unrolled_.wires.size(); ++wire) {
       ends.emplace_back(unrolled_.wires[wire], wire);
@@ -115,13 +117,13 @@ class Emitter {
   }
 
  private:
-  // Where a node's value is, in each form that was needed.
+  // The remaining uses of a node, and the place of its value in each form that was needed so far.
   struct Value {
     std::uint32_t uses = 0;
     std::uint32_t small = kNone, standard = kNone, montgomery = kNone;
   };
 
-  // --- uses ---------------------------------------------------------------------------------------
+  // --- uses --------------------------------------------------------------------------------------
 
   template <class Visit>
   void visit_operands(const Node& node, const Visit& visit) const {
@@ -161,7 +163,7 @@ class Emitter {
     wide_.release(value.montgomery);
   }
 
-  // --- forms --------------------------------------------------------------------------------------
+  // --- forms -------------------------------------------------------------------------------------
 
   struct Operands {
     std::uint32_t a = 0, b = 0, c = 0;
@@ -194,7 +196,8 @@ class Emitter {
     return kConstant | static_cast<std::uint32_t>(found->second);
   }
 
-  // REQUIRES: is_small(id)
+  // These three return the place of a node's value in one form, and emit a conversion if needed.
+  // REQUIRES: is_small(id) is true for small().
   std::uint32_t small(NodeId id) {
     Value& value = values_[id];
     if (value.small == kNone) {
@@ -239,7 +242,7 @@ class Emitter {
     }
     return value.montgomery;
   }
-  // Whether both are cheap to have in standard form.
+  // Returns whether both nodes are cheap to get in standard form.
   [[nodiscard]] bool prefer_standard(NodeId a, NodeId b) const {
     const auto is_standard = [&](NodeId id) {
       const Value& value = values_[id];
@@ -248,10 +251,10 @@ class Emitter {
     return is_standard(a) && is_standard(b);
   }
 
-  // --- steps --------------------------------------------------------------------------------------
+  // --- steps -------------------------------------------------------------------------------------
 
-  // Adds a step whose result is the node's value. Its operands' places are free before, so the
-  // result can take one of them.
+  // Emits the step that calculates a node. The operands' places are released first, so that the
+  // result can reuse one of them.
   void produce_small(NodeId id, StepKind kind, const Operands& operands) {
     release_operands(id);
     values_[id].small = small_.take();
@@ -270,7 +273,7 @@ class Emitter {
   void release_operands(NodeId id) {
     visit_operands(nodes_[id], [&](NodeId operand) { release(operand); });
   }
-  // 1 - the small value
+  // Replaces the node's small value, which is 0 or 1, with its opposite.
   void invert_truth(NodeId id) {
     const std::uint32_t place = values_[id].small;
     add(StepKind::bit_xor, place, {.a = place, .b = small_constant(1)});
@@ -432,7 +435,7 @@ class Emitter {
     invert_truth(id);
   }
 
-  // Uses a value for a wire or, if that is kNone, for a check.
+  // Emits the step that writes a node to a wire or, if `wire` is kNone, checks it.
   void finish(NodeId id, std::uint32_t wire) {
     const Value& value = values_[id];
     if (wire == kNone) {
@@ -446,9 +449,9 @@ class Emitter {
     }
   }
 
-  // --- places -------------------------------------------------------------------------------------
+  // --- places ------------------------------------------------------------------------------------
 
-  // First the inputs, then constants, then the others.
+  // Assigns the final places: the inputs come first, then the constants, then all other values.
   void number_places() {
     const auto small_constants = static_cast<std::uint32_t>(steps_.small_constants.size());
     const auto wide_constants = static_cast<std::uint32_t>(steps_.wide_constants.size());
@@ -486,7 +489,7 @@ class Emitter {
 bool Steps::is_valid() const {
   std::uint64_t input_count = 0;
   for (const Signal& signal : inputs) {
-    if (signal.size > wide_places) return false;  // so the sum cannot overflow
+    if (signal.size > wide_places) return false;  // This keeps the sum from overflowing.
     input_count += signal.size;
   }
   if (small_constants.size() > small_places || input_count + wide_constants.size() > wide_places) {

@@ -17,8 +17,8 @@ using base::ErrorCode;
 constexpr std::size_t kMaxRegisters = 1 << 20;
 constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
 constexpr std::uint64_t kMaxMemoryBytes = std::uint64_t{1} << 30;
-constexpr std::size_t kMaxVersions = 10'000'000;  // of 24 or 32 bytes
-constexpr std::uint32_t kMaxAlternatives = 256;   // of a choice
+constexpr std::size_t kMaxVersions = 10'000'000;  // A version takes 24 or 32 bytes.
+constexpr std::uint32_t kMaxAlternatives = 256;   // This limits the size of a Choice.
 constexpr std::size_t kWordBytes = 4;
 
 Error cannot_unroll(std::string_view reason) {
@@ -27,12 +27,14 @@ Error cannot_unroll(std::string_view reason) {
 Error out_of_bounds() { return cannot_unroll("a memory access is out of bounds"); }
 Error unknown_index() { return cannot_unroll("an index or a size depends on an input"); }
 
-// A field element that a program reads: known, or a node.
+// A field element that a program reads or writes. It is either a known value or a node.
 struct Operand {
   std::optional<Element> known;
   NodeId node = 0;
 };
 
+// The symbolic interpreter. It executes one path at a time, and suspends the other half of each
+// branch until execution reaches the branch's target, where the two are joined again.
 class Unroller {
  public:
   Unroller(const Image& image, const UnrollLimits& limits, base::Pages memory, base::Pages marks)
@@ -75,19 +77,19 @@ class Unroller {
   }
 
  private:
-  // Inputs that take a path will continue at this position.
+  // A path that will continue at the instruction `position`.
   struct SuspendedPath {
     std::uint32_t position;
     PathId path;
   };
   struct Frame {
     std::uint32_t return_position;
-    std::size_t registers;                 // the first one
-    PathId entry_path;                     // the path on which the function was called
-    std::vector<SuspendedPath> suspended;  // the next position is last
+    std::size_t registers;                 // The index of the function's first register.
+    PathId entry_path;                     // The path on which the function was called.
+    std::vector<SuspendedPath> suspended;  // They are sorted, with the lowest position last.
   };
 
-  // --- the program's interface --------------------------------------------------------------------
+  // --- the program's interface -------------------------------------------------------------------
 
   base::Status set_input(const DeclaredInput& input, std::uint32_t index, std::uint32_t value) {
     if (image_.compiler == Compiler::circom_05) {
@@ -95,8 +97,8 @@ class Unroller {
       ZKP_CHECK(write_element(image_.buffer_address, operand_of(graph_.input(value))));
       return call(image_.set_input, {0, 0, input.signal + index, image_.buffer_address});
     }
-    // A program copies each input from its buffer to the signal, if it is not a small number. The
-    // node of the input then takes the place of the copy.
+    // A circom 2 program copies an input from its buffer to the signal, unless the input is a short
+    // number. So the buffer gets a long number, and step_field() replaces the copy with the node.
     constexpr Uint256 kLong = {0, 1, 0, 0};
     const std::uint64_t address = image_.buffer_address;
     if (address + sizeof(kLong) > memory_bytes_) return out_of_bounds();
@@ -108,7 +110,7 @@ class Unroller {
     return {};
   }
 
-  // Sets wire_.
+  // Sets `wire_` to the node of this wire.
   base::Status read_wire(std::uint32_t wire) {
     reading_wire_ = image_.compiler == Compiler::circom_2;
     ZKP_CHECK(call(image_.get_witness, {wire}));
@@ -124,7 +126,7 @@ class Unroller {
                image_.buffer_address;
   }
 
-  // --- execution ----------------------------------------------------------------------------------
+  // --- execution ---------------------------------------------------------------------------------
 
   base::Status call(std::uint32_t function, std::initializer_list<std::uint32_t> arguments) {
     frames_.clear();
@@ -185,7 +187,7 @@ class Unroller {
     suspended.insert(place, {position, path});
   }
 
-  // Continues with the inputs that wait at the first position.
+  // Continues with the suspended path that has the lowest position.
   base::Status resume() {
     while (!frames_.empty() && frames_.back().suspended.empty()) frames_.pop_back();
     if (frames_.empty()) return cannot_unroll("an assertion always fails");
@@ -196,7 +198,7 @@ class Unroller {
     return {};
   }
 
-  // The current path ends here: for its inputs, the program fails.
+  // Ends the current path, because the program fails for its inputs.
   base::Status abandon_path() {
     ZKP_CHECK(exclude(path_));
     return resume();
@@ -212,7 +214,7 @@ class Unroller {
 
   void jump(std::uint32_t target) {
     const std::vector<SuspendedPath>& suspended = frames_.back().suspended;
-    // Others are to catch up first.
+    // Suspended paths that are before the target must catch up first.
     if (!suspended.empty() && suspended.back().position < target && target >= next_) {
       suspend_path(target, path_);
       (void)resume();
@@ -221,7 +223,7 @@ class Unroller {
     next_ = target;
   }
 
-  // Jumps if the node is not 0, or if it is 0.
+  // Jumps on the half of the path where the node's truth equals `if_true`.
   base::Status branch(NodeId node, bool if_true, std::uint32_t target) {
     auto [with, without] = paths_.split(path_, node);
     if (!if_true) std::swap(with, without);
@@ -245,14 +247,14 @@ class Unroller {
     return {};
   }
 
-  // circom's loops begin with a jump to the instruction after the jump back.
+  // A loop of circom begins with a conditional exit, whose target follows the backward jump.
   [[nodiscard]] bool leaves_loop(std::uint32_t target) const {
     const Instruction& last = code_.instructions[target - 1];
     return last.kind == Kind::jump && static_cast<std::uint32_t>(last.offsets[2]) < next_;
   }
 
-  // Two numbers are rarely equal (Ball and Larus, Branch Prediction for Free, 1993). circuits use such
-  // loops to skip leading zeros.
+  // Guesses a loop's condition: two numbers are rarely equal (Ball and Larus, Branch Prediction for
+  // Free, 1993). Circuits use loops with such conditions to skip leading zeros.
   [[nodiscard]] std::optional<bool> likely_value(NodeId node) const {
     const Node& condition = graph_.nodes()[node];
     if (condition.kind != Node::Kind::operation) return std::nullopt;
@@ -270,10 +272,10 @@ class Unroller {
     }
   }
 
-  // --- registers ----------------------------------------------------------------------------------
+  // --- registers ---------------------------------------------------------------------------------
 
   Integer read_register(std::uint16_t reg) const {
-    // Register 0 is always 0. Its place may contain a result that the caller has on other paths.
+    // Register 0 is always 0. Its slot may hold a result that the caller has on other paths.
     if (reg == 0) return {};
     const std::size_t place = frames_.back().registers + reg;
     if (register_marks_[place] == 0) return {.value = registers_[place]};
@@ -293,7 +295,7 @@ class Unroller {
     }
   }
 
-  // Which one it is depends on inputs.
+  // Merges the values of two paths. If they differ, the result depends on inputs and is unknown.
   static Integer same_or_unknown(PathId /*path*/, const Integer& a, const Integer& b) {
     return a == b ? a : Integer{.kind = Integer::Kind::unknown};
   }
@@ -314,13 +316,13 @@ class Unroller {
     return static_cast<std::uint32_t>(integer.value);
   }
 
-  // --- memory -------------------------------------------------------------------------------------
+  // --- memory ------------------------------------------------------------------------------------
 
-  // Each word of the memory has a mark: 0 if its bytes are known on all paths; otherwise where its
-  // contents are. A field element has the mark of its first word.
-  static constexpr std::uint32_t kNode = 0x80000000;  // a node, on all paths
-  static constexpr std::uint32_t kElements =
-      0x40000000;  // a number in elements_, else in integers_
+  // Each word of the memory has a mark, and a field element uses that of its first word. The mark
+  // is 0 if the bytes are known on all paths. Otherwise it is the index of a version in integers_,
+  // unless one of the following bits is set.
+  static constexpr std::uint32_t kNode = 0x80000000;      // The mark is a node, valid on all paths.
+  static constexpr std::uint32_t kElements = 0x40000000;  // The mark is an index in elements_.
 
   std::uint32_t& mark_at(std::uint64_t address) const {
     return reinterpret_cast<std::uint32_t*>(marks_.data())[address / kWordBytes];
@@ -353,7 +355,7 @@ class Unroller {
     return Operand{.node = node};
   }
 
-  // The element at an address that is known or a choice, plus `offset`.
+  // Reads the element at `offset` bytes after an address that is known or a choice.
   base::Result<Operand> read_element(const Integer& address, std::uint32_t offset = 0) {
     if (address.kind == Integer::Kind::known) {
       return read_element(static_cast<std::uint32_t>(address.value) + offset);
@@ -394,7 +396,7 @@ class Unroller {
     return {.known = std::nullopt, .node = node};
   }
 
-  // a on `path`, otherwise b.
+  // Returns an integer that is `a` on `path`, and otherwise `b`.
   Integer choose(PathId path, const Integer& a, const Integer& b) {
     const auto size_of = [&](const Integer& integer) {
       if (integer.kind == Integer::Kind::choice) return choices_[base::to_size(integer.value)].size;
@@ -406,7 +408,7 @@ class Unroller {
     return {.kind = Integer::Kind::choice, .value = choices_.size() - 1};
   }
 
-  // Accesses of whole words can have different values on different paths.
+  // Loads an integer. Only aligned 32-bit words can have different values on different paths.
   base::Result<Integer> read_integer(std::uint8_t opcode, std::uint64_t address) {
     const std::size_t size = size_of_access(opcode);
     if (address + size > memory_bytes_) return out_of_bounds();
@@ -438,7 +440,7 @@ class Unroller {
       return {};
     }
     if (size != kWordBytes || address % kWordBytes != 0) {
-      // In a program without names, this is how the message of a failed assertion begins.
+      // In a program without function names, the message of a failed assertion begins this way.
       if (known && size == 1) return abandon_path();
       return cannot_unroll("it stores a part of a number that depends on an input");
     }
@@ -450,7 +452,7 @@ class Unroller {
     return {};
   }
 
-  // --- instructions -------------------------------------------------------------------------------
+  // --- instructions ------------------------------------------------------------------------------
 
   base::Status step() {
     const Instruction& i = code_.instructions[next_++];
@@ -530,7 +532,7 @@ class Unroller {
         return abandon_path();
       case Import::error: {
         ZKP_TRY(const std::uint32_t code, known_value(i, 0));
-        // What happens for some inputs must not switch off the checks for the others.
+        // A failed check on one path must not disable the checks on other paths.
         FailedChecks after = failed_checks_;
         if (after.is_fatal(code)) return abandon_path();
         if (path_ == Paths::kAlways) failed_checks_ = after;
@@ -625,8 +627,8 @@ class Unroller {
         }
         return {};
       }
-      default: {                                               // field_to_limbs
-        if (!reading_wire_ || frames_.size() != 1) return {};  // the value stays the same
+      default: {                                               // This is Kind::field_to_limbs.
+        if (!reading_wire_ || frames_.size() != 1) return {};  // The value stays the same.
         ZKP_TRY(const Operand operand, read_element(first));
         return finish_wire(operand);
       }
@@ -670,7 +672,7 @@ class Unroller {
     return write_element(to, operand_of(graph_.operation(op, node_of(a), node_b)));
   }
 
-  // Programs fail if they divide an integer by zero.
+  // Adds a check that the divisor is not 0 on the current path, because the program would trap.
   base::Status check_divisor(NodeId divisor) {
     const NodeId not_zero = graph_.truth(divisor);
     const NodeId here = paths_.condition(path_, Paths::kAlways);
@@ -694,7 +696,8 @@ class Unroller {
   base::Pages marks_;
   std::uint64_t memory_bytes_;
   std::vector<std::uint64_t> registers_;
-  std::vector<std::uint32_t> register_marks_;  // numbers in integers_; 0 if the register is known
+  // For each register, the index of its newest version in integers_, or 0 if its value is known.
+  std::vector<std::uint32_t> register_marks_;
   Versions<Integer> integers_{paths_};
   Versions<NodeId> elements_{paths_};
   std::vector<Choice> choices_;
@@ -703,13 +706,13 @@ class Unroller {
 
   std::vector<Frame> frames_;
   PathId path_ = Paths::kAlways;
-  std::uint32_t next_ = 0;  // position of the next instruction
-  Integer result_;          // of the last function that returned
+  std::uint32_t next_ = 0;  // The position of the next instruction.
+  Integer result_;          // The result of the last function that returned.
   std::uint64_t budget_ = kInstructionsBetweenChecks;
   std::uint64_t instructions_ = 0;
 
-  std::optional<std::uint32_t> setting_input_;  // until the program has copied it
-  bool reading_wire_ = false;                   // until the program has read it
+  std::optional<std::uint32_t> setting_input_;  // The input that the program has yet to copy.
+  bool reading_wire_ = false;  // Whether the program has yet to read the requested wire.
   NodeId wire_ = 0;
 };
 

@@ -9,40 +9,40 @@
 #include "prover/witness/machine/image.h"
 #include "prover/witness/unrolled/graph.h"
 
+// Unrolls a witness program: symbolic execution turns it into a graph of expressions.
 namespace zkp::prover::witness {
 
 // An input signal of a circuit.
 struct Signal {
-  std::uint64_t name_hash = 0;  // see circom/name_hash.h
-  std::uint64_t size = 0;       // number of values
+  std::uint64_t name_hash = 0;  // See circom/name_hash.h.
+  std::uint64_t size = 0;       // The number of values.
 
   friend bool operator==(const Signal&, const Signal&) = default;
 };
 
-// What a program does, without loops, calls and memory: expressions for all wires.
+// An expression for each wire of a program, without the program's loops, calls and memory.
 struct Unrolled {
   Graph graph;
   std::vector<NodeId> wires;
-  // Nodes that must not be 0. Otherwise, an assertion of the circuit fails for these inputs, or the
-  // program takes a way that is not in the graph; then only the program itself has the answer.
+  // Nodes that must not be 0. If one is 0, an assertion of the circuit fails, or the program takes
+  // a path that is not in the graph. Only the interpreter can handle such inputs.
   std::vector<NodeId> checks;
-  bool logs = false;  // for some inputs, the program calls log()
+  bool logs = false;  // Whether the program calls log() for some inputs.
 };
 
 struct UnrollLimits {
   std::uint64_t instructions = 2'000'000'000;
-  std::size_t nodes = 20'000'000;  // of about 50 bytes
+  std::size_t nodes = 20'000'000;  // A node takes about 50 bytes.
   std::stop_token stop = {};
 };
 
-// Runs a program once with unknown values of its input signals. Everything else is known, mostly also
-// addresses and how often loops run. Where a condition depends on an input, both ways are taken one after
-// the other, and what they wrote is selected by the condition.
-//   failed_precondition  the program does not allow it: the reason, such as an index that depends on an
-//                        input
+// Runs a program once with symbolic values for `inputs`, which lists all input signals in any
+// order. Everything else is known, which usually includes addresses and loop counts. If a condition
+// depends on an input, both branches run in turn, and the condition selects between the values that
+// they wrote. The errors are:
+//   failed_precondition  the program cannot be unrolled, as when an index depends on an input
 //   too_large            a limit was reached
 //   cancelled            limits.stop was requested
-// `inputs`: all input signals in any order.
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits);
 

@@ -8,9 +8,8 @@
 #include "base/bytes.h"
 #include "prover/witness/wasm/module.h"
 
-// The code that witness programs are translated to: instructions for registers instead of
-// WebAssembly's operand stack, in which each call of one of circom's field functions is a single
-// instruction.
+// The instruction set into which witness programs are translated. It uses registers instead of
+// WebAssembly's operand stack, and a call of one of circom's field functions is one instruction.
 namespace zkp::prover::witness {
 
 // circom's operators on field elements. Their functions are named Fr_add and so on.
@@ -35,7 +34,7 @@ enum class FieldOperator : std::uint8_t {
   greater,
   less_or_equal,
   greater_or_equal,
-  // With one operand:
+  // The remaining operators are unary.
   negate,
   invert,
   bit_not,
@@ -43,35 +42,37 @@ enum class FieldOperator : std::uint8_t {
 };
 constexpr bool is_unary(FieldOperator op) { return op >= FieldOperator::negate; }
 
-// Operands are a, b and c; `address` is the number of a byte in the program's memory.
+// The kinds of instructions. The comments call the three operands a, b and c, and `to` is the
+// register for the result.
 enum class Kind : std::uint8_t {
   move,         // to = a
   constant,     // to = the 64-bit number in the offsets of a (lower half) and b
   integer,      // to = a `detail` b, where detail is the opcode of WebAssembly's operator
   select,       // to = c != 0 ? a : b
-  load,         // to = memory at a + offset of c; detail is the opcode, which says how many bytes
-  store,        // memory at a + offset of c = b; the same
+  load,         // to = memory[a + offset of c], where detail is the opcode of the load
+  store,        // memory[a + offset of c] = b, where detail is the opcode of the store
   memory_size,  // to = the size in pages
-  memory_grow,  // to = the old size in pages, or -1; a is how many to add
-  // The offset of c is the position of an instruction.
+  memory_grow,  // to = the old size in pages, or -1, after adding a pages
+  // The target of a jump is the instruction whose position is the offset of c.
   jump,
-  jump_if,      // if a != 0
-  jump_unless,  // if a == 0
-  // The called function's registers begin with register `to` of the caller: first 0, then the
-  // arguments. The result replaces the 0.
-  call,           // detail unused; the offset of c is the function
-  call_indirect,  // a is the position in the table; the offset of c is the type
-  // detail is the Import; a, b and c are its arguments 0, 4 and 5; registers from `to` on are free
+  jump_if,      // This jumps if a != 0.
+  jump_unless,  // This jumps if a == 0.
+  // The callee's registers begin at the caller's register `to`. The first is the callee's register
+  // 0, which receives the result, and the arguments follow.
+  call,           // The offset of c is the function.
+  call_indirect,  // a is the position in the table, and the offset of c is the type.
+  // This calls the Import `detail`. a, b and c are its arguments 0, 4 and 5, the only ones that
+  // matter. Register `to` and all higher ones are free.
   call_import,
-  leave,  // returns a
+  leave,  // This returns a from the function.
   unreachable,
-  // On field elements. a, b and c are their addresses.
+  // The remaining kinds work on the field elements at the addresses a, b and c.
   field,             // a = b `detail` c, where detail is a FieldOperator
   field_copy,        // a = b
-  field_copy_many,   // c elements from b to a
+  field_copy_many,   // This copies c elements from b to a.
   field_is_true,     // to = a != 0
   field_to_integer,  // to = the lower 32 bits of a, which is negative above r / 2
-  field_to_limbs,    // stores a as its limbs in standard form; the value stays the same
+  field_to_limbs,    // This converts a to a long element in standard form.
 };
 
 struct Instruction {
@@ -84,17 +85,18 @@ struct Instruction {
 };
 
 struct Function {
-  std::uint32_t start = 0, end = 0;  // positions of its instructions
+  std::uint32_t start = 0, end = 0;  // The positions of its first instruction, and after its last.
   FunctionType type;
   std::uint32_t type_index = 0;
-  std::uint16_t locals = 0;       // including parameters; they begin with register 1
-  std::uint16_t registers = 0;    // including those of its calls' arguments
-  bool prepares_message = false;  // only writes a text for print_error_message or the log
+  std::uint16_t locals = 0;       // The locals include the parameters, and begin at register 1.
+  std::uint16_t registers = 0;    // This count includes the arguments of the function's calls.
+  bool prepares_message = false;  // Whether it only writes a text for an error or the log.
 };
 
 struct Code {
   std::vector<Instruction> instructions;
-  std::vector<Function> functions;  // that are not imported; function index minus imports
+  // Imports are left out, so a position is the index minus their number.
+  std::vector<Function> functions;
 };
 
 }  // namespace zkp::prover::witness

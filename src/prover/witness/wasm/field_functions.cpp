@@ -37,7 +37,7 @@ constexpr auto kFieldFunctions = std::to_array<FieldFunction>({
     {"Fr_toLongNormal", 39, Kind::field_to_limbs},
 });
 
-// The number of parameters of each function of the library.
+// The library's fingerprint: one digit for each function, which is its number of parameters.
 constexpr std::string_view kLibraryParameters =
     "211122233322324333223222212134421231211112113322333333333233222331333333333322332";
 

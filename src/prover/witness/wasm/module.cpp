@@ -15,16 +15,17 @@ using base::ByteView;
 
 constexpr std::array<std::uint8_t, 8> kStart = {0, 'a', 's', 'm', 1, 0, 0, 0};
 constexpr std::uint32_t kMaxPages = 65536;
-// circom 0.5 has its stack at the end of the memory that it gets. Only used pages take space.
+// circom 0.5 puts its stack at the end of whatever memory it gets. Only used pages take space.
 constexpr std::uint32_t kStackPages = 4096;
-// The limits of browsers (WebAssembly JavaScript Interface, "Implementation-defined Limits").
-constexpr std::uint32_t kMaxTableElements = 10'000'000;  // circom 0.5 has one for each component
+// Browsers have the same limits (WebAssembly JavaScript Interface, "Implementation-defined
+// Limits"). circom 0.5 needs a table element for each component.
+constexpr std::uint32_t kMaxTableElements = 10'000'000;
 constexpr std::uint32_t kMaxFunctions = 1'000'000;
-// Far above circom's programs.
+// These limits are far above what circom's programs need.
 constexpr std::uint32_t kMaxImports = 1000;
 constexpr std::uint32_t kMaxExports = 1000;
 constexpr std::uint32_t kMaxTypes = 10'000;
-constexpr std::uint32_t kMaxSegments = 1'000'000;  // of data
+constexpr std::uint32_t kMaxSegments = 1'000'000;
 
 enum Section : std::uint8_t {
   custom = 0,
@@ -82,7 +83,7 @@ base::Result<SizeLimits> read_limits(WasmReader& reader, std::string_view what) 
   return limits;
 }
 
-// The address of an element or data segment: a constant.
+// Reads the offset of an element segment or data segment, which must be a constant expression.
 std::optional<std::uint32_t> read_offset(WasmReader& reader) {
   constexpr std::uint8_t kConstant = 0x41, kEnd = 0x0b;
   if (reader.byte() != kConstant) return std::nullopt;
@@ -128,7 +129,7 @@ class ModuleReader {
 
  private:
   base::Status read_section(std::uint8_t id, ByteView content) {
-    // The position of a section in the file is not the order of the ids.
+    // Sections are ordered by id, except that the data count comes before the code.
     const int place = id == Section::data_count ? 2 * Section::code - 1 : 2 * id;
     if (id > Section::data_count) return invalid_module(fmt::format("unknown section {}", id));
     if (place <= last_place_) return invalid_module("its sections are out of order");
@@ -340,8 +341,8 @@ class ModuleReader {
     return {};
   }
 
-  // Source: WebAssembly Core Specification 2.0, appendix "Custom Sections". Names only make
-  // programs faster (see field_functions.h), so damaged ones are ignored.
+  // Source: WebAssembly Core Specification 2.0, appendix "Custom Sections". A program runs without
+  // its names (see field_functions.h), so damaged names are ignored.
   void read_names(ByteView section) {
     constexpr std::uint8_t kFunctionNames = 1;
     WasmReader reader(section);

@@ -11,14 +11,14 @@
 namespace zkp::prover::witness {
 namespace {
 
-// circom's functions have about 20 locals. They need a value on the operand stack for each term of a
-// sum, and a block for each `else if`.
+// circom's functions have about 20 locals. They need one value on the operand stack for each term
+// of a sum, and a block for each `else if`.
 constexpr std::uint32_t kMaxLocals = 10'000;
 constexpr std::uint32_t kMaxStack = 55'000;
 static_assert(kMaxLocals + kMaxStack + 2 < UINT16_MAX, "each of them has a register");
 constexpr std::size_t kMaxBlocks = 1'000'000;
-// Values further down on the operand stack are in their own registers, so that the work for an
-// instruction does not grow with the stack.
+// Only this many values at the top of the operand stack may be deferred (see Value), so that the
+// work for an instruction does not grow with the stack.
 constexpr std::size_t kMaxDeferred = 64;
 // A program of 6 MB has 142,000 instructions.
 constexpr std::size_t kMaxInstructions = 16'000'000;
@@ -53,7 +53,7 @@ enum Opcode : std::uint8_t {
   multiply_32 = 0x6c,
 };
 
-// Integer operators, by opcode. Source: WebAssembly Core Specification 2.0, section 5.4.
+// These classify integer opcodes. Source: WebAssembly Core Specification 2.0, section 5.4.
 constexpr bool is_load(std::uint8_t code) {
   return code == 0x28 || code == 0x29 || (code >= 0x2c && code <= 0x35);
 }
@@ -70,9 +70,9 @@ constexpr bool is_binary_integer(std::uint8_t code) {
          (code >= 0x6a && code <= 0x78) || (code >= 0x7c && code <= 0x8a);
 }
 
-// A value on WebAssembly's operand stack: the sum of a register and an offset. So constants, copies
-// of locals and additions of constants need no instructions. The register is 0, a local, or the
-// value's own: each position on the stack has a register.
+// A value on WebAssembly's operand stack, as the sum of a register and an offset. Each position on
+// the stack has its own register, but a value can be deferred: it then refers to register 0 or a
+// local, or has an offset. So constants, reading locals and adding constants cost no instruction.
 struct Value {
   std::uint16_t reg = 0;
   std::int32_t offset = 0;
@@ -95,7 +95,7 @@ class FunctionTranslator {
     const std::uint32_t groups = code_.u32();
     for (std::uint32_t group = 0; group < groups && !code_.failed(); ++group) {
       locals += code_.u32();
-      (void)code_.byte();  // their type
+      (void)code_.byte();  // This skips the type of the group.
     }
     if (locals > kMaxLocals) {
       return module_over_limit("a function's number of locals", locals, kMaxLocals);
@@ -134,24 +134,24 @@ class FunctionTranslator {
 
  private:
   struct Block {
-    std::uint8_t kind;  // Opcode: block, loop, if_ or else_
+    std::uint8_t kind;  // The Opcode block, loop, if_ or else_.
     bool has_result = false;
-    std::size_t height = 0;                 // of the operand stack outside of the block
-    std::uint32_t start = 0;                // of a loop
-    std::vector<std::uint32_t> exits = {};  // jumps to the end
-    std::uint32_t condition = 0;            // of an if_: the jump to else_ or the end
+    std::size_t height = 0;                 // The height of the operand stack at the block's start.
+    std::uint32_t start = 0;                // The position to which a loop jumps back.
+    std::vector<std::uint32_t> exits = {};  // The positions of the jumps to the block's end.
+    std::uint32_t condition = 0;            // The position of an if_'s jump to its else_ or end.
   };
 
   [[nodiscard]] std::uint32_t position() const { return static_cast<std::uint32_t>(out_.size()); }
   void emit(const Instruction& instruction) { out_.push_back(instruction); }
 
-  // The register of a position on the operand stack.
+  // Returns the register that belongs to a position on the operand stack.
   std::uint16_t register_of(std::size_t stack_position) {
     max_stack_ = std::max(max_stack_, stack_position);
     return static_cast<std::uint16_t>(1 + locals_ + stack_position);
   }
 
-  // If the block has no value, sets no_value_ and returns 0.
+  // If the current block has no value to pop, sets has_underflow_ and returns 0.
   Value pop() {
     if (stack_.size() <= blocks_.back().height) {
       has_underflow_ = true;
@@ -161,7 +161,7 @@ class FunctionTranslator {
     stack_.pop_back();
     return value;
   }
-  // Returns the register for the result of an instruction.
+  // Pushes the result of an instruction, and returns the register for that result.
   std::uint16_t push() {
     const std::uint16_t reg = register_of(stack_.size());
     stack_.push_back({reg, 0});
@@ -170,7 +170,7 @@ class FunctionTranslator {
   // Pushes the sum of an operand that was popped and a constant.
   void push(Value value) {
     const std::uint16_t own = register_of(stack_.size());
-    if (value.reg > locals_ && value.reg != own) {  // another position's register
+    if (value.reg > locals_ && value.reg != own) {  // The register belongs to another position.
       move(own, value);
       value = {own, 0};
     }
@@ -181,7 +181,7 @@ class FunctionTranslator {
     if (value.reg == to && value.offset == 0) return;
     emit({.kind = Kind::move, .to = to, .registers = {value.reg}, .offsets = {value.offset}});
   }
-  // The last instruction, if it has calculated this value that was popped. Otherwise null.
+  // Returns the last instruction if it calculated this popped value, and otherwise null.
   Instruction* source_of(const Value& value) {
     if (position() == last_target_ || value.reg <= locals_ || value.offset != 0) return nullptr;
     Instruction& last = out_.back();
@@ -189,7 +189,7 @@ class FunctionTranslator {
         last.kind == Kind::integer || last.kind == Kind::load || last.kind == Kind::constant;
     return calculates && last.to == value.reg ? &last : nullptr;
   }
-  // Moves a value that is not needed again.
+  // Moves a value that is not needed again, or redirects the instruction that calculated it.
   void move_last_use(std::uint16_t to, const Value& value) {
     if (Instruction* source = source_of(value)) {
       source->to = to;
@@ -197,7 +197,7 @@ class FunctionTranslator {
       move(to, value);
     }
   }
-  // Takes a condition, and returns a jump without a target.
+  // Pops a condition, and returns a conditional jump whose target is not set yet.
   Instruction pop_jump(bool if_true) {
     Value condition = pop();
     if (const Instruction* source = source_of(condition); source != nullptr &&
@@ -224,7 +224,7 @@ class FunctionTranslator {
     for (std::size_t i = first_deferred(); i < stack_.size(); ++i) materialize(i);
   }
 
-  // Code after an unconditional branch never runs.
+  // Skips an instruction of dead code, which follows an unconditional branch.
   base::Status skip(std::uint8_t opcode) {
     switch (opcode) {
       case Opcode::block:
@@ -369,7 +369,8 @@ class FunctionTranslator {
     }
     std::optional<Instruction> jump;
     if (opcode == Opcode::if_) jump = pop_jump(false);
-    materialize_all();  // so that the registers are the same on all paths to the end
+    // All branches to the block's end must find the values in the same registers.
+    materialize_all();
     if (jump) emit(*jump);
     last_target_ = position();
     blocks_.push_back({.kind = opcode,
@@ -416,7 +417,7 @@ class FunctionTranslator {
     return {};
   }
 
-  // Takes the result of an enclosing block, and moves it to where the block's end expects it.
+  // Pops the result of an enclosing block, and moves it to where the block's end expects it.
   void move_block_result(std::uint32_t depth) {
     const Value value = pop();
     move(register_of(blocks_[blocks_.size() - 1 - depth].height), value);
@@ -462,7 +463,7 @@ class FunctionTranslator {
     return {};
   }
 
-  // Optimisers make such tables from chains of conditions. This makes a chain again.
+  // Translates a branch table, which optimizers make from a chain of conditions, back into a chain.
   base::Status jump_by_table() {
     const std::uint32_t count = code_.u32();
     if (count > kMaxBlocks) return module_over_limit("a table of branches", count, kMaxBlocks);
@@ -489,7 +490,7 @@ class FunctionTranslator {
     }
     const Value value = pop();
     for (std::size_t i = first_deferred(); i < stack_.size(); ++i) {
-      if (stack_[i].reg == local) materialize(i);  // the old value is still needed
+      if (stack_[i].reg == local) materialize(i);  // The old value is still needed.
     }
     move_last_use(local, value);
     if (opcode == Opcode::local_tee) stack_.push_back({local, 0});
@@ -497,7 +498,7 @@ class FunctionTranslator {
   }
 
   base::Status load(std::uint8_t opcode) {
-    code_.skip_number();  // alignment
+    code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
     const Value address = pop();
     emit({.kind = Kind::load,
@@ -509,7 +510,7 @@ class FunctionTranslator {
   }
 
   base::Status store(std::uint8_t opcode) {
-    code_.skip_number();  // alignment
+    code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
     const Value value = pop();
     const Value address = pop();
@@ -580,12 +581,12 @@ class FunctionTranslator {
 
   base::Status call_from_table() {
     const std::uint32_t type = code_.u32();
-    (void)code_.u32();  // the table
+    (void)code_.u32();  // There is only one table.
     if (type >= module_.types.size()) {
       return invalid_module("it calls a function type that does not exist");
     }
     const Value position = pop();
-    // The arguments' registers may include that of the position.
+    // The arguments may overwrite the position's register, so the position moves above them.
     const std::uint16_t reg = register_of(stack_.size() + 1);
     move(reg, position);
     return call_with(module_.types[type], {.kind = Kind::call_indirect,
@@ -629,12 +630,12 @@ class FunctionTranslator {
   WasmReader code_{{}};
   std::uint16_t locals_ = 0;
   std::vector<Value> stack_;
-  bool has_underflow_ = false;  // a value was taken from the empty stack
+  bool has_underflow_ = false;  // Whether a value was popped from an empty stack.
   std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;
-  std::uint32_t last_target_ = 0;  // the last position that a jump or a call can lead to
+  std::uint32_t last_target_ = 0;  // The last position that a jump or a call can lead to.
   bool dead_ = false;
-  std::size_t dead_blocks_ = 0;  // that begin in dead code
+  std::size_t dead_blocks_ = 0;  // The number of open blocks that began in dead code.
 };
 
 }  // namespace
@@ -642,7 +643,7 @@ class FunctionTranslator {
 base::Result<Code> translate(const Module& module) {
   const std::vector<const FieldFunction*> field_functions = find_field_functions(module);
   Code code;
-  // Programs from circom have one instruction for 40 bytes.
+  // circom's programs have about one instruction for every 40 bytes.
   std::size_t bytes = 0;
   for (const base::ByteView body : module.bodies) bytes += body.size();
   code.instructions.reserve(bytes / 32);

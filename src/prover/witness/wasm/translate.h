@@ -6,12 +6,12 @@
 
 namespace zkp::prover::witness {
 
-// Translates a module's functions. circom's field functions become single instructions, if they
-// are recognised (see field_functions.h). Otherwise they are translated like the others.
-// Errors: invalid_argument for damaged code and for instructions that circom does not use;
-// too_large for functions with too many values.
+// Translates a module's functions into the instructions of code.h. Calls of circom's field
+// functions become single instructions if the functions are recognized (see field_functions.h).
+// Fails with invalid_argument for damaged code and for instructions that circom does not use, and
+// with too_large if a function exceeds a limit.
 //
-// Registers have no types, so some code that is not valid WebAssembly passes. It can do no harm: every
+// Registers have no types, so some invalid WebAssembly is accepted. It can do no harm: every
 // register and position in the result exists, and memory accesses are checked when they run.
 base::Result<Code> translate(const Module& module);
 
