@@ -38,11 +38,12 @@ Error calculation_error(const base::Bytes& wasm, std::string_view json,
   return witness.ok() ? kNone : witness.error();
 }
 
+Program weigh_program() { return Program::read(test_file("weigh.wasm")).value(); }
+
 // Checks the witness of weigh.wasm against that of snarkjs.
 void expect_good_witness() {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok()) << program.error().message;
-  const auto witness = calculate(*program, inputs_of(kWeighed));
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs_of(kWeighed));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
   EXPECT_THAT(formats::write_wtns(*witness).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
@@ -55,31 +56,28 @@ Error weigh_error(std::string_view json) {
 TEST(Program, CalculatesTheWitnessOfSnarkjs) { expect_good_witness(); }
 
 TEST(Program, ReportsItsSizes) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  EXPECT_EQ(program->witness_size(), 20U);
-  EXPECT_EQ(program->input_count(), 7U);
+  const Program program = weigh_program();
+  EXPECT_EQ(program.witness_size(), 20U);
+  EXPECT_EQ(program.input_count(), 7U);
 }
 
 TEST(Program, TheOrderOfTheInputsDoesNotMatter) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto one = calculate(*program, inputs_of(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
-  const auto other = calculate(*program, inputs_of(kWeighed));
+  const Program program = weigh_program();
+  const auto one = calculate(program, inputs_of(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
+  const auto other = calculate(program, inputs_of(kWeighed));
   ASSERT_TRUE(one.ok() && other.ok());
   EXPECT_TRUE(std::ranges::equal(one->reveal(), other->reveal()));
 }
 
 TEST(Program, RunsOnManyThreadsAtOnce) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
+  const Program program = weigh_program();
   std::vector<std::thread> threads;
   std::atomic<int> right = 0;
   for (std::uint64_t b = 0; b < 8; ++b) {
     threads.emplace_back([&, b] {
       Inputs inputs = inputs_of(R"({"a": [1, 2, 3, 4, 5, 6]})");
       inputs.push_back({"b", base::SecretVector<field::Uint256>({field::Uint256{b}})});
-      const auto witness = calculate(*program, inputs);
+      const auto witness = calculate(program, inputs);
       if (witness.ok() && witness->reveal()[2] == field::Uint256{b * (2 + 12 + 30)}) ++right;
     });
   }
@@ -88,10 +86,9 @@ TEST(Program, RunsOnManyThreadsAtOnce) {
 }
 
 TEST(Program, PassesOnTheCircuitsLog) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
+  const Program program = weigh_program();
   std::vector<std::string> lines;
-  const auto witness = calculate(*program, inputs_of(kWeighed),
+  const auto witness = calculate(program, inputs_of(kWeighed),
                                  {.log = [&](std::string_view line) { lines.emplace_back(line); }});
   ASSERT_TRUE(witness.ok());
   EXPECT_THAT(lines, ElementsAre("b is 7"));
@@ -132,9 +129,8 @@ TEST(Program, SaysHowManyInputsAreMissing) {
 TEST(Program, RefusesAnInputGivenTwice) {
   Inputs inputs = inputs_of(kWeighed);
   inputs.push_back({"b", base::SecretVector<field::Uint256>(1)});
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto witness = calculate(*program, inputs);
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs);
   ASSERT_FALSE(witness.ok());
   EXPECT_EQ(witness.error().message, "input b is given twice");
 }
@@ -260,9 +256,8 @@ TEST_F(Hostile, AnEndlessLoopEndsInTime) {
 
 // Otherwise, a program could run for any length of time by keeping each call short.
 TEST_F(Hostile, ShortCallsCountTowardsTheTimeout) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto witness = calculate(*program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
   ASSERT_FALSE(witness.ok());
   EXPECT_EQ(witness.error().code, ErrorCode::deadline_exceeded);
 }

@@ -43,6 +43,12 @@ Inputs pair_of(const Uint256& a, const Uint256& b) {
   return inputs;
 }
 
+Program unrolled_program(const std::string& file, const Inputs& inputs) {
+  Program program = Program::read(test_file(file)).value();
+  EXPECT_TRUE(program.unroll(signals_of(inputs)).ok());
+  return program;
+}
+
 void expect_outputs(const Program& program, const std::vector<Uint256>& row) {
   const auto witness = calculate(program, pair_of(row[0], row[1]));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
@@ -59,11 +65,8 @@ TEST(Operators, TheInterpreterCalculatesLikeSnarkjs) {
 }
 
 TEST(Operators, AnUnrolledProgramCalculatesLikeSnarkjs) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   const auto cases = operator_cases();
-  const std::vector<Signal> signals = signals_of(pair_of({}, {}));
-  const base::Status unrolled = program.unroll(signals);
-  ASSERT_TRUE(unrolled.ok()) << unrolled.error().message;
   for (const auto& row : cases) expect_outputs(program, row);
   const auto [steps, trust] = program.unrolled();
   ASSERT_EQ(trust, Trust::confirmed);
@@ -73,8 +76,7 @@ TEST(Operators, AnUnrolledProgramCalculatesLikeSnarkjs) {
 }
 
 TEST(Unroll, TheFirstWitnessIsComparedWithTheInterpreters) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   EXPECT_EQ(program.unrolled().trust, Trust::untested);
   ASSERT_TRUE(calculate(program, weighed()).ok());
   EXPECT_EQ(program.unrolled().trust, Trust::confirmed);
@@ -84,8 +86,7 @@ TEST(Unroll, TheFirstWitnessIsComparedWithTheInterpreters) {
 
 // Unrolling assumes that a = 77 is rare.
 TEST(Unroll, AnInputForWhichTheStepsAreNotEnoughIsInterpreted) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(pair_of({}, {}))).ok());
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   ASSERT_TRUE(calculate(program, pair_of({1}, {2})).ok());
   const auto witness = calculate(program, pair_of({77}, {2}));
   ASSERT_TRUE(witness.ok());
@@ -94,8 +95,7 @@ TEST(Unroll, AnInputForWhichTheStepsAreNotEnoughIsInterpreted) {
 }
 
 TEST(Unroll, OnlyAWitnessConfirmsOrRefutesTheSteps) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(pair_of({}, {}))).ok());
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   ASSERT_TRUE(calculate(program, pair_of({77}, {2})).ok());
   EXPECT_EQ(program.unrolled().trust, Trust::untested);
   ASSERT_TRUE(calculate(program, pair_of({1}, {2})).ok());
@@ -115,8 +115,7 @@ TEST(Unroll, AnEmptyInputWithAnUnknownNameIsIgnored) {
 }
 
 TEST(Unroll, AFailedAssertionHasTheProgramsMessage) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(calculate(program, weighed()).ok());
   const auto witness = calculate(program, parsed(R"({"a": [1, 2, 3, 4, 5, 6], "b": 4711})"));
   ASSERT_FALSE(witness.ok());
@@ -125,8 +124,7 @@ TEST(Unroll, AFailedAssertionHasTheProgramsMessage) {
 }
 
 TEST(Unroll, AcceptsInputsInAnyOrderAndReportsMissingOnes) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(calculate(program, weighed()).ok());
   const auto swapped = calculate(program, parsed(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
   ASSERT_TRUE(swapped.ok());
@@ -166,8 +164,7 @@ TEST(StepsFile, ReturnsWhatWasSaved) {
 TEST(StepsFile, DamageIsFound) {
   const base::TemporaryFolder folder;
   const base::Sha256Digest digest{};
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(save_steps(folder.path(), digest, *program.unrolled().steps).ok());
   const auto path = folder.path() / (std::string(64, '0') + ".steps");
   const std::string good = base::read_file(path).value();

@@ -42,8 +42,8 @@ class TestModule {
   static constexpr std::uint8_t kUnreachable = 0x00, kBlock = 0x02, kLoop = 0x03, kIf = 0x04,
                                 kBranch = 0x0c, kBranchTable = 0x0e, kEnd = 0x0b, kCall = 0x10,
                                 kDrop = 0x1a, kGetLocal = 0x20, kSetLocal = 0x21, kLoad = 0x28,
-                                kStore = 0x36, kConst = 0x41, kEqual = 0x46, kMultiply = 0x6c,
-                                kAdd = 0x6a, kGrow = 0x40, kNoResult = 0x40;
+                                kStore = 0x36, kConst = 0x41, kEqual = 0x46, kAdd = 0x6a,
+                                kGrow = 0x40, kNoResult = 0x40;
 
   std::vector<Function> functions = {
       {"getVersion", 0, true, {kConst, 2}},

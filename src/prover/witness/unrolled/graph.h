@@ -18,7 +18,7 @@ using NodeId = std::uint32_t;
 // them. The comments give the node's value in terms of its members.
 struct Node {
   enum class Kind : std::uint8_t {
-    constant,   // Graph::constant_at(a)
+    constant,   // the constant with index a
     input,      // the input value with index a
     operation,  // a `op` b
     select,     // c != 0 ? a : b
@@ -56,7 +56,6 @@ class Graph {
 
   [[nodiscard]] std::span<const Node> nodes() const { return nodes_; }
   [[nodiscard]] std::optional<Uint256> constant_of(NodeId node) const;
-  [[nodiscard]] const Uint256& constant_at(std::uint32_t index) const { return constants_[index]; }
   [[nodiscard]] std::optional<Range> range_of(NodeId node) const;
 
  private:

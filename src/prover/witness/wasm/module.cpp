@@ -83,6 +83,14 @@ base::Result<SizeLimits> read_limits(WasmReader& reader, std::string_view what) 
   return limits;
 }
 
+// Reads the length of a list, which must not exceed `max`.
+base::Result<std::uint32_t> read_count(WasmReader& reader, std::string_view what,
+                                       std::uint32_t max) {
+  const std::uint32_t count = reader.u32();
+  if (count > max) return module_over_limit(what, count, max);
+  return count;
+}
+
 // Reads the offset of an element segment or data segment, which must be a constant expression.
 std::optional<std::uint32_t> read_offset(WasmReader& reader) {
   constexpr std::uint8_t kConstant = 0x41, kEnd = 0x0b;
@@ -175,8 +183,7 @@ class ModuleReader {
 
   base::Status read_types(WasmReader& reader) {
     constexpr std::uint8_t kFunctionType = 0x60;
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxTypes) return module_over_limit("the number of types", count, kMaxTypes);
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of types", kMaxTypes));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.byte() != kFunctionType) {
         return invalid_module("it has a type that is not a function type");
@@ -190,8 +197,7 @@ class ModuleReader {
   }
 
   base::Status read_imports(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxImports) return module_over_limit("the number of imports", count, kMaxImports);
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of imports", kMaxImports));
     for (std::uint32_t i = 0; i < count; ++i) {
       std::string name = printable(reader.block(), kMaxShownNameBytes);
       name += "." + printable(reader.block(), kMaxShownNameBytes);
@@ -224,10 +230,8 @@ class ModuleReader {
   }
 
   base::Status read_functions(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxFunctions) {
-      return module_over_limit("the number of functions", count, kMaxFunctions);
-    }
+    ZKP_TRY(const std::uint32_t count,
+            read_count(reader, "the number of functions", kMaxFunctions));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       ZKP_CHECK(add_function(reader.u32()));
     }
@@ -268,10 +272,7 @@ class ModuleReader {
   }
 
   base::Status read_exports(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxExports) {
-      return module_over_limit("the number of exports", count, kMaxExports);
-    }
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of exports", kMaxExports));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       const ByteView name = reader.block();
       const std::uint8_t kind = reader.byte();
@@ -315,10 +316,8 @@ class ModuleReader {
   }
 
   base::Status read_data(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxSegments) {
-      return module_over_limit("the number of data segments", count, kMaxSegments);
-    }
+    ZKP_TRY(const std::uint32_t count,
+            read_count(reader, "the number of data segments", kMaxSegments));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.u32() != 0) return invalid_module("it has another kind of data segment");
       const auto address = read_offset(reader);
