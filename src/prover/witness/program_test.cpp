@@ -21,14 +21,7 @@ using testing::HasSubstr;
 
 const Error kNone{ErrorCode::internal, "no error"};
 
-Inputs inputs_of(std::string_view json) {
-  auto inputs = read_inputs_json(json);
-  if (!inputs.ok()) {
-    ADD_FAILURE() << inputs.error().message;
-    return {};
-  }
-  return std::move(inputs).value();
-}
+Inputs inputs_of(std::string_view json) { return read_inputs_json(json).value(); }
 
 constexpr std::string_view kWeighed = R"({"a": [[1, 2], ["3", "0x4"], [5, "6"]], "b": "7"})";
 
@@ -45,11 +38,12 @@ Error calculation_error(const base::Bytes& wasm, std::string_view json,
   return witness.ok() ? kNone : witness.error();
 }
 
-// Checks that the process has survived and can still calculate a witness.
+Program weigh_program() { return Program::read(test_file("weigh.wasm")).value(); }
+
+// Checks the witness of weigh.wasm against that of snarkjs.
 void expect_good_witness() {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok()) << program.error().message;
-  const auto witness = calculate(*program, inputs_of(kWeighed));
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs_of(kWeighed));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
   EXPECT_THAT(formats::write_wtns(*witness).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
@@ -62,31 +56,28 @@ Error weigh_error(std::string_view json) {
 TEST(Program, CalculatesTheWitnessOfSnarkjs) { expect_good_witness(); }
 
 TEST(Program, ReportsItsSizes) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  EXPECT_EQ(program->witness_size(), 20U);
-  EXPECT_EQ(program->input_count(), 7U);
+  const Program program = weigh_program();
+  EXPECT_EQ(program.witness_size(), 20U);
+  EXPECT_EQ(program.input_count(), 7U);
 }
 
 TEST(Program, TheOrderOfTheInputsDoesNotMatter) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto one = calculate(*program, inputs_of(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
-  const auto other = calculate(*program, inputs_of(kWeighed));
+  const Program program = weigh_program();
+  const auto one = calculate(program, inputs_of(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
+  const auto other = calculate(program, inputs_of(kWeighed));
   ASSERT_TRUE(one.ok() && other.ok());
   EXPECT_TRUE(std::ranges::equal(one->reveal(), other->reveal()));
 }
 
 TEST(Program, RunsOnManyThreadsAtOnce) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
+  const Program program = weigh_program();
   std::vector<std::thread> threads;
   std::atomic<int> right = 0;
   for (std::uint64_t b = 0; b < 8; ++b) {
     threads.emplace_back([&, b] {
       Inputs inputs = inputs_of(R"({"a": [1, 2, 3, 4, 5, 6]})");
       inputs.push_back({"b", base::SecretVector<field::Uint256>({field::Uint256{b}})});
-      const auto witness = calculate(*program, inputs);
+      const auto witness = calculate(program, inputs);
       if (witness.ok() && witness->reveal()[2] == field::Uint256{b * (2 + 12 + 30)}) ++right;
     });
   }
@@ -95,10 +86,9 @@ TEST(Program, RunsOnManyThreadsAtOnce) {
 }
 
 TEST(Program, PassesOnTheCircuitsLog) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
+  const Program program = weigh_program();
   std::vector<std::string> lines;
-  const auto witness = calculate(*program, inputs_of(kWeighed),
+  const auto witness = calculate(program, inputs_of(kWeighed),
                                  {.log = [&](std::string_view line) { lines.emplace_back(line); }});
   ASSERT_TRUE(witness.ok());
   EXPECT_THAT(lines, ElementsAre("b is 7"));
@@ -139,14 +129,13 @@ TEST(Program, SaysHowManyInputsAreMissing) {
 TEST(Program, RefusesAnInputGivenTwice) {
   Inputs inputs = inputs_of(kWeighed);
   inputs.push_back({"b", base::SecretVector<field::Uint256>(1)});
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto witness = calculate(*program, inputs);
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs);
   ASSERT_FALSE(witness.ok());
   EXPECT_EQ(witness.error().message, "input b is given twice");
 }
 
-// Programs that circom would not generate.
+// The following tests use programs that circom would not generate.
 
 using Code = TestModule::Code;
 
@@ -161,27 +150,40 @@ Error error_with(const std::string& function, const Code& code,
   return calculation_error(module.assemble(), "{}", options);
 }
 
+Code concatenated(std::initializer_list<Code> parts) {
+  Code all;
+  for (const Code& part : parts) TestModule::append(all, part);
+  return all;
+}
+
+// Returns code that pops a condition and, if it is true, calls exceptionHandler(error_code).
+Code call_handler_if_true(std::uint8_t error_code) {
+  return {TestModule::kIf, TestModule::kNoResult, TestModule::kConst,
+          error_code,      TestModule::kCall,     0,
+          TestModule::kEnd};
+}
+
 Code repeated(const Code& code, std::size_t count) {
   Code all;
   for (std::size_t i = 0; i < count; ++i) TestModule::append(all, code);
   return all;
 }
 
-// Runs code that leaves a number, in a function whose local 0 is 1. Returns it as wire 1.
+// Runs code that pushes a number, in a function whose local 0 is 1, and returns the number.
 base::Result<std::uint64_t> result_of(std::initializer_list<Code> parts) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 2};
   Code& code = module.function("getWitness").code;
   TestModule::append(code, {TestModule::kGetLocal, 0, TestModule::kIf, TestModule::kNoResult,
                             TestModule::kConst, 0});
-  for (const Code& part : parts) TestModule::append(code, part);
+  TestModule::append(code, concatenated(parts));
   TestModule::append(code, {TestModule::kStore, 2, 0x80, 0x08, TestModule::kEnd});
   ZKP_TRY(const Program program, Program::read(module.assemble()));
   ZKP_TRY(const auto witness, calculate(program, {}));
   return witness.reveal()[1][0];
 }
 
-constexpr std::uint8_t kResult = 0x7f;  // of a block
+constexpr std::uint8_t kResult = 0x7f;  // This block type means that the block returns an i32.
 
 TEST(Limits, ASumKeepsAllItsTerms) {
   const auto sum = [](std::size_t terms) {
@@ -203,7 +205,7 @@ TEST(Limits, BlocksCanBeNestedDeeply) {
             7U);
 }
 
-// The translator joins an instruction with the one that uses its result, but not across a branch.
+// The translator fuses an instruction with the user of its result, but never across a branch.
 TEST(Program, TheResultOfABlockCanComeFromEitherBranch) {
   constexpr std::uint8_t kElse = 0x05, kIsZero = 0x45;
   const Code five = {
@@ -221,7 +223,8 @@ TEST(Program, BranchesByATable) {
   const auto branch = [](std::uint8_t index) {
     return result_of({repeated({TestModule::kBlock, kResult}, 3),
                       {TestModule::kConst, 5, TestModule::kConst, index},
-                      repeated({TestModule::kBranchTable, 2, 2, 0, 1}, 2),  // one is never reached
+                      // The second is dead code.
+                      repeated({TestModule::kBranchTable, 2, 2, 0, 1}, 2),
                       repeated({TestModule::kEnd, TestModule::kConst, 10, TestModule::kAdd}, 3)})
         .value();
   };
@@ -251,16 +254,15 @@ TEST_F(Hostile, AnEndlessLoopEndsInTime) {
   EXPECT_LT(std::chrono::steady_clock::now() - begin, 10s);
 }
 
-// A program could otherwise take any time in calls that are short enough.
-TEST_F(Hostile, ShortCallsCountAsWell) {
-  const auto program = Program::read(test_file("weigh.wasm"));
-  ASSERT_TRUE(program.ok());
-  const auto witness = calculate(*program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
+// Otherwise, a program could run for any length of time by keeping each call short.
+TEST_F(Hostile, ShortCallsCountTowardsTheTimeout) {
+  const Program program = weigh_program();
+  const auto witness = calculate(program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
   ASSERT_FALSE(witness.ok());
   EXPECT_EQ(witness.error().code, ErrorCode::deadline_exceeded);
 }
 
-TEST_F(Hostile, CancellationEndsIt) {
+TEST_F(Hostile, CancellationEndsAnEndlessLoop) {
   std::stop_source source;
   TestModule module;
   module.function("init").code = endless();
@@ -281,26 +283,12 @@ TEST_F(Hostile, DeepRecursionEnds) {
 }
 
 TEST_F(Hostile, MemoryGrowsToTheLimitOnly) {
-  // while (grow(1) != -1); exceptionHandler(5)
-  const Code code = {TestModule::kLoop,
-                     TestModule::kNoResult,
-                     TestModule::kConst,
-                     1,
-                     TestModule::kGrow,
-                     0,
-                     TestModule::kConst,
-                     0x7f,
-                     TestModule::kEqual,
-                     TestModule::kIf,
-                     TestModule::kNoResult,
-                     TestModule::kConst,
-                     5,
-                     TestModule::kCall,
-                     0,
-                     TestModule::kEnd,
-                     TestModule::kBranch,
-                     0,
-                     TestModule::kEnd};
+  // The code is: loop { if (grow(1) == -1) exceptionHandler(5); }
+  const Code code = concatenated(
+      {{TestModule::kLoop, TestModule::kNoResult},
+       {TestModule::kConst, 1, TestModule::kGrow, 0, TestModule::kConst, 0x7f, TestModule::kEqual},
+       call_handler_if_true(5),
+       {TestModule::kBranch, 0, TestModule::kEnd}});
   const Error error = error_with("init", code, {.limits = {.memory_bytes = 16 << 20}});
   EXPECT_EQ(error.code, ErrorCode::too_large);
   EXPECT_EQ(error.message, "the circuit's program exceeds its memory limit");
@@ -310,7 +298,7 @@ TEST_F(Hostile, ATrapIsTheProgramsFault) {
   const Error error = error_with("getWitness", {TestModule::kUnreachable});
   EXPECT_EQ(error.code, ErrorCode::internal);
   EXPECT_THAT(error.message, HasSubstr("unreachable"));
-  // Reads past the end of the program's memory.
+  // This program reads past the end of its memory.
   EXPECT_THAT(
       error_with("init", {TestModule::kConst, 0x7f, TestModule::kLoad, 2, 0, TestModule::kDrop})
           .message,
@@ -326,32 +314,13 @@ TEST_F(Hostile, AnInvalidWitnessIsRefused) {
 }
 
 // Otherwise, a hostile circuit could publish the inputs of an earlier request.
-TEST_F(Hostile, MemoryHasNothingOfAnEarlierCalculation) {
-  // if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1
+TEST_F(Hostile, MemoryKeepsNoDataFromAnEarlierCalculation) {
+  // The code is: if (memory[32768] != 0) exceptionHandler(4); memory[32768] = 1;
   TestModule module;
-  module.function("init").code = {TestModule::kConst,
-                                  0,
-                                  TestModule::kLoad,
-                                  2,
-                                  0x80,
-                                  0x80,
-                                  2,
-                                  TestModule::kIf,
-                                  TestModule::kNoResult,
-                                  TestModule::kConst,
-                                  4,
-                                  TestModule::kCall,
-                                  0,
-                                  TestModule::kEnd,
-                                  TestModule::kConst,
-                                  0,
-                                  TestModule::kConst,
-                                  1,
-                                  TestModule::kStore,
-                                  2,
-                                  0x80,
-                                  0x80,
-                                  2};
+  module.function("init").code = concatenated(
+      {{TestModule::kConst, 0, TestModule::kLoad, 2, 0x80, 0x80, 2},
+       call_handler_if_true(4),
+       {TestModule::kConst, 0, TestModule::kConst, 1, TestModule::kStore, 2, 0x80, 0x80, 2}});
   const auto program = Program::read(module.assemble());
   ASSERT_TRUE(program.ok());
   for (int run = 0; run < 3; ++run) {
@@ -397,11 +366,11 @@ TEST_F(Hostile, AnotherCircomVersionIsRefused) {
             "wasm: it is a program of circom 1, want 0.5 or 2");
 }
 
-// The witness is stored in this process, outside the program's memory, so its
-// size must be limited separately.
+// The witness is stored outside the program's memory, so its size must be limited separately.
 TEST_F(Hostile, AWitnessLargerThanTheProgramsMemoryIsRefused) {
   TestModule module;
-  module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x20};  // 2^26
+  // The program claims 2^26 wires.
+  module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x20};
   const Error error = read_error(module.assemble(), {.memory_bytes = std::uint64_t{2} << 30});
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
   EXPECT_EQ(error.message,

@@ -46,7 +46,8 @@ std::size_t PoseidonRows::first_sbox(std::size_t round) const {
 void PoseidonRows::derive_partial_rounds() {
   const Matrix& m = parameters_.matrix;
   const std::size_t others = width_ - 1;
-  const std::size_t tail = partial_rounds_ + 2;  // index of the coefficients of s, later of e
+  // The coefficients of s, and later those of e, begin at this index.
+  const std::size_t tail = partial_rounds_ + 2;
   const Vector zero(tail + others);
   std::vector<Vector> state(others, zero);
   for (std::size_t i = 0; i < others; ++i) state[i][tail + i] = Fr::one();
@@ -82,9 +83,10 @@ void PoseidonRows::derive_partial_rounds() {
     }
   }
   for (Vector& z : partial_output_) {
-    const Vector of_start(z.begin() + static_cast<std::ptrdiff_t>(tail), z.end());
+    const Vector start_coefficients(z.begin() + static_cast<std::ptrdiff_t>(tail), z.end());
     std::ranges::fill(std::span(z).subspan(tail), Fr::zero());
-    for (std::size_t i = 0; i < others; ++i) add_scaled(z, of_start[i], partial_start_[i]);
+    for (std::size_t i = 0; i < others; ++i)
+      add_scaled(z, start_coefficients[i], partial_start_[i]);
   }
 }
 
@@ -120,7 +122,7 @@ std::vector<Linear> PoseidonRows::sbox_outputs(std::span<const Linear> x,
       z.push_back(Linear::weighted_sum(partial_output_[round - kHalf], partial));
       continue;
     }
-    std::vector<Linear> next;  // the next round's state before its constants are added
+    std::vector<Linear> next;  // The next round's state before its constants are added.
     for (std::size_t j = 0; j < width_; ++j) {
       const bool from_start = round + 1 == kHalf && j > 0;
       const Linear element = from_start ? Linear::weighted_sum(partial_start_[j - 1], partial)

@@ -29,19 +29,18 @@ void set_integer(Element& to, std::int64_t value) {
     to.form = 0;
     return;
   }
-  const auto magnitude = static_cast<std::uint64_t>(value < 0 ? -value : value);
-  const Uint256 limbs{magnitude, 0, 0, 0};
-  set_standard(to, value < 0 ? negative_of(limbs) : limbs);
+  set_standard(to, from_signed(value));
 }
 
-// The program may have stored any number.
-Uint256 limbs_of(const Element& element) {
+// Returns the limbs modulo r, because the program may have stored any 256-bit number.
+Uint256 reduced_limbs(const Element& element) {
+  static_assert(kFieldBits < 256, "reducing any 256-bit number in this way needs a spare bit");
   const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
   if (field::less_than(limbs, Fr::kModulus)) return limbs;
   return Fr::montgomery_multiply(Fr::kR, limbs);
 }
 
-// Operators for which it pays to treat small numbers separately. Returns whether it did.
+// Tries the fast path for short operands, and returns whether it has set `result`.
 bool apply_short(FieldOperator op, std::int64_t a, std::int64_t b, Element& result) {
   switch (op) {
     case FieldOperator::add:
@@ -113,7 +112,8 @@ void set_sum(Element& result, const Element& a, const Element& b) {
   if (prefers_montgomery(a) || prefers_montgomery(b)) {
     set_montgomery(result, a.montgomery() + b.montgomery());
   } else {
-    set_standard(result, (Fr{a.standard()} + Fr{b.standard()}).limb);  // the same in both forms
+    // Addition works in either form.
+    set_standard(result, (Fr{a.standard()} + Fr{b.standard()}).limb);
   }
 }
 
@@ -132,7 +132,7 @@ bool are_equal(const Element& a, const Element& b) {
 
 }  // namespace
 
-Element Element::of_standard(const Uint256& value) {
+Element Element::from_standard(const Uint256& value) {
   Element element;
   set_standard(element, value);
   return element;
@@ -144,17 +144,13 @@ bool Element::is_true() const {
 }
 
 Uint256 Element::standard() const {
-  if (is_long()) {
-    const Uint256 own = limbs_of(*this);
-    return (form & kMontgomery) != 0 ? Fr{own}.to_standard() : own;
-  }
-  const std::int64_t wide = value;
-  const Uint256 magnitude{static_cast<std::uint64_t>(wide < 0 ? -wide : wide), 0, 0, 0};
-  return wide < 0 ? negative_of(magnitude) : magnitude;
+  if (!is_long()) return from_signed(value);
+  const Uint256 stored = reduced_limbs(*this);
+  return (form & kMontgomery) != 0 ? Fr{stored}.to_standard() : stored;
 }
 
 Fr Element::montgomery() const {
-  if ((form & kMontgomery) != 0) return Fr{limbs_of(*this)};
+  if ((form & kMontgomery) != 0) return Fr{reduced_limbs(*this)};
   return Fr::from_standard(standard());
 }
 

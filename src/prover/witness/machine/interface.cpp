@@ -21,7 +21,7 @@ base::Error not_exported(std::string_view name) {
       fmt::format("it does not export {} as a witness program of circom does", name));
 }
 
-base::Result<std::uint32_t> constant_of(const Module& module, std::string_view name) {
+base::Result<std::uint32_t> exported_constant(const Module& module, std::string_view name) {
   if (!module.exports.contains(name)) return not_exported(name);
   const auto value = module.constant_result(name);
   if (!value) return invalid_module(fmt::format("{} does not return a constant", name));
@@ -29,8 +29,8 @@ base::Result<std::uint32_t> constant_of(const Module& module, std::string_view n
 }
 
 // Returns the position of an exported function in the code.
-base::Result<std::uint32_t> function_of(const Module& module, std::string_view name,
-                                        const FunctionType& type) {
+base::Result<std::uint32_t> exported_function(const Module& module, std::string_view name,
+                                              const FunctionType& type) {
   if (!module.exports.contains(name)) return not_exported(name);
   const std::uint32_t function = module.exports.at(name);
   if (function < module.imports.size() || module.type(function) != type) {
@@ -39,9 +39,9 @@ base::Result<std::uint32_t> function_of(const Module& module, std::string_view n
   return function - static_cast<std::uint32_t>(module.imports.size());
 }
 
-// Returns an item of the array at this address, before the program runs.
+// Returns an item of the array at this address in the program's initial memory.
 template <class T = std::uint32_t>
-T initial(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
+T initial_value(const Module& module, std::uint32_t address, std::uint32_t index = 0) {
   constexpr std::uint32_t kBytes = sizeof(T);
   return base::load_le<T>(initial_bytes(module.data, address + kBytes * index, kBytes).data());
 }
@@ -50,7 +50,7 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
   const base::Bytes prime =
       initial_bytes(module.data, address, std::min(size_bytes, kMaxPrimeBytes));
   if (prime.size() == sizeof(Uint256)) {
-    // A stand-in, for a circuit whose clients send witnesses, need not have a prime.
+    // A placeholder program, for a circuit whose clients send witnesses, need not have a prime.
     const auto limbs = base::load_le<Uint256>(prime.data());
     if (limbs == field::Fr::kModulus || limbs == Uint256{}) return {};
   }
@@ -60,9 +60,10 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
       .with(base::Reason::unsupported_curve);
 }
 
-// Returns the signals if there is room for them, and for the table of their wires.
-std::optional<SignalMemory> if_in_memory(const SignalMemory& signals, const Module& module,
-                                         std::uint32_t witness_size) {
+// Returns the signals if they and the table of labels fit into the program's memory.
+std::optional<SignalMemory> validate_signal_memory(const SignalMemory& signals,
+                                                   const Module& module,
+                                                   std::uint32_t witness_size) {
   const std::uint64_t memory_bytes = module.memory_pages * Module::kPageBytes;
   const bool fits =
       signals.count >= witness_size &&
@@ -84,7 +85,7 @@ struct Counter {
   std::uint32_t address, value;
 };
 
-// Setting the counter is the first thing that `init` does.
+// Finds the counter of missing input values. The first store of `init` sets it.
 std::optional<Counter> find_counter(const Code& code, const Function& init) {
   const auto body = std::span(code.instructions).subspan(init.start, init.end - init.start);
   const auto store = std::ranges::find(body, Kind::store, &Instruction::kind);
@@ -95,7 +96,7 @@ std::optional<Counter> find_counter(const Code& code, const Function& init) {
                  static_cast<std::uint32_t>(store->offsets[1])};
 }
 
-// `init` sets the word after the signals to the address that follows it.
+// Finds the end of the signals: `init` stores into the next word that word's own address plus 4.
 std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
                                          const Counter& counter, const Interface& found) {
   SignalMemory signals{.labels_address = counter.address + 4 * (1 + found.input_count)};
@@ -110,12 +111,12 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
       continue;
     }
     signals.count = (end - signals.address) / std::uint32_t{Element::kBytes};
-    return if_in_memory(signals, module, found.witness_size);
+    return validate_signal_memory(signals, module, found.witness_size);
   }
   return std::nullopt;
 }
 
-// Signals begin with 1, the outputs, and the inputs.
+// Returns whether the first wires are the first signals: the constant 1, outputs and all inputs.
 bool begins_with_all_inputs(const Module& module, const Counter& counter, const Interface& found) {
   const std::uint64_t count = found.inputs.end_of_numbers();
   if (!found.inputs.are_known() || count > found.witness_size || 4 * count > kMaxTableBytes) {
@@ -131,37 +132,37 @@ bool begins_with_all_inputs(const Module& module, const Counter& counter, const 
 }
 
 base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
-  ZKP_TRY(const std::uint32_t version, constant_of(module, "getVersion"));
+  ZKP_TRY(const std::uint32_t version, exported_constant(module, "getVersion"));
   if (version != 2) {
     return invalid_module(fmt::format("it is a program of circom {}, want 0.5 or 2", version));
   }
   Interface found;
-  ZKP_TRY(found.buffer_address, constant_of(module, "getSharedRWMemoryStart"));
-  ZKP_TRY(const std::uint32_t words, constant_of(module, "getFieldNumLen32"));
+  ZKP_TRY(found.buffer_address, exported_constant(module, "getSharedRWMemoryStart"));
+  ZKP_TRY(const std::uint32_t words, exported_constant(module, "getFieldNumLen32"));
   ZKP_CHECK(check_prime(module, found.buffer_address - kElementHeadBytes - 4 * words, 4 * words));
-  ZKP_TRY(found.witness_size, constant_of(module, "getWitnessSize"));
-  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
-  ZKP_TRY(found.set_input, function_of(module, "setInputSignal", {3, false}));
-  ZKP_TRY(found.get_witness, function_of(module, "getWitness", {1, false}));
+  ZKP_TRY(found.witness_size, exported_constant(module, "getWitnessSize"));
+  ZKP_TRY(found.init, exported_function(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, exported_function(module, "setInputSignal", {3, false}));
+  ZKP_TRY(found.get_witness, exported_function(module, "getWitness", {1, false}));
   if (module.exports.contains("getInputSignalSize")) {
-    ZKP_TRY(found.input_size, function_of(module, "getInputSignalSize", {2, true}));
+    ZKP_TRY(found.input_size, exported_function(module, "getInputSignalSize", {2, true}));
   }
   if (module.exports.contains("getMessageChar")) {
-    ZKP_TRY(found.message_character, function_of(module, "getMessageChar", {0, true}));
+    ZKP_TRY(found.message_character, exported_function(module, "getMessageChar", {0, true}));
   }
   found.logs_texts = std::ranges::count(module.imports, Import::write_buffer_message) != 0;
 
   const auto counter = find_counter(code, code.functions[found.init]);
-  if (counter && !module.exports.contains("getInputSize")) {  // It is older than circom 2.0.2.
+  if (counter && !module.exports.contains("getInputSize")) {  // Before circom 2.0.2, it is missing.
     found.input_count = counter->value;
   } else {
-    ZKP_TRY(found.input_count, constant_of(module, "getInputSize"));
+    ZKP_TRY(found.input_count, exported_constant(module, "getInputSize"));
   }
   const auto table = static_cast<std::uint32_t>(found.buffer_address + Element::kBytes);
   if (counter && counter->address - table <= kMaxTableBytes) {
     const std::uint32_t size = found.input_size ? counter->address - table : kOldTableBytes;
     found.inputs =
-        DeclaredInputs::of_table(initial_bytes(module.data, table, size), found.input_count);
+        DeclaredInputs::from_hash_table(initial_bytes(module.data, table, size), found.input_count);
     found.inputs_are_wires = begins_with_all_inputs(module, *counter, found);
     found.signals = find_signals(module, code, *counter, found);
   }
@@ -174,15 +175,15 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
 // The words at the beginning of the memory.
 struct Header {
   explicit Header(const Module& module)
-      : free_address(initial(module, 0)),
-        signal_count(initial(module, 8)),
-        input_count(initial(module, 16)),
-        output_count(initial(module, 20)) {
+      : free_address(initial_value(module, 0)),
+        signal_count(initial_value(module, 8)),
+        input_count(initial_value(module, 16)),
+        output_count(initial_value(module, 20)) {
     const std::uint32_t addresses = module.exports.contains("getNPublic") ? 32 : 28;
-    signals_of_wires = initial(module, addresses, 0);
-    components = initial(module, addresses, 1);
-    input_bits = initial(module, addresses, 2);
-    signals = initial(module, addresses, 4);
+    signals_of_wires = initial_value(module, addresses, 0);
+    components = initial_value(module, addresses, 1);
+    input_bits = initial_value(module, addresses, 2);
+    signals = initial_value(module, addresses, 4);
   }
 
   std::uint32_t free_address, signal_count, input_count, output_count;
@@ -191,23 +192,24 @@ struct Header {
 
 std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {
   using Slots = std::array<Component::Slot, Component::kSlots>;
-  const auto component = initial<Component>(module, header.components);
+  const auto component = initial_value<Component>(module, header.components);
   std::vector<DeclaredInput> inputs;
-  for (const Component::Slot& slot : initial<Slots>(module, component.slots_address)) {
+  for (const Component::Slot& slot : initial_value<Slots>(module, component.slots_address)) {
     if (slot.name_hash == 0) continue;
-    const auto entry = initial<Component::Entry>(module, component.entries_address, slot.entry);
-    const std::uint32_t bits = initial(module, header.input_bits, entry.first / 32);
+    const auto entry =
+        initial_value<Component::Entry>(module, component.entries_address, slot.entry);
+    const std::uint32_t bits = initial_value(module, header.input_bits, entry.first / 32);
     if (entry.type != Component::kSignal || (bits >> (entry.first % 32) & 1) == 0) continue;
     inputs.push_back({.name_hash = slot.name_hash,
-                      .size = initial(module, entry.sizes_address),
+                      .size = initial_value(module, entry.sizes_address),
                       .signal = entry.first});
   }
   return inputs;
 }
 
-// The exported getSignalOffset32 stands between them.
+// Returns whether the lookup functions are in their usual positions, around getSignalOffset32.
 bool has_lookups_in_place(const Module& module, const Code& code) {
-  const auto between = function_of(module, "getSignalOffset32", {4, false});
+  const auto between = exported_function(module, "getSignalOffset32", {4, false});
   if (!between.ok() || *between != Lookups::kSignal + 1) return false;
   for (std::uint32_t i = 0; i < code.functions.size(); ++i) {
     if (Lookups::includes(i) && code.functions[i].type != FunctionType{3, false}) return false;
@@ -215,14 +217,15 @@ bool has_lookups_in_place(const Module& module, const Code& code) {
   return true;
 }
 
-// Signals are numbered as they are declared. Wires begin with 1, the outputs, and the inputs.
+// Sets the wire and the position of each input. Signals are numbered in order of declaration, but
+// wires begin with the constant 1, the outputs and the inputs.
 void order_by_wires(const Module& module, const Header& header,
                     std::vector<DeclaredInput>& inputs) {
   const base::Bytes wires =
       initial_bytes(module.data, header.signals_of_wires,
                     std::min(4 * (1 + header.output_count + header.input_count), kMaxTableBytes));
   std::ranges::sort(inputs, {}, &DeclaredInput::signal);
-  // `run` counts the wires with consecutive signals, from the end.
+  // Going backwards, `run` counts the wires that have consecutive signals.
   std::uint32_t run = 0, next = 0;
   for (auto wire = static_cast<std::uint32_t>(wires.size() / 4); wire-- > 0;) {
     const auto signal = base::load_le<std::uint32_t>(&wires[4 * wire]);
@@ -243,20 +246,20 @@ void order_by_wires(const Module& module, const Header& header,
 }
 
 base::Result<Interface> read_circom_05(const Module& module, const Code& code) {
-  ZKP_TRY(const std::uint32_t element_bytes, constant_of(module, "getFrLen"));
-  ZKP_TRY(const std::uint32_t prime_address, constant_of(module, "getPRawPrime"));
+  ZKP_TRY(const std::uint32_t element_bytes, exported_constant(module, "getFrLen"));
+  ZKP_TRY(const std::uint32_t prime_address, exported_constant(module, "getPRawPrime"));
   ZKP_CHECK(check_prime(module, prime_address, element_bytes - kElementHeadBytes));
   Interface found;
   found.compiler = Compiler::circom_05;
-  ZKP_TRY(found.witness_size, constant_of(module, "getNVars"));
-  ZKP_TRY(found.init, function_of(module, "init", {1, false}));
-  ZKP_TRY(found.set_input, function_of(module, "setSignal", {4, false}));
-  ZKP_TRY(found.get_witness, function_of(module, "getPWitness", {1, true}));
+  ZKP_TRY(found.witness_size, exported_constant(module, "getNVars"));
+  ZKP_TRY(found.init, exported_function(module, "init", {1, false}));
+  ZKP_TRY(found.set_input, exported_function(module, "setSignal", {4, false}));
+  ZKP_TRY(found.get_witness, exported_function(module, "getPWitness", {1, true}));
   const Header header(module);
   found.buffer_address = header.free_address;
   found.input_count = header.input_count;
-  found.signals = if_in_memory({header.signals, header.signal_count, header.signals_of_wires},
-                               module, found.witness_size);
+  found.signals = validate_signal_memory(
+      {header.signals, header.signal_count, header.signals_of_wires}, module, found.witness_size);
   if (has_lookups_in_place(module, code)) found.lookups = Lookups{header.components};
   std::vector<DeclaredInput> inputs = inputs_of_main(module, header);
   order_by_wires(module, header, inputs);

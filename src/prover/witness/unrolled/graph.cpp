@@ -10,26 +10,27 @@ namespace {
 
 __extension__ using Wide = __int128;
 
-constexpr std::int64_t kSmall = std::int64_t{1} << 62;
+constexpr std::int64_t kSmallBound = std::int64_t{1} << 62;
 constexpr Range kNotSmall{.min = 1, .max = 0};
 
-std::optional<Range> small(Wide min, Wide max) {
-  if (min <= -kSmall || max >= kSmall) return std::nullopt;
+std::optional<Range> small_range(Wide min, Wide max) {
+  if (min <= -kSmallBound || max >= kSmallBound) return std::nullopt;
   return Range{static_cast<std::int64_t>(min), static_cast<std::int64_t>(max)};
 }
 
-// The number that a field element stands for, if it is small.
+// Returns the signed number that a field element stands for, if that number is small.
 std::optional<std::int64_t> small_number(const Uint256& value) {
   const bool negative = is_negative(value);
   const Uint256 magnitude = negative ? negative_of(value) : value;
-  if ((magnitude[1] | magnitude[2] | magnitude[3]) != 0 || magnitude[0] >= std::uint64_t{kSmall}) {
+  if ((magnitude[1] | magnitude[2] | magnitude[3]) != 0 ||
+      magnitude[0] >= std::uint64_t{kSmallBound}) {
     return std::nullopt;
   }
   const auto number = static_cast<std::int64_t>(magnitude[0]);
   return negative ? -number : number;
 }
 
-// n if value = 2^n.
+// Returns n if `value` is 2^n.
 std::optional<unsigned> power_of_two(const Uint256& value) {
   unsigned power = 0;
   unsigned ones = 0;
@@ -46,7 +47,7 @@ std::uint64_t hash_of(const Node& node) {
   std::uint64_t hash = std::uint64_t{node.a} << 32 | node.b;
   hash ^= std::uint64_t{node.c} << 16 ^ std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 60 ^
           std::uint64_t{static_cast<std::uint8_t>(node.op)} << 52;
-  hash *= 0x9e3779b97f4a7c15;  // 2^64 / golden ratio (Knuth, multiplicative hashing)
+  hash *= 0x9e3779b97f4a7c15;  // This is 2^64 / golden ratio (Knuth's multiplicative hashing).
   return hash ^ hash >> 29;
 }
 
@@ -101,8 +102,7 @@ NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
 }
 
 void Graph::grow() {
-  const std::vector<NodeId> old(std::max<std::size_t>(1024, 2 * buckets_.size()));
-  buckets_ = old;
+  buckets_.assign(std::max<std::size_t>(1024, 2 * buckets_.size()), 0);
   const std::size_t mask = buckets_.size() - 1;
   for (NodeId id = 0; id < nodes_.size(); ++id) {
     const Node& node = nodes_[id];
@@ -171,7 +171,8 @@ NodeId Graph::operation(FieldOperator op, NodeId a, NodeId b) {
   const auto constant_b = constant_of(b);
   if (constant_a && constant_b) {
     Element result;
-    if (!apply(op, Element::of_standard(*constant_a), Element::of_standard(*constant_b), result)) {
+    if (!apply(op, Element::from_standard(*constant_a), Element::from_standard(*constant_b),
+               result)) {
       return constant(0);
     }
     return constant(result.standard());
@@ -182,7 +183,7 @@ NodeId Graph::operation(FieldOperator op, NodeId a, NodeId b) {
 }
 
 std::optional<NodeId> Graph::simplify(FieldOperator op, NodeId a, NodeId b) {
-  // Constants have an operand's place; which one depends on when they were made.
+  // Commutative operands are sorted by node, so a constant can be on either side.
   const NodeId other = constant_of(a) ? b : a;
   const NodeId fixed = constant_of(a) ? a : b;
   switch (op) {
@@ -308,7 +309,7 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
     case FieldOperator::shift_left:
     case FieldOperator::shift_right:
       if (is_constant(b, 0)) return a;
-      // So that the count of a shift is never negative.
+      // A negative count reverses the direction, so that constant counts are never negative.
       if (right && is_negative(*right)) {
         return operation(op == FieldOperator::shift_left ? FieldOperator::shift_right
                                                          : FieldOperator::shift_left,
@@ -362,17 +363,19 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
   };
   switch (op) {
     case FieldOperator::add:
-      if (both) return small(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
+      if (both)
+        return small_range(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
       break;
     case FieldOperator::subtract:
-      if (both) return small(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
+      if (both)
+        return small_range(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
       break;
     case FieldOperator::multiply:
       if (both) {
         const std::array<Wide, 4> ends = {
             Wide{range_a->min} * range_b->min, Wide{range_a->min} * range_b->max,
             Wide{range_a->max} * range_b->min, Wide{range_a->max} * range_b->max};
-        return small(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
+        return small_range(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
       }
       break;
     case FieldOperator::negate:
@@ -399,7 +402,7 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
     case FieldOperator::shift_left: {
       const auto count = constant_of(b);
       if (!count || (*count)[0] >= 62 || !range_a || range_a->min < 0) break;
-      return small(Wide{range_a->min} << (*count)[0], Wide{range_a->max} << (*count)[0]);
+      return small_range(Wide{range_a->min} << (*count)[0], Wide{range_a->max} << (*count)[0]);
     }
     case FieldOperator::integer_divide:
       if (not_negative) return Range{0, range_a->max};

@@ -11,15 +11,15 @@
 namespace zkp::prover::witness {
 namespace {
 
-// circom's functions have about 20 locals. They need a value on the operand stack for each term of a
-// sum, and a block for each `else if`.
+// circom's functions have about 20 locals. They need one value on the operand stack for each term
+// of a sum, and a block for each `else if`.
 constexpr std::uint32_t kMaxLocals = 10'000;
 constexpr std::uint32_t kMaxStack = 55'000;
 static_assert(kMaxLocals + kMaxStack + 2 < UINT16_MAX, "each of them has a register");
 constexpr std::size_t kMaxBlocks = 1'000'000;
-// Values further down on the operand stack are in their own registers, so that the work for an
-// instruction does not grow with the stack.
-constexpr std::size_t kMaxUnsettled = 64;
+// Only this many values at the top of the operand stack may be deferred (see Value), so that the
+// work for an instruction does not grow with the stack.
+constexpr std::size_t kMaxDeferred = 64;
 // A program of 6 MB has 142,000 instructions.
 constexpr std::size_t kMaxInstructions = 16'000'000;
 
@@ -53,7 +53,7 @@ enum Opcode : std::uint8_t {
   multiply_32 = 0x6c,
 };
 
-// Integer operators, by opcode. Source: WebAssembly Core Specification 2.0, section 5.4.
+// These classify integer opcodes. Source: WebAssembly Core Specification 2.0, section 5.4.
 constexpr bool is_load(std::uint8_t code) {
   return code == 0x28 || code == 0x29 || (code >= 0x2c && code <= 0x35);
 }
@@ -70,15 +70,15 @@ constexpr bool is_binary_integer(std::uint8_t code) {
          (code >= 0x6a && code <= 0x78) || (code >= 0x7c && code <= 0x8a);
 }
 
-// A value on WebAssembly's operand stack: the sum of a register and an offset. So constants, copies
-// of locals and additions of constants need no instructions. The register is 0, a local, or the
-// value's own: each position on the stack has a register.
+// A value on WebAssembly's operand stack, as the sum of a register and an offset. Each position on
+// the stack has its own register, but a value can be deferred: it then refers to register 0 or a
+// local, or has an offset. So constants, reading locals and adding constants cost no instruction.
 struct Value {
   std::uint16_t reg = 0;
   std::int32_t offset = 0;
 };
 
-std::int32_t wrapped(std::int64_t value) {
+std::int32_t wrap_to_i32(std::int64_t value) {
   return static_cast<std::int32_t>(static_cast<std::uint32_t>(value));
 }
 
@@ -95,7 +95,7 @@ class FunctionTranslator {
     const std::uint32_t groups = code_.u32();
     for (std::uint32_t group = 0; group < groups && !code_.failed(); ++group) {
       locals += code_.u32();
-      (void)code_.byte();  // their type
+      (void)code_.byte();  // This skips the type of the group.
     }
     if (locals > kMaxLocals) {
       return module_over_limit("a function's number of locals", locals, kMaxLocals);
@@ -109,14 +109,14 @@ class FunctionTranslator {
       const std::uint8_t opcode = code_.byte();
       if (code_.failed()) return invalid_module("a function has no end");
       ZKP_CHECK(dead_ ? skip(opcode) : step(opcode));
-      if (no_value_) {
+      if (has_underflow_) {
         return invalid_module("a function takes a value from its empty operand stack");
       }
       if (stack_.size() > kMaxStack) {
         return module_over_limit("the depth of an expression, or the number of terms of a sum,",
                                  stack_.size(), kMaxStack);
       }
-      if (first_unsettled() > 0) settle(first_unsettled() - 1);
+      if (first_deferred() > 0) materialize(first_deferred() - 1);
       if (out_.size() > kMaxInstructions) {
         return module_over_limit("its number of instructions", out_.size(), kMaxInstructions);
       }
@@ -134,34 +134,34 @@ class FunctionTranslator {
 
  private:
   struct Block {
-    std::uint8_t kind;  // Opcode: block, loop, if_ or else_
+    std::uint8_t kind;  // The Opcode block, loop, if_ or else_.
     bool has_result = false;
-    std::size_t height = 0;                 // of the operand stack outside of the block
-    std::uint32_t start = 0;                // of a loop
-    std::vector<std::uint32_t> exits = {};  // jumps to the end
-    std::uint32_t condition = 0;            // of an if_: the jump to else_ or the end
+    std::size_t height = 0;                 // The height of the operand stack at the block's start.
+    std::uint32_t start = 0;                // The position to which a loop jumps back.
+    std::vector<std::uint32_t> exits = {};  // The positions of the jumps to the block's end.
+    std::uint32_t condition = 0;            // The position of an if_'s jump to its else_ or end.
   };
 
   [[nodiscard]] std::uint32_t position() const { return static_cast<std::uint32_t>(out_.size()); }
   void emit(const Instruction& instruction) { out_.push_back(instruction); }
 
-  // The register of a position on the operand stack.
+  // Returns the register that belongs to a position on the operand stack.
   std::uint16_t register_of(std::size_t stack_position) {
     max_stack_ = std::max(max_stack_, stack_position);
     return static_cast<std::uint16_t>(1 + locals_ + stack_position);
   }
 
-  // If the block has no value, sets no_value_ and returns 0.
+  // If the current block has no value to pop, sets has_underflow_ and returns 0.
   Value pop() {
     if (stack_.size() <= blocks_.back().height) {
-      no_value_ = true;
+      has_underflow_ = true;
       return {};
     }
     const Value value = stack_.back();
     stack_.pop_back();
     return value;
   }
-  // Returns the register for the result of an instruction.
+  // Pushes the result of an instruction, and returns the register for that result.
   std::uint16_t push() {
     const std::uint16_t reg = register_of(stack_.size());
     stack_.push_back({reg, 0});
@@ -170,7 +170,7 @@ class FunctionTranslator {
   // Pushes the sum of an operand that was popped and a constant.
   void push(Value value) {
     const std::uint16_t own = register_of(stack_.size());
-    if (value.reg > locals_ && value.reg != own) {  // another position's register
+    if (value.reg > locals_ && value.reg != own) {  // The register belongs to another position.
       move(own, value);
       value = {own, 0};
     }
@@ -181,7 +181,7 @@ class FunctionTranslator {
     if (value.reg == to && value.offset == 0) return;
     emit({.kind = Kind::move, .to = to, .registers = {value.reg}, .offsets = {value.offset}});
   }
-  // The last instruction, if it has calculated this value that was popped. Otherwise null.
+  // Returns the last instruction if it calculated this popped value, and otherwise null.
   Instruction* source_of(const Value& value) {
     if (position() == last_target_ || value.reg <= locals_ || value.offset != 0) return nullptr;
     Instruction& last = out_.back();
@@ -189,15 +189,15 @@ class FunctionTranslator {
         last.kind == Kind::integer || last.kind == Kind::load || last.kind == Kind::constant;
     return calculates && last.to == value.reg ? &last : nullptr;
   }
-  // Moves a value that is not needed again.
-  void hand_over(std::uint16_t to, const Value& value) {
+  // Moves a value that is not needed again, or redirects the instruction that calculated it.
+  void move_last_use(std::uint16_t to, const Value& value) {
     if (Instruction* source = source_of(value)) {
       source->to = to;
     } else {
       move(to, value);
     }
   }
-  // Takes a condition, and returns a jump without a target.
+  // Pops a condition, and returns a conditional jump whose target is not set yet.
   Instruction pop_jump(bool if_true) {
     Value condition = pop();
     if (const Instruction* source = source_of(condition); source != nullptr &&
@@ -212,19 +212,19 @@ class FunctionTranslator {
             .offsets = {condition.offset}};
   }
   // Moves a value into its own register.
-  void settle(std::size_t stack_position) {
+  void materialize(std::size_t stack_position) {
     const std::uint16_t own = register_of(stack_position);
     move(own, stack_[stack_position]);
     stack_[stack_position] = {own, 0};
   }
-  [[nodiscard]] std::size_t first_unsettled() const {
-    return stack_.size() - std::min(stack_.size(), kMaxUnsettled);
+  [[nodiscard]] std::size_t first_deferred() const {
+    return stack_.size() - std::min(stack_.size(), kMaxDeferred);
   }
-  void settle_all() {
-    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) settle(i);
+  void materialize_all() {
+    for (std::size_t i = first_deferred(); i < stack_.size(); ++i) materialize(i);
   }
 
-  // Code after an unconditional branch never runs.
+  // Skips an instruction of dead code, which follows an unconditional branch.
   base::Status skip(std::uint8_t opcode) {
     switch (opcode) {
       case Opcode::block:
@@ -270,11 +270,11 @@ class FunctionTranslator {
             opcode == Opcode::select || is_unary_integer(opcode) || is_binary_integer(opcode)) {
           return {};
         }
-        return unknown(opcode);
+        return unknown_opcode(opcode);
     }
   }
 
-  static base::Status unknown(std::uint8_t opcode) {
+  static base::Status unknown_opcode(std::uint8_t opcode) {
     return invalid_module(
         fmt::format("it has an instruction, {:#04x}, that circom does not use", opcode));
   }
@@ -344,8 +344,8 @@ class FunctionTranslator {
         const std::uint64_t value = code_.i64();
         emit({.kind = Kind::constant,
               .to = push(),
-              .offsets = {wrapped(static_cast<std::int64_t>(value)),
-                          wrapped(static_cast<std::int64_t>(value >> 32))}});
+              .offsets = {wrap_to_i32(static_cast<std::int64_t>(value)),
+                          wrap_to_i32(static_cast<std::int64_t>(value >> 32))}});
         return {};
       }
       default:
@@ -353,7 +353,7 @@ class FunctionTranslator {
         if (is_store(opcode)) return store(opcode);
         if (is_unary_integer(opcode)) return unary(opcode);
         if (is_binary_integer(opcode)) return binary(opcode);
-        return unknown(opcode);
+        return unknown_opcode(opcode);
     }
   }
 
@@ -369,7 +369,8 @@ class FunctionTranslator {
     }
     std::optional<Instruction> jump;
     if (opcode == Opcode::if_) jump = pop_jump(false);
-    settle_all();  // so that the registers are the same on all paths to the end
+    // All branches to the block's end must find the values in the same registers.
+    materialize_all();
     if (jump) emit(*jump);
     last_target_ = position();
     blocks_.push_back({.kind = opcode,
@@ -380,7 +381,7 @@ class FunctionTranslator {
     return {};
   }
 
-  void aim(std::uint32_t jump, std::uint32_t target) {
+  void set_jump_target(std::uint32_t jump, std::uint32_t target) {
     out_[jump].offsets[2] = static_cast<std::int32_t>(target);
     last_target_ = target;
   }
@@ -389,7 +390,7 @@ class FunctionTranslator {
     Block& block = blocks_.back();
     if (block.kind != Opcode::if_) return invalid_module("a function has an else without an if");
     if (!dead_) ZKP_CHECK(jump_out(0));
-    aim(block.condition, position());
+    set_jump_target(block.condition, position());
     block.kind = Opcode::else_;
     stack_.resize(block.height);
     dead_ = false;
@@ -398,17 +399,17 @@ class FunctionTranslator {
 
   base::Status end_block() {
     if (!dead_) {
-      if (blocks_.back().has_result) settle_result(0);
+      if (blocks_.back().has_result) move_block_result(0);
       if (stack_.size() != blocks_.back().height) {
         return invalid_module("a block leaves values on the operand stack");
       }
     }
     const Block block = std::move(blocks_.back());
     blocks_.pop_back();
-    for (const std::uint32_t jump : block.exits) aim(jump, position());
+    for (const std::uint32_t jump : block.exits) set_jump_target(jump, position());
     if (block.kind == Opcode::if_) {
       if (block.has_result) return invalid_module("an if with a result has no else");
-      aim(block.condition, position());
+      set_jump_target(block.condition, position());
     }
     stack_.resize(block.height);
     if (block.has_result) (void)push();
@@ -416,13 +417,13 @@ class FunctionTranslator {
     return {};
   }
 
-  // Takes the result of an enclosing block, and moves it to where the block's end expects it.
-  void settle_result(std::uint32_t depth) {
+  // Pops the result of an enclosing block, and moves it to where the block's end expects it.
+  void move_block_result(std::uint32_t depth) {
     const Value value = pop();
     move(register_of(blocks_[blocks_.size() - 1 - depth].height), value);
   }
 
-  base::Result<Block*> enclosing(std::uint32_t depth) {
+  base::Result<Block*> enclosing_block(std::uint32_t depth) {
     if (depth >= blocks_.size())
       return invalid_module("it branches to a block that does not exist");
     return &blocks_[blocks_.size() - 1 - depth];
@@ -438,15 +439,15 @@ class FunctionTranslator {
   }
 
   base::Status jump_out(std::uint32_t depth) {
-    ZKP_TRY(Block* const block, enclosing(depth));
-    if (block->has_result && block->kind != Opcode::loop) settle_result(depth);
+    ZKP_TRY(Block* const block, enclosing_block(depth));
+    if (block->has_result && block->kind != Opcode::loop) move_block_result(depth);
     jump_to(*block, {.kind = Kind::jump});
     dead_ = true;
     return {};
   }
 
   base::Status jump_out_if(std::uint32_t depth) {
-    ZKP_TRY(Block* const block, enclosing(depth));
+    ZKP_TRY(Block* const block, enclosing_block(depth));
     if (!block->has_result || block->kind == Opcode::loop) {
       jump_to(*block, pop_jump(true));
       return {};
@@ -458,11 +459,11 @@ class FunctionTranslator {
     move(register_of(block->height), result);
     stack_.push_back(result);
     jump_to(*block, {.kind = Kind::jump});
-    aim(around, position());
+    set_jump_target(around, position());
     return {};
   }
 
-  // Optimisers make such tables from chains of conditions. This makes a chain again.
+  // Translates a branch table, which optimizers make from a chain of conditions, back into a chain.
   base::Status jump_by_table() {
     const std::uint32_t count = code_.u32();
     if (count > kMaxBlocks) return module_over_limit("a table of branches", count, kMaxBlocks);
@@ -474,7 +475,7 @@ class FunctionTranslator {
             .detail = Opcode::equal_32,
             .to = push(),
             .registers = {kept},
-            .offsets = {0, wrapped(i)}});
+            .offsets = {0, wrap_to_i32(i)}});
       ZKP_CHECK(jump_out_if(code_.u32()));
     }
     return jump_out(code_.u32());
@@ -488,16 +489,16 @@ class FunctionTranslator {
       return {};
     }
     const Value value = pop();
-    for (std::size_t i = first_unsettled(); i < stack_.size(); ++i) {
-      if (stack_[i].reg == local) settle(i);  // the old value is still needed
+    for (std::size_t i = first_deferred(); i < stack_.size(); ++i) {
+      if (stack_[i].reg == local) materialize(i);  // The old value is still needed.
     }
-    hand_over(local, value);
+    move_last_use(local, value);
     if (opcode == Opcode::local_tee) stack_.push_back({local, 0});
     return {};
   }
 
   base::Status load(std::uint8_t opcode) {
-    code_.skip_number();  // alignment
+    code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
     const Value address = pop();
     emit({.kind = Kind::load,
@@ -509,7 +510,7 @@ class FunctionTranslator {
   }
 
   base::Status store(std::uint8_t opcode) {
-    code_.skip_number();  // alignment
+    code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
     const Value value = pop();
     const Value address = pop();
@@ -536,15 +537,15 @@ class FunctionTranslator {
     // Addresses are mostly a register plus constants.
     if (opcode == Opcode::add_32 && (a.reg == 0 || b.reg == 0)) {
       const std::uint16_t reg = a.reg == 0 ? b.reg : a.reg;
-      push(Value{reg, wrapped(std::int64_t{a.offset} + b.offset)});
+      push(Value{reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)});
       return {};
     }
     if (opcode == Opcode::subtract_32 && b.reg == 0) {
-      push(Value{a.reg, wrapped(std::int64_t{a.offset} - b.offset)});
+      push(Value{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)});
       return {};
     }
     if (opcode == Opcode::multiply_32 && a.reg == 0 && (b.reg == 0 || a.offset == 1)) {
-      push(Value{b.reg, wrapped(std::int64_t{a.offset} * b.offset)});
+      push(Value{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)});
       return {};
     }
     emit({.kind = Kind::integer,
@@ -580,12 +581,12 @@ class FunctionTranslator {
 
   base::Status call_from_table() {
     const std::uint32_t type = code_.u32();
-    (void)code_.u32();  // the table
+    (void)code_.u32();  // There is only one table.
     if (type >= module_.types.size()) {
       return invalid_module("it calls a function type that does not exist");
     }
     const Value position = pop();
-    // The arguments' registers may include that of the position.
+    // The arguments may overwrite the position's register, so the position moves above them.
     const std::uint16_t reg = register_of(stack_.size() + 1);
     move(reg, position);
     return call_with(module_.types[type], {.kind = Kind::call_indirect,
@@ -598,9 +599,9 @@ class FunctionTranslator {
     const std::size_t height =
         stack_.size() - std::min<std::size_t>(stack_.size(), type.parameters);
     std::size_t argument = type.parameters;
-    while (argument > 0 && !no_value_) {
+    while (argument > 0 && !has_underflow_) {
       const Value value = pop();
-      hand_over(register_of(height + argument), value);
+      move_last_use(register_of(height + argument), value);
       --argument;
     }
     instruction.to = register_of(height);
@@ -629,12 +630,12 @@ class FunctionTranslator {
   WasmReader code_{{}};
   std::uint16_t locals_ = 0;
   std::vector<Value> stack_;
-  bool no_value_ = false;  // a value was taken from the empty stack
+  bool has_underflow_ = false;  // Whether a value was popped from an empty stack.
   std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;
-  std::uint32_t last_target_ = 0;  // the last position that a jump or a call can lead to
+  std::uint32_t last_target_ = 0;  // The last position that a jump or a call can lead to.
   bool dead_ = false;
-  std::size_t dead_blocks_ = 0;  // that begin in dead code
+  std::size_t dead_blocks_ = 0;  // The number of open blocks that began in dead code.
 };
 
 }  // namespace
@@ -642,7 +643,7 @@ class FunctionTranslator {
 base::Result<Code> translate(const Module& module) {
   const std::vector<const FieldFunction*> field_functions = find_field_functions(module);
   Code code;
-  // Programs from circom have one instruction for 40 bytes.
+  // circom's programs have about one instruction for every 40 bytes.
   std::size_t bytes = 0;
   for (const base::ByteView body : module.bodies) bytes += body.size();
   code.instructions.reserve(bytes / 32);
