@@ -7,15 +7,15 @@
 
 namespace zkp::test::perf {
 
-// Which requests are sent.
+// The options that choose which requests the load generator sends.
 struct BodyOptions {
-  std::string circuit = "test";  // test or merkle_proof
-  unsigned depth = 20;           // of a merkle_proof's path, 1 to 63
-  std::string file;              // if it is given: its content is every request's body
+  std::string circuit = "test";  // It is "test" or "merkle_proof".
+  unsigned depth = 20;           // A merkle_proof's path has this depth, from 1 to 63.
+  std::string file;              // If given, this file's content is the body of every request.
 };
 
-// Makes the bodies of POST /api/v1/proof: the same size of circuit each time, other values in each
-// but those of a file.
+// Makes the bodies of POST /api/v1/proof. They all use a circuit of the same size, and each has
+// different values unless it comes from a file.
 class Bodies {
  public:
   static base::Result<Bodies> open(const BodyOptions& options);

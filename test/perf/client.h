@@ -13,15 +13,15 @@
 
 #include "base/result.h"
 
+// The HTTP client of the load generator.
 namespace zkp::test::perf {
 
 struct Address {
   std::string host, port;
-  std::string api_key = {};  // empty: none
+  std::string api_key = {};  // If empty, no key is sent.
   bool https = false;
 };
-// http://HOST:PORT, https://HOST:PORT or HOST:PORT. The API key is in the environment variable
-// ZKP_API_KEY.
+// Parses http://HOST:PORT, https://HOST:PORT or HOST:PORT. Takes the API key from ZKP_API_KEY.
 base::Result<Address> parse_url(const std::string& url);
 base::Result<boost::asio::ip::tcp::endpoint> resolve(const Address& address);
 
@@ -30,14 +30,14 @@ struct Answer {
   std::string body;
 };
 
-// A connection that is kept alive, and opened anew when it broke or was idle for so long that the
-// server may be closing it. One call at a time.
+// A keep-alive connection, which is reopened if it broke or was idle for so long that the server
+// may be closing it. Only one call may run at a time.
 class Client {
  public:
   Client(const boost::asio::any_io_executor& executor, Address address,
          boost::asio::ip::tcp::endpoint endpoint);
 
-  // A POST if there is a body, or else a GET; given up after `limit`.
+  // Sends a POST if there is a body, or else a GET. Gives up after `limit`.
   boost::asio::awaitable<base::Result<Answer>> call(std::string target, std::string body,
                                                     std::chrono::milliseconds limit);
 
@@ -51,7 +51,7 @@ class Client {
   const Address address_;
   const boost::asio::ip::tcp::endpoint endpoint_;
   boost::beast::tcp_stream stream_;
-  std::optional<Tls> tls_;  // if the address is https
+  std::optional<Tls> tls_;  // It is set if the address is https.
   boost::beast::flat_buffer buffer_;
   bool open_ = false;
   std::chrono::steady_clock::time_point last_used_;

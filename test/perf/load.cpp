@@ -17,7 +17,7 @@ using std::chrono::milliseconds;
 using Steady = std::chrono::steady_clock;
 
 constexpr auto kAnyError = asio::as_tuple(asio::use_awaitable);
-constexpr milliseconds kPollAgain{100};  // after a poll that was not answered
+constexpr milliseconds kPollAgain{100};  // This pause follows a poll that failed.
 
 double ms_of(Steady::duration duration) {
   return std::chrono::duration<double, std::milli>(duration).count();
@@ -62,7 +62,7 @@ class Load {
  private:
   using ClientPtr = std::unique_ptr<Client>;
 
-  // When request `number` is due; none: no more are.
+  // Returns the time at which request `number` is due, or nothing if there are no more requests.
   std::optional<Steady::time_point> due(std::uint64_t number) const {
     if (number >= options_.max_requests) return std::nullopt;
     const Steady::time_point at =
@@ -96,7 +96,7 @@ class Load {
     }
   }
 
-  // The one that was used last, so that as few as will do are kept alive.
+  // Returns the most recently used client, so that as few connections as possible are kept alive.
   ClientPtr take_client() {
     ++busy_;
     if (idle_.empty()) return std::make_unique<Client>(io_.get_executor(), address_, endpoint_);
@@ -131,8 +131,7 @@ class Load {
     }
   }
 
-  // Until the task is over or the limit is reached. An answer that does not come is asked for
-  // again, for only the task's end counts.
+  // Polls until the task ends or the limit is reached, and retries polls that fail.
   asio::awaitable<void> poll(Client& client, const std::string& id, Steady::time_point due_at,
                              Sample& sample) {
     const Steady::time_point until = Steady::now() + options_.task_limit;
@@ -176,7 +175,7 @@ class Load {
   asio::io_context io_;
   std::vector<ClientPtr> idle_;
   asio::signal_set signals_{io_, SIGINT, SIGTERM};
-  asio::steady_timer room_{io_};  // of dispatch(): a request is due, or a connection is free
+  asio::steady_timer room_{io_};  // It wakes dispatch() when a request is due or a client is free.
 };
 
 }  // namespace

@@ -17,12 +17,12 @@ namespace wire = boost::beast::http;
 using asio::ip::tcp;
 using boost::system::error_code;
 
-// A gateway of one connection: accepts every task after a while, and has it completed when asked.
+// A fake gateway for one connection. It accepts tasks after a delay, and reports them completed.
 class FakeGateway {
  public:
   explicit FakeGateway(std::chrono::milliseconds slowness, unsigned status = 202)
       : slowness_(slowness), status_(status), thread_([this] { run(); }) {}
-  ~FakeGateway() { thread_.join(); }  // REQUIRES: a client came, and has gone
+  ~FakeGateway() { thread_.join(); }  // REQUIRES: a client has connected and left.
   [[nodiscard]] Address address() const {
     return {"127.0.0.1", std::to_string(acceptor_.local_endpoint().port())};
   }
@@ -62,7 +62,7 @@ LoadResult run(const FakeGateway& gateway, const LoadOptions& options) {
   return result.ok() ? *std::move(result) : LoadResult{};
 }
 
-// Requests are due every 5 ms, and each takes 20: the tenth waits for nine others, and says so.
+// Requests are due every 5 ms, and each takes 20 ms, so the tenth must report its wait for nine.
 TEST(Load, MeasuresFromWhenARequestWasDue) {
   const FakeGateway gateway(std::chrono::milliseconds(20));
   const LoadResult result =

@@ -1,4 +1,4 @@
-// zkp-load: sends proof requests to a gateway and says how long they took.
+// The program zkp-load sends proof requests to a gateway, and reports how long they took.
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
@@ -74,7 +74,7 @@ base::Result<bool> run(Settings& settings) {
 }  // namespace
 }  // namespace zkp::test::perf
 
-// Status 0: all was accepted, and completed; 1: something was not; 2: the flags are wrong.
+// Exits with 0 if all was accepted and completed, with 1 if not, and with 2 for wrong flags.
 int main(int argc, char** argv) {
   using namespace zkp::test::perf;  // NOLINT: this is its program
   Settings settings;

@@ -10,7 +10,7 @@ Percentiles percentiles_of(std::vector<double> values) {
   if (values.empty()) return {};
   std::ranges::sort(values);
   const auto count = static_cast<double>(values.size());
-  // In thousandths, which a double holds exactly where 0.999 is only near.
+  // Ranks are given in thousandths, because a double holds 999 exactly but not 0.999.
   const auto at = [&](double thousandths) {
     return values[static_cast<std::size_t>(std::ceil(count * thousandths / 1000)) - 1];
   };

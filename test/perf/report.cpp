@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::ordered_json;
 
-// To the microsecond: what follows is noise.
+// Rounds milliseconds to microseconds, because further digits are noise.
 double rounded(double value) { return std::round(value * 1000) / 1000; }
 
 ordered_json json_of(const Percentiles& p) {

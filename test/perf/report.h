@@ -6,16 +6,17 @@
 
 #include "test/perf/load.h"
 
+// Summarises the results of the load generator.
 namespace zkp::test::perf {
 
-// What a run showed: counts of statuses, of errors and of the tasks' last states; throughput; and
-// percentiles of each time in milliseconds.
+// Returns the counts of statuses, errors and final task states, the throughput, and percentiles of
+// each time in milliseconds.
 nlohmann::ordered_json report_of(const LoadResult& result, const LoadOptions& options);
 
-// The same for a person.
+// Formats a report as a table for people.
 std::string text_of(const nlohmann::ordered_json& report);
 
-// Every request was accepted, and every task that was followed is completed.
+// Returns true if every request was accepted, and every task that was followed has completed.
 bool all_went_well(const LoadResult& result, const LoadOptions& options);
 
 }  // namespace zkp::test::perf

@@ -1,6 +1,7 @@
-// zkp-stand-ins: many workers in one process, which answer each task at once with a stored proof. Each has
-// its own certificate and connection, and the link and the state machine of a real worker. They run until
-// they are killed, and print the term whenever its leader has welcomed them all.
+// The program zkp-stand-ins runs many fake workers in one process, which answer each task at once
+// with a stored proof. Each has its own certificate and connection, and the link and the state
+// machine of a real worker. They run until they are killed, and print the term whenever a leader
+// has welcomed them all.
 #include <atomic>
 #include <deque>
 #include <iostream>
@@ -33,7 +34,7 @@ struct Settings {
   std::size_t count = 0, slots = 2;
 };
 
-// What the stand-ins share. Any thread.
+// The state that the stand-ins share. It is thread-safe.
 class Fleet {
  public:
   Fleet(std::size_t size, std::vector<statement::Proof> proofs)
@@ -59,7 +60,7 @@ class StandIn final : public rpc::LinkHandler {
  public:
   StandIn(const machine::Options& options, rpc::CoordinatorLink::Options link, Fleet& fleet)
       : fleet_(fleet), machine_(options, {}) {
-    const std::lock_guard lock(mutex_);  // the link's thread waits in hello() until link_ is set
+    const std::lock_guard lock(mutex_);  // The link's thread waits in hello() until link_ is set.
     link_ = rpc::CoordinatorLink::start(std::move(link), *this);
   }
   StandIn(const StandIn&) = delete;
@@ -101,7 +102,7 @@ class StandIn final : public rpc::LinkHandler {
   }
 
   Fleet& fleet_;
-  network::task::Term term_;  // of the last welcome; only for the link
+  network::task::Term term_;  // Only the link's thread uses this term of the last welcome.
   std::mutex mutex_;
   machine::StateMachine machine_;
   std::unique_ptr<rpc::CoordinatorLink> link_;
@@ -130,7 +131,7 @@ base::Result<rpc::Certificates> certify(const certificates::Authority& authority
 
 base::Status run(const Settings& settings) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{4} << 30;
-  // Real workers have cores of their own. Here, the answer to a ping waits behind the others' handshakes.
+  // Unlike with real workers, the answer to a ping waits behind the other stand-ins' handshakes.
   constexpr std::chrono::seconds kPingTimeout{30};
   constexpr std::size_t kMaxJoining = 16;
   constexpr std::chrono::milliseconds kTick{100};

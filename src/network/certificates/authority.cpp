@@ -26,11 +26,11 @@ using Number = std::unique_ptr<BIGNUM, Free<BN_free>>;
 
 constexpr const char* kCaName = "zkp-network CA";
 
-// What the key of a certificate may be used for, as in x509v3_config(5).
+// Returns what the key of a certificate may be used for, as in x509v3_config(5).
 std::string usage_of(Role role) {
   return role == Role::coordinator ? "clientAuth,serverAuth" : "clientAuth";
 }
-constexpr const char* kDocumentSigning = "1.3.6.1.5.5.7.3.36";  // RFC 9336
+constexpr const char* kDocumentSigning = "1.3.6.1.5.5.7.3.36";  // See RFC 9336.
 
 PrivateKey make_key() {
   PrivateKey key(EVP_EC_gen("P-256"));
@@ -38,7 +38,7 @@ PrivateKey make_key() {
   return key;
 }
 
-// A random positive number of at most 20 bytes, as RFC 5280 wants it in section 4.1.2.2.
+// Sets a random positive serial number of at most 20 bytes (RFC 5280, section 4.1.2.2).
 void set_random_serial(X509& certificate) {
   const Number number(BN_new());
   ZKP_ASSERT(BN_rand(number.get(), 159, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1);
@@ -49,7 +49,7 @@ std::time_t to_seconds(base::Time time) {
   return std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
 }
 
-// A certificate without issuer, extensions and signature.
+// Returns a certificate without issuer, extensions and signature.
 Certificate begin_certificate(const std::string& name, EVP_PKEY& key, const Validity& validity) {
   Certificate certificate(X509_new());
   ZKP_ASSERT(certificate != nullptr);
@@ -177,7 +177,7 @@ base::Result<Certificate> Authority::read_own(const path& file) const {
                fmt::format("{}: the certificate was not signed by this CA", file.native())};
 }
 
-// The old certificate must be one of this cluster. Otherwise, a node could put another identity
+// The old certificate must belong to this cluster. Otherwise, a node could put another identity
 // into its folder, and get a certificate for it.
 base::Status Authority::renew(const path& folder, const Validity& validity) const {
   const path file = folder / kCertificateFile;
@@ -195,7 +195,7 @@ base::Status Authority::certify_receipts(const Identity& worker, const path& fol
   PrivateKey key;
   if (std::filesystem::exists(file, unknown)) {
     ZKP_TRY(const Certificate old, read_own(file));
-    key.reset(X509_get_pubkey(old.get()));  // only the public half, which is enough here
+    key.reset(X509_get_pubkey(old.get()));  // This is only the public key, which is enough here.
   } else {
     key.reset(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"));
     ZKP_CHECK(write_key(folder / kReceiptKeyFile, *key));

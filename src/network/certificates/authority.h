@@ -9,16 +9,17 @@
 #include "network/certificates/identity.h"
 #include "network/certificates/x509.h"
 
+// The certificate authority (CA) of a cluster, and the names of the files that it writes.
 namespace zkp::network::certificates {
 
-// The files of a node. credentials.h reads them.
+// The files of a node, which read_credentials() reads.
 inline constexpr const char* kCaFile = "ca.crt";
 inline constexpr const char* kCertificateFile = "node.crt";
 inline constexpr const char* kKeyFile = "node.key";
 // Further files of a worker: the key with which it signs receipts (services/receipts/receipt.h).
 inline constexpr const char* kReceiptCertificateFile = "receipt.crt";
 inline constexpr const char* kReceiptKeyFile = "receipt.key";
-// The key of the CA. It stays with the operator: whoever has it can join the cluster in any role.
+// The key of the CA. It stays with the operator, as its holder can join the cluster in any role.
 inline constexpr const char* kCaKeyFile = "ca.key";
 
 // Coordinators' certificates have this DNS name too. gRPC's clients must name the server, and its
@@ -28,29 +29,29 @@ inline constexpr const char* kCoordinatorName = "coordinator.zkp.internal";
 inline constexpr std::chrono::days kCaLifetime{3650};
 inline constexpr std::chrono::days kNodeLifetime{365};
 
-// The time from an hour ago, because clocks differ, until `lifetime` from now.
+// Returns the period from an hour ago, because clocks differ, until `lifetime` from now.
 Validity valid_for(std::chrono::days lifetime);
 
 // The CA of a cluster. It issues the certificates of the nodes. Keys are ECDSA keys on P-256.
 //
-// ca.crt can have further CAs after this one. Nodes trust all of them, which allows to replace a CA
-// without a pause.
+// ca.crt can have further CAs after this one. Nodes trust all of them, so a CA can be replaced
+// without downtime.
 class Authority {
  public:
-  // Makes a CA, and saves it as ca.crt and ca.key. conflict if the folder has one of the files.
+  // Makes a CA, and saves it as ca.crt and ca.key. Returns `conflict` if either file exists.
   static base::Result<Authority> create(const std::filesystem::path& folder);
   static base::Result<Authority> read(const std::filesystem::path& folder);
 
-  // Makes a key and its certificate, and writes the three files of the node into `folder`. conflict
-  // if the folder has one of the files.
+  // Makes a key and its certificate, and writes the three files of the node into `folder`. Returns
+  // `conflict` if one of the files exists.
   base::Status issue(const Identity& identity, const std::filesystem::path& folder,
                      const Validity& validity) const;
-  // Replaces ca.crt, and node.crt by a new certificate for the same identity and the same key. The
-  // node can keep running: there is no moment at which its files do not match. permission_denied if
-  // no CA in ca.crt has signed the old certificate.
+  // Replaces ca.crt, and replaces node.crt with a new certificate for the same identity and the
+  // same key. The node can keep running: there is no moment at which its files do not match.
+  // Returns `permission_denied` if no CA in ca.crt has signed the old certificate.
   base::Status renew(const std::filesystem::path& folder, const Validity& validity) const;
-  // Writes receipt.crt, a new certificate for a worker's receipt key. Makes an Ed25519 key if the folder
-  // has no certificate yet. The certificate is of no use for connections.
+  // Writes receipt.crt, a new certificate for a worker's receipt key. Makes an Ed25519 key if the
+  // folder has no certificate yet. The certificate is of no use for connections.
   base::Status certify_receipts(const Identity& worker, const std::filesystem::path& folder,
                                 const Validity& validity) const;
 
@@ -59,11 +60,11 @@ class Authority {
       : ca_pem_(std::move(ca_pem)), trusted_(std::move(trusted)), key_(std::move(key)) {}
   [[nodiscard]] Certificate sign(const Identity& identity, EVP_PKEY& key, const Validity& validity,
                                  const std::string& usage) const;
-  // A certificate of this cluster. permission_denied if no CA in ca.crt has signed it.
+  // Reads a certificate. Returns `permission_denied` if no CA in ca.crt has signed it.
   [[nodiscard]] base::Result<Certificate> read_own(const std::filesystem::path& file) const;
 
-  std::string ca_pem_;                // ca.crt
-  std::vector<Certificate> trusted_;  // the certificates in it; the first one is this CA's
+  std::string ca_pem_;                // This is the content of ca.crt.
+  std::vector<Certificate> trusted_;  // These are its certificates. The first one is this CA's.
   PrivateKey key_;
 };
 

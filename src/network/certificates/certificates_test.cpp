@@ -108,7 +108,7 @@ TEST_F(Certificates, ErrorsSayWhichFileIsWrongAndWhy) {
   EXPECT_THAT(error_of(temporary_.path() / "none"), HasSubstr("ca.crt: cannot open"));
 }
 
-// One side of a connection that presents the certificate in a folder, and accepts any other.
+// Returns TLS settings that present the certificate in a folder, and accept any peer.
 std::shared_ptr<SSL_CTX> careless(const path& folder) {
   std::shared_ptr<SSL_CTX> tls(SSL_CTX_new(TLS_method()), SSL_CTX_free);
   SSL_CTX_use_certificate_file(tls.get(), (folder / kCertificateFile).c_str(), SSL_FILETYPE_PEM);
@@ -221,8 +221,8 @@ TEST_F(Certificates, OnlyCertificatesOfThisCaAreRenewed) {
   EXPECT_EQ(status.error().code, ErrorCode::permission_denied);
 }
 
-// How to replace a CA: put the new one into ca.crt beside the old one, renew all certificates, do
-// the same with the new CA first and its key, and then without the old one.
+// To replace a CA, add the new one to ca.crt and renew all certificates. Then renew them with the
+// new CA first in the file, and finally without the old CA.
 TEST_F(Certificates, ANewCaReplacesTheOldOneWithoutAPause) {
   const auto text_of = [](const path& file) { return base::read_file(file).value(); };
   const std::string old_ca = text_of(cluster_.folder() / kCaFile);
@@ -295,7 +295,7 @@ TEST_F(Folder, KeepsThePreviousCertificateIfTheFilesAreWrong) {
                                     "zkp://coordinator/coordinator-1"));
   const std::string log = log_.str();
   EXPECT_EQ(folder->current(), first);
-  EXPECT_EQ(log_.str(), log);  // warns once
+  EXPECT_EQ(log_.str(), log);  // The warning is logged only once.
 }
 
 TEST_F(Folder, ManyRejectionsAreCountedInsteadOfLogged) {

@@ -15,15 +15,15 @@
 
 namespace zkp::network::certificates {
 
-// With what a node proves who it is, and checks who others are.
+// The certificates and the key with which a node proves its identity and checks those of others.
 struct Credentials {
   Identity identity;
   base::Time expires;
   std::string ca_pem, certificate_pem;
   base::SecretBytes key_pem;
-  // For one side of a connection, client or server: TLS 1.3 only, and both sides need a valid
-  // certificate. As a server, only a coordinator is accepted. Afterwards, peer_of() says who the
-  // other side is.
+  // The TLS settings for a client or a server. They allow only TLS 1.3, require a valid certificate
+  // on both sides, and accept only a coordinator as the server. After the handshake, peer_of()
+  // identifies the other side.
   std::shared_ptr<SSL_CTX> tls;
 };
 
@@ -32,22 +32,23 @@ struct Credentials {
 // has expired, or another CA signed it.
 base::Result<Credentials> read_credentials(const std::filesystem::path& folder);
 
-// The peer of a connection, after the handshake. permission_denied if its certificate was rejected;
-// the message says why, also after a failed handshake.
+// Returns the peer of a connection after the handshake, or `permission_denied` if its certificate
+// was rejected. The message says why, even after a failed handshake.
 base::Result<Identity> peer_of(const SSL& connection);
-// The same for a certificate that a library has received but not checked. REQUIRES: the library has
-// checked that the peer has the certificate's key.
+// Works like peer_of() for a certificate that a library has received but not checked. REQUIRES: the
+// library has checked that the peer has the certificate's key.
 base::Result<Identity> verify_peer(std::string_view certificate_pem, const Credentials& own);
 
-// The credentials in a folder. Any thread.
+// Holds the credentials in a folder, and reloads them when the files change. It is thread-safe.
 class CredentialsFolder {
  public:
-  // invalid_argument if the certificate is for another role, or for another id unless `id` is empty.
+  // Returns `invalid_argument` if the certificate is for another role, or if `id` is given and the
+  // certificate does not allow it.
   static base::Result<std::shared_ptr<CredentialsFolder>> open(const std::filesystem::path& folder,
                                                                Role role,
                                                                const std::string& id = "");
   // Call this for each new connection, because the files may have changed. If they are not valid
-  // now, or are for another role or id, logs that and returns the previous credentials.
+  // now, or are for another role or id, this logs a warning and returns the previous credentials.
   std::shared_ptr<const Credentials> current() { return credentials_->current(); }
 
   [[nodiscard]] const std::filesystem::path& path() const { return folder_; }

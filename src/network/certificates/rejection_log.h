@@ -8,14 +8,14 @@
 
 namespace zkp::network::certificates {
 
-// Logs why connections and calls were rejected. Anybody can cause rejections, so it logs at most ten
-// in ten seconds, and the number of the others. Any thread.
+// Logs why connections and calls were rejected. Anybody can cause rejections, so it logs at most
+// ten in ten seconds, and the number of the others. It is thread-safe.
 class RejectionLog {
  public:
   using Clock = std::chrono::steady_clock;
 
   void add(std::string_view reason, Clock::time_point now = Clock::now());
-  // The different reasons of the last minutes, latest first. At most ten.
+  // Returns up to ten distinct reasons from the last five minutes, the latest first.
   std::vector<std::string> latest(Clock::time_point now = Clock::now());
 
  private:
@@ -25,9 +25,9 @@ class RejectionLog {
   };
 
   std::mutex mutex_;
-  Clock::time_point since_;  // when the current ten seconds began
+  Clock::time_point since_;  // This is when the current ten seconds began.
   int logged_ = 0, omitted_ = 0;
-  std::vector<Rejection> latest_;  // latest first
+  std::vector<Rejection> latest_;  // The latest one comes first.
 };
 
 }  // namespace zkp::network::certificates

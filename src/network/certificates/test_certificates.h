@@ -12,7 +12,7 @@
 #include "base/os/test_files.h"
 #include "network/certificates/authority.h"
 
-// For tests: certificates of clusters, also expired ones.
+// Test support that makes certificates for clusters, including expired ones.
 namespace zkp::network::certificates {
 
 inline const Identity kCoordinator{.role = Role::coordinator, .id = "coordinator-1"};
@@ -33,17 +33,17 @@ inline std::string run(const std::string& command) {
   return text + "\nstatus " + std::to_string(WEXITSTATUS(status));
 }
 
-// OpenSSL's command line program checks our files independently.
+// Runs OpenSSL's command line program, which checks our files independently.
 inline std::string openssl(const std::string& arguments) { return run("openssl " + arguments); }
 
-// A CA and the nodes that it issued certificates for.
+// A CA that issues certificates for the nodes of a test.
 class Cluster {
  public:
   explicit Cluster(std::filesystem::path folder)
       : folder_(std::move(folder)), authority_(Authority::create(folder_).value()) {}
 
-  // The folder of a node with a certificate that is valid until `lifetime` from now. A negative
-  // number of days: it has expired.
+  // Returns the folder of a new node whose certificate expires `lifetime` from now. A negative
+  // lifetime gives an expired certificate.
   std::filesystem::path issue(const Identity& identity,
                               std::chrono::days lifetime = kNodeLifetime) {
     Validity validity = valid_for(lifetime);

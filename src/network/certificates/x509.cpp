@@ -33,7 +33,7 @@ base::ByteView content_of(const Bio& bio) {
   return base::as_bytes({text, static_cast<std::size_t>(size)});
 }
 
-// For a key with a password: fails, instead of asking for it on the terminal.
+// This password callback fails, so that OpenSSL does not prompt on the terminal.
 int no_password(char*, int, int, void*) { return -1; }
 
 base::Time time_of(const ASN1_TIME* time) {
@@ -111,7 +111,7 @@ base::Result<Certificate> parse_der(base::ByteView der) {
 }
 
 base::SecretBytes to_pem(const EVP_PKEY& key) {
-  const Bio bio(BIO_new(BIO_s_secmem()));  // is wiped
+  const Bio bio(BIO_new(BIO_s_secmem()));  // Its memory is wiped when it is freed.
   ZKP_ASSERT(PEM_write_bio_PrivateKey(bio.get(), &key, nullptr, nullptr, 0, nullptr, nullptr) == 1);
   return base::SecretBytes::copy_of(content_of(bio));
 }

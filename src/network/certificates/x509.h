@@ -15,7 +15,7 @@
 #include "base/time.h"
 #include "network/certificates/identity.h"
 
-// OpenSSL's certificates and keys, for the files of this module.
+// Wraps OpenSSL's functions to parse, serialize and verify certificates and keys.
 namespace zkp::network::certificates {
 
 template <auto function>
@@ -28,17 +28,18 @@ struct Free {
 using Certificate = std::unique_ptr<X509, Free<X509_free>>;
 using PrivateKey = std::unique_ptr<EVP_PKEY, Free<EVP_PKEY_free>>;
 
-// Parses the certificates in a PEM file (RFC 7468). invalid_argument if there is none.
+// Parses the certificates in a PEM file (RFC 7468). Returns `invalid_argument` if there is none.
 base::Result<std::vector<Certificate>> parse_certificates(std::string_view pem);
 // Parses the first certificate.
 base::Result<Certificate> parse_certificate(std::string_view pem);
-// Parses a private key. invalid_argument if there is none, or if it is encrypted with a password.
+// Parses a private key. Returns `invalid_argument` if there is none, or if it needs a password.
 base::Result<PrivateKey> parse_key(const base::SecretBytes& pem);
 
 std::string to_pem(const X509& certificate);
-// The same without PEM around it: DER, as in the x5c of a JSON Web Signature (RFC 7515, section 4.1.6).
+// These use DER, as in the x5c of a JSON Web Signature (RFC 7515, section 4.1.6). Malformed bytes
+// give `invalid_argument`.
 base::Bytes to_der(const X509& certificate);
-base::Result<Certificate> parse_der(base::ByteView der);  // invalid_argument
+base::Result<Certificate> parse_der(base::ByteView der);
 base::SecretBytes to_pem(const EVP_PKEY& key);
 
 // The times between which a certificate is valid.
@@ -46,25 +47,25 @@ struct Validity {
   base::Time begin, end;
 };
 Validity validity_of(const X509& certificate);
-// The end of the first certificate in a PEM file.
+// Returns the time at which the first certificate in a PEM file expires.
 base::Result<base::Time> expiry_of(const std::filesystem::path& file);
 // Programs, the dashboard and `zkp doctor` warn if a certificate expires within this time.
 inline constexpr std::chrono::days kWarnBeforeExpiry{30};
 
-// The common name of the subject, such as "worker-1"; for people.
+// Returns the common name of the subject, such as "worker-1", for display.
 std::string name_of(const X509& certificate);
-// SHA-256 of the certificate, as `openssl x509 -fingerprint -sha256` prints it.
+// Returns the certificate's SHA-256 digest, as `openssl x509 -fingerprint -sha256` prints it.
 std::string fingerprint_of(const X509& certificate);
 
-// Whom the certificate is for: the only zkp:// URI among its alternative names (RFC 5280, section
-// 4.2.1.6). invalid_argument if there is none, or several. Does not check who signed it.
+// Returns the identity in the only zkp:// URI among the alternative names (RFC 5280, section
+// 4.2.1.6), or `invalid_argument` if there is not exactly one. Does not check the signature.
 base::Result<Identity> identity_of(const X509& certificate);
 
 // Checks that one of the `trusted` CAs signed the certificate, that it is valid now, and that its
-// holder may connect to servers. permission_denied otherwise.
+// holder may connect to servers. Returns `permission_denied` otherwise.
 base::Status verify(X509& certificate, X509_STORE& trusted);
-// The same for the certificate of a signature that was made at this time. The holder need not be allowed
-// to connect to servers.
+// Works like verify() for the certificate of a signature that was made at `signed_at`. The holder
+// need not be allowed to connect to servers.
 base::Status verify_signer(X509& certificate, const std::vector<Certificate>& trusted,
                            base::Time signed_at);
 

@@ -17,15 +17,15 @@ namespace zkp::network::curl {
   F(multi_wakeup) F(multi_info_read) F(multi_cleanup)
 // clang-format on
 
-// The functions of libcurl, without their prefix. It needs about 30 other libraries, so it is loaded at
-// the first use, and commands for files do not wait for it.
+// Pointers to the functions of libcurl, named without their prefix. libcurl needs about 30 other
+// libraries, so it is loaded on first use, and commands that work on files do not wait for it.
 struct Libcurl {
 #define ZKP_DECLARE(name) decltype(&::curl_##name) name = nullptr;  // NOLINT(*-macro-parentheses)
   ZKP_CURL_FUNCTIONS(ZKP_DECLARE)
 #undef ZKP_DECLARE
 };
 
-// not_found if it is not installed. Thread-safe.
+// Returns `not_found` if libcurl is not installed. It is thread-safe.
 const base::Result<Libcurl>& libcurl();
 
 }  // namespace zkp::network::curl

@@ -17,7 +17,7 @@ class BlockingPool {
   ~BlockingPool();
 
   // Runs `function` on a thread of the pool, then resumes the caller on the caller's executor.
-  // REQUIRES: it does not throw.
+  // REQUIRES: `function` does not throw.
   template <class Function>
   Task<std::invoke_result_t<Function>> run(Function function) {
     std::optional<std::invoke_result_t<Function>> result;

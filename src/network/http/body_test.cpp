@@ -16,7 +16,7 @@
 #include "network/http/server.h"
 #include "network/http/test_client.h"
 
-// Request bodies that are streamed to their handler.
+// Tests request bodies that are streamed to their handler.
 namespace zkp::network::http {
 namespace {
 
@@ -134,7 +134,7 @@ class BodyTest : public testing::Test {
   Router router_;
   std::atomic<int> calls_ = 0;
   std::chrono::milliseconds pause_{0};
-  bool has_begun_ = false;  // one connection at a time uses it
+  bool has_begun_ = false;  // One connection at a time uses it.
   std::promise<void> begun_;
   std::promise<base::ErrorCode> failed_;
   std::unique_ptr<Server> server_;
@@ -147,7 +147,7 @@ long peak_kilobytes() {
 }
 
 TEST_F(BodyTest, StreamsALargeBodyInBoundedMemory) {
-  constexpr std::size_t kPieces = 1600;  // 100 MiB
+  constexpr std::size_t kPieces = 1600;  // They make 100 MiB.
   start();
   auto client = this->client();
   const std::string piece(kPiece + 3, 'x');
@@ -205,7 +205,7 @@ TEST_F(BodyTest, HasALimitForEachRoute) {
   EXPECT_TRUE(chunked.closed());
 }
 
-// Everybody may send such requests, so they must not use much memory.
+// Anybody may send such requests, so they must not use much memory.
 TEST_F(BodyTest, TakesNoLargeBodyThatNobodyReads) {
   options_.max_body_bytes = kPiece;
   start();
@@ -279,14 +279,14 @@ TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
   auto client = this->client();
   client.send(put("/count", sized(kMaxBody)));
   auto failed = failed_.get_future();
-  const std::string piece(kPiece, 'x');  // extends the time limit by 16 ms
+  const std::string piece(kPiece, 'x');  // Each piece extends the time limit by 16 ms.
   int pieces = 0;
   while (failed.wait_for(40ms) == std::future_status::timeout && pieces < 100) {
     ++pieces;
     try {
       client.send(piece);
     } catch (const boost::system::system_error&) {
-      break;  // the server has disconnected
+      break;  // The server has disconnected.
     }
   }
   EXPECT_LT(pieces, 100);

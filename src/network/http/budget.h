@@ -8,14 +8,15 @@
 
 namespace zkp::network::http {
 
-// Limits what all clients use together: bytes of memory, or connections. The last eighth is for owners
-// that use less than this, so that no owner can take everything. Thread-safe.
+// Limits what all clients use together: bytes of memory, or connections. Each use has an owner,
+// such as a project. The last eighth is kept for owners that use at most an eighth, so that no
+// owner can take everything. It is thread-safe.
 class Budget {
  public:
   explicit Budget(std::uint64_t amount) : amount_(amount), eighth_(amount / 8), free_(amount) {}
 
-  // What one request or connection has reserved. The destructor releases it. Not thread-safe.
-  // REQUIRES: the budget outlives it.
+  // The amount that one request or connection has reserved, which the destructor releases. It is
+  // not thread-safe. REQUIRES: the budget outlives it.
   class Share {
    public:
     explicit Share(Budget& budget) : budget_(budget) {}
@@ -31,7 +32,7 @@ class Budget {
       held_ += amount;
       return true;
     }
-    // Whether grow() would succeed if nobody else had reserved anything.
+    // Returns whether grow() would succeed if there were no other reservations.
     [[nodiscard]] bool could_grow(std::uint64_t amount) const {
       return held_ + amount <= budget_.amount_ - budget_.eighth_;
     }
@@ -66,7 +67,7 @@ class Budget {
   const std::uint64_t amount_, eighth_;
   std::mutex mutex_;
   std::uint64_t free_;
-  std::map<std::string, std::uint64_t> used_;  // by owner
+  std::map<std::string, std::uint64_t> used_;  // The key is the owner.
 };
 
 }  // namespace zkp::network::http

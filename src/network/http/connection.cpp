@@ -26,7 +26,7 @@ using boost::system::error_code;
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;
-constexpr std::uint64_t kMaxUnusedBytes = 4096;  // of the body of a GET or DELETE request
+constexpr std::uint64_t kMaxUnusedBytes = 4096;  // It limits the body of a GET or DELETE request.
 
 bool is_sane_id(std::string_view id) {
   return !id.empty() && id.size() <= 64 && std::all_of(id.begin(), id.end(), [](char c) {
@@ -43,8 +43,7 @@ std::string request_id_of(const Fields& fields, base::Random& random) {
   return base::random_id(random);
 }
 
-// The response to a header that cannot be read. Empty if the client disconnected or was too slow:
-// then nothing is sent.
+// Returns the response to an unreadable header, or nothing if the client is gone or too slow.
 std::optional<Response> problem_of_read(error_code error, const Server::Options& options,
                                         const std::string& request_id) {
   if (error == wire::error::header_limit || error == wire::error::buffer_overflow) {
@@ -86,7 +85,7 @@ std::optional<Response> problem_of_header(const Message& message, const std::str
   return std::nullopt;
 }
 
-// Writes each piece as one chunk, or as it is for HTTP/1.0.
+// Writes each piece as one chunk, or without framing for HTTP/1.0.
 class ChunkWriter final : public StreamWriter {
  public:
   ChunkWriter(Transport& stream, bool chunked, std::chrono::milliseconds timeout)
@@ -163,10 +162,10 @@ void log_exchange(base::LogLevel level, const Exchange& exchange, const Request&
 
 }  // namespace
 
-// What the response needs besides its content.
+// What is needed to send and log a response, besides its content.
 struct Connection::Terms {
   std::string request_id;
-  std::string_view route;  // the pattern; empty if none matched
+  std::string_view route;  // This is the pattern, or empty if none matched.
   unsigned version = 11;
   bool head = false;
   bool keep_alive = false;
@@ -210,7 +209,7 @@ Task<bool> Connection::begin() {
   co_return !error;
 }
 
-// Waits for the first byte. Leaves a time limit for the rest of the header.
+// Waits for the first byte, and leaves a timeout running for the rest of the header.
 Task<error_code> Connection::wait_for_request() {
   const auto& options = context_.options;
   stream_.expires_after(only_probes_ ? options.probe_timeout : options.header_timeout);
@@ -230,7 +229,7 @@ Task<bool> Connection::serve_one() {
   serving_ = true;
   RequestParser parser;
   parser.header_limit(context_.options.max_header_bytes);
-  parser.body_limit(boost::none);  // RequestBody applies the route's limit
+  parser.body_limit(boost::none);  // RequestBody applies the route's limit.
   const auto [error, size] = co_await wire::async_read_header(stream_, buffer_, parser, kNoThrow);
   Terms terms{.request_id = request_id_of(parser.get(), context_.random)};
   auto response = error ? problem_of_read(error, context_.options, terms.request_id)
@@ -337,7 +336,8 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
   co_return problem_of({base::ErrorCode::internal, thrown}, request.request_id);
 }
 
-// The place is kept while the connection is idle. Without one, the connection ends after the response.
+// Reserves one connection in the owner's quota, which is kept while the connection is idle. If the
+// quota is used up, the connection ends after the response.
 bool Connection::take_place(const std::string& owner) {
   place_.release();
   place_.set_owner(owner);
@@ -375,7 +375,7 @@ Task<bool> Connection::send(Response response, const Terms& terms) {
   message.keep_alive(terms.keep_alive && (!response.stream || chunked));
   if (response.stream) {
     message.chunked(chunked);
-  } else if (response.status != 304) {  // whose length would be that of the client's copy
+  } else if (response.status != 304) {  // A 304 would need the length of the cached copy.
     message.content_length(response.body.size());
   }
 

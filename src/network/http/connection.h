@@ -14,22 +14,22 @@
 
 namespace zkp::network::http {
 
-// Shared by all connections, and outlives them.
+// The state that all connections of a server share. It outlives them.
 struct ServerContext {
   Server::Options options;
   Router router;
-  std::unique_ptr<ServerCertificate> certificate;  // null: HTTP without TLS
+  std::unique_ptr<ServerCertificate> certificate;  // If null, the server uses plain HTTP.
   base::Random& random;
   Budget memory{options.max_memory_bytes};
   Budget connections{options.max_connections};
   std::atomic<bool> stopping = false;
-  std::atomic<bool> is_crowded = false;  // see Server::Options::idle_timeout
+  std::atomic<bool> is_crowded = false;  // See Server::Options::idle_timeout.
 };
 
 // A client's connection. It serves one request at a time, on the socket's strand.
 class Connection {
  public:
-  // `only_probes`: this is one of Server::Options::probe_connections.
+  // `only_probes` marks one of the Server::Options::probe_connections.
   Connection(boost::asio::ip::tcp::socket socket, ServerContext& context, bool only_probes);
 
   [[nodiscard]] bool only_probes() const { return only_probes_; }
@@ -37,8 +37,8 @@ class Connection {
   // Serves requests until the client or the server closes the connection.
   Task<void> serve();
 
-  // Closes the connection as soon as no request is being received or served. Thread-safe. `self`
-  // keeps the connection alive.
+  // Closes the connection as soon as no request is being received or served. It is thread-safe.
+  // `self` keeps the connection alive.
   static void close_when_idle(const std::shared_ptr<Connection>& self);
 
  private:
@@ -59,11 +59,12 @@ class Connection {
   Transport stream_;
   ServerContext& context_;
   const bool only_probes_;
-  Budget::Share place_{context_.connections};  // for the owner of the latest request
+  // The connection counts towards the quota of the latest request's owner.
+  Budget::Share place_{context_.connections};
   ReadBuffer buffer_;
-  bool serving_ = false;  // from the request's first byte to the response's last one
+  bool serving_ = false;  // It is true from a request's first byte to its response's last.
   bool has_served_ = false;
-  bool closing_ = false;  // accepts no further request
+  bool closing_ = false;  // The connection accepts no further request.
 };
 
 }  // namespace zkp::network::http

@@ -24,7 +24,7 @@ class FairPool::Threads {
  public:
   struct Job {
     std::function<void()> work;
-    // Resumes the caller. A library can throw after all, for example std::bad_alloc.
+    // Resumes the caller. It passes on an exception from a library, such as std::bad_alloc.
     std::function<void(std::exception_ptr)> resume;
   };
 
@@ -58,7 +58,7 @@ class FairPool::Threads {
  private:
   using Clock = std::chrono::steady_clock;
   using Seconds = std::chrono::duration<double>;
-  // A debt is paid off within this time, so that an owner does not suffer for long after its load has ended.
+  // This caps the debt, so that an owner is not throttled for long after its load has ended.
   static constexpr Seconds kLongestDebt{2};
 
   struct Use {
@@ -67,7 +67,7 @@ class FairPool::Threads {
   };
   struct Owner {
     std::vector<Use> lanes;
-    Clock::time_point paid_at{};  // when its part of the processors has paid for its calls
+    Clock::time_point paid_at{};  // By this time, its quota will have paid for its calls.
   };
   struct Queue {
     // These owners have waiting calls. The one that was served last is at the end.
@@ -95,7 +95,7 @@ class FairPool::Threads {
     return is_alone || !is_in_debt ? options_.lanes[lane].max_of_owner : 1;
   }
 
-  // Returns the end of the queue if nobody may begin a call.
+  // Returns the owner to serve next, or the end of the queue if no owner may begin a call.
   std::list<Owner*>::iterator choose(std::size_t lane) {
     std::list<Owner*>& owners = queues_[lane].owners;
     auto best = owners.end();
@@ -114,7 +114,7 @@ class FairPool::Threads {
     owner.paid_at = now + std::chrono::duration_cast<Clock::duration>(std::min(debt, max_debt));
   }
 
-  // Returns what the job has cost.
+  // Runs the job, and returns its cost.
   Seconds run(Job& job, std::size_t lane, std::exception_ptr& thrown) const {
     const auto began = Clock::now();
     const auto cpu_before = thread_cpu_time();
@@ -133,7 +133,7 @@ class FairPool::Threads {
     while (true) {
       const auto chosen = choose(lane);
       if (chosen == queue.owners.end()) {
-        // Each owner that still waits has a running call, whose thread goes on.
+        // Each owner that still waits has a running call, whose thread will serve the rest.
         if (is_ending_) return;
         queue.changed.wait(lock);
         continue;
@@ -163,11 +163,11 @@ class FairPool::Threads {
 
   const Options options_;
   std::mutex mutex_;
-  std::vector<Queue> queues_;  // one for each lane
+  std::vector<Queue> queues_;  // Each lane has one queue.
   std::map<std::string, Owner> owners_;
-  Activity latest_, before_latest_;  // of two different owners
+  Activity latest_, before_latest_;  // They belong to two different owners.
   bool is_ending_ = false;
-  std::vector<std::jthread> threads_;  // last: they use everything above
+  std::vector<std::jthread> threads_;  // They come last, because they use everything above.
 };
 
 FairPool::FairPool(Options options) : threads_(std::make_unique<Threads>(std::move(options))) {}

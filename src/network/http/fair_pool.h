@@ -12,32 +12,33 @@
 
 namespace zkp::network::http {
 
-// Threads for the blocking calls of many owners, of whom none can keep the others waiting.
+// A thread pool for the blocking calls of many owners (such as projects), in which no owner can
+// keep the others waiting.
 //
-// Each lane has threads of its own, and an owner gets only some of them. The last quarter is for
-// owners who have none. A free thread serves the owner who uses the fewest. Calls are also charged
-// to their owner. While others are active, an owner who has used more than its part of the
-// processors gets one thread in each lane. Thread-safe.
+// A lane is a group of threads with its own queue, and an owner gets only some of its threads. The
+// last quarter is kept for owners that have none. A free thread serves the owner that uses the
+// fewest. Calls are also charged to their owner: while others are active, an owner that has
+// exceeded its quota of processor time gets only one thread in each lane. It is thread-safe.
 class FairPool {
  public:
   struct Lane {
     std::size_t threads = 1, max_of_owner = 1;
-    // A call costs its whole time and not only that of its thread, because the database works for it.
+    // If true, a call is charged elapsed time instead of CPU time, as the database works for it.
     bool charges_waiting = false;
   };
   struct Options {
     std::vector<Lane> lanes;
-    double cores_of_owner = 0.5;  // an owner's part of the processors
-    // An owner may use this much at once, beyond its part.
+    double cores_of_owner = 0.5;  // This is an owner's quota of processor time.
+    // An owner may exceed its quota by this much at once.
     std::chrono::milliseconds burst{100};
-    // An owner counts as active for so long after its last call.
+    // An owner counts as active for this long after its last call.
     std::chrono::milliseconds activity{10'000};
   };
   explicit FairPool(Options options);
   ~FairPool();
 
   // Runs `function` on a thread of the lane, then resumes the caller on the caller's executor. An
-  // owner's calls in a lane begin in their order. REQUIRES: it does not throw.
+  // owner's calls in a lane begin in order. REQUIRES: `function` does not throw.
   template <class Function>
   Task<std::invoke_result_t<Function>> run(std::size_t lane, std::string owner, Function function) {
     std::optional<std::invoke_result_t<Function>> result;

@@ -21,7 +21,7 @@ class FairPoolTest : public testing::Test {
                                           }),
                                  boost::asio::use_future);
   }
-  // Returns when the pool has all calls that run() was given.
+  // Returns once all calls that were passed to run() are queued in the pool.
   void settle() { boost::asio::post(callers_, boost::asio::use_future).get(); }
 
   boost::asio::thread_pool callers_{1};

@@ -5,8 +5,8 @@
 #include "network/http/server.h"
 #include "network/http/test_client.h"
 
-// Requests of which a proxy in front of the server may see another end than the server does. Were
-// one of them served, its client could hide a second request in it (request smuggling).
+// Tests requests whose end a proxy and the server might see in different places. If one of them
+// were served, its client could hide a second request in it (request smuggling).
 namespace zkp::network::http {
 namespace {
 

@@ -7,7 +7,7 @@
 #include "network/certificates/test_certificates.h"
 #include "network/http/server.h"
 
-// The server's TLS, with curl and openssl as independent clients.
+// Tests the server's TLS, with curl and openssl as independent clients.
 namespace zkp::network::http::https_test {
 namespace {
 
@@ -36,7 +36,7 @@ class Https : public testing::Test {
             .value();
   }
 
-  // Makes a certificate for 127.0.0.1, which is its own CA.
+  // Makes a self-signed certificate for 127.0.0.1.
   void make_certificate(const std::string& name) {
     const std::string made = openssl(fmt::format(
         "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN={} -days 1 "
@@ -62,7 +62,7 @@ class Https : public testing::Test {
 
 TEST_F(Https, CurlGetsResponsesOfAllKinds) {
   EXPECT_EQ(curl("/hello"), "hello\nstatus 0");
-  // Two requests on one connection.
+  // curl sends two requests on one connection.
   EXPECT_EQ(
       curl("/hello", fmt::format("-w '%{{num_connects}}' https://{}/hello", server_->address())),
       "hello1hello0\nstatus 0");
@@ -70,7 +70,7 @@ TEST_F(Https, CurlGetsResponsesOfAllKinds) {
   ASSERT_TRUE(base::write_file(folder() / "body", base::Bytes(3'000'000, 'x')).ok());
   const std::string body = "--data-binary @" + (folder() / "body").native();
   EXPECT_EQ(curl("/size", body), "3000000\nstatus 0");
-  // Is rejected before the whole body has arrived.
+  // This request is rejected before the whole body has arrived.
   EXPECT_THAT(curl("/none", body), HasSubstr("no such path"));
 }
 
@@ -86,7 +86,7 @@ TEST_F(Https, ClientsWithoutTlsOrWithAnOldVersionGetNoResponse) {
 TEST_F(Https, NewConnectionsUseANewCertificate) {
   EXPECT_EQ(curl("/hello"), "hello\nstatus 0");
   make_certificate("second");
-  EXPECT_EQ(curl("/hello"), "hello\nstatus 0");  // trusts only the new one
+  EXPECT_EQ(curl("/hello"), "hello\nstatus 0");  // curl trusts only the new certificate.
 }
 
 TEST_F(Https, TheKeyMustFitTheCertificate) {

@@ -24,51 +24,52 @@ using Task = boost::asio::awaitable<T>;
 
 // A request. It lives until its handler has returned.
 struct Request {
-  std::string method;  // as sent; a HEAD request is served by the handler of GET
-  std::string path;    // as sent, percent-encoded, without the query
-  std::vector<std::pair<std::string, std::string>> query;      // decoded, in order
-  std::map<std::string, std::string, std::less<>> parameters;  // of the route's pattern, decoded
-  std::vector<std::pair<std::string, std::string>> headers;    // in order
-  // The whole body; empty for a StreamedHandler. It may contain secrets, so its memory is wiped
-  // when the request ends.
+  std::string method;  // It is as sent. The handler of GET also serves HEAD.
+  std::string path;    // It is as sent, percent-encoded, and without the query.
+  std::vector<std::pair<std::string, std::string>> query;  // It is decoded, and in order.
+  // The decoded values of the parameters in the route's pattern.
+  std::map<std::string, std::string, std::less<>> parameters;
+  std::vector<std::pair<std::string, std::string>> headers;  // They are in order.
+  // The whole body, which is empty for a StreamedHandler. It may contain secrets, so its memory is
+  // wiped when the request ends.
   std::string_view body;
   std::string request_id;
-  base::Trace trace;             // from the client's `traceparent`, or a new one
-  bool is_cross_origin = false;  // see Sites
-  // Set by Server::Options::admit:
-  std::any sender;    // who sent the request, for the handlers
-  std::string owner;  // whose part of the memory and of the connections it uses (Budget)
+  base::Trace trace;             // It comes from the client's `traceparent`, or is new.
+  bool is_cross_origin = false;  // See Sites.
+  // Server::Options::admit sets these two.
+  std::any sender;    // This tells the handlers who sent the request.
+  std::string owner;  // Memory and the connection count towards this owner's quota (Budget).
 
-  // The first header or query parameter with this name. Header names are case-insensitive.
+  // These return the first header or query parameter with this name. Header names ignore case.
   [[nodiscard]] std::optional<std::string_view> header(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_value(std::string_view name) const;
   // REQUIRES: the route's pattern has this parameter.
   [[nodiscard]] const std::string& parameter(std::string_view name) const;
 };
 
-// Reads a request's body in pieces. Only for the request's handler, one call at a time.
+// Reads a request's body in pieces. Only the request's handler may use it, one call at a time.
 class BodySource {
  public:
   static constexpr std::size_t kMaxPieceBytes = 64 << 10;
 
   virtual ~BodySource() = default;
   // Returns the next 1 to kMaxPieceBytes bytes, or nothing at the end of the body. The piece is
-  // valid until the next call. It may contain secrets; its memory is wiped.
-  // Errors, which all further calls return too:
+  // valid until the next call. It may contain secrets; its memory is wiped. These errors are
+  // possible, and all further calls repeat them:
   //   too_large          the body exceeds the route's limit
   //   invalid_argument   malformed HTTP
   //   cancelled          the client disconnected. The handler's response is not sent
   //   deadline_exceeded  the client is too slow. The handler's response is not sent
   virtual Task<base::Result<std::string_view>> next() = 0;
-  // Reserves memory for what the handler stores of the body, until it returns. `unavailable` if all
-  // requests together would exceed Server::Options::max_memory_bytes, and too_large if this one
-  // alone would.
+  // Reserves memory for the part of the body that the handler keeps, until the handler returns.
+  // Returns `unavailable` if all requests together would exceed Server::Options::max_memory_bytes,
+  // and `too_large` if this one alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
 };
 
 using WholeBody = base::GrowingSecret<std::uint8_t>;
-// Reads a whole body. Reserves memory according to the bytes received and not to the announced length.
-// Returns the errors of next() and keep(), and too_large above `max_bytes`.
+// Reads a whole body. Reserves memory according to the bytes received and not to the announced
+// length. Returns the errors of next() and keep(), and too_large above `max_bytes`.
 Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes);
 
 // Sends a response of unknown length.
@@ -84,22 +85,20 @@ struct Response {
   std::string content_type = "application/json";
   std::vector<std::pair<std::string, std::string>> headers;
   std::string body;
-  std::string log_error;   // what went wrong, for the log only
+  std::string log_error;   // This says what went wrong, for the log only.
   bool is_logged = false;  // If the handler has logged it, the server does so only for debugging.
-  // If set, this writes the body, and the response ends when it returns. It must not refer to the
-  // request.
+  // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Task<void>(StreamWriter&)> stream;
 };
 
 using Handler = std::function<Task<base::Result<Response>>(const Request&)>;
-// Reads the body in pieces. If it returns before the end of the body, the connection is closed
-// after the response.
+// A handler that reads the body in pieces. If it returns before the end of the body, the connection
+// is closed after the response.
 using StreamedHandler = std::function<Task<base::Result<Response>>(const Request&, BodySource&)>;
 
-// Compares ASCII text case-insensitively. Beast's iequals reads one byte past the end of texts that
-// differ in case.
+// Compares ASCII text ignoring case. Beast's iequals reads past the end if the case differs.
 bool equal_without_case(std::string_view a, std::string_view b);
-// Decodes %XX. invalid_argument if an escape is incomplete.
+// Decodes %XX escapes. Returns `invalid_argument` if one is incomplete.
 base::Result<std::string> percent_decoded(std::string_view text);
 // Parses "a=1&b=two+words" to names and values.
 base::Result<std::vector<std::pair<std::string, std::string>>> parse_query(std::string_view query);

@@ -24,7 +24,7 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-// The characters of RFC 2046, 5.1.1.
+// Returns whether the text is a valid boundary (RFC 2046, section 5.1.1).
 bool is_boundary(std::string_view text) {
   constexpr std::size_t kMaxCharacters = 70;
   return !text.empty() && text.size() <= kMaxCharacters && text.back() != ' ' &&
@@ -138,7 +138,7 @@ base::Status MultipartParser::finish() const {
   return wrong("the body ends before its last boundary");
 }
 
-// The position in rest_ at which the delimiter, or a prefix of it at the end, starts.
+// Returns where the delimiter starts in rest_, even if the end of rest_ cuts it short.
 std::size_t MultipartParser::candidate() const {
   std::size_t at = rest_.find('\r');
   while (at != std::string_view::npos &&

@@ -11,7 +11,7 @@ namespace zkp::network::http {
 
 // An incremental parser for multipart/form-data (RFC 7578, RFC 2046). It does no I/O, stores only
 // one part's header, and does not copy data. How the body is split into pieces affects only how
-// Data is split. Not thread-safe.
+// Data is split. It is not thread-safe.
 //
 //   parser.feed(piece);
 //   while (true) { event = parser.next(); if (it is NeedMore) break; ... }
@@ -20,15 +20,15 @@ namespace zkp::network::http {
 // too_large above a limit. After an error, the parser cannot be used any more.
 class MultipartParser {
  public:
-  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // of one part
+  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // It limits the header of one part.
   static constexpr std::size_t kMaxParts = 32;
 
-  struct NeedMore {};  // the piece is consumed
+  struct NeedMore {};  // The piece has been consumed.
   struct PartBegin {
     std::string name;
-    std::optional<std::string> filename;  // from the client. Do not use it as a path
+    std::optional<std::string> filename;  // It comes from the client. Do not use it as a path.
   };
-  // Never empty. Refers to the piece or to the parser, and is valid until the next call.
+  // The bytes are never empty. They lie in the piece or the parser, and last until the next call.
   struct Data {
     std::string_view bytes;
   };
@@ -38,8 +38,8 @@ class MultipartParser {
   // Takes the boundary from a Content-Type header, which must be multipart/form-data.
   static base::Result<MultipartParser> from_content_type(std::string_view content_type);
 
-  // REQUIRES: next() has returned NeedMore since the last call. `piece` must stay valid until it
-  // does so again.
+  // REQUIRES: next() has returned NeedMore for the last piece. `piece` must last until it does
+  // again.
   void feed(std::string_view piece);
   base::Result<Event> next();
   // Call this at the end of the body. Returns an error if the last boundary is missing.
@@ -56,16 +56,16 @@ class MultipartParser {
   base::Result<std::optional<Event>> end_line();
   base::Result<std::optional<Event>> end_header_line();
 
-  std::string delimiter_;  // CRLF "--" boundary
+  std::string delimiter_;  // It is CRLF, "--" and the boundary.
   State state_ = State::preamble;
-  std::string_view rest_;  // of the piece
-  // The length of the delimiter's prefix that was just read. Initially CRLF, because the first
-  // boundary has no line before it.
+  std::string_view rest_;  // This is the unread rest of the piece.
+  // The length of the delimiter's prefix that was just read. It starts as that of CRLF, because the
+  // first boundary has no line before it.
   std::size_t matched_ = 2;
-  std::string line_;              // of the header, or after a boundary
-  std::size_t header_bytes_ = 0;  // of this part
+  std::string line_;  // This is the current line of a header, or the rest of a boundary's line.
+  std::size_t header_bytes_ = 0;  // It counts the current part only.
   std::size_t parts_ = 0;
-  std::optional<PartBegin> part_;  // as far as its header has come
+  std::optional<PartBegin> part_;  // This is what the part's header has said so far.
 };
 
 }  // namespace zkp::network::http

@@ -4,7 +4,7 @@
 #include "base/bytes.h"
 #include "network/http/multipart.h"
 
-// Any body, cut anyhow: the same parts, or the same error.
+// Fuzzes MultipartParser. However a body is split, it must give the same parts or the same error.
 namespace zkp::network::http {
 namespace {
 
@@ -18,7 +18,7 @@ void describe(const MultipartParser::Data& data, std::string& story) {
 void describe(const MultipartParser::PartEnd&, std::string& story) { story += "</>"; }
 void describe(const MultipartParser::NeedMore&, std::string&) {}
 
-// `cut` gives the sizes of the pieces, over and over; empty: one piece.
+// Describes the parser's events. The piece sizes cycle through `cut`; if empty, there is one piece.
 std::string story_of(std::string_view body, base::ByteView cut) {
   auto parser = MultipartParser::from_content_type("multipart/form-data; boundary=B");
   std::string story;

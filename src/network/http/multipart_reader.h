@@ -5,16 +5,16 @@
 
 namespace zkp::network::http {
 
-// Reads the parts of a request's multipart/form-data body as they arrive. Only for the request's
-// handler, one call at a time.
+// Reads the parts of a request's multipart/form-data body as they arrive. Only the request's
+// handler may use it, one call at a time.
 class MultipartReader {
  public:
-  struct End {};  // the body is complete
+  struct End {};  // The body is complete.
   using Event = std::variant<End, MultipartParser::PartBegin, MultipartParser::Data,
                              MultipartParser::PartEnd>;
 
-  // invalid_argument if the request's Content-Type is not multipart/form-data with a boundary.
-  // REQUIRES: body outlives the reader.
+  // Returns `invalid_argument` unless the Content-Type is multipart/form-data with a boundary.
+  // REQUIRES: `body` outlives the reader.
   static base::Result<MultipartReader> open(const Request& request, BodySource& body);
 
   // Returns the errors of the body and of the parser. Data is valid until the next call.

@@ -15,8 +15,7 @@ MultipartParser parser_of(const std::string& boundary) {
   return *std::move(parser);
 }
 
-// Returns each part as "name|filename|data". The last element is the error message, if there is
-// one.
+// Returns each part as "name|filename|data", followed by the error message if there is one.
 std::vector<std::string> parts_of(const std::vector<std::string_view>& pieces,
                                   const std::string& boundary = "B") {
   auto parser = parser_of(boundary);

@@ -9,7 +9,7 @@ namespace {
 
 using base::ErrorCode;
 
-// The error's own code is not used, because HTTP has some more.
+// `code` is used instead of the error's own code, because HTTP needs more codes than ErrorCode has.
 Response problem_with(int status, const std::string& code, const base::Error& error,
                       const std::string& request_id) {
   const std::string_view title = boost::beast::http::obsolete_reason(
@@ -66,7 +66,7 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
     return problem_with(status, base::name_of(error.code), error, request_id);
   }
   const std::string what = error.for_clients.empty() ? "internal error" : error.for_clients;
-  // Other reasons would be about the server's own files, and a client would take them for its own.
+  // Other reasons concern the server's own files, and a client would mistake them for its own.
   const bool is_of_service =
       error.reason == base::Reason::storage_failed || error.reason == base::Reason::database_failed;
   const bool has_advice = error.reason == base::Reason::storage_failed;

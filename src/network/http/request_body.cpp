@@ -50,8 +50,7 @@ Task<base::Result<std::string_view>> RequestBody::next() {
   if (!failure_ && received_ > limits_.max_bytes) failure_ = too_large();
   if (failure_) co_return *failure_;
 
-  // Received bytes extend the time limit. A slow client may continue as long as it reaches the
-  // minimum rate.
+  // Received bytes extend the time limit, so a client may continue at the minimum rate.
   const std::chrono::duration<double> earned(static_cast<double>(piece.size()) /
                                              static_cast<double>(limits_.min_bytes_per_second));
   time_left_ = std::min<std::chrono::nanoseconds>(

@@ -65,30 +65,30 @@ class RequestBody final : public BodySource {
  public:
   struct Limits {
     std::uint64_t max_bytes = 0;
-    std::chrono::milliseconds timeout{};  // the longest pause
+    std::chrono::milliseconds timeout{};  // This is the longest allowed pause.
     std::uint64_t min_bytes_per_second = 1;
   };
 
   // REQUIRES: the arguments outlive this object, and nothing else reads from the stream.
   RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser, Budget& memory,
               const Limits& limits);
-  ~RequestBody() override;  // the buffer keeps only what was received after the body
+  ~RequestBody() override;  // It shrinks the buffer to what was received after the body.
 
-  // Sets the limit, before the first call of next(). too_large if Content-Length exceeds it.
+  // Sets the limit before the first next(). Returns `too_large` if Content-Length exceeds it.
   base::Status limit(std::uint64_t max_bytes);
   Task<base::Result<std::string_view>> next() override;
   base::Status keep(std::size_t bytes) override;
 
-  // Whose part of the memory the request uses. REQUIRES: keep() was not called yet.
+  // Sets the owner whose memory quota the request uses. REQUIRES: keep() has not been called.
   void set_owner(const std::string& owner) { memory_.set_owner(owner); }
   // Releases the memory that keep() reserved.
   void release() { memory_.release(); }
 
   [[nodiscard]] bool finished() const { return parser_.is_done(); }
-  // The client disconnected or was too slow, so no response can be sent.
+  // Returns true if the client has disconnected or was too slow, so that no response can be sent.
   [[nodiscard]] bool deserted() const { return deserted_; }
-  // The rest will certainly arrive, and is so short that reading it is cheaper than a new
-  // connection.
+  // Returns true if the rest of the body is on its way, and is so short that reading it is cheaper
+  // than a new connection.
   [[nodiscard]] bool worth_finishing() const;
   // Discards the rest, so that the next request can be read. Returns false if it does not arrive.
   Task<bool> skip();
@@ -102,7 +102,7 @@ class RequestBody final : public BodySource {
   ReadBuffer& buffer_;
   RequestParser& parser_;
   Limits limits_;
-  bool must_ask_;  // Expect: 100-continue
+  bool must_ask_;  // The client waits for "100 Continue".
   std::uint64_t received_ = 0;
   Budget::Share memory_;
   std::chrono::nanoseconds time_left_;

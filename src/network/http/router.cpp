@@ -26,7 +26,7 @@ bool matches(const std::vector<std::string>& pattern, const std::vector<std::str
                     });
 }
 
-// At the first segment where only one of the patterns is literal, is it `a`?
+// Returns true if `a` is literal at the first segment where only one of the patterns is.
 bool more_literal(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(),
                                       [](const std::string& left, const std::string& right) {

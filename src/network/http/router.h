@@ -4,7 +4,7 @@
 
 namespace zkp::network::http {
 
-// Maps methods and paths to handlers. Thread-safe after the last call of an add function.
+// Maps methods and paths to handlers. It is thread-safe after the last call of an add function.
 //
 // A pattern is a path whose segments may be parameters: "/api/v1/proof/{id}/events". If several
 // patterns match, they are compared from the left, and a literal segment wins over a parameter.
@@ -12,28 +12,28 @@ class Router {
  public:
   struct Route {
     std::string method, pattern;
-    Handler handler;                   // exactly one of these
-    StreamedHandler streamed;          // two is set
-    std::uint64_t max_body_bytes = 0;  // for `streamed`; other routes use the server's limit
+    Handler handler;  // Exactly one of `handler` and `streamed` is set.
+    StreamedHandler streamed;
+    std::uint64_t max_body_bytes = 0;  // It applies to `streamed`. Others use the server's limit.
     bool is_probe = false;
-    std::vector<std::string> segments;  // of the pattern
+    std::vector<std::string> segments;  // This is the pattern, split at slashes.
   };
 
   // REQUIRES: there is no route with the same method and pattern.
   void add(std::string method, std::string pattern, Handler handler);
-  // A route whose body is processed in pieces. Bodies above `max_body_bytes` are rejected.
+  // Adds a route whose body is processed in pieces. Bodies above `max_body_bytes` are rejected.
   void add_streamed(std::string method, std::string pattern, std::uint64_t max_body_bytes,
                     StreamedHandler handler);
-  // A page for monitoring, such as /health. It is served for every Host header, and also when
+  // Adds a page for monitoring, such as /health. It is served for every Host header, and even when
   // max_connections is reached.
   void add_probe(std::string pattern, Handler handler);
 
   struct Found {
-    const Route* route = nullptr;  // null if none matches. Valid as long as the router
+    const Route* route = nullptr;  // It points into the router, or is null if none matches.
     std::map<std::string, std::string, std::less<>> parameters;
-    std::string allow;  // the value of Allow, if the path exists but not for this method
+    std::string allow;  // This is the Allow header, if the path exists but not for this method.
   };
-  // HEAD finds the route of GET. invalid_argument if the path has an incomplete escape.
+  // HEAD finds the route of GET. Returns `invalid_argument` if the path has an incomplete escape.
   [[nodiscard]] base::Result<Found> find(std::string_view method, std::string_view path) const;
 
   [[nodiscard]] const std::vector<Route>& routes() const { return routes_; }

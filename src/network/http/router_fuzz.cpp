@@ -3,7 +3,7 @@
 #include "base/bytes.h"
 #include "network/http/router.h"
 
-// Any target: an Error, nothing, or a route whose parameters are all there.
+// Fuzzes Router. Any target must give an error, no route, or a route with all of its parameters.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static const auto router = [] {

@@ -114,7 +114,7 @@ class AsioServer final : public Server {
     }
     io_.stop();
     for (auto& thread : threads_) thread.join();
-    connections_.clear();  // suspended coroutines own the remaining ones until io_ is destroyed
+    connections_.clear();  // Suspended coroutines own the remaining ones until io_ is destroyed.
   }
 
  private:
@@ -142,8 +142,8 @@ class AsioServer final : public Server {
                        "cannot listen on the given socket: " + error.message()};
   }
 
-  // Released before it is closed. If other processes hold the socket too, closing the descriptor
-  // does not remove it from epoll.
+  // Releases the socket from Asio before closing it. If other processes hold the socket too,
+  // closing the descriptor does not remove it from epoll.
   void close_listener() {
     if (!context_.options.listen_socket) accept_waiting();
     error_code error;
@@ -182,7 +182,7 @@ class AsioServer final : public Server {
     }
   }
 
-  // Runs on the acceptor's strand, like the counting in forget(), so no wake-up is missed.
+  // This and the counting in remove_connection() share a strand, so no wake-up is missed.
   Task<void> wait_for_room() {
     const Options& options = context_.options;
     while (connection_count_ >= options.max_connections &&
@@ -219,16 +219,17 @@ class AsioServer final : public Server {
   }
 
   ServerContext context_;
-  std::mutex mutex_;  // protects connections_ and accepting_
+  std::mutex mutex_;  // It protects connections_ and accepting_.
   std::set<std::shared_ptr<Connection>> connections_;
   bool accepting_ = false;
   std::condition_variable all_closed_;
-  std::size_t connection_count_ = 0, probe_connection_count_ = 0;  // on the acceptor's strand
+  // Only the acceptor's strand uses these counters.
+  std::size_t connection_count_ = 0, probe_connection_count_ = 0;
   std::string address_;
-  // Last, so that suspended coroutines, which use everything above, are destroyed first.
+  // This comes last so that suspended coroutines, which use everything above, are destroyed first.
   asio::io_context io_;
   tcp::acceptor acceptor_;
-  asio::steady_timer room_;  // wakes accept() when a connection ends
+  asio::steady_timer room_;  // It wakes accept() when a connection ends.
   std::vector<std::thread> threads_;
 };
 

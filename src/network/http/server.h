@@ -13,9 +13,9 @@
 
 namespace zkp::network::http {
 
-// A request whose response was sent.
+// The summary of a request and its response, for metrics and the log.
 struct Exchange {
-  std::string_view method, route;  // route: the pattern, or empty if none matched
+  std::string_view method, route;  // `route` is the pattern, or empty if none matched.
   int status = 0;
   std::chrono::microseconds duration{};
 };
@@ -29,48 +29,51 @@ struct Exchange {
 class Server {
  public:
   struct Options {
-    std::string listen = "127.0.0.1:8080";  // HOST:PORT, IPv6 in brackets. Port 0: any free one
-    // Used instead of `listen`: a listening socket, which other processes may share. The server
+    // HOST:PORT, with an IPv6 host in brackets. Port 0 means any free port.
+    std::string listen = "127.0.0.1:8080";
+    // A listening socket to use instead of `listen`, which other processes may share. The server
     // closes the descriptor, but does not shut down the socket.
     std::optional<int> listen_socket;
-    std::optional<CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
+    std::optional<CertificateFiles> certificate;  // If set, the server uses HTTPS.
     std::size_t threads = 2;
     Sites sites;
-    std::size_t max_connections = 4800;  // one Request::owner gets seven eighths of them
-    // Further connections, which serve one probe each and answer 503 to other requests. Clients
-    // beyond these wait in the kernel's queue.
+    std::size_t max_connections = 4800;  // One Request::owner gets at most 7/8 of them.
+    // The number of extra connections, which serve one probe (such as /health) each and answer 503
+    // to other requests. Clients beyond these wait in the kernel's queue.
     std::size_t probe_connections = 64;
-    std::chrono::milliseconds probe_timeout{2'000};  // header_timeout for these
+    std::chrono::milliseconds probe_timeout{2'000};  // It replaces header_timeout for them.
     std::uint32_t max_header_bytes = 16 << 10;
-    std::uint64_t max_body_bytes = 5 << 20;  // for routes that are not streamed
-    // For the bodies of all requests and what handlers store of them. Above it, requests get 503.
+    std::uint64_t max_body_bytes = 5 << 20;  // It applies to routes that are not streamed.
+    // The memory for all request bodies and what handlers keep of them. Above it, requests get 503.
     std::uint64_t max_memory_bytes = 384 << 20;
     std::chrono::milliseconds header_timeout{30'000};
-    // Between two requests. While more than half of max_connections are open, header_timeout applies.
+    // The timeout between two requests. While more than half of max_connections are open,
+    // header_timeout applies instead.
     std::chrono::milliseconds idle_timeout{30'000};
     // The longest pause within a body. A whole body may take this long, plus one second for each
     // min_bytes_per_second bytes.
     std::chrono::milliseconds body_timeout{60'000};
     std::uint64_t min_bytes_per_second = 32 << 10;
-    std::chrono::milliseconds write_timeout{30'000};  // for a response, or one piece of a stream
+    std::chrono::milliseconds write_timeout{30'000};  // It limits a response or a stream's piece.
     // stop() keeps idle connections open for idle_grace, because a request may be on its way. Then
     // requests have stop_timeout to finish.
     std::chrono::milliseconds idle_grace{0};
     std::chrono::milliseconds stop_timeout{5'000};
-    // Called before the body of a request for an existing route is read. It returns an error
-    // response, or nullopt to admit the request. May be empty.
+    // This optional callback runs before the body of a request for an existing route is read. It
+    // returns an error response, or nullopt to admit the request.
     std::function<Task<std::optional<Response>>(Request&, const Router::Route&)> admit;
-    std::function<void(const Exchange&)> on_exchange;  // any thread; quick; may be empty
+    // This optional callback runs on any thread after each response, and must return quickly.
+    std::function<void(const Exchange&)> on_exchange;
   };
 
-  // invalid_argument if `listen` is not an address, `listen_socket` is not a listening socket, or the
-  // certificate does not fit its key; unavailable if the address cannot be bound.
-  // REQUIRES: random outlives the server.
+  // Returns `invalid_argument` if `listen` is not an address, `listen_socket` is not a listening
+  // socket, or the certificate does not match its key. Returns `unavailable` if the address cannot
+  // be bound. REQUIRES: `random` outlives the server.
   static base::Result<std::unique_ptr<Server>> start(Options options, Router router,
                                                      base::Random& random);
-  virtual ~Server() = default;  // stops
+  virtual ~Server() = default;  // It calls stop().
 
-  // HOST:PORT, with the actual port.
+  // Returns HOST:PORT, with the actual port.
   [[nodiscard]] virtual std::string address() const = 0;
 
   // Accepts no more connections. Open ones are closed after the current response, or after the next
@@ -79,7 +82,7 @@ class Server {
   virtual void stop() = 0;
 };
 
-// HOST:PORT of a listening TCP socket. invalid_argument for anything else.
+// Returns HOST:PORT of a listening TCP socket, and `invalid_argument` for any other descriptor.
 base::Result<std::string> address_of(int listen_socket);
 
 }  // namespace zkp::network::http

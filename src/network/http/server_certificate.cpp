@@ -33,8 +33,8 @@ base::Result<ServerCertificate::Tls> ServerCertificate::read(const CertificateFi
   Tls tls(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
   ZKP_ASSERT(tls != nullptr);
   ZKP_ASSERT(SSL_CTX_set_min_proto_version(tls.get(), TLS1_2_VERSION) == 1);
-  SSL_CTX_set_options(tls.get(), SSL_OP_CLEANSE_PLAINTEXT);  // requests contain private inputs
-  // For TLS 1.2: forward secrecy and authenticated encryption.
+  SSL_CTX_set_options(tls.get(), SSL_OP_CLEANSE_PLAINTEXT);  // Requests contain private inputs.
+  // These ciphers give TLS 1.2 forward secrecy and authenticated encryption.
   ZKP_ASSERT(SSL_CTX_set_cipher_list(tls.get(), "ECDHE+AESGCM:ECDHE+CHACHA20") == 1);
   bool accepted = SSL_CTX_use_certificate(tls.get(), chain.front().get()) == 1;
   for (std::size_t i = 1; i < chain.size(); ++i) {

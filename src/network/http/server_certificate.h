@@ -10,19 +10,18 @@
 
 namespace zkp::network::http {
 
-// PEM files. A browser must trust one of the CAs in the chain.
+// The PEM files of an HTTPS server. A browser must trust one of the CAs in the chain.
 struct CertificateFiles {
-  std::filesystem::path certificate;  // first the server's, then those of the CAs between
-  std::filesystem::path key;          // readable only by its owner
+  std::filesystem::path certificate;  // It has the server's, and then any intermediate CAs'.
+  std::filesystem::path key;          // It must be readable only by its owner.
 };
 
-// The certificate of an HTTPS server. If the files change, new connections use the new ones. Any
-// thread.
+// Holds an HTTPS server's certificate, and reloads it when the files change. It is thread-safe.
 class ServerCertificate {
  public:
   static base::Result<std::unique_ptr<ServerCertificate>> open(const CertificateFiles& files);
 
-  // For one connection: TLS 1.2 or 1.3. The caller owns it.
+  // Returns a TLS 1.2 or 1.3 session for one connection. The caller owns it.
   SSL* new_session();
 
  private:

@@ -4,8 +4,8 @@
 #include "network/http/multipart_reader.h"
 #include "network/http/server.h"
 
-// A connection on which a client sends anything, and then nothing more. The server answers with
-// HTTP/1.1 or not at all, no handler fails, and the connection ends.
+// Fuzzes the server with a client that sends arbitrary bytes and then hangs up. The server must
+// answer with HTTP or not at all, no handler may fail, and the connection must end.
 namespace zkp::network::http {
 namespace {
 
@@ -49,7 +49,7 @@ std::string exchange(std::string_view sent) {
   asio::io_context io;
   asio::ip::tcp::socket socket(io);
   socket.connect(server);
-  boost::system::error_code ignored;  // the server may close the connection at any time
+  boost::system::error_code ignored;  // The server may close the connection at any time.
   asio::write(socket, asio::buffer(sent.data(), sent.size()), ignored);
   socket.shutdown(asio::ip::tcp::socket::shutdown_send, ignored);
   std::string received;

@@ -21,7 +21,7 @@ std::string lower_case(std::string_view text) {
   return lower;
 }
 
-// "[::1]" of "[::1]:8080"; empty if it is not HOST[:PORT].
+// Returns "[::1]" for "[::1]:8080", and an empty string if the text is not HOST[:PORT].
 std::string_view host_of(std::string_view authority) {
   const std::size_t bracket = authority.starts_with('[') ? authority.find(']') : 0;
   if (bracket == std::string_view::npos) return {};
@@ -49,8 +49,8 @@ bool only_reads(std::string_view method) {
 }
 
 struct Origin {
-  std::string text;  // as browsers send it
-  std::string host;  // empty if the URL is not http://HOST[:PORT] or https://HOST[:PORT]
+  std::string text;  // This is the origin as browsers send it.
+  std::string host;  // It is empty if the URL is not http://HOST[:PORT] or https://HOST[:PORT].
 };
 Origin parse_origin(const std::string& url) {
   std::string origin = lower_case(url);
@@ -146,7 +146,7 @@ bool Sites::knows_host(std::string_view authority) const {
   return is_address(host) || host == "localhost" || host.ends_with(".localhost") || is_public(host);
 }
 
-// Also true if the request does not come from a page.
+// Returns true if the request comes from one of this server's pages, or from no page.
 bool Sites::is_own_page(const Request& request) const {
   const auto origin = request.header("Origin");
   if (!origin) {

@@ -15,37 +15,33 @@ namespace zkp::network::http {
 // loopback. This allows two attacks:
 // - DNS rebinding: the website's own name resolves to this server's address, so its pages can read
 //   the responses. Therefore requests must have a known Host.
-// - Cross-site requests: a form can send a POST, although its page cannot read the response. Therefore
-//   requests that change something must come from a page of this server, or from no page.
+// - Cross-site requests: a form can send a POST, although its page cannot read the response.
+//   Therefore requests that change something must come from a page of this server, or from no page.
 //
-// With HTTPS, pages that came over HTTP do not count as pages of this server, because somebody in the
-// network could have changed them.
-//
-// Pages of the origins on the CORS list may send any request and read the responses, but their
-// cookies do not count (Request::is_cross_origin).
+// With HTTPS, pages that came over HTTP do not count as pages of this server, because somebody in
+// the network could have changed them. Pages of the origins on the CORS list may send any request
+// and read the responses, but their cookies do not count (Request::is_cross_origin).
 //
 // Known hosts are IP addresses, `localhost` and names below it, and the hosts of the public URLs.
-// The port is not compared, because proxies and port forwarding change it. Immutable and
-// thread-safe.
+// The port is not compared, because proxies and port forwarding change it. The class is immutable
+// and thread-safe.
 class Sites {
  public:
-  Sites() = default;  // without public URLs
-  // Each is http://HOST[:PORT] or https://HOST[:PORT]; invalid_argument for anything else.
-  // The origins are in the form that browsers send: https://HOST[:PORT], in lower case and without
-  // the usual port.
-  // `only_https`: the server uses TLS.
+  Sites() = default;  // It has no public URLs.
+  // Each URL must be http://HOST[:PORT] or https://HOST[:PORT], and each origin must be written as
+  // browsers send it: in lower case and without the default port. Anything else gives
+  // `invalid_argument`. `only_https` says that the server uses TLS.
   static base::Result<Sites> of_urls(const std::vector<std::string>& public_urls,
                                      const std::vector<std::string>& cors_origins = {},
                                      bool only_https = false);
 
-  // The error response, if the request has an unknown Host (421), or would change something and
-  // comes from another website (403).
+  // Returns an error response if the request has an unknown Host (421), or would change something
+  // and comes from another website (403).
   [[nodiscard]] std::optional<Response> refusal(const Request& request) const;
 
-  // Whether the request comes from a page of an origin on the CORS list.
+  // Returns whether the request comes from a page of an origin on the CORS list.
   [[nodiscard]] bool is_cross_origin(const Request& request) const;
-  // The response to a browser that asks whether a page may send a request. nullopt for all other
-  // requests.
+  // Returns the response to a CORS preflight request, or nullopt for any other request.
   [[nodiscard]] std::optional<Response> preflight(const Request& request) const;
   // Adds the headers for browsers. They let the page read the response, if is_cross_origin(). With
   // HTTPS, they forbid HTTP for the hosts of the public URLs.
@@ -56,8 +52,8 @@ class Sites {
   [[nodiscard]] bool knows_host(std::string_view authority) const;
   [[nodiscard]] bool is_own_page(const Request& request) const;
 
-  std::vector<std::string> origins_;  // of the public URLs, as browsers write them
-  std::vector<std::string> hosts_;    // in lower case, without port
+  std::vector<std::string> origins_;  // They are the public URLs as browsers write them.
+  std::vector<std::string> hosts_;    // They are in lower case, without a port.
   std::vector<std::string> cors_origins_;
   bool only_https_ = false;
 };

@@ -14,7 +14,7 @@ Sites known_by(const std::vector<std::string>& urls = {}) {
   return *std::move(made);
 }
 
-// The status of the error response, or 0 if the request is allowed.
+// Returns the status of the error response, or 0 if the request is allowed.
 int refusal_of(const Sites& sites, const std::string& method, TestClient::Headers headers) {
   const auto refusal = sites.refusal({.method = method, .headers = std::move(headers)});
   return refusal ? refusal->status : 0;
@@ -130,7 +130,7 @@ TEST(Sites, PagesOnTheCorsListMaySendRequestsAndReadResponses) {
   EXPECT_EQ(header(shared, "Access-Control-Allow-Origin"), "https://shop.example");
   EXPECT_EQ(header(shared, "Access-Control-Allow-Credentials"), "");
   EXPECT_EQ(header(kept, "Access-Control-Allow-Origin"), "");
-  EXPECT_EQ(header(kept, "Vary"), "Origin");  // for caches
+  EXPECT_EQ(header(kept, "Vary"), "Origin");  // Caches need this header.
 }
 
 TEST(Sites, WithHttpsDistrustsPagesThatCameOverHttp) {

@@ -18,7 +18,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-// A blocking HTTP client for tests, with one persistent connection. Not thread-safe.
+// A blocking HTTP client for tests, with one persistent connection. It is not thread-safe.
 namespace zkp::network::http {
 
 struct TestReply {
@@ -81,8 +81,7 @@ class TestClient {
     return {parser.get().result_int(), parser.get().base(), parser.get().body()};
   }
 
-  // Reads up to and including the next `end`, or until the server closes. Chunk headers are
-  // included.
+  // Reads through the next `end`, or until the server closes. Chunk headers are included.
   std::string read_until(std::string_view end) {
     boost::system::error_code error;
     const std::size_t size = boost::asio::read_until(socket_, text_, std::string(end), error);

@@ -16,7 +16,7 @@ Task<error_code> Transport::accept_tls(SSL* session) {
   co_return error;
 }
 
-// With TLS, also waits until the other side answers, or sends anything else.
+// With TLS, this also waits until the peer answers or sends anything else.
 Task<void> Transport::end() {
   if (std::exchange(ended_, true)) co_return;
   if (tls_) co_await tls_->async_shutdown(kNoThrow);

@@ -12,8 +12,7 @@
 
 namespace zkp::network::http {
 
-// A TCP connection that may be encrypted with TLS: a stream for the functions of Asio and Beast. Not
-// thread-safe.
+// A TCP connection with optional TLS, which Asio and Beast use as a stream. It is not thread-safe.
 class Transport {
  public:
   using executor_type = boost::beast::tcp_stream::executor_type;
@@ -26,8 +25,7 @@ class Transport {
   // When this time is over, the connection is closed and operations end with an error.
   void expires_after(std::chrono::nanoseconds time) { tcp_.expires_after(time); }
 
-  // Encrypts the connection. `session` is for this connection only. REQUIRES: this was not called
-  // before.
+  // Encrypts the connection with a session of its own. REQUIRES: this was not called before.
   Task<boost::system::error_code> accept_tls(SSL* session);
 
   template <class Buffers, class Token>
@@ -43,7 +41,7 @@ class Transport {
 
   // Tells the other side that nothing follows. Afterwards, only discard() works.
   Task<void> end();
-  // Receives bytes, and ignores them. They may be encrypted. Returns their number, 0 at the end.
+  // Receives and drops bytes without decrypting them. Returns their number, or 0 at the end.
   Task<std::size_t> discard();
   void close() { tcp_.close(); }
 

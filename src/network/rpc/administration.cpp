@@ -68,7 +68,7 @@ class AdministrationService final : public v1::Administration::CallbackService {
     }
   }
 
-  // The reactor lives until it is finished.
+  // Returns a callback that finishes the call. The reactor lives until then.
   static AdministrationHandler::Done finish(grpc::ServerUnaryReactor& reactor) {
     return [&reactor](const base::Status& status) {
       reactor.Finish(status.ok() ? grpc::Status::OK : to_grpc(status.error()));

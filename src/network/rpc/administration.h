@@ -16,13 +16,13 @@ namespace zkp::network::rpc {
 // Implementations must be thread-safe and must not block: gRPC's threads call them.
 class AdministrationHandler {
  public:
-  // Must be called exactly once, from any thread.
+  // The handler must call this callback exactly once, from any thread.
   using Done = std::function<void(base::Status)>;
 
   virtual ~AdministrationHandler() = default;
   virtual v1::ClusterDescription describe() = 0;
-  // The following requests end with failed_precondition if another coordinator leads: nothing was
-  // done. After `unavailable`, they may still take effect.
+  // The following requests end with `failed_precondition`, and change nothing, if another
+  // coordinator leads. After `unavailable`, they may still take effect.
   virtual void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) = 0;
   virtual void remove_coordinator(const std::string& id, Done done) = 0;
   virtual void transfer_leadership(const std::string& id, Done done) = 0;
@@ -30,10 +30,10 @@ class AdministrationHandler {
   virtual void release_worker(const std::string& id, Done done) = 0;
 };
 
-// What the service adds to descriptions, besides the clock.
+// The facts about this process that the service adds to a ClusterDescription, besides the time.
 struct ProcessDetails {
   std::string version;
-  Certificates certificates;  // may be null
+  Certificates certificates;  // It may be null.
   std::shared_ptr<certificates::RejectionLog> rejections =
       std::make_shared<certificates::RejectionLog>();
 };

@@ -21,7 +21,7 @@ void limit(grpc::ClientContext& context, std::chrono::milliseconds timeout) {
   context.set_deadline(std::chrono::system_clock::now() + timeout);
 }
 
-// The code failed_precondition means that the coordinator that was asked no longer leads.
+// Returns whether a retry may succeed. `failed_precondition` means that the leader has changed.
 bool may_pass(const Error& error) {
   return error.code == ErrorCode::unavailable || error.code == ErrorCode::deadline_exceeded ||
          error.code == ErrorCode::failed_precondition;
@@ -98,7 +98,7 @@ base::Result<std::string> AdministrationClient::find_leader() const {
   return Error{ErrorCode::unavailable, "no coordinator leads at present; try again"};
 }
 
-// call(AdministrationStub&, ClientContext&, Done&) -> grpc::Status
+// Runs call(AdministrationStub&, ClientContext&, Done&) on the leader. It returns a grpc::Status.
 template <class Call>
 base::Status AdministrationClient::ask_leader(Call call) const {
   ZKP_TRY(const std::string leader, find_leader());

@@ -10,28 +10,28 @@
 
 namespace zkp::network::rpc {
 
-// Queries coordinators, and sends commands to the leader. Thread-safe. Calls block, at most for their
-// timeouts. Each call opens new connections, because a name may have moved to another address, and
-// another coordinator may answer at the old one.
+// Queries coordinators, and sends commands to the leader. It is thread-safe. Calls block, at most
+// for their timeouts. Each call opens new connections, because a name may have moved to another
+// address, and another coordinator may answer at the old one.
 class AdministrationClient {
  public:
   struct Options {
-    std::vector<std::string> coordinators;  // HOST:PORT of the workers' protocol
+    std::vector<std::string> coordinators;  // Each is the HOST:PORT of a gRPC server.
     ChannelFactory make_channel;
     std::chrono::milliseconds describe_timeout{1'000};
-    std::chrono::milliseconds change_timeout{30'000};  // a new coordinator has to catch up
+    std::chrono::milliseconds change_timeout{30'000};  // A new coordinator has to catch up.
     std::chrono::milliseconds add_patience{60'000}, add_pause{1'000};
   };
   // REQUIRES: options.coordinators is not empty.
   explicit AdministrationClient(const Options& options);
 
-  // The replies of all coordinators, in the order of the options.
+  // Returns the replies of all coordinators, in the order of the options.
   [[nodiscard]] std::vector<base::Result<v1::ClusterDescription>> describe_each() const;
-  // The leader's reply. `unavailable` if no leader replied; the message lists the other replies.
+  // Returns the leader's reply, or else `unavailable` with a message that lists the other replies.
   [[nodiscard]] base::Result<v1::ClusterDescription> describe() const;
 
-  // Tries again for `add_patience` while there is no leader, or the coordinator does not catch up. It
-  // fails at once if no coordinator answers at all.
+  // Retries for `add_patience` while there is no leader or the new coordinator has not caught up.
+  // Fails at once if no coordinator answers at all.
   base::Status add_coordinator(const v1::CoordinatorAddress& coordinator) const;
   base::Status remove_coordinator(const std::string& id) const;
   base::Status transfer_leadership(const std::string& id) const;
@@ -41,12 +41,12 @@ class AdministrationClient {
  private:
   template <class Call>
   base::Status ask_leader(Call call) const;
-  [[nodiscard]] base::Result<std::string> find_leader() const;  // its address
+  [[nodiscard]] base::Result<std::string> find_leader() const;  // Returns its address.
 
   const Options options_;
 };
 
-// The reply of the leader with the highest term, or null if there is none.
+// Returns the reply of the leader with the highest term, or null if there is none.
 const v1::ClusterDescription* leaders_description(
     const std::vector<base::Result<v1::ClusterDescription>>& descriptions);
 

@@ -36,7 +36,7 @@ class NameServer {
     thread_ = std::thread([this] { serve(); });
   }
   ~NameServer() {
-    ::shutdown(socket_, SHUT_RDWR);  // wakes recvfrom()
+    ::shutdown(socket_, SHUT_RDWR);  // This wakes recvfrom().
     thread_.join();
     ::close(socket_);
   }
@@ -44,7 +44,7 @@ class NameServer {
   NameServer& operator=(const NameServer&) = delete;
 
   void point_to(const char* address) { address_ = ::inet_addr(address); }
-  // A target for which gRPC queries this server.
+  // Returns a target that gRPC resolves through this server.
   [[nodiscard]] std::string target(int port) const {
     return fmt::format("dns://127.0.0.1:{}/zkp-coordinator-1:{}", port_, port);
   }
@@ -66,8 +66,8 @@ class NameServer {
     }
   }
 
-  // RFC 1035, section 4: header, the original question, and an answer if it asks for an IPv4
-  // address.
+  // Builds a reply as in RFC 1035, section 4: the header, the original question, and an answer if
+  // the question asks for an IPv4 address.
   [[nodiscard]] std::string answer(const std::uint8_t* query) const {
     const std::size_t name = std::strlen(reinterpret_cast<const char*>(query) + kHeader) + 1;
     const std::string question(reinterpret_cast<const char*>(query) + kHeader, name + 4);
@@ -89,7 +89,7 @@ class NameServer {
   std::thread thread_;
 };
 
-// A leader that returns its name, and refuses additions as it is told. Port 0: any free one.
+// A leader that reports its name, and refuses additions when told to. Port 0 means any free port.
 class NamedCoordinator final : AdministrationHandler {
  public:
   NamedCoordinator(std::string id, const std::string& host, int port)

@@ -18,7 +18,8 @@ struct Timing {
 };
 constexpr milliseconds kQuickPing{1'000};
 constexpr Timing kPatient{milliseconds(10'000), milliseconds(60'000)};
-// gRPC also gives a handshake the longer time. Whoever needs a failed channel sooner asks it to try again.
+// The bounds of the reconnect backoff. gRPC also uses the upper one as the timeout of a handshake.
+// A caller that needs a failed channel sooner resets its backoff.
 constexpr milliseconds kMinReconnect{2'000}, kMaxReconnect = kLongestHandshake;
 // A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
 // This leaves time to ask a second server, which resolvers do after 5 s.
@@ -28,7 +29,7 @@ constexpr milliseconds kMinLookupInterval{1'000};
 
 int count(milliseconds duration) { return static_cast<int>(duration.count()); }
 
-// Debian builds Abseil for debugging. Each of gRPC's locks then updates one graph of the whole process.
+// Debian builds Abseil in debug mode, where every lock of gRPC updates one process-wide graph.
 void skip_deadlock_detection() {
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
 }
@@ -46,7 +47,7 @@ ChannelFactory channels_with(const Timing& timing, const Certificates& certifica
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, count(kMaxReconnect));
   arguments.SetInt(GRPC_ARG_DNS_ARES_QUERY_TIMEOUT_MS, count(kLookupTimeout));
   arguments.SetInt(GRPC_ARG_DNS_MIN_TIME_BETWEEN_RESOLUTIONS_MS, count(kMinLookupInterval));
-  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // channels do not share connections
+  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // Channels share no connections.
   if (certificates != nullptr) arguments.SetSslTargetNameOverride(certificates::kCoordinatorName);
   return [certificates, arguments](const std::string& address) {
     return grpc::CreateCustomChannel(address, channel_credentials(certificates), arguments);

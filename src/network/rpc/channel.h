@@ -9,12 +9,14 @@
 
 #include "network/rpc/tls.h"
 
+// Creates gRPC channels to coordinators, and sets the keepalive pings of both sides.
 namespace zkp::network::rpc {
 
 // Returns a channel to the coordinator at HOST:PORT, or an in-process channel.
 using ChannelFactory = std::function<std::shared_ptr<grpc::Channel>(const std::string& address)>;
 
-// If a busy coordinator's clients gave up sooner, they would begin again and again, and it would finish none.
+// With a shorter timeout, clients of a busy coordinator would keep restarting their handshakes, and
+// none would finish.
 inline constexpr std::chrono::seconds kLongestHandshake{20};
 
 // Creates channels over the network. They connect when they are used. If the peer does not answer a
@@ -22,11 +24,12 @@ inline constexpr std::chrono::seconds kLongestHandshake{20};
 // They use no HTTP proxy.
 ChannelFactory open_channels(const Certificates& certificates,
                              std::chrono::seconds ping_timeout = std::chrono::seconds(2));
-// The same, but with patient pings, because on a slow link these wait behind the bytes of a file.
+// Works like open_channels(), but with a long ping timeout, because on a slow link pings wait
+// behind the bytes of a file.
 ChannelFactory open_file_channels(const Certificates& certificates);
 
-// Configures a server to accept the pings of these channels. Its own pings are patient, because they can wait
-// behind large inputs. Leases show sooner that a worker is gone.
+// Configures a server to accept the pings of these channels. Its own pings have a long timeout,
+// because they can wait behind large inputs. Leases show sooner that a worker is gone.
 void allow_pings(grpc::ServerBuilder& builder);
 
 }  // namespace zkp::network::rpc

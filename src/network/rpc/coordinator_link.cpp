@@ -23,15 +23,15 @@ namespace {
 using Stub = v1::Coordinator::Stub;
 using Clock = std::chrono::steady_clock;
 
-// One Work stream.
+// The worker's end of one Work stream.
 class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::Instruction> {
  public:
-  // Called for each instruction. Returns false to end the stream.
+  // This callback gets each instruction, and returns false to end the stream.
   using OnInstruction = std::function<bool(v1::Instruction)>;
   explicit ClientStream(OnInstruction on_instruction)
       : on_instruction_(std::move(on_instruction)) {}
 
-  // Opens the stream. `hello` is sent first, also before events that are already queued.
+  // Opens the stream. `hello` is sent first, even before events that are already queued.
   void start(Stub& stub, v1::Hello hello) {
     const v1::WorkerEvent* first = nullptr;
     {
@@ -40,7 +40,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
       *queue_.front().mutable_hello() = std::move(hello);
     }
     stub.async()->Work(&context_, this);
-    AddHold();  // because send() starts writes outside of gRPC's callbacks
+    AddHold();  // send() starts writes outside of gRPC's callbacks.
     StartWrite(first);
     StartRead(&instruction_);
     StartCall();
@@ -66,8 +66,8 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
     return changed_.wait_for(lock, time, [&] { return done_; });
   }
 
-  // Blocks until the stream has ended and no callback is running. Returns why it has failed, if it
-  // has.
+  // Blocks until the stream has ended and no callback is running. Returns the reason of a failure,
+  // or an empty string.
   std::string wait() {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [&] { return done_; });
@@ -81,7 +81,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
       StartRead(&instruction_);
       return;
     }
-    if (ok) context_.TryCancel();  // else the stream has ended, and has a status
+    if (ok) context_.TryCancel();  // Otherwise the stream has already ended with a status.
     end();
   }
 
@@ -115,7 +115,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
     {
       const std::lock_guard lock(mutex_);
       ended_ = true;
-      if (writing_) return;  // OnWriteDone releases the hold
+      if (writing_) return;  // OnWriteDone releases the hold.
     }
     RemoveHold();
   }
@@ -126,14 +126,15 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<v1::WorkerEvent> queue_;  // if writing_, the first element is being written
-  bool writing_ = true;                // initially true, because start() writes
-  bool ended_ = false;                 // accepts no more events
+  std::deque<v1::WorkerEvent> queue_;  // While writing_, the first element is being written.
+  bool writing_ = true;                // It is initially true, because start() writes.
+  bool ended_ = false;                 // The stream accepts no more events.
   bool done_ = false;
   grpc::Status status_;
 };
 
-// If the coordinator does not answer, its stream fails, too, and with a better reason.
+// Checks the coordinator's protocol. No answer counts as success, because the stream will then fail
+// with a better reason.
 base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
   grpc::ClientContext context;
   context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(1));
@@ -219,7 +220,7 @@ class GrpcLink final : public CoordinatorLink {
   }
 
  private:
-  // Transfers go to the coordinator of the current stream, and end with that.
+  // The stub for file transfers, which go to the coordinator of the current stream and end with it.
   struct Files {
     std::shared_ptr<Stub> stub;
     std::stop_source left;
@@ -237,7 +238,7 @@ class GrpcLink final : public CoordinatorLink {
     return files_;
   }
 
-  // This goes on if the leader changes.
+  // Downloads from the object storage link in `chunk`. A change of leader does not interrupt this.
   [[nodiscard]] base::Status follow(const v1::Chunk& chunk, std::uint64_t offset, const Sink& sink,
                                     const std::stop_token& stop) const {
     const v1::ObjectLink& link = chunk.link();
@@ -268,15 +269,15 @@ class GrpcLink final : public CoordinatorLink {
     if (!files.ok()) return;
     grpc::ClientContext context;
     context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(2));
-    // A leader of release 2 takes the report for a download.
+    // A leader of release 2 treats the report as a download, which this offset makes empty.
     request.set_offset(std::numeric_limits<std::uint64_t>::max());
     files->stub->Fetch(&context, request)->Finish();
   }
 
   void run(const std::stop_token& stop) {
-    auto left_at = Clock::now();  // when the connection to the last leader ended
+    auto left_at = Clock::now();  // This is when the connection to the last leader ended.
     std::size_t next = 0;
-    int refusals = 0;  // consecutive ones
+    int refusals = 0;  // It counts consecutive refusals.
     while (!stop.stop_requested()) {
       std::string address;
       {
@@ -295,7 +296,7 @@ class GrpcLink final : public CoordinatorLink {
         continue;
       }
       if (welcomed_) refusals = 0;
-      if (!redirect_.empty() && !redirected) continue;  // follow the first redirect without a pause
+      if (!redirect_.empty() && !redirected) continue;  // The first redirect needs no pause.
       const auto without_leader =
           std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - left_at);
       changed_.wait_for(lock, stop, options_.back_off(without_leader), [] { return false; });
@@ -345,7 +346,7 @@ class GrpcLink final : public CoordinatorLink {
     handler_.on_disconnected(reason);
   }
 
-  // Another protocol counts as a refusal.
+  // Returns whether the protocol check passed. A mismatch is handled like a refusal.
   bool understands(const base::Status& protocol) {
     if (protocol.ok()) return true;
     v1::Instruction refusal;
@@ -375,14 +376,14 @@ class GrpcLink final : public CoordinatorLink {
 
   const Options options_;
   LinkHandler& handler_;
-  KeptChannels channels_{options_.make_channel};  // only for the link's thread
+  KeptChannels channels_{options_.make_channel};  // Only the link's thread uses it.
 
   std::mutex mutex_;
   std::condition_variable_any changed_;
   ClientStream* stream_ = nullptr;
   Files files_;
   std::string worker_id_, redirect_;
-  std::set<std::string> reported_;  // files with a problem of object storage
+  std::set<std::string> reported_;  // A storage problem was reported for these files.
   bool welcomed_ = false, refused_ = false;
   std::jthread thread_;
 };

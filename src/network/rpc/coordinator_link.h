@@ -27,51 +27,51 @@ class LinkHandler {
   virtual ~LinkHandler() = default;
   // Returns the first message of a new stream.
   virtual v1::Hello hello() = 0;
-  virtual void on_instruction(v1::Instruction instruction) = 0;  // except Redirect
-  // `reason`: why the stream could not be opened, or has failed; empty if it has ended regularly.
+  virtual void on_instruction(v1::Instruction instruction) = 0;  // It never gets a Redirect.
+  // `reason` says why the stream failed or could not be opened. It is empty after a normal end.
   virtual void on_disconnected(const std::string& reason) = 0;
 };
 
 class CoordinatorLink {
  public:
   struct Options {
-    std::vector<std::string> coordinators;  // addresses, tried in turn. A Redirect has priority
+    std::vector<std::string> coordinators;  // They are tried in turn, unless a Redirect comes.
     ChannelFactory make_channel;
     // If set, files have their own connection, and do not delay heartbeats and instructions.
     ChannelFactory make_file_channel = {};
-    // If set, files in object storage are read from there. Else the leader passes them on.
+    // If set, files in object storage are read from there. Otherwise the leader relays them.
     std::shared_ptr<s3::Endpoint> storage = {};
-    // Before each stream, find out whether the coordinator speaks protocol 1. With TLS, none does.
+    // If true, the link checks for protocol 1 (which has no TLS) before each stream.
     bool asks_for_protocol = false;
-    // If set, connections outlive their streams (kept_channels.h). While it has a stream, the link connects
-    // to the other coordinators after a random time of up to this length, again and again.
+    // If set, connections outlive their streams (kept_channels.h). While it has a stream, the link
+    // keeps connecting to the other coordinators in advance, at random intervals up to this length.
     std::optional<std::chrono::milliseconds> prepare_within = std::nullopt;
-    static constexpr std::chrono::seconds kPrepareWithin{20};  // for workers on a network
+    static constexpr std::chrono::seconds kPrepareWithin{20};  // Remote workers use this.
     std::chrono::milliseconds min_back_off{50}, max_back_off{2000};
-    // The pause before the next attempt: an eighth of the time without a leader, within the two
-    // limits. With exponential back-off, a worker that just missed the new leader would wait again
-    // for as long as the election took.
+    // Returns the pause before the next attempt: an eighth of the time without a leader, within the
+    // two limits. With exponential backoff, a worker that just missed the new leader would wait
+    // again for as long as the election took.
     [[nodiscard]] std::chrono::milliseconds back_off(
         std::chrono::milliseconds without_leader) const;
-    // The pause after consecutive refusals. It starts at min_back_off and doubles each time.
+    // The pause after consecutive refusals doubles each time, from min_back_off up to this limit.
     std::chrono::milliseconds max_refused_back_off{30'000};
     [[nodiscard]] std::chrono::milliseconds refused_back_off(int refusals) const;
   };
   // REQUIRES: the handler outlives the link.
   static std::unique_ptr<CoordinatorLink> start(Options options, LinkHandler& handler);
-  virtual ~CoordinatorLink() = default;  // stops
+  virtual ~CoordinatorLink() = default;  // It calls stop().
 
   // Queues an event for the current stream, after its Hello. Without a stream, the event is
-  // dropped: the next hello() must include what it reports. Thread-safe, and never blocks.
+  // dropped: the next hello() must include what it reports. It is thread-safe, and never blocks.
   virtual void send(v1::WorkerEvent event) = 0;
 
-  // Downloads a file or a part from `offset` on and passes the pieces to `sink`. If that returns an
-  // error, the download ends with it. Bytes of object storage reach it only after their check. After
-  // `unavailable`, another call can continue. Blocks.
+  // Downloads a file or a part of an upload, starting at `offset`, and passes the pieces to `sink`.
+  // An error from `sink` ends the download. Bytes from object storage are verified before `sink`
+  // gets them. After `unavailable`, another call can resume. The call blocks.
   using Sink = std::function<base::Status(base::ByteView piece)>;
   virtual base::Status fetch(const std::string& digest, std::uint64_t offset, const Sink& sink,
                              std::stop_token stop) = 0;
-  // Uploads a file and returns its digest. Blocks.
+  // Uploads a file and returns its digest. The call blocks.
   virtual base::Result<std::string> publish(base::ByteView file, std::stop_token stop) = 0;
 
   // Ends the stream. The handler is not called after this returns.

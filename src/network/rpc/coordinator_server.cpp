@@ -137,7 +137,7 @@ class Stream final : public Session,
   }
 
  private:
-  // A worker may only use the id in its certificate.
+  // Returns the status for a worker that uses an id which its certificate does not allow.
   grpc::Status reject_id() {
     const std::string reason =
         fmt::format("the certificate of {} does not allow another id", to_uri(*caller_));
@@ -151,7 +151,7 @@ class Stream final : public Session,
       closing_ = true;
       if (finished_) return;
       status_ = status;
-      if (writing_) return;  // OnWriteDone continues
+      if (writing_) return;  // OnWriteDone finishes the stream.
       finished_ = true;
     }
     Finish(status);
@@ -167,11 +167,11 @@ class Stream final : public Session,
   v1::WorkerEvent event_;
 
   std::mutex mutex_;
-  std::deque<v1::Instruction> queue_;  // if writing_, the first element is being written
+  std::deque<v1::Instruction> queue_;  // While writing_, the first element is being written.
   bool writing_ = false;
-  bool closing_ = false;   // accepts no more instructions
-  grpc::Status status_;    // for the end
-  bool finished_ = false;  // Finish was called
+  bool closing_ = false;   // The stream accepts no more instructions.
+  grpc::Status status_;    // The stream ends with this status.
+  bool finished_ = false;  // Finish() has been called.
 };
 
 class Service final : public v1::Coordinator::CallbackService {

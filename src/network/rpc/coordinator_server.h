@@ -15,7 +15,7 @@
 // The coordinator's side of the workers' protocol. It converts gRPC streams to sessions.
 namespace zkp::network::rpc {
 
-// One connected worker.
+// The coordinator's handle on one connected worker.
 class Session {
  public:
   virtual ~Session() = default;
@@ -40,15 +40,15 @@ class SessionHandler {
 class CoordinatorServer {
  public:
   struct Options {
-    std::string listen;  // such as "127.0.0.1:9090". Empty: only the in-process channel
+    std::string listen;  // It is HOST:PORT, or empty for only the in-process channel.
     Certificates certificates = nullptr;
-    // For ClusterDescription: the version of this program, and why connections were rejected. The server
-    // adds those that it rejects itself.
+    // The version of this program and the reasons for rejected connections, which both appear in
+    // ClusterDescription. The server adds its own rejections to the log.
     std::string version;
     std::shared_ptr<certificates::RejectionLog> rejections =
         std::make_shared<certificates::RejectionLog>();
   };
-  // REQUIRES: these outlive the server.
+  // The objects that the server calls. REQUIRES: they outlive the server.
   struct Ports {
     SessionHandler& sessions;
     AdministrationHandler& administration;
@@ -57,9 +57,9 @@ class CoordinatorServer {
   static base::Result<std::unique_ptr<CoordinatorServer>> start(const Options& options,
                                                                 const Ports& ports);
   virtual ~CoordinatorServer() = default;
-  // The actual port, or 0 if there is only the in-process channel.
+  // Returns the actual port, or 0 if there is only the in-process channel.
   [[nodiscard]] virtual int port() const = 0;
-  // A channel to this server that does not leave the process. REQUIRES: it is not used after stop().
+  // Returns a channel to this server within the process. REQUIRES: it is not used after stop().
   [[nodiscard]] virtual std::shared_ptr<grpc::Channel> in_process_channel() = 0;
   // Ends all streams. When this returns, on_closed() has been called for each of them.
   virtual void stop() = 0;

@@ -9,9 +9,9 @@
 #include "network/rpc/coordinator_server.h"
 #include "testing/memory_store/memory_artifacts.h"
 
-// A client that sends any bytes to the methods of both gRPC services. Each call ends.
+// Fuzzes both gRPC services with a client that sends arbitrary bytes. Every call must end.
 //
-// The input is one call: the method, how it ends, and messages, each after its size.
+// The input describes one call: the method, how the call ends, and size-prefixed messages.
 namespace zkp::network::rpc {
 namespace {
 
@@ -52,8 +52,8 @@ struct Operators final : AdministrationHandler {
   }
 };
 
-// One server for all calls, because it takes long to start. It listens on a port, because in-process
-// calls of gRPC 1.51 leave memory behind.
+// All calls share one server, because it takes long to start. It listens on a port, because
+// in-process calls of gRPC 1.51 leak memory.
 struct Server {
   Sessions sessions;
   Operators operators;
@@ -69,7 +69,7 @@ struct Server {
 void call(Server& server, const char* method, bool cancel, base::ByteView messages) {
   grpc::ClientContext context;
   grpc::CompletionQueue queue;
-  char start = 0, write = 0, read = 0, finish = 0;  // their addresses name the operations
+  char start = 0, write = 0, read = 0, finish = 0;  // Their addresses tag the operations.
   const auto stream = server.stub.PrepareCall(&context, method, &queue);
   stream->StartCall(&start);
 
@@ -105,7 +105,7 @@ void call(Server& server, const char* method, bool cancel, base::ByteView messag
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::network::rpc;
-  // OpenSSL starts before the server, and so ends after it. Otherwise it leaks memory of its threads.
+  // OpenSSL starts before the server, and so ends after it. Otherwise it leaks per-thread memory.
   [[maybe_unused]] static const auto digest = zkp::base::sha256({});
   static Server server;
   if (size < 2) return 0;

@@ -19,17 +19,17 @@
 namespace zkp::network::rpc {
 namespace {
 
-// More than the key of the largest circuit for which workers make one.
+// This exceeds the size of the largest key that workers make.
 constexpr std::uint64_t kMaxPublishedBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxReportBytes = 1000;
 
-// Threads for the calls of the store, which must not block those of gRPC.
+// A thread pool for calls of the store, which must not block gRPC's threads.
 class StoreThreads {
  public:
   StoreThreads(std::size_t max_threads, std::chrono::seconds max_wait)
       : max_threads_(max_threads), max_wait_(max_wait) {}
 
-  // Runs a step of a reactor's call. An error finishes the call, and so does a long wait for a thread.
+  // Runs a step of a reactor's call. An error, or a long wait for a thread, finishes the call.
   template <class Reactor>
   void run(Reactor* reactor, base::Status (Reactor::*step)()) {
     const auto deadline = std::chrono::steady_clock::now() + max_wait_;
@@ -129,7 +129,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
     return {};
   }
 
-  // Pieces end where the blocks of objects end.
+  // Sends the next piece. Pieces are aligned with the blocks in which objects are verified.
   base::Status send_next() {
     ZKP_TRY(const base::Bytes piece,
             artifacts_.read(request_.digest(), offset_, kChunkBytes - offset_ % kChunkBytes));

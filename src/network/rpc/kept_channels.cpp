@@ -13,7 +13,8 @@ bool is_connected(grpc::Channel& channel) { return channel.GetState(false) == GR
 
 }  // namespace
 
-// A channel that has failed says so until it is connected again, also during the handshake.
+// Returns the address's channel, which it opens or replaces if necessary. A failed channel reports
+// failure until it is connected again, even during the handshake.
 std::shared_ptr<grpc::Channel> KeptChannels::try_out(const std::string& address) {
   const Clock::time_point now = Clock::now();
   Kept& kept = kept_[address];

@@ -12,9 +12,9 @@
 
 namespace zkp::network::rpc {
 
-// A worker's connections to the coordinators, which outlive its streams. A handshake takes milliseconds of
-// a coordinator's time. If a thousand workers needed one from each new leader, their leases would end first.
-// One thread at a time.
+// Keeps a worker's connections to the coordinators open between streams. A handshake takes
+// milliseconds of a coordinator's time, and if a thousand workers needed one with each new leader,
+// their leases would end first. It is not thread-safe.
 class KeptChannels {
  public:
   // REQUIRES: `open` returns channels over the network.
@@ -22,13 +22,15 @@ class KeptChannels {
                         std::chrono::seconds min_patience = std::chrono::seconds(2))
       : open_(std::move(open)), min_patience_(min_patience) {}
 
-  // Returns a channel that is connected, or one whose calls fail at once and say why. Null if the
-  // coordinator has not answered within a second. The handshake then goes on, for a later call.
+  // Returns a channel that is connected, or one whose calls fail at once and say why. Returns null
+  // if the coordinator has not answered within a second. The handshake then goes on, for a later
+  // call.
   std::shared_ptr<grpc::Channel> connect(const std::string& address);
-  // Begins to connect to those that have no connection.
+  // Begins to connect to the addresses that have no connection.
   void prepare(const std::vector<std::string>& addresses);
-  // The last connect() has led to a leader. A channel that leads to none is replaced, first after
-  // `min_patience` and then ever more rarely. A new one looks the name up again, and has the latest certificate.
+  // Records that the last connect() led to a leader. An unconfirmed channel is replaced after
+  // `min_patience`, and then at growing intervals. A new channel resolves the name again, and uses
+  // the latest certificate.
   void confirm(const std::string& address);
   // Drops the channels that have no connection. Call it when the leader is lost.
   void drop_unconnected();
@@ -37,7 +39,7 @@ class KeptChannels {
   using Clock = std::chrono::steady_clock;
   struct Kept {
     std::shared_ptr<grpc::Channel> channel;
-    std::optional<Clock::time_point> replace_at;  // unless it leads to a leader
+    std::optional<Clock::time_point> replace_at;  // It is empty once the channel is confirmed.
     Clock::duration patience{};
   };
   std::shared_ptr<grpc::Channel> try_out(const std::string& address);

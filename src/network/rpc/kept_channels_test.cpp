@@ -23,7 +23,7 @@ class KeptChannelsTest : public testing::Test {
         .value();
   }
   static std::string address_of(int port) { return "127.0.0.1:" + std::to_string(port); }
-  // Repeats the call, because a busy machine may need more than its second.
+  // Retries connect(), because a busy machine may need more than the second that it waits.
   std::shared_ptr<grpc::Channel> connect(const std::string& address) {
     std::shared_ptr<grpc::Channel> channel;
     while (channel == nullptr) channel = channels.connect(address);

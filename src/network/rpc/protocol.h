@@ -6,13 +6,14 @@
 #include "zkp/v1/administration.pb.h"
 #include "zkp/v1/worker.pb.h"
 
-// The version of the workers' protocol (api/zkp/v1/worker.proto). It changes only if a message gets
-// another meaning, as Assign has in protocol 2. Releases 1 and 2 do not say which one they speak.
+// The version of the workers' protocol (api/zkp/v1/worker.proto). It changes only if a message
+// changes its meaning, as Assign did in protocol 2. Releases 1 and 2 do not say which one they
+// speak.
 namespace zkp::network::rpc {
 
 inline constexpr std::uint32_t kProtocol = 2;
 
-// failed_precondition, with both numbers, if the sender speaks another protocol.
+// These return `failed_precondition`, with both numbers, if the sender speaks another protocol.
 base::Status check_protocol(const v1::Hello& of_worker);
 base::Status check_protocol(const v1::Welcome& of_leader);
 // Recognises protocol 1, whose Welcome looks like that of protocol 2.

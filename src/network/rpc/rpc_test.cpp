@@ -66,7 +66,7 @@ TEST_F(Rpc, AClosedStreamIsToldToBothAndTheWorkerComesBack) {
   ASSERT_TRUE(worker.seen.wait([](const auto& state) { return state.hellos >= 2; }));
   EXPECT_GE(worker.seen.copy().disconnects, 1);
   ASSERT_TRUE(leader.heard.wait([](const auto& state) { return state.closed >= 1; }));
-  session->send({});  // is dropped
+  session->send({});  // This instruction is dropped.
 }
 
 TEST_F(Rpc, ARedirectGoesToTheLeaderAtOnce) {
@@ -88,7 +88,7 @@ TEST_F(Rpc, ARedirectGoesToTheLeaderAtOnce) {
                                                              ? (*second)->in_process_channel()
                                                              : server->in_process_channel();
                                                 },
-                                            .min_back_off = 1h,  // a redirect must not wait for it
+                                            .min_back_off = 1h,  // A redirect must not wait.
                                             .max_back_off = 1h},
                                            worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));

@@ -24,10 +24,10 @@ constexpr std::array kCodes{
     std::pair{ErrorCode::data_loss, grpc::StatusCode::DATA_LOSS},
 };
 
-// The details of a status are the name of its reason.
+// Reads the reason, whose name is sent as the details of the status.
 base::Reason reason_of(const grpc::Status& status) {
   if (!status.error_details().empty()) return base::reason_named(status.error_details());
-  // By text: coordinators of release 3 send no reason.
+  // This has to go by the text, because coordinators of release 3 send no reason.
   const bool is_of_storage = status.error_message().starts_with("object storage: ");
   return is_of_storage ? base::Reason::storage_failed : base::Reason::none;
 }

@@ -13,7 +13,7 @@ base::Error from_grpc(const grpc::Status& status);
 
 // A message may contain a task's inputs: at most 32 MiB, for a witness.
 inline constexpr int kMaxMessageBytes = 40 << 20;
-// What a coordinator receives is smaller: a piece of a file, or a proof with at most 8192 public
+// A coordinator receives smaller messages: a piece of a file, or a proof with at most 8192 public
 // signals and its receipt, which contains them again.
 inline constexpr int kMaxReceivedBytes = 2 << 20;
 // Files are sent in chunks of this size.

@@ -10,7 +10,7 @@
 #include "network/rpc/coordinator_server.h"
 #include "testing/memory_store/memory_artifacts.h"
 
-// For tests: both sides of the protocols, which store what they receive.
+// Fake handlers for both sides of the protocols, which record what they receive for tests.
 namespace zkp::network::rpc {
 
 using namespace std::chrono_literals;
@@ -79,7 +79,7 @@ class Worker final : public LinkHandler {
   struct Seen {
     std::vector<v1::Instruction> instructions;
     int hellos = 0, disconnects = 0;
-    std::string reason;  // of the last disconnect
+    std::string reason;  // It belongs to the last disconnect.
   };
   Watched<Seen> seen;
 
@@ -109,7 +109,7 @@ inline v1::WorkerEvent started(const std::string& task) {
   return event;
 }
 
-// Has a configurable role, and stores the requests.
+// A fake that has a configurable description, and records the requests.
 class Administrators final : public AdministrationHandler {
  public:
   v1::ClusterDescription describe() override { return description; }

@@ -33,11 +33,11 @@ void require_tls_1_3() {
   std::call_once(once, [] { ::setenv("GRPC_SSL_CIPHER_SUITES", "PSK-AES256-GCM-SHA384", 1); });
 }
 
-// Checks the certificate of the other side after a handshake, in which gRPC has checked that it has
-// the key. gRPC's own checks are off, because they do not say why they fail.
+// Checks the peer's certificate after a handshake, in which gRPC has checked that the peer holds
+// its private key. gRPC's own checks are off, because they do not say why they fail.
 class PeerVerifier final : public grpc::experimental::ExternalCertificateVerifier {
  public:
-  // `wanted`: the only role that is accepted, if any. `rejections` may be null.
+  // If `wanted` is set, only that role is accepted. `rejections` may be null.
   PeerVerifier(Certificates own, std::optional<Role> wanted,
                std::shared_ptr<RejectionLog> rejections)
       : own_(std::move(own)), wanted_(wanted), rejections_(std::move(rejections)) {}
@@ -49,7 +49,7 @@ class PeerVerifier final : public grpc::experimental::ExternalCertificateVerifie
       if (rejections_ != nullptr) rejections_->add(reason);
       *result = grpc::Status(grpc::StatusCode::UNAUTHENTICATED, reason);
     }
-    return true;  // the result is complete
+    return true;  // The check has finished synchronously.
   }
   void Cancel(grpc::experimental::TlsCustomVerificationCheckRequest* /*request*/) override {}
 
@@ -66,7 +66,7 @@ class PeerVerifier final : public grpc::experimental::ExternalCertificateVerifie
   const std::shared_ptr<RejectionLog> rejections_;
 };
 
-// Coordinators ask each other before they hand over leadership.
+// Coordinators may call Describe, because they query each other before they transfer leadership.
 bool may_call(Role role, std::string_view call) {
   static const std::string work = fmt::format("/{}/", v1::Coordinator::service_full_name());
   static const std::string administration =

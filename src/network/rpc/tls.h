@@ -8,25 +8,25 @@
 #include "network/certificates/credentials.h"
 #include "network/certificates/rejection_log.h"
 
-// Mutual TLS 1.3 for gRPC, with the certificates of the cluster. A null pointer to them means that
-// connections are not encrypted.
+// Mutual TLS 1.3 for gRPC, with the certificates of the cluster. A null Certificates pointer means
+// that connections are not encrypted.
 //
-// Both sides check the other's certificate in the handshake: its CA, its expiry, and that the server
-// is a coordinator. The server also checks for each call whether the client's role allows it.
-// Changed certificates take effect without a restart, for new connections.
+// Both sides check the other's certificate in the handshake: its CA, its expiry, and that the
+// server is a coordinator. The server also checks for each call whether the client's role allows
+// it. Changed certificates take effect without a restart, for new connections.
 namespace zkp::network::rpc {
 
 using Certificates = std::shared_ptr<certificates::CredentialsFolder>;
 
 std::shared_ptr<grpc::ChannelCredentials> channel_credentials(const Certificates& certificates);
 
-// Adds the connections and calls that it rejects to `rejections`.
+// The server adds the connections and calls that it rejects to `rejections`.
 std::shared_ptr<grpc::ServerCredentials> server_credentials(
     const Certificates& certificates,
     const std::shared_ptr<certificates::RejectionLog>& rejections);
 
-// Who made a call, as the certificate says. Nothing if the connection is not encrypted, or does not
-// leave this process.
+// Returns the identity in the caller's certificate, or nothing if the connection is unencrypted or
+// within this process.
 std::optional<certificates::Identity> caller_of(const grpc::ServerContextBase& context);
 
 }  // namespace zkp::network::rpc

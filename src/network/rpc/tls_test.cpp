@@ -28,7 +28,7 @@ using testing::HasSubstr;
 
 constexpr std::chrono::days kExpired{-1};
 
-// A client that presents the certificate in a folder, and checks neither that nor the server's.
+// Returns a channel that presents the certificate in a folder, and checks no certificate at all.
 std::shared_ptr<grpc::Channel> careless_channel(const path& folder, const std::string& address) {
   const auto text = [&](const char* name) { return base::read_file(folder / name).value(); };
   grpc::experimental::TlsChannelCredentialsOptions options;
@@ -48,7 +48,7 @@ std::shared_ptr<grpc::Channel> careless_channel(const path& folder, const std::s
 class Tls : public testing::Test {
  protected:
   Tls() {
-    testing::internal::CaptureStdout();  // the log
+    testing::internal::CaptureStdout();  // This captures the log.
     administrators_.description.set_coordinator_id("coordinator-1");
     administrators_.description.set_role("leader");
     server_ = start(server_folder_);
@@ -63,17 +63,16 @@ class Tls : public testing::Test {
                                     {leader_, administrators_, *artifacts_})
         .value();
   }
-  // What was logged. Can be called once.
+  // Returns what was logged. It may be called only once.
   std::string log() {
     log_read_ = true;
     std::string text = testing::internal::GetCapturedStdout();
-    std::cout << text;  // it has the reasons of failures too
+    std::cout << text;  // The log also explains failures of the test.
     return text;
   }
   [[nodiscard]] std::string address() const { return fmt::format("127.0.0.1:{}", server_->port()); }
 
-  // Connects as the worker "worker-1" with a certificate, and returns why that fails; empty if it
-  // is welcome.
+  // Connects as "worker-1", and returns why that fails, or an empty string if it is welcomed.
   std::string work_as(const ChannelFactory& make_channel) {
     Worker worker;
     const auto link =
@@ -117,7 +116,7 @@ TEST_F(Tls, EachRoleMayMakeOnlyItsOwnCalls) {
   const auto may_describe = [&](const Identity& identity) {
     return client(channels(identity)).describe_each()[0].ok();
   };
-  // Not with AdministrationClient, which first asks who leads.
+  // This avoids AdministrationClient, which would first ask for the leader.
   const auto may_drain = [&](const Identity& identity) {
     const auto stub = v1::Administration::NewStub(channels(identity)(address()));
     grpc::ClientContext context;

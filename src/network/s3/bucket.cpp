@@ -15,11 +15,11 @@ namespace {
 constexpr const char* kMarker = "/.zkp/owner";
 constexpr unsigned kTries = 3;
 constexpr std::chrono::minutes kLinkLifetime{5};
-// The threads that make links also serve the files in the database.
+// The wait is short, because the threads that make links also serve the files in the database.
 constexpr std::chrono::seconds kMaxWaitForLink{1};
-constexpr unsigned kPatienceForCompletion = 30;  // S3 can take minutes to join the parts
+constexpr unsigned kPatienceForCompletion = 30;  // S3 can take minutes to join the parts.
 
-// Not all servers compare the body with the hash that is signed, but all with Content-MD5.
+// Not all servers check the body against the signed hash, but all check it against Content-MD5.
 void add_content_md5(base::ByteView body, Fields& headers) {
   std::array<std::uint8_t, 16> md5{};
   if (EVP_Digest(body.data(), body.size(), md5.data(), nullptr, EVP_md5(), nullptr) == 1) {
@@ -36,7 +36,7 @@ Bucket::Bucket(Options options)
   ZKP_ASSERT(is_virtual_host_ || !endpoint().address().path.empty());
 }
 
-// A host shows only where the bucket's name begins, so there the name counts up to its first dot.
+// A host name does not show where the bucket's name ends, so it is cut at the first dot.
 std::string Bucket::place() const {
   const Layout names = layout();
   const std::string& host = endpoint().address().host;
@@ -133,8 +133,8 @@ base::Result<std::string> Bucket::put_part(const Multipart& upload, std::size_t 
   return std::move(answer.response.etag);
 }
 
-// If the answer to the first try was lost, the upload is unknown at the second. So only the object
-// shows the success.
+// If the answer to the first try was lost, the second try finds no upload. So the caller must look
+// at the object to know whether the upload succeeded.
 base::Status Bucket::complete(const Multipart& upload, const std::vector<std::string>& etags) {
   std::string xml = R"(<CompleteMultipartUpload xmlns="http://s3.amazonaws.com/doc/2006-03-01/">)";
   for (std::size_t i = 0; i < etags.size(); ++i) {
@@ -168,7 +168,7 @@ base::Result<std::vector<Bucket::Multipart>> Bucket::unfinished(const std::strin
   const std::string prefix = layout().prefix;
   ZKP_TRY(std::vector<Multipart> uploads, list_uploads(prefix + key_start));
   if (!uploads.empty() || !key_start.empty() || prefix.empty()) return uploads;
-  // MinIO takes only a whole key or nothing as a prefix. Others may forbid the list of all.
+  // MinIO accepts only a whole key or nothing as a prefix. Other servers may forbid listing all.
   const auto all = list_uploads("");
   return all.ok() ? *all : uploads;
 }
@@ -229,7 +229,7 @@ std::vector<std::string> Bucket::keys_in(const Element& page) const {
   return keys;
 }
 
-// Only listings differ between the styles.
+// The probe is a listing, because only listings differ between the styles.
 base::Status Bucket::probe() {
   const bool is_virtual_host = is_virtual_host_;
   base::Status probed = probe_style(is_virtual_host);
@@ -315,7 +315,7 @@ base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& c
   if (const auto refusal = find_refusal(answer.response, clock.now())) {
     if (call.harmless != nullptr && refusal->code == call.harmless) return answer;
     refused = *refusal;
-    // A server that takes a listing for a request for an object has the bucket in its host.
+    // A server that treats a listing as a request for an object expects the bucket in the host.
     if (refusal->code != "NoSuchKey" || !call.query.contains("prefix")) {
       return storage_error(refusal->cause);
     }
@@ -327,7 +327,7 @@ base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& c
       fmt::format("its answer is not S3's {}; see --s3-url and --s3-style", call.answer));
 }
 
-// Exponential back-off with jitter. False if there is no further try.
+// Sleeps for an exponential backoff with jitter. Returns false if there is no further try.
 bool Bucket::pause_after(unsigned failures) const {
   if (failures >= kTries) return false;
   const auto max = options_.first_back_off * (1 << failures);

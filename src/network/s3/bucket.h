@@ -16,16 +16,16 @@
 
 namespace zkp::network::s3 {
 
-// The objects below one Address, for a program with credentials. Keys are relative to the address.
-// A request that may succeed later is made three times. One whose temporary credentials are refused is
-// repeated with new ones. Errors: a storage_error(), or `cancelled` after stop(). Thread-safe.
-// REQUIRES: keys of arguments satisfy is_plain_name().
+// An S3 client for the objects below one Address, for programs that have credentials. Keys are
+// relative to the address. A request that fails transiently is tried three times, and one whose
+// temporary credentials are refused is repeated with new ones. Errors are a storage_error(), or
+// `cancelled` after stop(). It is thread-safe. REQUIRES: all keys satisfy is_plain_name().
 class Bucket {
  public:
   struct Options {
     std::shared_ptr<Endpoint> endpoint;
-    bool is_virtual_host = false;   // else the address's path begins with the bucket
-    bool is_style_guessed = false;  // probe() then also tries the other style
+    bool is_virtual_host = false;   // Otherwise the address's path begins with the bucket.
+    bool is_style_guessed = false;  // If true, probe() also tries the other style.
     std::string region;
     std::shared_ptr<CredentialSource> credentials;
     std::chrono::milliseconds first_back_off{250};
@@ -34,33 +34,33 @@ class Bucket {
 
   [[nodiscard]] const Endpoint& endpoint() const { return *options_.endpoint; }
   [[nodiscard]] bool renews_credentials() const { return options_.credentials->renews(); }
-  // Ends running and later calls.
+  // Cancels running and future calls.
   void stop() { stop_.request_stop(); }
 
-  // Grows whenever a request that writes is repeated. The earlier try can still take effect, also after a remove().
+  // Counts retried writes. The earlier try can still take effect, even after a remove().
   [[nodiscard]] std::uint64_t repeated_writes() const { return repeated_writes_; }
 
   // Returns the bucket and the prefix, whatever the server's name and the URL's style are.
   [[nodiscard]] std::string place() const;
 
-  // Lets a reader who reaches the objects at `address` get this one for five minutes, or until the
-  // credentials expire. It waits at most a second for credentials.
+  // Returns a signed query with which a reader that uses `address` can get this object for five
+  // minutes, or until the credentials expire. Waits at most a second for credentials.
   [[nodiscard]] base::Result<std::string> signed_query(const Address& address,
                                                        const std::string& key) const;
-  // As download(), but with its own link. It continues after errors.
+  // Works like download(), but signs its own link, and resumes after errors.
   base::Status read(Download wanted, const Sink& sink);
-  // Nothing if there is no such object.
+  // Returns nothing if there is no such object.
   base::Result<std::optional<std::uint64_t>> size_bytes(const std::string& key);
 
   base::Status put(const std::string& key, base::ByteView bytes);
-  // Succeeds if there is no such object.
+  // Also succeeds if there is no such object.
   base::Status remove(const std::string& key);
 
-  // The marker is a small text that list() does not show. It is empty if there is none.
+  // The marker is a small text object that list() does not show. A missing one reads as empty.
   base::Result<std::string> read_marker();
   base::Status write_marker(const std::string& text);
 
-  // Multipart uploads: see object_writer.h.
+  // A multipart upload. ObjectWriter uses the following functions.
   struct Multipart {
     std::string key, id;
   };
@@ -69,16 +69,16 @@ class Bucket {
   base::Result<std::string> put_part(const Multipart& upload, std::size_t number,
                                      base::ByteView bytes);
   base::Status complete(const Multipart& upload, const std::vector<std::string>& etags);
-  // All multipart uploads of this key.
+  // Aborts all multipart uploads of this key.
   base::Status abort(const std::string& key);
-  // Those that have not ended, and whose key begins with this text.
+  // Returns the unfinished multipart uploads whose key begins with `key_start`.
   base::Result<std::vector<Multipart>> unfinished(const std::string& key_start);
 
   // Calls `use` for each page of keys. Keys with a further '/' belong to other addresses.
   base::Status list(const std::function<base::Status(const std::vector<std::string>&)>& use);
   // Returns the first thousand keys that begin with this text.
   base::Result<std::vector<std::string>> first_keys(const std::string& key_start);
-  // One small request, which fails if the address, the region, the clock or the credentials are wrong.
+  // Makes a small request that fails if the address, region, clock or credentials are wrong.
   base::Status probe();
 
  private:
@@ -87,8 +87,8 @@ class Bucket {
     std::string path;
     Fields query = {};
     base::ByteView body = {};
-    const char* answer = nullptr;    // the root of the XML that a success has
-    const char* harmless = nullptr;  // S3's code of a refusal that counts as a success
+    const char* answer = nullptr;    // This is the root element of a successful answer's XML.
+    const char* harmless = nullptr;  // A refusal with this S3 code counts as a success.
     unsigned patience = 1;
   };
   struct Answer {
@@ -96,8 +96,8 @@ class Bucket {
     Element xml;
   };
   struct Layout {
-    std::string bucket_path;  // "/BUCKET" or "/"
-    std::string prefix;       // of all keys: empty, or with a '/' at its end
+    std::string bucket_path;  // It is "/BUCKET" or "/".
+    std::string prefix;       // All keys begin with it. It is empty or ends with '/'.
   };
   [[nodiscard]] Layout layout_for(bool is_virtual_host) const;
   [[nodiscard]] Layout layout() const { return layout_for(is_virtual_host_); }
@@ -107,7 +107,8 @@ class Bucket {
   base::Result<Answer> call(const Call& call);
   base::Result<Answer> call_once(const Call& call, bool& is_transient);
   base::Result<Answer> send(const Call& call, const Credentials& credentials, Refusal& refused);
-  // Calls `request`, and again with new credentials if it stores a refusal that they may mend.
+  // with_credentials() calls such a request, and repeats it with new credentials if it stores a
+  // refusal that they may fix.
   using SignedRequest = std::function<base::Status(const Credentials&, Refusal& refused)>;
   base::Status with_credentials(const SignedRequest& request, bool& is_transient);
   [[nodiscard]] std::string sign_link(const Credentials& credentials, const Address& address,

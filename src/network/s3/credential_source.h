@@ -13,22 +13,22 @@ namespace zkp::network::s3 {
 
 using SharedCredentials = std::shared_ptr<const Credentials>;
 
-// As a limit for waiting, this leaves the limit to the provider's timeout.
+// A `max_wait` that is so long that only the provider's own timeout limits the wait.
 inline constexpr std::chrono::hours kWholeRenewal{24};
 
-// Gives a bucket the credentials for each request. Errors: a storage_error(), or `cancelled` after a
-// stop request. Thread-safe.
+// Supplies a bucket with the credentials for each request. Errors are a storage_error(), or
+// `cancelled` after a stop request. Implementations are thread-safe.
 class CredentialSource {
  public:
   virtual ~CredentialSource() = default;
 
-  // Waits only if there are no valid credentials.
+  // Returns the credentials. Waits only if there are no valid ones.
   virtual base::Result<SharedCredentials> current(std::chrono::milliseconds max_wait,
                                                   const std::stop_token& stop) = 0;
-  // Says that the storage has refused these credentials. Returns whether there are newer ones now.
+  // Reports that the storage refused these credentials. Returns whether there are newer ones now.
   virtual base::Result<bool> replace(const SharedCredentials& refused,
                                      const std::stop_token& stop) = 0;
-  // Whether replace() can ever return true.
+  // Returns whether replace() can ever return true.
   [[nodiscard]] virtual bool renews() const = 0;
 };
 

@@ -54,8 +54,8 @@ class CheckedBlocks {
 
   const Download& wanted_;
   const Sink& sink_;
-  base::ByteView digests_;  // from that of block_ on
-  std::uint64_t offset_;    // of block_
+  base::ByteView digests_;  // They start with the digest of block_.
+  std::uint64_t offset_;    // This is the position of block_ in the object.
   const std::uint64_t end_;
   base::Bytes block_;
 };

@@ -7,17 +7,17 @@
 #include "base/crypto/sha256.h"
 #include "network/s3/endpoint.h"
 
-// Reads objects without trusting the server. Whoever writes an object keeps the SHA-256 digest of each
-// block elsewhere. A reader hands on a block only if it has this digest.
+// Reads objects without trusting the server. The writer of an object keeps the SHA-256 digest of
+// each block elsewhere, and a reader passes on a block only if it matches that digest.
 namespace zkp::network::s3 {
 
-inline constexpr std::size_t kBlockBytes = 1 << 20;  // the last block can be shorter
+inline constexpr std::size_t kBlockBytes = 1 << 20;  // The last block can be shorter.
 
 // Calculates the digests of all blocks.
 class BlockDigests {
  public:
   void update(base::ByteView piece);
-  base::Bytes finish();  // once
+  base::Bytes finish();  // It may be called only once.
 
  private:
   void end_block();
@@ -29,17 +29,18 @@ class BlockDigests {
 
 struct Download {
   std::string key, signed_query;
-  // From `begin` to the end of the last block that has a digest here.
+  // The download runs from `begin` to the end of the last block that has a digest here.
   std::uint64_t begin = 0;
-  std::uint64_t size_bytes = 0;  // of the object
-  base::ByteView block_digests;  // the first is that of the block with the byte `begin`
+  std::uint64_t size_bytes = 0;  // This is the size of the whole object.
+  base::ByteView block_digests;  // They start with the block that contains `begin`.
   std::stop_token stop = {};
 };
-// The part of an object's digests that a download from `begin` to its end needs.
+// Returns the part of an object's digests that a download from `begin` to its end needs.
 base::ByteView digests_from(std::uint64_t begin, base::ByteView block_digests);
 
-// One request. Errors: those of Endpoint::send(), and a storage_error() for a refusal or wrong bytes.
-// What the sink has got before an error is right. A refusal is also stored in `refused`, if given.
+// Downloads with a single request. Returns the errors of Endpoint::send(), and a storage_error()
+// for a refusal or wrong bytes. The bytes that the sink got before an error are correct. A refusal
+// is also stored in `refused`, if given.
 base::Status download(Endpoint& endpoint, const Download& wanted, const Sink& sink,
                       Refusal* refused = nullptr);
 

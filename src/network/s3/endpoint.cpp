@@ -75,7 +75,7 @@ class Endpoint::Exchange {
     set(CURLOPT_URL, (endpoint_.address().origin() + request_.target).c_str());
     set(CURLOPT_PROXY, "");
     set(CURLOPT_NOSIGNAL, 1L);
-    set(CURLOPT_QUICK_EXIT, 1L);  // does not wait for a name server after the timeout
+    set(CURLOPT_QUICK_EXIT, 1L);  // Do not wait for a name server after the timeout.
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
     curl_blob cas{const_cast<char*>(endpoint_.cas_.data()), endpoint_.cas_.size(),
@@ -115,7 +115,7 @@ class Endpoint::Exchange {
     if (request_.sink && info<long>(CURLINFO_RESPONSE_CODE) / 100 == 2) {
       const auto start = Clock::now();
       ZKP_CHECK(request_.sink(base::as_bytes(piece)));
-      marked_at_ += Clock::now() - start;  // a slow disk is not the server's fault
+      marked_at_ += Clock::now() - start;  // A slow disk is not the server's fault.
       return {};
     }
     response_.body += piece;
@@ -141,7 +141,7 @@ class Endpoint::Exchange {
                                        std::chrono::duration<double>(timeout_).count()));
   }
 
-  // Without libcurl's detailed message, which can quote the URL.
+  // Explains a failure without libcurl's detailed message, which can quote the URL.
   [[nodiscard]] std::string cause_of(CURLcode code) const {
     if (code == CURLE_PEER_FAILED_VERIFICATION) {
       return "its certificate is not accepted: it has expired, is for another name, or its CA is "
@@ -162,7 +162,7 @@ class Endpoint::Exchange {
   curl_slist* headers_ = nullptr;
   curl_off_t marked_bytes_ = 0;
   Clock::time_point marked_at_ = Clock::now();
-  base::Status ended_;  // why a callback has ended the transfer
+  base::Status ended_;  // This says why a callback has ended the transfer.
   Response response_;
 };
 

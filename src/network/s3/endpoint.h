@@ -18,20 +18,20 @@ namespace zkp::network::s3 {
 
 using Sink = std::function<base::Status(base::ByteView piece)>;
 
-// Sends requests to one server with libcurl, and keeps some connections open. It has no credentials,
-// uses no proxy and follows no redirect. Thread-safe.
+// Sends requests to one server with libcurl, and keeps some connections open. It has no
+// credentials, uses no proxy and follows no redirect. It is thread-safe.
 class Endpoint {
  public:
   struct Options {
     Address address;
-    std::string ca_file = {};  // empty: the CAs that this machine trusts
-    // For connecting, for an answer, and for each MiB in either direction.
+    std::string ca_file = {};  // If empty, the CAs that this machine trusts are used.
+    // The timeout for connecting, for an answer, and for each MiB in either direction.
     std::chrono::milliseconds timeout{10'000};
     // This limits a body that goes to no sink. A page of 1,000 of the longest keys is shorter.
     std::size_t max_answer_bytes = 8 << 20;
     std::string error_start = {};  // Errors begin with this if the server is not the storage.
   };
-  // Loads libcurl and reads the CAs, so that both are done before a sandbox.
+  // Loads libcurl and reads the CAs, so that both are done before the process enters a sandbox.
   static base::Result<std::shared_ptr<Endpoint>> open(Options options);
   Endpoint(const Endpoint&) = delete;
   Endpoint& operator=(const Endpoint&) = delete;
@@ -45,14 +45,14 @@ class Endpoint {
 
   struct Request {
     std::string method;
-    std::string target;  // path and query
+    std::string target;  // This is the path and the query.
     Fields headers = {};
     base::ByteView body = {};
-    Sink sink = {};         // if set, it gets the body of a success
-    unsigned patience = 1;  // multiplies the timeout
+    Sink sink = {};         // If set, it gets the body of a successful response.
+    unsigned patience = 1;  // The timeout is multiplied by this.
     std::stop_token stop = {};
   };
-  // Errors: a storage_error() if there is no whole answer, those of the sink, and `cancelled`.
+  // Returns a storage_error() if no complete answer arrives, an error of the sink, or `cancelled`.
   base::Result<Response> send(const Request& request);
 
  private:
@@ -63,9 +63,9 @@ class Endpoint {
   void give_back(void* handle);
 
   const Options options_;
-  const std::string cas_;  // PEM
+  const std::string cas_;  // The trusted CAs are in PEM format.
   std::mutex mutex_;
-  std::vector<void*> idle_;  // libcurl's handles, each with its connection
+  std::vector<void*> idle_;  // These are libcurl's handles, each with its connection.
 };
 
 }  // namespace zkp::network::s3

@@ -11,13 +11,13 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr std::chrono::minutes kNoticedSkew{4};  // a link lasts 5 minutes
+constexpr std::chrono::minutes kNoticedSkew{4};  // A link lasts 5 minutes.
 
 bool is_one_of(std::string_view code, std::initializer_list<std::string_view> codes) {
   return std::ranges::find(codes, code) != codes.end();
 }
 
-// Of a server's texts only short names are repeated, because others can quote the request.
+// Only short names from a server are put into messages, because other text can quote the request.
 std::string name_or_nothing(const std::string& text) {
   return text.size() <= 64 && is_plain_name(text) ? text : "";
 }
@@ -26,8 +26,8 @@ bool is_about_token(std::string_view code) {
   return is_one_of(code, {"ExpiredToken", "InvalidToken", "TokenRefreshRequired"});
 }
 
-// Amazon answers an ended session with status 400, and without a code if the request was HEAD. MinIO
-// and Ceph answer with status 403, as for an unknown key or a missing permission.
+// Amazon answers an ended session with status 400, and without a code if the request was HEAD.
+// MinIO and Ceph answer with status 403, as for an unknown key or a missing permission.
 bool may_be_expiry(long status, std::string_view code) {
   if (status == 401 || status == 403) return code != "RequestTimeTooSkewed";
   return is_about_token(code) || (status == 400 && code.empty());

@@ -42,7 +42,7 @@ base::Result<base::Bytes> ObjectWriter::finish(base::ByteView last) {
     return storage_error(fmt::format("the new object {} has {} bytes, want {}", key_,
                                      stored_bytes.value_or(0), size_bytes_));
   }
-  ZKP_CHECK(bucket_.abort(key_));  // if the answer to begin() was lost, there is a second upload
+  ZKP_CHECK(bucket_.abort(key_));  // A lost answer to begin() leaves a second upload.
   return digests_.finish();
 }
 

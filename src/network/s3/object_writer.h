@@ -8,9 +8,9 @@
 
 namespace zkp::network::s3 {
 
-// Writes an object whose size is not known, with memory for one part. A small object takes one request,
-// and a large one a multipart upload. After an error, the caller must call Bucket::abort() and
-// Bucket::remove(), at once or later. One thread at a time.
+// Writes an object whose size is not known, with memory for one part. A small object takes one
+// request, and a large one a multipart upload. After an error, the caller must call Bucket::abort()
+// and Bucket::remove(), at once or later. It is not thread-safe.
 class ObjectWriter {
  public:
   // S3 wants at least 5 MiB in each part but the last, and some servers want equal parts.
@@ -19,7 +19,7 @@ class ObjectWriter {
   // REQUIRES: the bucket outlives the writer.
   ObjectWriter(Bucket& bucket, std::string key) : bucket_(bucket), key_(std::move(key)) {}
 
-  base::Status append(base::ByteView piece);  // also too_large
+  base::Status append(base::ByteView piece);  // It can also return `too_large`.
   // Appends the last piece, and returns the digests of the blocks when the object exists. An object
   // that comes as this piece alone is not copied.
   base::Result<base::Bytes> finish(base::ByteView last = {});

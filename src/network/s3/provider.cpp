@@ -25,7 +25,7 @@ constexpr std::string_view kEcsAgent = "169.254.170.2", kEksAgent = "169.254.170
                            kEksAgentIpv6 = "[fd00:ec2::23]";
 constexpr std::size_t kMaxTokenBytes = 64 << 10, kMaxSessionBytes = 128 << 10;
 
-// This maps the start of a region's name to its partition's domain. All others are in amazonaws.com.
+// This maps the start of a region's name to its domain. All other regions are in amazonaws.com.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kPartitions{{
     {"cn-", "amazonaws.com.cn"},
     {"eusc-", "amazonaws.eu"},
@@ -59,8 +59,8 @@ base::Result<Provider> provider_at(const std::string& url, Provider::Kind kind, 
       .kind = kind, .address = *address, .target = target.starts_with('/') ? target : '/' + target};
 }
 
-// Amazon's roles are arn:PARTITION:iam::ACCOUNT:role/NAME with an account of 12 digits. Those of MinIO
-// and Ceph have no such account.
+// Amazon's roles are arn:PARTITION:iam::ACCOUNT:role/NAME with an account of 12 digits. Those of
+// MinIO and Ceph have no such account.
 bool is_amazons_role(const std::string& role) {
   std::vector<std::string> parts;
   boost::algorithm::split(parts, role, [](char letter) { return letter == ':'; });
@@ -112,7 +112,7 @@ std::string canonical_host(const std::string& host) {
   return fmt::format("[{}]", inet_ntop(AF_INET6, &number, text.data(), text.size()));
 }
 
-// No name but localhost counts, because a name server could send the token elsewhere.
+// No name except localhost is accepted, because a name server could send the token elsewhere.
 bool is_local_agent(const Address& address) {
   const std::string host = canonical_host(address.host);
   in_addr number{};
@@ -141,8 +141,8 @@ base::Result<Provider> container_provider(const Variables& variable) {
   return provider;
 }
 
-// Kubernetes lets a group or everybody read these files, so their mode is not checked. Errors omit the
-// path, which is the token itself if somebody has confused the variables.
+// Kubernetes lets a group or everybody read these files, so their mode is not checked. Errors omit
+// the path, which is the token itself if somebody has confused the variables.
 base::Result<std::string> read_token(const Provider& provider) {
   if (provider.token_file.empty()) return base::to_string(provider.token.reveal());
   const auto unusable = [&](std::string_view problem) {

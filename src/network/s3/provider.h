@@ -15,12 +15,13 @@ namespace zkp::network::s3 {
 // Returns the value of an environment variable, which is empty if the variable is not set.
 using Variables = std::function<std::string(const char* name)>;
 
-// A server that gives temporary credentials for a token: an STS, or the agent of ECS or EKS.
+// A server that exchanges a token for temporary credentials: a Security Token Service (STS), or the
+// agent of Amazon's container services ECS and EKS.
 struct Provider {
   enum class Kind { web_identity, container };
 
-  // Reads the variables of AWS's SDKs, in their order, and sends no request. Returns nothing if they
-  // name no provider. Errors are invalid_argument, and repeat no value.
+  // Reads the variables of AWS's SDKs, in their order, and sends no request. Returns nothing if
+  // they name no provider. Errors are invalid_argument, and repeat no value.
   static base::Result<std::optional<Provider>> find(const Variables& variable,
                                                     const std::string& bucket_region);
 
@@ -28,9 +29,9 @@ struct Provider {
   [[nodiscard]] const char* name() const {
     return kind == Kind::container ? "the container provider" : "the STS";
   }
-  // Returns `options` of the storage, changed for this provider.
+  // Returns the storage's `options`, adapted to this provider.
   [[nodiscard]] Endpoint::Options endpoint_options(Endpoint::Options options) const;
-  // Reads the token's file, and sends one request. Errors: a storage_error(), or `cancelled`.
+  // Reads the token's file, and sends one request. Errors are a storage_error(), or `cancelled`.
   // REQUIRES: the endpoint was opened with endpoint_options().
   base::Result<Session> fetch(Endpoint& endpoint, const std::stop_token& stop) const;
 
@@ -38,7 +39,7 @@ struct Provider {
   Address address;     // The address has no path.
   std::string target;  // This is the path and the query, which can be a secret.
   std::string token_file = {};
-  base::SecretBytes token = {};  // This token counts only if there is no file.
+  base::SecretBytes token = {};  // This token is used only if there is no file.
   std::string role = {}, session_name = {};
 };
 

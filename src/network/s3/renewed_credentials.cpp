@@ -15,7 +15,7 @@ constexpr std::chrono::seconds kSlowTry{1};
 constexpr int kRefusalBurst = 5;
 constexpr std::chrono::seconds kRefusalInterval{2};
 
-// Returns an exponential back-off with jitter, which is kMinPause or more.
+// Returns an exponential backoff with jitter, which is kMinPause or more.
 base::Duration growing_pause(unsigned failures) {
   const auto longest = std::min(kMinPause * (1 << std::min(failures, 8U)), kMaxPause);
   return longest * static_cast<int>(50 + base::SystemRandom().next_u64() % 50) / 100;
@@ -31,7 +31,7 @@ base::Result<SharedCredentials> RenewedCredentials::current(std::chrono::millise
   return credentials_;
 }
 
-// The refused credentials stay in use until there are new ones, because they may only lack a permission.
+// Refused credentials stay in use until there are new ones, as they may only lack a permission.
 base::Result<bool> RenewedCredentials::replace(const SharedCredentials& refused,
                                                const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
@@ -77,7 +77,7 @@ void RenewedCredentials::run(const std::stop_token& stop) {
   }
 }
 
-// A session that seems to have expired is used until the next renewal, because a clock may be wrong.
+// A session that seems expired is used until the next renewal, because a clock may be wrong.
 void RenewedCredentials::take(Session session) {
   base::log_line(failure_ ? base::LogLevel::info : base::LogLevel::debug,
                  fmt::format("The object storage has new credentials for {} s",

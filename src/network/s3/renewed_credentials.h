@@ -13,12 +13,12 @@
 
 namespace zkp::network::s3 {
 
-// Temporary credentials. From their first use on, one thread renews them after half of their lifetime.
-// Only this thread asks the provider, so the number of callers does not matter. After a failure it
-// tries again with growing pauses, and callers without valid credentials get the error at once.
+// Keeps temporary credentials fresh. After their first use, one thread renews them at half of their
+// lifetime. Only this thread asks the provider, so the number of callers does not matter. After a
+// failure it retries with backoff, and callers without valid credentials get the error at once.
 class RenewedCredentials final : public CredentialSource {
  public:
-  // REQUIRES: it returns in a bounded time, and soon after a stop request.
+  // REQUIRES: the function returns in a bounded time, and soon after a stop request.
   using Fetch = std::function<base::Result<Session>(const std::stop_token& stop)>;
   explicit RenewedCredentials(Fetch fetch) : fetch_(std::move(fetch)) {}
 
@@ -33,7 +33,7 @@ class RenewedCredentials final : public CredentialSource {
   using Clock = std::chrono::steady_clock;
 
   void run(const std::stop_token& stop);
-  // REQUIRES for these three: mutex_ is held.
+  // REQUIRES: mutex_ is held for these three functions.
   void take(Session session);
   void note_failure(const base::Error& error, Clock::duration took);
   base::Status await_renewal(std::unique_lock<std::mutex>& lock, std::chrono::milliseconds max_wait,
@@ -45,10 +45,10 @@ class RenewedCredentials final : public CredentialSource {
   SharedCredentials credentials_;
   Clock::time_point valid_until_;
   Clock::time_point renew_at_;  // This is in the past while a renewal runs.
-  // Each renewal after a refusal moves this time forward. They are limited by its distance from now.
+  // A rate limiter: each renewal after a refusal advances this time, which must stay close to now.
   Clock::time_point refusals_paid_at_;
-  unsigned failures_ = 0, expired_sessions_ = 0;  // Both count an unbroken series.
-  std::optional<base::Error> failure_;            // If this is set, callers wait no longer.
+  unsigned failures_ = 0, expired_sessions_ = 0;  // Both count consecutive events.
+  std::optional<base::Error> failure_;            // If this is set, callers do not wait.
   std::jthread thread_;
 };
 

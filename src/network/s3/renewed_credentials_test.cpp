@@ -16,8 +16,8 @@ using namespace std::chrono_literals;
 using testing::HasSubstr;
 using Clock = std::chrono::steady_clock;
 
-// A provider that answers a request only when the test has given it an answer. The id of a session's key
-// is "key" and the number of the request.
+// A provider that answers a request only when the test has given it an answer. A session's key id
+// is "key" followed by the number of the request.
 class RenewalTest : public testing::Test {
  protected:
   static constexpr std::optional<base::Duration> kFailure = std::nullopt;

@@ -5,7 +5,7 @@
 #include "network/s3/errors.h"
 #include "network/s3/signature.h"
 
-// The bytes as a URL, as a file with credentials, and as a server's answer.
+// Fuzzes the parsers for a URL, a file with credentials, and a server's answer.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace s3 = zkp::network::s3;
   const std::string text(data, data + size);

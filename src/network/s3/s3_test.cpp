@@ -22,7 +22,7 @@ Credentials example_credentials(std::string_view token = "") {
       .value();
 }
 
-// The examples in Amazon's reference of the S3 API.
+// The vectors are the examples in Amazon's reference of the S3 API.
 TEST(SignatureTest, AgreesWithAmazonsExamples) {
   const Credentials credentials = example_credentials();
   const Signer signer{credentials, "us-east-1", *base::parse_rfc3339("2013-05-24T00:00:00.000Z")};

@@ -41,8 +41,8 @@ std::optional<base::Time> parse_expiration(const std::string& text) {
   return *time + (text[zone] == '+' ? -1 : 1) * offset->time_since_epoch();
 }
 
-// The header Date has only whole seconds. So this machine's clock counts if it agrees with the header,
-// and otherwise the end of that second.
+// The Date header has only whole seconds. So this machine's clock is used if it agrees with the
+// header, and otherwise the end of the header's second.
 base::Time time_of_provider(const Response& response, base::Time now) {
   if (!response.date || std::chrono::floor<std::chrono::seconds>(now) == *response.date) return now;
   return *response.date + 999ms;
@@ -83,7 +83,7 @@ base::Error refusal_of_provider(long status, const std::string& code) {
                                 is_word ? ", " + code : ""));
 }
 
-// Servers differ in the elements around the one that matters.
+// Searches the whole tree, because servers wrap the wanted element in different ways.
 const Element* find_element(const Element& root, std::string_view name) {
   if (root.name == name) return &root;
   for (const Element& child : root.children) {

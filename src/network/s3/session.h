@@ -10,13 +10,13 @@ namespace zkp::network::s3 {
 
 struct Session {
   Credentials credentials;
-  // The time from the answer to the expiration, by the provider's clock if the answer has a date. It
-  // is between zero and 12 hours.
+  // The time from the answer to the expiration, by the provider's clock if the answer has a date.
+  // It is between zero and 12 hours.
   base::Duration lifetime;
 };
 
-// `now` is this machine's time. An error has only the cause as its message, and of the answer it
-// quotes only the status and the error code.
+// `now` is this machine's time. An error's message gives the cause, and quotes nothing from the
+// answer except the status and the error code.
 base::Result<Session> read_sts_answer(const Response& response, base::Time now);
 base::Result<Session> read_container_answer(const Response& response, base::Time now);
 

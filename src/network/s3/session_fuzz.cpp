@@ -3,7 +3,7 @@
 #include "base/control_characters.h"
 #include "network/s3/session.h"
 
-// Reads the bytes as the answer of an STS and of a container provider, as a success and as a refusal.
+// Fuzzes the parsers for the successes and refusals of an STS and of a container provider.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace base = zkp::base;
   namespace s3 = zkp::network::s3;

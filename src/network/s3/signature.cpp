@@ -43,7 +43,7 @@ base::SecretBytes hmac_of(base::ByteView key, std::string_view text) {
   return code;
 }
 
-// Such as 20130524T000000Z.
+// Formats a time like 20130524T000000Z.
 std::string compact_time(base::Time time) {
   std::string text = base::to_rfc3339(time).substr(0, 19) + 'Z';
   std::erase_if(text, [](char letter) { return letter == '-' || letter == ':'; });

@@ -9,25 +9,25 @@
 #include "base/secret.h"
 #include "base/time.h"
 
-// AWS Signature Version 4, for S3. Pure functions.
+// Signs S3 requests with AWS Signature Version 4. The functions are pure.
 namespace zkp::network::s3 {
 
 struct Credentials {
   std::string key_id;
   base::SecretBytes secret_key;
-  base::SecretBytes session_token;  // may be empty
+  base::SecretBytes session_token;  // It may be empty.
 
-  // invalid_argument if a key is missing, or if a value would break a header.
+  // Returns `invalid_argument` if a key is missing, or if a value would break a header.
   static base::Result<Credentials> make(std::string_view key_id, std::string_view secret_key,
                                         std::string_view session_token);
-  // The profile `default` of a file like ~/.aws/credentials, or the lines before any profile.
+  // Parses the profile `default` of a file like ~/.aws/credentials, or the lines before a profile.
   static base::Result<Credentials> parse(std::string_view file);
 };
 
-// Parameters of a query, or headers with names in lower case. Without escapes.
+// Query parameters, or headers with lower-case names. They are not escaped.
 using Fields = std::map<std::string, std::string>;
 
-// The text behind the '?' of a URL, in the form that is signed.
+// Returns the text after the '?' of a URL, in the form that is signed.
 std::string query_text(const Fields& query);
 
 struct Signer {
@@ -37,13 +37,13 @@ struct Signer {
 
   struct Request {
     std::string_view method;
-    std::string path;  // REQUIRES: it needs no escapes
+    std::string path;  // REQUIRES: it needs no escapes.
     Fields query;
-    Fields headers;  // with `host`
+    Fields headers;  // They must include `host`.
   };
-  // All headers of the request, with `authorization`.
+  // Returns all headers of the request, including `authorization`.
   [[nodiscard]] Fields signed_headers(Request request, base::ByteView body) const;
-  // A query with which anybody can make the request for some time.
+  // Returns a query with which anybody can make the request during `lifetime`.
   [[nodiscard]] std::string signed_query(Request request, std::chrono::seconds lifetime) const;
 };
 

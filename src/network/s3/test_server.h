@@ -16,7 +16,7 @@
 
 namespace zkp::network::s3 {
 
-// An HTTP server on loopback that gives prepared answers, one for each connection.
+// An HTTP server on loopback for tests, which gives one scripted answer to each connection.
 class ScriptedServer {
  public:
   ScriptedServer() {
@@ -36,7 +36,7 @@ class ScriptedServer {
 
   [[nodiscard]] std::string url() const { return fmt::format("http://127.0.0.1:{}", port_); }
 
-  // The answer is cut if its body is shorter than `announced_bytes`.
+  // Queues an answer, which appears truncated if its body is shorter than `announced_bytes`.
   void answer(int status, const std::string& body, std::size_t announced_bytes = 0,
               const std::string& header_lines = "") {
     const std::lock_guard lock(mutex_);
@@ -44,7 +44,7 @@ class ScriptedServer {
         fmt::format("HTTP/1.1 {} Any\r\nConnection: close\r\n{}Content-Length: {}\r\n\r\n{}",
                     status, header_lines, std::max(announced_bytes, body.size()), body));
   }
-  // With their headers and bodies.
+  // Returns the requests so far, with their headers and bodies.
   std::vector<std::string> requests() {
     const std::lock_guard lock(mutex_);
     return requests_;

@@ -10,10 +10,10 @@ namespace {
 
 constexpr std::size_t kMaxDepth = 16, kMaxElements = 100'000;
 
-// Expat's callbacks.
+// Builds the tree of elements from Expat's callbacks.
 struct TreeBuilder {
   XML_Parser parser;
-  std::vector<Element> open = std::vector<Element>(1);  // the first one holds the root
+  std::vector<Element> open = std::vector<Element>(1);  // The first one holds the root.
   std::size_t elements = 0;
 
   static void begin(void* self, const char* name, const char** /*attributes*/) {

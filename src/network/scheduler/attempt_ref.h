@@ -8,8 +8,8 @@
 
 namespace zkp::network::scheduler {
 
-// One attempt of one task. The trace is no part of its identity. It is here so that every event, effect and
-// message about an attempt has it, for the logs.
+// Identifies one attempt of one task. Comparisons ignore the trace, which is here only so that
+// every event, effect and message about an attempt can be logged with it.
 struct AttemptRef {
   task::TaskId task;
   task::Attempt attempt;
@@ -22,12 +22,11 @@ struct AttemptRef {
   }
 };
 
-// The task's latest attempt.
 inline AttemptRef latest_attempt(const task::Task& task) {
   return {task.id, task.attempt, task.trace};
 }
 
-// What each line of the log about an attempt contains.
+// Returns the fields that every log line about an attempt contains.
 inline base::LogFields log_fields(const AttemptRef& ref) {
   return {{"task_id", ref.task.to_string()},
           {"attempt", ref.attempt.value},

@@ -7,18 +7,19 @@
 #include "network/scheduler/events.h"
 
 // The scheduler's outputs. Effects on the store may be carried out at any time and in any order.
-// Those with an answer are repeated until the store answers, so nothing is lost while the database
-// is unreachable. Messages to one worker keep their order.
+// Those that have an answer (events.h) are retried until the store answers, so nothing is lost
+// while the database is unreachable. At most one each of ReadQueues, ListInFlight, Survey,
+// FailOverdue and RemoveFinished is outstanding. Messages to one worker keep their order.
 namespace zkp::network::scheduler {
 
 // --- on the store ---------------------------------------------------------------------------
 
-struct ReadQueues {  // -> QueuesRead; never two at a time
+struct ReadQueues {  // QueuesRead answers it with the first `limit` tasks of each queue.
   std::size_t limit = 0;
   task::Abilities abilities = {};
 };
-struct ListInFlight {};  // -> InFlightListed or ListFailed; never two at a time
-struct Claim {           // -> Claimed. Begins the attempt
+struct ListInFlight {};  // InFlightListed or ListFailed answers it.
+struct Claim {           // Claimed answers it. A claim begins an attempt.
   AttemptRef ref;
   WorkerId worker;
   statement::ProjectId project;
@@ -26,45 +27,45 @@ struct Claim {           // -> Claimed. Begins the attempt
   base::Time due_since{};
   std::uint64_t input_bytes = 0;
 };
-struct RecordStart {  // no answer
+struct RecordStart {  // It has no answer.
   AttemptRef ref;
 };
-struct ReportProgress {  // no answer; may be left out
+struct ReportProgress {  // It has no answer, and may be skipped.
   std::vector<Progress> progress;
 };
-struct Verify {  // -> ProofVerified. A valid proof completes the task before the answer
+struct Verify {  // ProofVerified answers it, after a valid proof has completed the task.
   WorkerId worker;
   AttemptRef ref;
   task::Proof proof;
 };
-struct Release {  // -> AttemptEnded
+struct Release {  // AttemptEnded answers it. The task becomes pending again.
   AttemptRef ref;
   base::Time not_before{};
-  std::optional<task::Failure> failure;  // see task::Release
+  std::optional<task::Failure> failure;  // See task::Release for this and the next fields.
   std::uint64_t memory_floor_bytes = 0;
   bool is_loss = false;
 };
-struct Fail {  // -> AttemptEnded
+struct Fail {  // AttemptEnded answers it. The task fails for good.
   AttemptRef ref;
   task::Failure failure;
 };
-struct Survey {            // -> Surveyed; never two at a time
-  base::Time due_after{};  // tasks that were due earlier were read already
+struct Survey {  // Surveyed answers it with the next due time and the circuits that need a key.
+  base::Time due_after{};  // Tasks that were due earlier have already been read.
   bool count_pending = false;
 };
-struct FailOverdue {  // -> OverdueFailed; never two at a time
+struct FailOverdue {  // OverdueFailed answers it. It fails tasks that are past their deadline.
   std::size_t limit = 0;
 };
-struct PublishSetup {  // -> SetupChecked: looks at the files, and makes them the circuit's
+struct PublishSetup {  // SetupChecked answers it. It checks the files and makes them the circuit's.
   CircuitId circuit;
   WorkerId worker;
   std::string r1cs_digest, zkey_digest;
 };
-struct FailCircuit {  // -> CircuitFailed
+struct FailCircuit {  // CircuitFailed answers it.
   CircuitId circuit;
   task::Failure failure;
 };
-struct RemoveFinished {  // -> FinishedRemoved; never two at a time
+struct RemoveFinished {  // FinishedRemoved answers it.
   base::Time before{};
   std::size_t limit = 0;
 };
@@ -77,7 +78,7 @@ struct Welcome {
 struct SendAssign {
   WorkerId worker;
   AttemptRef ref;
-  std::shared_ptr<v1::Instruction> instruction;  // of Claimed
+  std::shared_ptr<v1::Instruction> instruction;  // It comes from Claimed.
 };
 struct SendCancel {
   WorkerId worker;
@@ -98,17 +99,17 @@ struct SendCancelSetup {
 struct SendDrain {
   WorkerId worker;
 };
-struct Disconnect {  // no WorkerLeft follows
+struct Disconnect {  // No WorkerLeft follows.
   WorkerId worker;
   std::string reason;
 };
 
 // --- for the log ----------------------------------------------------------------------------
 
-struct Quarantined {  // gets no tasks
+struct Quarantined {  // The worker gets no more tasks.
   WorkerId worker;
   std::string reason;
-  std::optional<base::Duration> duration;  // nothing: until an operator releases it
+  std::optional<base::Duration> duration;  // If empty, only an operator can end the quarantine.
 };
 
 using Effect = std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify,
@@ -117,10 +118,10 @@ using Effect = std::variant<ReadQueues, ListInFlight, Claim, RecordStart, Report
                             SendCancelSetup, SendDrain, Disconnect, Quarantined>;
 using Effects = std::vector<Effect>;
 
-// One line of text for traces. Equal effects give equal lines. Contains no inputs and no proof.
+// Returns one line for traces, without inputs or proofs. Equal effects give equal lines.
 std::string describe(const Effect& effect);
 
-// The attempt that the effect is about, if it is about one; otherwise nothing.
+// Returns the log fields of the effect's attempt, or no fields if it is not about an attempt.
 base::LogFields log_fields(const Effect& effect);
 
 }  // namespace zkp::network::scheduler

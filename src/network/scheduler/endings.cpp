@@ -4,7 +4,7 @@
 
 #include "network/scheduler/scheduler.h"
 
-// How attempts end.
+// The part of Scheduler that tracks the phases of attempts and ends them.
 namespace zkp::network::scheduler {
 namespace {
 
@@ -68,7 +68,7 @@ Scheduler::Flight* Scheduler::find(const AttemptRef& ref) {
   return found == flights_.end() || found->second.ref != ref ? nullptr : &found->second;
 }
 
-// The attempt, if it was sent to this worker and has not ended.
+// Returns the attempt if it was sent to this worker and has not ended, or else null.
 Scheduler::Flight* Scheduler::find_at_worker(const AttemptRef& ref, const WorkerId& worker) {
   Flight* flight = find(ref);
   return flight != nullptr && is_sent(flight->phase) && flight->worker == worker ? flight : nullptr;
@@ -88,7 +88,7 @@ void Scheduler::drop(const TaskId& task) {
   flights_.erase(task);
 }
 
-// The task needs no attempt any more. Its worker is told to stop.
+// Drops the attempt of a task that no longer needs one, and tells its worker to stop.
 void Scheduler::withdraw(const TaskId& task) {
   const auto found = flights_.find(task);
   if (found == flights_.end()) return;
@@ -115,7 +115,7 @@ void Scheduler::fail(Flight& flight, task::Failure failure) {
   emit(Fail{flight.ref, std::move(failure)});
 }
 
-// A worker reported this failure, so it counts towards the task's limit.
+// Handles a reported failure, which counts towards the task's limit unless the worker declined.
 void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
   if (failure.code == task::FailureCode::declined) return end_declined(flight, std::move(failure));
   if (!is_retryable(failure.code)) {
@@ -148,8 +148,8 @@ void Scheduler::end_declined(Flight& flight, task::Failure failure) {
   release(flight, now_ + pause, std::move(failure));
 }
 
-// The attempt is gone. That does not count as a failure of the task. But if its worker is gone too, the task
-// may have crashed it. So the task waits longer each time, and ends after a few workers.
+// Ends an attempt that has vanished, which does not count as a failure of the task. If its worker
+// is gone too, the task may have crashed it, so the task fails after a few lost workers.
 void Scheduler::lose(Flight& flight, bool has_lost_worker) {
   const auto earlier = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
   const base::Time not_before = now_ + task::back_off(earlier, random_.next_u64());
@@ -184,7 +184,7 @@ void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
     found->suspended_until = lease_now_ + suspension;
     emit(Quarantined{worker, reason, suspension});
   }
-  setups_.take_from(worker);  // its next heartbeat is answered with a CancelSetup
+  setups_.take_from(worker);  // Its next heartbeat is answered with a CancelSetup.
   for (const AttemptRef& ref : attempts_at(worker)) {
     Flight& flight = *find(ref);
     if (flight.phase != Phase::claiming) tell(worker, SendCancel{worker, ref});

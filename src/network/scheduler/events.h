@@ -15,8 +15,8 @@ namespace zkp::v1 {
 class Instruction;
 }
 
-// The scheduler's inputs. Events of a worker come after its WorkerJoined and before its WorkerLeft.
-// Each effect that has an answer (effects.h) gets exactly one.
+// The scheduler's inputs. A worker's events come after its WorkerJoined and before its WorkerLeft.
+// Each effect that has an answer gets exactly one; effects.h says which event answers which effect.
 namespace zkp::network::scheduler {
 
 using statement::CircuitId;
@@ -26,91 +26,91 @@ using task::WorkerId;
 
 // --- from the store -------------------------------------------------------------------------
 
-// What the coordinators agree on about a worker. It survives changes of the leader.
+// The state of a worker that the coordinators replicate. It survives a change of leader.
 struct WorkerRecord {
-  bool draining = false;     // an operator drained it, and it has not left yet
-  bool quarantined = false;  // it sent a wrong proof or key
-  std::string reason;        // of the quarantine
+  bool draining = false;     // An operator drained the worker, and it has not left yet.
+  bool quarantined = false;  // The worker sent a wrong proof or key.
+  std::string reason;        // This explains the quarantine.
   friend bool operator==(const WorkerRecord&, const WorkerRecord&) = default;
 };
 using WorkerRecords = std::map<WorkerId, WorkerRecord>;
 
-// A task that is assigned or running, and what its proof needs. That is unknown if the circuit
-// could not be read.
+// A task that is assigned or running, with what its proof needs. The needs are unknown if the
+// circuit could not be read.
 struct TaskInFlight {
   task::Task task;
   std::string key_digest;
-  std::uint64_t key_memory_bytes = 0;  // predicted peak of a proof; 0: not known
+  std::uint64_t key_memory_bytes = 0;  // This is a proof's predicted peak, or 0 if unknown.
   std::string proof_system = statement::kGroth16;
 };
 
-// The first event: the state of the store and of the agreement when this leader took over.
+// The first event, with the state of the store and the workers' records when this leader took over.
 struct TookOver {
   std::vector<TaskInFlight> in_flight;
   std::vector<CircuitId> wanted;
   WorkerRecords workers;
 };
 
-struct QueuesRead {                                    // answers ReadQueues
-  std::optional<std::vector<task::QueuedTask>> heads;  // nothing: the store did not answer
+struct QueuesRead {
+  std::optional<std::vector<task::QueuedTask>> heads;  // It is empty if the store did not answer.
 };
-struct InFlightListed {  // answers ListInFlight
+struct InFlightListed {
   std::vector<task::Task> in_flight;
 };
-struct ListFailed {};  // answers ListInFlight
+struct ListFailed {};
 
-struct Claimed {  // answers Claim
+struct Claimed {
   AttemptRef ref;
   enum class Result {
-    claimed,     // `instruction` is ready to be sent
-    superseded,  // the task is terminal, or another attempt stands
-    unusable,    // this task can never be sent: `failure`
+    claimed,     // `instruction` is ready to be sent.
+    superseded,  // The task is terminal, or has another attempt.
+    unusable,    // The task can never be sent; `failure` says why.
   } result = Result::claimed;
   task::Failure failure;
-  // Contains the task's encrypted inputs. The scheduler only passes it on to SendAssign.
+  // The message with the task's encrypted inputs. The scheduler only passes it on to SendAssign.
   std::shared_ptr<v1::Instruction> instruction;
 };
-struct AttemptEnded {  // answers Release and Fail, applied or superseded
+struct AttemptEnded {
   AttemptRef ref;
 };
-struct ProofVerified {  // answers Verify
+struct ProofVerified {
   WorkerId worker;
   AttemptRef ref;
   enum class Verdict {
-    completed,   // valid, and the task is completed with it
-    superseded,  // the task was terminal already
-    rejected,    // not a proof of what was asked for: `reason`
-    ignored,     // no valid proof, but a restored store lacks the attempt or its key
-    unusable,    // no worker can complete this task: `reason`
+    completed,   // The proof is valid, and has completed the task.
+    superseded,  // The task was already terminal.
+    rejected,    // The proof does not prove what was asked for; `reason` says why.
+    ignored,     // The proof is not valid, but a restored store lacks the attempt or its key.
+    unusable,    // No worker can complete this task; `reason` says why.
   } verdict = Verdict::completed;
   std::string reason;
 };
-struct Surveyed {  // answers Survey
-  bool ok = true;  // false: the store did not answer, and the rest means nothing
+struct Surveyed {
+  bool ok = true;  // If false, the store did not answer, and the other fields mean nothing.
   std::optional<base::Time> next_due;
   std::vector<CircuitId> wanted;
-  std::optional<std::size_t> pending_count;  // if it was asked for
-  std::optional<base::Time> oldest_pending;  // if it was asked for, and there is one
+  std::optional<std::size_t> pending_count;  // It is set if Survey::count_pending was.
+  std::optional<base::Time> oldest_pending;  // It is set if at least one task was counted.
 };
-struct OverdueFailed {  // answers FailOverdue
+struct OverdueFailed {
   std::vector<TaskId> tasks;
 };
-struct SetupChecked {  // answers PublishSetup
+struct SetupChecked {
   CircuitId circuit;
   WorkerId worker;
-  std::string problem;      // empty: the circuit has a key now, this one or an earlier one
-  bool is_missing = false;  // a file: the store may have lost it, so the worker is not to blame
+  std::string problem;      // If empty, the circuit now has a key: this one or an earlier one.
+  bool is_missing = false;  // A file is missing, which may be the store's fault.
 };
-struct CircuitFailed {  // answers FailCircuit
+struct CircuitFailed {
   CircuitId circuit;
 };
-struct FinishedRemoved {  // answers RemoveFinished
+struct FinishedRemoved {
   std::size_t count = 0;
 };
 
-// Notifications of the store. If one is lost, the next poll finds the change.
+// The next three events are the store's notifications. If one is lost, a poll finds the change.
 struct TaskSubmitted {};
-struct TaskEnded {  // the task is in a terminal state
+struct TaskEnded {  // The task is in a terminal state.
   TaskId task;
 };
 struct CircuitChanged {};
@@ -128,7 +128,7 @@ struct WorkerJoined {
   std::vector<CircuitId> setups_running;
   bool draining = false;
 };
-struct WorkerLeft {  // its connection is gone
+struct WorkerLeft {  // The worker's connection is gone.
   WorkerId worker;
 };
 struct WorkerDraining {
@@ -140,7 +140,7 @@ struct Progress {
 };
 struct Heartbeat {
   WorkerId worker;
-  std::vector<Progress> progress;  // of every attempt that it has
+  std::vector<Progress> progress;  // It lists every attempt that the worker has.
   std::vector<CircuitId> setups;
 };
 struct AttemptStarted {
@@ -170,15 +170,15 @@ struct SetupFailed {
 
 // --- from operators -------------------------------------------------------------------------
 
-struct DrainRequested {  // of a worker that is known
+struct DrainRequested {  // It is ignored for an unknown worker.
   WorkerId worker;
 };
 
-struct ReleaseRequested {  // of a worker that is known: from its quarantine
+struct ReleaseRequested {  // It ends the quarantine of a known worker.
   WorkerId worker;
 };
 
-// Time has passed: next_tick() has come.
+// The time that next_tick() returned has come.
 struct Tick {};
 
 using Event = std::variant<TookOver, QueuesRead, Claimed, InFlightListed, ListFailed, AttemptEnded,

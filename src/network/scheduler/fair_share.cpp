@@ -26,7 +26,7 @@ void FairShare::free_slot(const ProjectId& project, base::Duration held) {
   account.attempt_ms += (static_cast<double>(held.count()) - account.attempt_ms) / 4;
 }
 
-// A project that begins to wait is level with the busy project that is owed most, unless it has had more.
+// A project that begins to wait is raised to the lowest usage among the busy projects.
 void FairShare::set_waiting(const std::map<ProjectId, task::Allowance>& waiting) {
   double level = kNone;
   for (auto& [project, account] : accounts_) {
@@ -44,8 +44,8 @@ void FairShare::set_waiting(const std::map<ProjectId, task::Allowance>& waiting)
   }
 }
 
-// Looks one long attempt ahead. Otherwise a project that is owed a little would get all free slots, and
-// keep them for long.
+// Looks one long attempt ahead. Otherwise a project that is slightly behind would get all free
+// slots, and keep them for a long time.
 std::vector<ProjectId> FairShare::order() const {
   double ahead_ms = kMinAttemptMs;
   std::vector<ProjectId> projects;
@@ -80,7 +80,8 @@ void FairShare::serve_nobody(const std::vector<ProjectId>& order) {
   raise(order, level);
 }
 
-// The projects that were passed over move up together, because they may compete for the same large worker.
+// Raises the usage of the projects that were passed over. They all rise by the same amount, because
+// they may compete for the same large worker.
 void FairShare::raise(std::span<const ProjectId> passed_over, double level) {
   double behind = level;
   for (const ProjectId& project : passed_over) {

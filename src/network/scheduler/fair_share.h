@@ -11,12 +11,12 @@ namespace zkp::network::scheduler {
 
 using statement::ProjectId;
 
-// Decides which project gets the next free slot: the one that has had the least slot time, divided by its
-// weight. Time is measured while tasks run, so nobody has to know what a task costs. This is start-time
-// fair queuing (Goyal, Vin and Cheng, 1996). Single-threaded.
+// Decides which project gets the next free slot: the one whose usage (slot time divided by weight)
+// is lowest. Time is measured while tasks run, so their cost need not be known in advance. This is
+// start-time fair queuing (Goyal, Vin and Cheng, 1996). It is not thread-safe.
 //
-// A project saves nothing up while it has no tasks, or cannot use a slot. Otherwise it could stall the
-// others later.
+// A project earns no credit while it has no tasks or cannot use a slot. Otherwise it could stall
+// the other projects later.
 class FairShare {
  public:
   // Charges the projects for the slots that they hold.
@@ -26,12 +26,12 @@ class FairShare {
 
   // Sets the projects that have tasks in their queues.
   void set_waiting(const std::map<ProjectId, task::Allowance>& waiting);
-  // Those projects, the one that is owed most first.
+  // Returns the waiting projects, the one with the lowest usage first.
   [[nodiscard]] std::vector<ProjectId> order() const;
   [[nodiscard]] bool is_at_limit(const ProjectId& project) const;
-  // The project at this place of order() gets a slot, because those before it cannot use one.
+  // Records that order[place] gets a slot, because the projects before it cannot use one.
   void serve(const std::vector<ProjectId>& order, std::size_t place);
-  // A slot is free, and none of them can use it. So what others use meanwhile is not taken from anybody.
+  // Records that no waiting project can use a free slot, so they earn no credit for waiting.
   void serve_nobody(const std::vector<ProjectId>& order);
 
  private:
@@ -39,9 +39,9 @@ class FairShare {
     task::Allowance allowance;
     bool waits = false;
     std::size_t slots = 0;
-    double used = 0;         // ms of slots, divided by the weight. Only differences matter
-    double attempt_ms = 0;   // a moving average
-    std::uint64_t turn = 0;  // when it was served last
+    double used = 0;  // This is slot time in ms, divided by the weight. Only differences matter.
+    double attempt_ms = 0;   // This is a moving average of the attempts' durations.
+    std::uint64_t turn = 0;  // This is the value of turns_ when the project was last served.
 
     [[nodiscard]] bool is_busy() const { return waits || slots > 0; }
     [[nodiscard]] double used_after(double ms) const {

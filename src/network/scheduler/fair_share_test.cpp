@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Projects that always have tasks, and workers that finish each task after its cost.
+// Simulates projects that always have tasks, and workers that finish each task after its cost.
 class BusyProjects {
  public:
   struct Project {
@@ -18,7 +18,7 @@ class BusyProjects {
   struct Use {
     double slot_ms = 0;
     std::size_t max_slots = 0;
-    base::Duration longest_pause{0};  // between two starts
+    base::Duration longest_pause{0};  // It is measured between two starts.
     base::Time started_at{};
   };
 
@@ -50,7 +50,7 @@ class BusyProjects {
     row.task.project = {name};
     world.submit(row);
   }
-  // Until the next task ends.
+  // Advances the time until the next task ends.
   void step(std::map<std::string, Use>& uses) {
     std::map<std::string, std::size_t> slots;
     std::pair<base::Time, TaskId> next{base::Time::max(), {}};

@@ -5,7 +5,7 @@
 
 #include "network/scheduler/test_world.h"
 
-// Many workers, and many tasks at once.
+// Tests the scheduler with many workers and many tasks at once.
 namespace zkp::network::scheduler::fleet_test {
 namespace {
 
@@ -17,7 +17,7 @@ std::ptrdiff_t count_calls(const TestWorld& world) {
       world.calls, [](const Effect& call) { return std::holds_alternative<Call>(call); });
 }
 
-// Carries out all calls of the store but those of one kind.
+// Carries out all calls of the store except those of type Call.
 template <class Call>
 void settle_all_but(TestWorld& world) {
   for (std::size_t place = 0; place < world.calls.size();) {
@@ -69,7 +69,7 @@ TEST(Fleet, TheQueuesAreReadAgainWhenMostClaimsAreAnswered) {
   world.feed(TestWorld::hello("w1", 600));
   settle_all_but<Claim>(world);
   EXPECT_EQ(count_calls<Claim>(world), 256);
-  world.settle();  // no time passes
+  world.settle();  // No time passes.
   EXPECT_EQ(world.scheduler().counters().tasks_assigned, 600U);
 }
 

@@ -2,16 +2,18 @@
 
 #include "network/scheduler/scheduler.h"
 
-// Chooses tasks for the free slots, and claims them. A task is claimed only for a worker that can start
-// it, so all others stay pending in the store.
+// The part of Scheduler that chooses tasks for free slots and claims them. A task is claimed only
+// for a worker that can start it, so all other tasks stay pending in the store.
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMinRead = 4, kMaxRead = 32;  // new tasks of each queue
-constexpr std::size_t kMaxReadOfFewQueues = 256;    // together
-// While more claims are open, a reading waits for them: it would mostly find their tasks again.
+// The bounds on the number of new tasks that are read from each queue.
+constexpr std::size_t kMinRead = 4, kMaxRead = 32;
+// A few queues may exceed kMaxRead, up to this many tasks in total.
+constexpr std::size_t kMaxReadOfFewQueues = 256;
+// While more claims than this are open, the next read waits: it would mostly find their tasks.
 constexpr std::size_t kFewClaims = 32;
-// While more proofs wait for their verdict, workers get no tasks: they are faster than the leader.
+// While this many proofs await verification, workers outrun the leader and get no tasks.
 constexpr std::size_t kMaxOpenProofs = 1024;
 constexpr base::Duration kReadAgain = std::chrono::milliseconds(500);
 constexpr base::Duration kSurveyEvery = std::chrono::milliseconds(100);
@@ -35,7 +37,7 @@ void Scheduler::read_queues() {
       std::max(kMaxRead, kMaxReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
   const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
-  // These may be pending in the store, and would hide the tasks behind them.
+  // These tasks may still be pending in the store, where they would hide the tasks behind them.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });
@@ -46,7 +48,7 @@ void Scheduler::read_queues() {
   emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});
 }
 
-// Uses the answer even if it is outdated again. Under load, it always is.
+// Uses the answer even if it is already outdated, because under load it always is.
 void Scheduler::handle(QueuesRead& event) {
   reading_ = false;
   if (!event.heads) {
@@ -63,9 +65,9 @@ void Scheduler::handle(QueuesRead& event) {
 
 void Scheduler::fill_slots() {
   while (const Queues::Queue* queue = fill_one_slot()) {
-    if (queue->is_partial) queues_outdated_ = true;  // what was read suffices for the free slots
+    if (queue->is_partial) queues_outdated_ = true;  // Read again, but go on filling slots.
     if (!queue->head.empty() || !queue->has_more) continue;
-    queues_outdated_ = true;  // the next slot may belong to a task that was not read
+    queues_outdated_ = true;  // The next slot may belong to a task that was not read.
     return;
   }
 }
@@ -98,8 +100,8 @@ const Queues::Queue* Scheduler::fill_one_slot() {
   return nullptr;
 }
 
-// If no worker has room now, later tasks must leave one to this task. A task that must run alone neither
-// joins a setup nor waits for one.
+// Chooses a worker. If none has room now, reserves one so that later tasks do not take it. A task
+// that must run alone neither joins a worker that runs a setup nor waits for that worker.
 const WorkerId* Scheduler::choose_or_reserve(const Need& need, Workers::Reserved& reserved) {
   Workers::Reserved with_setup;
   if (need.extra_memory_bytes >= kAllMemory) {
@@ -123,7 +125,7 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   const auto [entry, is_new] = flights_.try_emplace(
       queued.task.id,
       flight_of({queued.task, queued.key_digest, queued.memory_bytes, queued.proof_system}));
-  if (!is_new) return;  // a comparison with the store has found an attempt since the reading
+  if (!is_new) return;  // A comparison with the store has found an attempt since the read.
   Flight& flight = entry->second;
   flight.ref.attempt = flight.ref.attempt.next();
   flight.worker = worker;
@@ -136,7 +138,7 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
 void Scheduler::handle(Claimed& event) {
   if (open_claims_ == kFewClaims + 1) read_not_before_ = now_;
   Flight& flight = flights_.at(event.ref.task);
-  // Meanwhile, the worker may have come back as an older version.
+  // The worker may have reconnected with an older version in the meantime.
   const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker) &&
                          workers_.find(flight.worker)->proof_systems.contains(flight.proof_system);
   if (event.result == Claimed::Result::claimed && is_wanted) {
@@ -166,7 +168,7 @@ void Scheduler::survey() {
   survey_due_ = false;
   surveying_ = true;
   survey_not_before_ = now_ + kSurveyEvery;
-  // Outdated queues will be read later than now, with what is due by then.
+  // Outdated queues are about to be read, and that read finds everything that is due by now.
   emit(Survey{.due_after = queues_outdated_ ? now_ : read_at_,
               .count_pending = std::exchange(count_due_, false)});
 }

@@ -7,7 +7,7 @@
 
 #include "network/scheduler/test_world.h"
 
-// Random events, and answers in random order. The scheduler also checks its own invariants.
+// Feeds the scheduler random events, and answers in random order. It checks its own invariants.
 namespace zkp::network::scheduler {
 namespace {
 
@@ -46,7 +46,7 @@ class Storm {
         break;
       case 6:
       case 7:
-        world_.commit_late();  // before a lease has passed
+        world_.commit_late();  // Late calls are committed before a lease has passed.
         world_.now += base::Duration(draw(3) == 0 ? draw(9000) : draw(400));
         feed(Tick{});
         break;
@@ -59,7 +59,7 @@ class Storm {
     }
   }
 
-  // All workers leave, and the store answers: no attempt may stay in flight.
+  // Disconnects all workers and answers all calls. No attempt may stay in flight afterwards.
   void calm_down() {
     world_.commit_late();
     for (const WorkerId& worker : std::set(connected_)) leave(worker);
@@ -91,7 +91,7 @@ class Storm {
     RC_ASSERT(world_.calls.empty());
   }
 
-  // One reliable worker finishes all tasks that are left.
+  // Lets one reliable worker finish all remaining tasks.
   void finish() {
     const WorkerId worker{"w9"};
     feed(TestWorld::hello(worker.value, kSlots, 100'000));
@@ -133,7 +133,7 @@ class Storm {
     return row;
   }
 
-  // Sometimes the notification is lost.
+  // Cancels a task, and sometimes loses the notification.
   void cancel(int number) {
     if (draw(3) != 0) {
       world_.cancel(number);
@@ -159,7 +159,7 @@ class Storm {
     }
   }
 
-  // A worker connects, with some of its attempts, and sometimes with one that it never had.
+  // Connects a worker with some of its attempts, and sometimes with one that it never had.
   void join(const WorkerId& worker) {
     WorkerJoined hello = TestWorld::hello(worker.value, kSlots, 4'000 + 4'000 * draw(2));
     std::vector<AttemptRef>& mine = world_.beating[worker];
@@ -200,7 +200,7 @@ class Storm {
     }
   }
 
-  // There is at most one reading of the queues and one survey at a time, and each attempt is sent at most once.
+  // Checks that at most one read and one survey are outstanding, and that no attempt is sent twice.
   void count_outstanding() {
     const auto count = [&](auto is) { return std::ranges::count_if(world_.calls, is); };
     RC_ASSERT(count([](const Effect& e) { return std::holds_alternative<ReadQueues>(e); }) <= 1);
@@ -216,7 +216,7 @@ class Storm {
   TestWorld world_;
   base::SeededRandom random_;
   std::set<WorkerId> connected_;
-  std::set<std::string> assigned_;  // "t1#2"
+  std::set<std::string> assigned_;  // An element looks like "t1#2".
   std::size_t read_ = 0, checked_ = 0;
 };
 

@@ -9,25 +9,25 @@
 
 namespace zkp::network::scheduler {
 
-// The heads of the store's queues, as of the last reading. Single-threaded.
+// A copy of the first tasks of the store's queues, as of the last read. It is not thread-safe.
 class Queues {
  public:
   struct Queue {
     std::deque<task::QueuedTask> head;
-    bool has_more = false;    // perhaps, in the store
-    bool is_partial = false;  // see task::QueuedTask
+    bool has_more = false;    // The store may hold more tasks of this queue.
+    bool is_partial = false;  // See task::QueuedTask.
   };
 
-  // `heads`: see Store::queue_heads(). Leaves out the tasks for which `is_taken` is true, and those that
-  // wait for a key.
+  // Replaces the contents with a result of Store::queue_heads(). Leaves out the tasks for which
+  // `is_taken` is true, and those that wait for a key.
   void replace(std::vector<task::QueuedTask> heads, std::size_t limit,
                const std::function<bool(const task::TaskId&)>& is_taken);
 
-  // The number of queues, also of those that are used up.
+  // Returns the number of queues, including those that have been emptied.
   [[nodiscard]] std::size_t count() const { return count_; }
-  // Those with tasks.
+  // Returns the projects that have tasks.
   [[nodiscard]] std::map<task::ProjectId, task::Allowance> projects() const;
-  // The project's queues that have tasks, in the order of their first ones. Valid until replace().
+  // Returns the project's non-empty queues by their first tasks. They are valid until replace().
   std::vector<Queue*> of(const task::ProjectId& project);
 
  private:

@@ -7,12 +7,12 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // in one call of the store
+constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // These limit one call of the store.
 constexpr base::Duration kRemoveEvery = std::chrono::minutes(10);
 // The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
 constexpr base::Duration kRemoveMore = std::chrono::milliseconds(100);
-// Checking the invariants looks at every attempt and worker. While there are few, that is done
-// after each event; else less often, so that the cost per event does not grow with the cluster.
+// Checking the invariants visits every attempt and worker. While there are few, it is done after
+// each event, and otherwise less often, so that the cost per event does not grow with the cluster.
 constexpr std::size_t kAlwaysChecked = 32, kCheckedPerEvent = 2;
 
 }  // namespace
@@ -75,8 +75,8 @@ bool Scheduler::hears(const WorkerId& worker) const {
 
 // Ticks come at least every half heartbeat. If more than a heartbeat passes between two events,
 // this process was paused or the clock jumped. Workers are not to blame, so leases do not count
-// that time. If the clock was set back, everything becomes due, so no timer waits for the old time
-// to return.
+// that time. If the clock was set back, everything becomes due, so that no timer waits for the old
+// time to return.
 void Scheduler::pass_time(base::Time now) {
   const base::Duration passed = std::clamp(now - now_, base::Duration(0), options_.heartbeat);
   if (took_over_) lease_now_ += passed;
@@ -152,7 +152,7 @@ void Scheduler::handle(TookOver& event) {
   for (const TaskInFlight& entry : event.in_flight) {
     const task::Task& task = entry.task;
     Flight& flight = flights_[task.id] = flight_of(entry);
-    if (task.worker.value.empty()) {  // claimed by a leader of release 2
+    if (task.worker.value.empty()) {  // A leader of release 2 claimed the task.
       release(flight, now_);
       continue;
     }
@@ -164,8 +164,9 @@ void Scheduler::handle(TookOver& event) {
   setups_.want(event.wanted, lease_now_ + options_.heartbeat, effects_);
 }
 
-// An attempt that only the scheduler has was ended by somebody else. Nobody works on one that only the store
-// has, which may have gone back to a backup. If the list is outdated, the store ignores the release.
+// Reconciles the flights with the store. An attempt that only the scheduler has was ended
+// elsewhere. One that only the store has (perhaps from a backup) has no worker, so it is released.
+// If the list is outdated, the store ignores the release.
 void Scheduler::handle(InFlightListed& event) {
   std::set<AttemptRef> missing = *std::exchange(compared_, {});
   for (const task::Task& task : event.in_flight) missing.erase(latest_attempt(task));
@@ -232,7 +233,7 @@ void Scheduler::handle(Surveyed& event) {
   surveying_ = false;
   if (!event.ok) {
     survey_outdated_ = false;
-    return;  // the poll asks again
+    return;  // The next poll asks again.
   }
   due_at_ = event.next_due;
   if (event.pending_count) {

@@ -20,22 +20,22 @@ namespace zkp::network::scheduler {
 
 struct Options {
   base::Duration heartbeat = std::chrono::seconds(2);
-  int heartbeats_missed = 3;  // then the lease ends
+  int heartbeats_missed = 3;  // A lease ends after this many missed heartbeats.
   base::Duration poll = std::chrono::seconds(2);
-  // How often the leader compares its attempts with those in the store.
+  // The interval at which the leader compares its attempts with those in the store.
   base::Duration compare = std::chrono::seconds(10);
-  base::Duration retention = std::chrono::days(30);  // of finished tasks
+  base::Duration retention = std::chrono::days(30);  // Finished tasks are kept this long.
   std::size_t max_workers = 1024;
-  // Limits the inputs that are being read and sent to workers. Further tasks wait, so a few large
-  // witnesses use neither all memory nor all threads.
+  // The limit on the inputs that are being read and sent to workers. Further tasks wait, so that a
+  // few large witnesses cannot use up all memory or all threads.
   std::uint64_t max_input_bytes = std::uint64_t{256} << 20;
-  std::size_t max_setups = 2;  // key setups that run at the same time, on all workers
-  int max_setup_failures = 3;  // then the circuit fails
-  std::uint64_t seed = 0;      // of the jitter in back-offs
+  std::size_t max_setups = 2;  // This many key setups may run at once, on all workers together.
+  int max_setup_failures = 3;  // A circuit fails after this many failed setups.
+  std::uint64_t seed = 0;      // It seeds the jitter of backoffs.
 
   [[nodiscard]] base::Duration lease() const { return heartbeat * heartbeats_missed; }
-  // The first lease of a job, if so many bytes may be ahead of it on a link with 128 kbit/s. It can be long,
-  // because a lost worker or connection ends it sooner.
+  // Returns the first lease of an attempt or setup, which allows for sending `bytes` at 128 kbit/s.
+  // The lease can be long, because it ends sooner if the worker or its connection is lost.
   [[nodiscard]] base::Duration delivery(std::uint64_t bytes) const {
     return 5 * lease() + base::Duration(bytes / 16);
   }
@@ -46,16 +46,16 @@ struct Options {
 
 struct Counters {
   std::uint64_t tasks_assigned = 0;
-  std::uint64_t assignments_failed = 0;  // ended without a result
+  std::uint64_t assignments_failed = 0;  // These attempts ended without a result.
   std::uint64_t poll_cycles = 0;
-  std::uint64_t queue_depth = 0;         // pending tasks, as of the last survey
-  base::Duration oldest_pending_age{0};  // of the oldest of them
+  std::uint64_t queue_depth = 0;  // The last survey counted this many pending tasks.
+  base::Duration oldest_pending_age{0};
 };
 
 struct WorkerView {
   WorkerId id;
   Health health = Health::active;
-  bool draining = false;  // also after it has left for good
+  bool draining = false;  // It stays set after the worker has left for good.
   std::string version, kernels;
   std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0;
@@ -65,47 +65,49 @@ struct WorkerView {
 };
 
 // Decides what the leader does: which tasks it claims, which worker gets each task, and what
-// happens when an attempt ends. A state machine: the same options and events give the same effects.
-// Each term of leadership has its own scheduler, and its first event is TookOver. Single-threaded.
+// happens when an attempt ends. An attempt is one assignment of a task to a worker, and its lease
+// is the time that the worker has until its next heartbeat. This is a state machine without I/O:
+// the same options and events give the same effects. Each term of leadership has its own scheduler,
+// whose first event is TookOver. It is not thread-safe.
 //
-// Invariants, after each event. They are asserted in every build:
+// These invariants hold after each event, and are asserted in every build:
 //  1. A task has at most one attempt in flight.
 //  2. An attempt has a worker, or is ending. It stays until its claim is answered.
-//  3. A connected worker uses a slot, and the memory of a proof and its inputs, for each attempt that is being
-//     claimed, assigned or running.
+//  3. A connected worker uses a slot, and the memory of a proof and its inputs, for each attempt
+//     that is being claimed, assigned or running.
 //  4. A worker whose lease has ended has no attempt.
 //  5. No attempt outlives its lease by more than half a heartbeat.
 //  6. If an attempt is in the phase `verifying`, its proof is being verified.
-//  7. The bytes of inputs in use are those of the attempts that are being claimed or assigned.
-//  8. If the queues may have changed and a slot is free, they are being read, or the time for it is set.
+//  7. input_bytes_ is the size of the inputs of the attempts that are being claimed or assigned.
+//  8. If the queues may have changed and a slot is free, a read is running or scheduled.
 //  9. The next tick is in the future, and at most half a heartbeat away.
 class Scheduler {
  public:
   explicit Scheduler(const Options& options);
 
-  // `now` may jump forwards and backwards. No worker loses its lease because of a jump.
+  // Handles an event. `now` may jump in either direction without costing a worker its lease.
   Effects on(Event event, base::Time now);
-  // When to call on(Tick), if there is no other event before.
+  // Returns the time at which to call on(Tick), unless another event comes first.
   [[nodiscard]] base::Time next_tick() const;
 
   [[nodiscard]] const Counters& counters() const { return counters_; }
   [[nodiscard]] std::vector<WorkerView> workers() const;
-  // Whether the worker is connected and sends heartbeats.
+  // Returns whether the worker is connected and sends heartbeats.
   [[nodiscard]] bool hears(const WorkerId& worker) const;
-  // What the next leader must know about the workers.
+  // Returns what the next leader must know about the workers.
   [[nodiscard]] WorkerRecords worker_records() const { return workers_.records(); }
   [[nodiscard]] std::size_t in_flight_count() const { return flights_.size(); }
 
  private:
   enum class Phase {
-    claiming,  // a worker is chosen, and the store records it
-    given_up,  // while claiming. A release must wait for the answer, or it could overtake the claim
-    assigned,  // sent to the worker
-    running,   // started by the worker
-    verifying,  // the proof has arrived, and is being verified
-    ending,     // the store records the end
+    claiming,  // A worker has been chosen, and the store is recording that.
+    given_up,  // It was given up while claiming. The release waits, or it could overtake the claim.
+    assigned,  // The attempt has been sent to the worker.
+    running,   // The worker has started the attempt.
+    verifying,  // The proof has arrived, and is being verified.
+    ending,     // The store is recording the end of the attempt.
   };
-  // An attempt in flight.
+  // An attempt that is in flight, which means that it has been claimed and has not ended.
   struct Flight {
     AttemptRef ref;
     std::uint64_t input_bytes = 0;
@@ -113,7 +115,7 @@ class Scheduler {
     statement::ProjectId project;
     std::string key_digest, proof_system;
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
-    std::uint64_t extra_memory_bytes = 0;  // see Need
+    std::uint64_t extra_memory_bytes = 0;  // See Need.
     int failures = 0, max_attempts = 0, losses = 0;
     WorkerId worker;
     LeaseTime slot_since{}, lease_until{};
@@ -133,13 +135,13 @@ class Scheduler {
   static bool sends_inputs(Phase phase) {
     return phase == Phase::claiming || phase == Phase::assigned;
   }
-  // The leader writes the attempt's end. The store's answer says what happened to the task.
+  // In these phases, the store's pending answer will say what happened to the task.
   static bool is_ending(Phase phase) { return phase == Phase::verifying || phase == Phase::ending; }
   void enter(Flight& flight, Phase phase);
   void check_invariants() const;
   void check_invariants_of(const Flight& flight) const;
 
-  // events, from the store
+  // These handle events from the store.
   void handle(TookOver& event);
   void handle(Claimed& event);
   void handle(QueuesRead& event);
@@ -155,7 +157,7 @@ class Scheduler {
   void handle(TaskSubmitted& event);
   void handle(TaskEnded& event);
   void handle(CircuitChanged& event);
-  // events, from workers
+  // These handle events from workers (worker_events.cpp).
   void handle(WorkerJoined& event);
   void handle(WorkerLeft& event);
   void handle(WorkerDraining& event);
@@ -165,19 +167,19 @@ class Scheduler {
   void handle(AttemptFailed& event);
   void handle(SetupSucceeded& event);
   void handle(SetupFailed& event);
-  // events, from operators and time
+  // These handle events from operators and the timer.
   void handle(DrainRequested& event);
   void handle(ReleaseRequested& event);
   void handle(Tick&) {}
 
-  // time
+  // These advance the time and run what is due.
   void pass_time(base::Time now);
   void run_timers();
   void expire_leases();
   void fail_overdue();
   void compare();
 
-  // claims and assignments (placement.cpp)
+  // These claim and assign tasks (placement.cpp).
   void pump();
   void read_queues();
   void fill_slots();
@@ -187,7 +189,7 @@ class Scheduler {
   void claim(const task::QueuedTask& queued, const WorkerId& worker);
   void survey();
 
-  // the end of attempts (endings.cpp)
+  // These find and end attempts (endings.cpp).
   Flight* find(const AttemptRef& ref);
   Flight* find_at_worker(const AttemptRef& ref, const WorkerId& worker);
   std::vector<AttemptRef> attempts_at(const WorkerId& worker) const;
@@ -215,7 +217,7 @@ class Scheduler {
   Effects effects_;
   Counters counters_;
 
-  std::size_t events_unchecked_ = 0;  // since the last check_invariants()
+  std::size_t events_unchecked_ = 0;  // It counts events since the last check_invariants().
   base::Time now_{};
   LeaseTime lease_now_{};
   bool took_over_ = false;
@@ -225,23 +227,23 @@ class Scheduler {
   Queues queues_;
   FairShare shares_;
   std::map<TaskId, Flight> flights_;
-  std::uint64_t input_bytes_ = 0;                  // of all flights that use inputs
-  std::size_t open_claims_ = 0, open_proofs_ = 0;  // flights that are being claimed, and verified
-  // Workers to acknowledge once the store has recorded the end of the attempt.
+  std::uint64_t input_bytes_ = 0;                  // See invariant 7.
+  std::size_t open_claims_ = 0, open_proofs_ = 0;  // They count flights being claimed and verified.
+  // The workers that get an acknowledgement once the store has recorded the end of the attempt.
   std::map<AttemptRef, WorkerId> acks_owed_;
-  std::map<WorkerId, std::set<AttemptRef>> verifying_;  // whose proofs are being verified
+  std::map<WorkerId, std::set<AttemptRef>> verifying_;  // These proofs are being verified.
 
   bool queues_outdated_ = false, reading_ = false;
-  std::size_t read_limit_ = 0;  // of the last ReadQueues
+  std::size_t read_limit_ = 0;  // This is the limit of the last ReadQueues.
   base::Time read_at_{}, read_not_before_{};
 
   base::Time compare_at_{};
-  // While ListInFlight is under way: the attempts that the answer must contain.
+  // The attempts that the answer to ListInFlight must contain. It is set while that is outstanding.
   std::optional<std::set<AttemptRef>> compared_;
-  std::set<TaskId> dropped_since_compare_;  // the answer may still contain them
+  std::set<TaskId> dropped_since_compare_;  // The answer may still contain these tasks.
 
   bool survey_due_ = false, surveying_ = false, count_due_ = false;
-  bool survey_outdated_ = false;  // a circuit was settled after the current survey started
+  bool survey_outdated_ = false;  // A circuit got its key or failed after the survey began.
   bool failing_overdue_ = false, removing_ = false;
   base::Time survey_not_before_{}, poll_at_{}, lease_check_at_{}, remove_at_{};
   std::optional<base::Time> due_at_;

@@ -4,7 +4,7 @@
 
 #include "network/scheduler/test_world.h"
 
-// Scenarios: after each step, the test compares what was sent to workers.
+// Tests the scheduler in scenarios. After each step, a test checks what was sent to workers.
 namespace zkp::network::scheduler {
 namespace {
 
@@ -83,7 +83,7 @@ TEST_F(SchedulerTest, ThePollFindsWhatNoNotificationTold) {
 TEST_F(SchedulerTest, ATaskThatBecomesDueDuringASurveyDoesNotWaitForThePoll) {
   start({hello("w1"), hello("w2")});
   world.submit();
-  world.pass(200ms);  // so that the next survey may begin at once
+  world.pass(200ms);  // This lets the next survey begin at once.
   world.feed(AttemptFailed{{"w1"}, ref(1, 1), {FailureCode::internal, "it broke"}});
   while (!std::holds_alternative<Survey>(world.calls.front())) world.answer(0);
   ASSERT_EQ(world.calls.size(), 1U);
@@ -455,7 +455,7 @@ TEST_F(SchedulerTest, AnOperatorReleasesAWorkerFromItsQuarantine) {
   EXPECT_EQ(world.scheduler().worker_records().at({"w1"}), WorkerRecord{});
 }
 
-// All of them run a faulty version.
+// All workers run a faulty version.
 TEST_F(SchedulerTest, NoMoreThanAThirdOfTheSlotsIsQuarantinedWithoutAnOperator) {
   std::vector<WorkerJoined> workers;
   for (const char* id : {"w1", "w2", "w3", "w4", "w5", "w6"}) {
@@ -655,7 +655,7 @@ TEST_F(SchedulerTest, AnAttemptThatTheStoreHasEndedIsStoppedSoon) {
   world.submit();
   starts(1, 1, "w1");
   world.sent();
-  task::cancel(world.rows.at(TestWorld::id(1)), world.now);  // and no notification comes
+  task::cancel(world.rows.at(TestWorld::id(1)), world.now);  // No notification comes.
   world.pass(11s);
   EXPECT_EQ(world.sent(), "cancel t1#1 w1");
 }
@@ -760,7 +760,7 @@ TEST_F(SetupTest, ANewLeaderLeavesASetupWhereItRuns) {
   EXPECT_EQ(world.sent(), "cancel-setup other/1 w1");
 }
 
-// Its key could be one that does not hide the private inputs.
+// The worker's key might not hide the private inputs.
 TEST_F(SetupTest, AQuarantinedWorkersKeyIsIgnored) {
   world.wanted[{"test/1"}] = "";
   world.feed(TookOver{.in_flight = {},

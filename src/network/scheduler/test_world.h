@@ -12,7 +12,7 @@ namespace zkp::network::scheduler {
 
 // A scheduler with a model of the store, for tests. Effects on the store wait in `calls` until
 // answer() carries one out and gives its answer to the scheduler. Effects on workers are recorded
-// as lines of text, in which tasks are named t1, t2, ...
+// as lines of text, in which tasks are named t1, t2 and so on.
 class TestWorld {
  public:
   struct Row : task::TaskRecord {
@@ -35,17 +35,17 @@ class TestWorld {
 
   // Gives the scheduler one event. Its effects on the store are not carried out yet.
   void feed(Event event);
-  // The same, and then carries out effects on the store until none is left.
+  // Calls feed(), and then carries out effects on the store until none is left.
   void tell(Event event);
   void take_over();
-  // How the next call of the store fails. Calls without an answer for failures are repeated.
+  // The ways in which a call of the store can fail. A call that has no failure event is retried.
   enum class Fault {
     none,
-    refused,      // it is not carried out
-    answer_lost,  // it is carried out
-    late,         // it is carried out by commit_late()
+    refused,      // The call is not carried out.
+    answer_lost,  // The call is carried out, but not answered.
+    late,         // The call is carried out later, by commit_late().
   };
-  // Carries out the call at this place of `calls`, or lets it fail as `fault` says.
+  // Carries out calls[place], or lets it fail as `fault` says.
   void answer(std::size_t place);
   void commit_late();
   void settle();
@@ -53,24 +53,25 @@ class TestWorld {
   // the attempts that were assigned to them.
   void pass(base::Duration duration);
 
-  // A task for the store, and the notification.
+  // Adds a task to the store, notifies the scheduler, and returns the task's number.
   int submit(Row row);
   int submit() { return submit(Row{}); }
   void cancel(int number);
 
-  // What was sent to workers since the last call, joined by "; ", without welcomes.
+  // Returns what was sent to workers since the last call, joined by "; ", without welcomes.
   std::string sent();
 
   Scheduler& scheduler() { return scheduler_; }
   base::Time now = base::from_unix_ms(1'000'000);
   std::map<TaskId, Row> rows;
-  std::map<CircuitId, std::string> wanted;  // circuit -> what a check of its files says
+  // The circuits that need a key, each with the problem that a check of its files will report.
+  std::map<CircuitId, std::string> wanted;
   std::map<ProjectId, task::Allowance> allowances;
-  std::size_t outdated = 0;  // finished tasks that retention may remove
+  std::size_t outdated = 0;  // Retention may remove this many finished tasks.
   std::deque<Effect> calls;
-  std::vector<std::string> trace;  // every effect
+  std::vector<std::string> trace;  // It lists every effect.
   std::map<WorkerId, std::vector<AttemptRef>> beating;
-  Fault fault = Fault::none;  // of the next answer only
+  Fault fault = Fault::none;  // It applies to the next answer only.
 
  private:
   Scheduler scheduler_;

@@ -2,12 +2,12 @@
 
 #include "network/scheduler/scheduler.h"
 
-// The events of workers.
+// The part of Scheduler that handles events from workers and operators.
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMaxVerifying =
-    256;  // proofs of one worker; then only expected ones are taken
+// While this many proofs of one worker are being verified, only expected proofs are accepted.
+constexpr std::size_t kMaxVerifying = 256;
 
 bool contains(const std::vector<AttemptRef>& refs, const AttemptRef& ref) {
   return std::ranges::find(refs, ref) != refs.end();
@@ -38,7 +38,7 @@ void Scheduler::handle(WorkerJoined& event) {
     } else if (contains(event.finished, ref)) {
       flight.lease_until = lease_now_ + options_.lease();
     } else if (flight.phase == Phase::running) {
-      lose(flight, true);  // the worker has started anew
+      lose(flight, true);  // The worker has restarted.
     } else {
       release(flight, now_);
     }
@@ -57,7 +57,7 @@ void Scheduler::handle(WorkerJoined& event) {
 }
 
 // Leases continue, so a worker whose connection broke can return to its attempts. A draining worker
-// has left for good. If it connects again, it is treated as a new one.
+// has left for good. If it connects again, it is treated as a new worker.
 void Scheduler::handle(WorkerLeft& event) {
   Worker* worker = workers_.find(event.worker);
   if (worker == nullptr || !worker->connected) return;

@@ -8,7 +8,7 @@ namespace {
 
 constexpr base::Duration kDeadKept = std::chrono::minutes(10);
 constexpr base::Duration kAvoided = std::chrono::seconds(10);
-constexpr std::size_t kMaxKeys = 64;  // remembered of one worker
+constexpr std::size_t kMaxKeys = 64;  // This many keys are remembered for each worker.
 
 std::uint64_t free_bytes_of(const Worker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);
@@ -63,7 +63,7 @@ void Workers::check_invariants() const {
   ZKP_ASSERT(std::ranges::is_sorted(with_free_slot_, MostFreeFirst{}));
 }
 
-// Forgets a dead worker if it must. A quarantine is forgotten last.
+// Evicts a dead worker if the table is full. Quarantined workers are evicted last.
 bool Workers::make_room() {
   if (workers_.size() < options_.max_workers) return true;
   const auto oldest = std::ranges::min_element(workers_, {}, [](const auto& entry) {
@@ -204,7 +204,7 @@ bool Workers::suits(const Worker& worker, const Need& need, LeaseTime lease_now)
          (avoided == worker.avoided_until.end() || avoided->second <= lease_now);
 }
 
-// Among equals, the first one has the most free slots. The search ends at one that nobody can beat.
+// Ties go to the worker with the most free slots. The search stops at an ideal worker.
 const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
                                 LeaseTime lease_now) const {
   const std::pair ideal(true, !need.key_digest.empty());
@@ -225,7 +225,7 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
   return best;
 }
 
-// Among equals, always the same one, however many of its slots are free.
+// Ties are broken by id, so that the choice does not change with the number of free slots.
 void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                       const Reserved& spared) const {
   const Entry* best = nullptr;

@@ -2,6 +2,7 @@
 
 #include "network/scheduler/test_world.h"
 
+// Implements TestWorld (test_world.h) for the other tests of this module.
 namespace zkp::network::scheduler {
 namespace {
 
@@ -23,7 +24,7 @@ bool is_for_store(const Effect& effect) {
   return !is_for_worker(effect) && !std::holds_alternative<Welcome>(effect);
 }
 
-// The event for a failed call; nothing if the call is repeated instead.
+// Returns the event that reports a failed call, or nothing if the call is retried instead.
 std::optional<Event> failure_of(const Effect& effect) {
   if (std::holds_alternative<ReadQueues>(effect)) return QueuesRead{};
   if (std::holds_alternative<ListInFlight>(effect)) return ListFailed{};

@@ -8,17 +8,17 @@
 #include "base/random.h"
 #include "network/worker/test_shell.h"
 
-// Random events in any order, and what must hold after each of them. The state machine checks its
-// own invariants.
+// Feeds the state machine random events, and checks what must hold after each of them. The state
+// machine also checks its own invariants.
 namespace zkp::network::worker {
 namespace {
 
 constexpr std::array kFromLeader = {"assign", "cancel", "acknowledge", "reconnect", "restart"};
 
-// A worker whose leader says anything at any time.
+// Simulates a worker whose leader sends any message at any time.
 class Storm {
  public:
-  // `seen` collects what the leader said about attempts in which phase.
+  // `seen` collects the combinations of a leader's message and an attempt's phase that occurred.
   Storm(std::uint64_t seed, std::set<std::string>& seen) : random_(seed), seen_(seen) {}
 
   void step() {
@@ -84,7 +84,7 @@ class Storm {
       if (const auto* store = std::get_if<StoreResult>(&effect)) open.insert(store->ref);
     }
     RC_ASSERT(open == std::set<AttemptRef>(hello.running.begin(), hello.running.end()));
-    // No result is lost, and none is sent before the disk was asked.
+    // No result is lost, and none is sent before its write to disk has ended.
     for (const AttemptRef& ref : results_) {
       RC_ASSERT(std::ranges::count(hello.finished, ref) + std::ranges::count(hello.running, ref) ==
                 1);
@@ -99,7 +99,7 @@ class Storm {
     }
   }
 
-  // Everything comes to an end, and the leader acknowledges every result.
+  // Ends all attempts and setups, and acknowledges every result.
   void finish() {
     while (shell_.setup) end_setup();
     while (!shell_.in_slots.empty()) end_attempt();
@@ -115,7 +115,7 @@ class Storm {
  private:
   std::size_t draw(std::size_t below) { return random_.next_u64() % below; }
 
-  // What the shell knows of an attempt, without the state machine.
+  // Returns the attempt's phase as the shell sees it, without asking the state machine.
   [[nodiscard]] std::string phase_of(const AttemptRef& ref) const {
     if (shell_.stopped.contains(ref)) return "stopping";
     if (shell_.in_slots.contains(ref)) return "running";
@@ -130,7 +130,7 @@ class Storm {
     seen_.insert(std::string(event) + " " + phase_of(ref));
   }
 
-  // Every result that waits is sent again.
+  // Reconnects, and checks that every unacknowledged result is sent again.
   void reconnect() {
     shell_.sent.clear();
     checked_ = 0;
@@ -154,13 +154,13 @@ class Storm {
   TestShell shell_{.options = {.id = {"w1"}, .slots = kSlots}};
   base::SeededRandom random_;
   std::set<std::string>& seen_;
-  std::set<AttemptRef> results_;  // that are not acknowledged
-  std::size_t checked_ = 0;       // of shell_.sent
+  std::set<AttemptRef> results_;  // These results have not been acknowledged.
+  std::size_t checked_ = 0;
 };
 
 TEST(WorkerProperties, HoldWhateverTheLeaderSaysInWhicheverPhase) {
   std::set<std::string> seen;
-  std::uint64_t seed = 0;  // the same ones each time, because rare events must be among them
+  std::uint64_t seed = 0;  // The seeds are fixed, because rare events must occur in every run.
   EXPECT_TRUE(rc::check([&] {
     Storm storm(++seed, seen);
     for (int i = 0; i < 300; ++i) {

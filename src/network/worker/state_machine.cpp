@@ -7,7 +7,7 @@
 namespace zkp::network::worker {
 namespace {
 
-// A leader that asks for more heartbeats than this gets this many.
+// A shorter heartbeat interval from the leader is raised to this one.
 constexpr base::Duration kShortestHeartbeat = std::chrono::milliseconds(10);
 
 }  // namespace
@@ -71,7 +71,7 @@ void StateMachine::handle(Welcomed& event) {
 
 void StateMachine::handle(Disconnected& /*event*/) { welcomed_ = false; }
 
-// Also while draining: the leader may not have heard of it yet.
+// A draining worker accepts assignments too, because the leader may not know of the drain yet.
 void StateMachine::handle(Assigned& event) {
   const auto [place, is_new] = attempts_.try_emplace(event.ref);
   const Attempt& attempt = place->second;
@@ -79,7 +79,7 @@ void StateMachine::handle(Assigned& event) {
     queue_.push_back(event.ref);
     fill_slots();
   } else if (attempt.phase == Phase::stopping) {
-    // A restored store uses the attempt's number again. The leader must not wait for the delivery.
+    // A restored store has reused the attempt's number. The leader must not wait for its delivery.
     send(scheduler::AttemptStarted{options_.id, event.ref});
   } else if (attempt.result) {
     effects_.emplace_back(ForgetAttempt{event.ref});
@@ -198,7 +198,7 @@ void StateMachine::handle(SetupEnded& event) {
 
 // --- time -----------------------------------------------------------------------------------
 
-// Lists every attempt without a result that the leader could have: the heartbeat renews its lease.
+// Sends a heartbeat, which renews the lease of every attempt whose result has not been sent.
 void StateMachine::handle(Tick& /*event*/) {
   if (now_ < next_tick()) return;
   heartbeat_at_ = now_ + heartbeat_;
@@ -238,7 +238,7 @@ void StateMachine::check_invariants() const {
     const bool is_over = attempt.phase == Phase::storing || attempt.phase == Phase::unacknowledged;
     ZKP_ASSERT(attempt.result.has_value() == is_over);
   }
-  // Only the first set-up runs, so only that one can be stopping.
+  // Only the first setup runs, so only that one can be stopping.
   std::set<CircuitId> circuits;
   for (const Setup& setup : setups_) {
     ZKP_ASSERT(circuits.insert(setup.circuit).second);

@@ -12,77 +12,77 @@
 #include "base/result.h"
 #include "network/scheduler/events.h"
 
-// What a worker does, as a state machine: events and time in, effects out. No I/O, no clock, no
-// thread. A shell around it carries out the effects: services/worker in production, a simulation in
-// tests.
+// What a worker does, as a state machine: events and time go in, and effects come out. It has no
+// I/O, clock or thread. The code around it, called the shell, carries out the effects:
+// services/worker in production, and a simulation in tests.
 //
 // An attempt goes through these phases:
 //
-//   queued -> running -> storing -> unacknowledged -> forgotten, when the leader acknowledges it
+//   queued -> running -> storing -> unacknowledged -> removed, when the leader acknowledges it
 //     |          |          ^
-//     |          v          |  the proof was finished all the same
+//     |          v          |  the proof was finished anyway
 //     |       stopping -----+
 //     v          v
-//     forgotten, when it is cancelled
+//     removed, when it is cancelled
 //
-// A result is sent only after the disk has it (or has refused it), and again after each Welcomed,
-// until the leader acknowledges it. A new process starts with the results that are on disk.
+// A result is sent only after it has been written to disk (or the write has failed), and again
+// after each Welcomed, until the leader acknowledges it. A new process starts with the results on
+// disk.
 namespace zkp::network::worker {
 
 using scheduler::AttemptRef;
 using task::CircuitId;
 using task::WorkerId;
 
-// A moment of a monotonic clock.
 using Time = std::chrono::steady_clock::time_point;
 
 using AttemptResult = std::variant<task::Proof, task::Failure>;
 
-// The files of a circuit's new key, which the leader has already.
+// The digests of a circuit's new key files, which have already been uploaded to the leader.
 struct KeyDigests {
   std::string r1cs, zkey;
 };
 
 // --- events ---------------------------------------------------------------------------------
 
-// From the leader: what the scheduler's SendAssign, SendCancel, SendAck and so on become here. Any
-// of them may come at any time, repeated or for something unknown.
+// These events come from the leader, and match the scheduler's SendAssign, SendCancel and so on.
+// Any of them may come at any time, be repeated, or refer to something unknown.
 struct Welcomed {
   task::Term term;
   base::Duration heartbeat{};
 };
-struct Disconnected {};  // attempts and set-ups go on
+struct Disconnected {};  // Attempts and setups go on.
 struct Assigned {
   AttemptRef ref;
 };
 struct Cancelled {
   AttemptRef ref;
 };
-struct Acknowledged {  // the leader has recorded the result
+struct Acknowledged {  // The leader has recorded the result.
   AttemptRef ref;
 };
-struct SetupRequested {  // make the key of a built-in circuit
+struct SetupRequested {  // The worker is to make the key of a built-in circuit.
   CircuitId circuit;
 };
 struct SetupCancelled {
   CircuitId circuit;
 };
-struct DrainRequested {};  // also from this machine's operator
+struct DrainRequested {};  // It may also come from this machine's operator.
 
-// From the shell.
-struct AttemptEnded {  // answers StartAttempt
+// These events come from the shell.
+struct AttemptEnded {
   AttemptRef ref;
   AttemptResult result;
 };
-struct ResultStored {  // answers StoreResult: the result is on disk, or the disk has refused it
+struct ResultStored {  // The result is on disk, or the write has failed.
   AttemptRef ref;
 };
-struct SetupEnded {  // answers StartSetup
+struct SetupEnded {
   CircuitId circuit;
   base::Result<KeyDigests> key;
 };
-using scheduler::Progress;  // of an attempt that runs
-struct Tick {};             // next_tick() has come
+using scheduler::Progress;  // It reports on a running attempt.
+struct Tick {};             // The time that next_tick() returned has come.
 
 using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Acknowledged,
                            SetupRequested, SetupCancelled, DrainRequested, AttemptEnded,
@@ -90,35 +90,35 @@ using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Acknowle
 
 // --- effects --------------------------------------------------------------------------------
 
-// What the leader is told. These are events of the scheduler.
+// A message to the leader, where it becomes an event of the scheduler.
 using Message =
     std::variant<scheduler::Heartbeat, scheduler::WorkerDraining, scheduler::AttemptStarted,
                  scheduler::AttemptSucceeded, scheduler::AttemptFailed, scheduler::SetupSucceeded,
                  scheduler::SetupFailed>;
 
-struct Send {  // in order, behind the stream's Hello; dropped if there is no stream
+struct Send {  // Messages follow the Hello in order, and are dropped if there is no stream.
   Message message;
 };
-struct StartAttempt {  // -> AttemptEnded. A slot is free for it
+struct StartAttempt {  // AttemptEnded answers it. A slot is free for the attempt.
   AttemptRef ref;
 };
-struct StopAttempt {  // AttemptEnded still follows, as soon as possible
+struct StopAttempt {  // AttemptEnded still follows, as soon as possible.
   AttemptRef ref;
 };
-struct ForgetAttempt {  // it is not started: the shell may erase the inputs that came with Assigned
+struct ForgetAttempt {  // The attempt will not start, so the shell may erase its inputs.
   AttemptRef ref;
 };
-struct StoreResult {  // -> ResultStored. The disk carries out its effects in order
+struct StoreResult {  // ResultStored answers it. Effects on the disk are carried out in order.
   AttemptRef ref;
   AttemptResult result;
 };
-struct RemoveResult {  // from the disk
+struct RemoveResult {  // It deletes the result from the disk.
   AttemptRef ref;
 };
-struct StartSetup {  // -> SetupEnded. One at a time, beside the slots
+struct StartSetup {  // SetupEnded answers it. One setup runs at a time, and uses no slot.
   CircuitId circuit;
 };
-struct StopSetup {  // SetupEnded still follows, as soon as possible
+struct StopSetup {  // SetupEnded still follows, as soon as possible.
   CircuitId circuit;
 };
 
@@ -131,49 +131,49 @@ using Effects = std::vector<Effect>;
 struct Options {
   WorkerId id;
   std::string version, kernels;
-  std::size_t slots = 1;  // attempts at a time
+  std::size_t slots = 1;  // This many attempts run at a time.
   std::uint64_t memory_bytes = 0;
   statement::ProofSystems proof_systems = {statement::kGroth16};
 };
 
 struct Summary {
-  bool welcomed = false;  // by the leader that this worker is connected to
-  task::Term term;        // of the last leader that welcomed it
+  bool welcomed = false;  // The leader of the current connection has welcomed this worker.
+  task::Term term;        // This is the term of the last leader that welcomed it.
   bool draining = false;
   std::size_t slots_used = 0;
-  std::size_t unacknowledged = 0;                        // results, also those not on disk yet
-  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // attempts of this process
+  std::size_t unacknowledged = 0;  // It counts results, including those not yet on disk.
+  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // They count this process's attempts.
 };
 
-// The same options, results and events give the same effects. Not for several threads at once.
+// The same options, results and events give the same effects. It is not thread-safe.
 class StateMachine {
  public:
-  // `results`: what earlier processes left on disk. REQUIRES: options.slots > 0.
+  // `results` are those that earlier processes left on disk. REQUIRES: options.slots > 0.
   StateMachine(Options options, std::map<AttemptRef, AttemptResult> results);
 
-  // `now` never decreases. Checks the invariants, too.
+  // Handles an event, and checks the invariants. REQUIRES: `now` never decreases.
   Effects on(Event event, Time now);
 
-  // When on(Tick) is to be called. An event may bring it forward.
+  // Returns the time at which to call on(Tick). An event may bring it forward.
   [[nodiscard]] Time next_tick() const;
 
-  // The first message of a new stream. What happens later is sent on that stream, or stands in the
-  // next Hello. `loaded_keys`: digests of the keys in memory.
+  // Returns the first message of a new stream. Later changes are sent on that stream, or appear in
+  // the next Hello. `loaded_keys` are the digests of the keys in memory.
   [[nodiscard]] scheduler::WorkerJoined hello(std::vector<std::string> loaded_keys) const;
 
-  // No attempt is left, and every result is acknowledged.
+  // Returns true if no attempt is left and every result has been acknowledged.
   [[nodiscard]] bool is_idle() const { return attempts_.empty(); }
   [[nodiscard]] Summary summary() const;
 
-  // Asserts what must hold after each event. Takes time for each attempt that the worker has.
+  // Asserts what must hold after each event. Its cost grows with the number of attempts.
   void check_invariants() const;
 
  private:
   enum class Phase { queued, running, stopping, storing, unacknowledged };
   struct Attempt {
     Phase phase = Phase::queued;
-    double fraction = 0;                  // of the proof
-    std::optional<AttemptResult> result;  // when storing or unacknowledged
+    double fraction = 0;                  // This is the progress of the proof.
+    std::optional<AttemptResult> result;  // It is set when storing or unacknowledged.
   };
   struct Setup {
     CircuitId circuit;
@@ -212,8 +212,8 @@ class StateMachine {
   bool draining_ = false;
 
   std::map<AttemptRef, Attempt> attempts_;
-  std::deque<AttemptRef> queue_;  // the queued ones, the oldest first
-  std::deque<Setup> setups_;      // the first one runs
+  std::deque<AttemptRef> queue_;  // It holds the queued attempts, the oldest first.
+  std::deque<Setup> setups_;      // The first one is running.
   std::size_t succeeded_ = 0, failed_ = 0, cancelled_ = 0;
 };
 

@@ -29,7 +29,7 @@ TEST_F(WorkerStateTest, AResultIsSentOnceItIsOnDiskAndKeptUntilItIsAcknowledged)
   EXPECT_EQ(shell.effects(), "start t1#1; send started t1#1");
   shell.end(kFirst, kProof);
   EXPECT_EQ(shell.effects(), "store t1#1");
-  EXPECT_THAT(running(), ElementsAre(kFirst));  // the leader has no result of it yet
+  EXPECT_THAT(running(), ElementsAre(kFirst));  // The leader has no result yet.
   shell.advance_disk();
   EXPECT_EQ(shell.effects(), "send proof of t1#1");
   EXPECT_THAT(finished(), ElementsAre(kFirst));
@@ -53,17 +53,17 @@ TEST_F(WorkerStateTest, ARepeatedAssignStartsNothing) {
   shell.assign(kFirst);
   shell.assign(kSecond);
   shell.effects();
-  shell.assign(kFirst);   // running
-  shell.assign(kSecond);  // queued
+  shell.assign(kFirst);
+  shell.assign(kSecond);
   EXPECT_EQ(shell.effects(), "");
   EXPECT_EQ(shell.inputs.size(), 2U);
   shell.end(kFirst, kFailure);
   shell.effects();
-  shell.assign(kFirst);  // on its way to disk
+  shell.assign(kFirst);  // The result is on its way to disk.
   EXPECT_EQ(shell.effects(), "forget t1#1");
   shell.advance_disk();
   shell.effects();
-  shell.assign(kFirst);  // not acknowledged
+  shell.assign(kFirst);  // The result has not been acknowledged.
   EXPECT_EQ(shell.effects(), "forget t1#1; send failure of t1#1");
 }
 
@@ -128,7 +128,7 @@ TEST_F(WorkerStateTest, AHeartbeatListsWhatTheLeaderWaitsFor) {
   request({"test/1"});
   shell.end(kFirst, kProof);
   shell.advance_disk();
-  shell.end(kSecond, kProof);  // not on disk yet
+  shell.end(kSecond, kProof);  // This result is not on disk yet.
   shell.feed(Progress{kThird, 0.5});
   shell.effects();
 
@@ -153,7 +153,7 @@ TEST_F(WorkerStateTest, SetupsRunOneAtATime) {
   EXPECT_EQ(shell.effects(), "start test/2; send key of test/1");
   shell.end_setup(base::Error{.message = "why"});
   EXPECT_EQ(shell.effects(), "send no key of test/2");
-  request({"test/1"});  // the store may have lost the key's files
+  request({"test/1"});  // The store may have lost the key's files.
   EXPECT_EQ(shell.effects(), "start test/1");
 }
 

@@ -18,7 +18,7 @@ inline AttemptRef test_ref(int task, std::uint64_t attempt = 1) {
   return {*task::TaskId::parse(fmt::format("00000000-0000-7000-8000-{:012}", task)), {attempt}};
 }
 
-// An effect as a line of text, in which tasks are named t1, t2, ...
+// Formats an effect as a line of text, in which tasks are named t1, t2 and so on.
 struct DescribeEffect {
   static std::string name(const AttemptRef& ref) {
     return fmt::format("t{}#{}", std::stoi(ref.task.to_string().substr(24)), ref.attempt.value);
@@ -57,18 +57,18 @@ struct DescribeEffect {
 };
 
 // A worker without threads, for tests: a state machine, and a shell that records its effects. The
-// test decides when a slot, the disk or a set-up gets on.
+// test decides when a slot, the disk or a setup makes progress.
 struct TestShell {
   Options options{.id = {"w1"}};
   StateMachine machine{options, {}};
   Time now{};
 
-  std::set<AttemptRef> inputs;    // of the assignments that the shell holds
-  std::set<AttemptRef> in_slots;  // attempts
-  std::set<AttemptRef> stopped;   // of those in slots
+  std::set<AttemptRef> inputs;  // The shell holds the inputs of these assignments.
+  std::set<AttemptRef> in_slots;
+  std::set<AttemptRef> stopped;  // These attempts in slots were told to stop.
   std::deque<Effect> disk_queue;
   std::map<AttemptRef, AttemptResult> disk;
-  std::optional<CircuitId> setup;  // that is running
+  std::optional<CircuitId> setup;
   std::vector<Message> sent;
   std::vector<std::string> trace;
 
@@ -78,7 +78,7 @@ struct TestShell {
       std::visit([this](auto& e) { carry_out(e); }, effect);
     }
   }
-  // With the inputs, also if the assignment is a repeated one.
+  // Delivers an assignment with its inputs, even if it is a repeated one.
   void assign(const AttemptRef& ref) {
     inputs.insert(ref);
     feed(Assigned{ref});
@@ -90,7 +90,7 @@ struct TestShell {
     stopped.erase(ref);
     feed(AttemptEnded{ref, std::move(result)});
   }
-  // The disk carries out its next effect, or refuses to write. REQUIRES: there is one.
+  // Carries out the next effect on the disk, or fails the write. REQUIRES: disk_queue is not empty.
   void advance_disk(bool refuses = false) {
     const Effect effect = std::move(disk_queue.front());
     disk_queue.pop_front();
@@ -101,15 +101,15 @@ struct TestShell {
       disk.erase(std::get<RemoveResult>(effect).ref);
     }
   }
-  // REQUIRES: a set-up is running.
+  // REQUIRES: a setup is running.
   void end_setup(base::Result<KeyDigests> key) {
     feed(SetupEnded{*std::exchange(setup, std::nullopt), std::move(key)});
   }
-  // The process is killed, and a new one starts with the same disk.
+  // Simulates killing the process and starting a new one with the same disk.
   void restart() {
     *this = {.options = options, .machine = {options, disk}, .now = now, .disk = disk};
   }
-  // The effects since the last call.
+  // Returns the effects since the last call.
   std::string effects() { return fmt::format("{}", fmt::join(std::exchange(trace, {}), "; ")); }
 
   void carry_out(const Send& e) { sent.push_back(e.message); }

@@ -1,19 +1,19 @@
 #include "testing/simulation/simulation.h"
 
-// The numbers are those of the list in simulation.h.
+// The checks of Simulation. The numbers in parentheses refer to the list in simulation.h.
 namespace zkp::services::simulation {
 namespace {
 
 using task::Status;
 
-// How long something may be wrong while a leader is able to act.
-constexpr auto kToNotice = 2s;  // that a lease has ended, and to tell the store
+// These limit how long something may be wrong while a leader is able to act.
+constexpr auto kToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
 constexpr auto kToFindAttempts = network::scheduler::Options{}.compare;
-constexpr auto kWithoutAnEnd = 10min;  // longer than any back-off
+constexpr auto kWithoutAnEnd = 10min;  // This is longer than any backoff.
 
 }  // namespace
 
-void Simulation::run_until_all_ended() {  // 1
+void Simulation::run_until_all_ended() {  // (1)
   std::size_t ended = 0;
   Schedule::Moment since = schedule_.now();
   while (violation_.empty() && promises_.ended.size() < promises_.accepted.size()) {
@@ -50,7 +50,7 @@ std::optional<Simulation::Leader> Simulation::find_leader() {
   return Leader{std::move(state), leader_since_};
 }
 
-void Simulation::check_attempts(const Leader& leader) {  // 2
+void Simulation::check_attempts(const Leader& leader) {  // (2)
   std::map<AttemptRef, Schedule::Moment> unattended;
   const auto in_flight = store_->in_flight().value();
   for (const task::Task& task : in_flight) {
@@ -58,7 +58,7 @@ void Simulation::check_attempts(const Leader& leader) {  // 2
     const auto& chosen = *std::ranges::find(workers_, task.worker.value, &SimulatedWorker::name);
     const std::string system = store_->find_circuit(task.statement.circuit)->proof_system;
     if (!chosen.traits().proof_systems.contains(system))
-      violate(chosen.name() + " lacks " + system);  // 7
+      violate(chosen.name() + " lacks " + system);  // (7)
     const bool attended = std::ranges::any_of(workers_, [&](const SimulatedWorker& worker) {
       return worker.has(ref) || (worker.name() == task.worker.value && worker.is_receiving());
     });
@@ -74,12 +74,12 @@ void Simulation::check_attempts(const Leader& leader) {  // 2
   unattended_ = std::move(unattended);
 }
 
-void Simulation::check_queue(const Leader& leader) {  // 3
+void Simulation::check_queue(const Leader& leader) {  // (3) and (4)
   for (const auto& view : leader.state.workers) {
     const SimulatedWorker& worker =
         *std::ranges::find(workers_, view.id.value, &SimulatedWorker::name);
     const bool is_quarantined = view.health == network::scheduler::Health::quarantined;
-    if (is_quarantined && worker.traits().honest) violate(worker.name() + " is quarantined");  // 4
+    if (is_quarantined && worker.traits().honest) violate(worker.name() + " is quarantined");
     if (is_quarantined || worker.is_receiving() || !could_run_more(worker)) {
       idle_since_.erase(worker.name());
       continue;
@@ -115,7 +115,7 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
     if (slots > 0 && head.task.losses >= task::kLossesBeforeIsolation) return false;
     const std::uint64_t for_inputs = slots > 0 ? task::memory_for_inputs(head.task) : 0;
     if (bytes + head.memory_bytes + for_inputs > max)
-      return false;  // it may keep its memory for this one
+      return false;  // The worker may be reserved for this task.
     could = true;
   }
   return could;

@@ -9,25 +9,26 @@
 #include "network/rpc/coordinator_server.h"
 #include "testing/simulation/schedule.h"
 
+// The simulated network between workers and coordinators.
 namespace zkp::services::simulation {
 
-// Where the process of a coordinator takes workers' streams. `handler` is null once it has ended.
+// The place where a coordinator accepts workers' streams. `handler` is null once its process ends.
 struct Port {
   network::rpc::SessionHandler* handler = nullptr;
 };
 
 // A worker's stream to a coordinator. Messages arrive late, but in order. If the connection breaks,
-// those on the way are lost, and each end notices it at another time.
+// those on the way are lost, and each end notices it at a different time.
 class Link final : public network::rpc::Session, public std::enable_shared_from_this<Link> {
  public:
   // The worker's end.
   struct Worker {
     std::function<void(const v1::Instruction&)> on_instruction;
     std::function<void()> on_closed;
-    std::size_t bytes_per_ms;  // that reach it
+    std::size_t bytes_per_ms;  // This is the bandwidth towards the worker.
   };
 
-  // REQUIRES: the schedule outlives this.
+  // REQUIRES: the schedule outlives the link.
   Link(Schedule& schedule, std::string name, std::shared_ptr<Port> port, Worker worker)
       : schedule_(schedule),
         name_(std::move(name)),
@@ -35,13 +36,13 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
         bytes_per_ms_(worker.bytes_per_ms),
         worker_(std::move(worker)) {}
 
-  // From the worker.
+  // Sends an event from the worker to the coordinator.
   void say(v1::WorkerEvent event) {
     deliver(to_coordinator_, [this, event = std::move(event)] {
       if (port_->handler != nullptr) port_->handler->on_event(shared_from_this(), event);
     });
   }
-  // The worker's process has ended, or gives the stream up.
+  // Call this when the worker's process ends or abandons the stream.
   void leave() {
     worker_ = {};
     break_off();
@@ -51,7 +52,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
     schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_here(); });
     schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_there(); });
   }
-  // Nothing gets through in one direction. Afterwards, TCP delivers what was sent meanwhile.
+  // Blocks one direction for a time. Afterwards, TCP delivers what was sent meanwhile.
   void block_one_way(microseconds duration) {
     Schedule::Moment& last = schedule_.chance(0.5) ? to_worker_ : to_coordinator_;
     last = std::max(last, schedule_.now() + duration);
@@ -59,7 +60,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   [[nodiscard]] bool is_delivering() const { return !broken_ && to_worker_ > schedule_.now(); }
   [[nodiscard]] bool goes_to(const std::shared_ptr<Port>& port) const { return port_ == port; }
 
-  // From the coordinator.
+  // Sends an instruction from the coordinator to the worker.
   void send(v1::Instruction instruction) override {
     if (closed_) return;
     const microseconds sending(1000 * instruction.assign().inputs().size() / bytes_per_ms_);
@@ -97,10 +98,10 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   const std::shared_ptr<Port> port_;
   const std::size_t bytes_per_ms_;
   Worker worker_;
-  bool closed_ = false;  // by the coordinator
-  bool ended_ = false;   // the coordinator knows that the stream has ended
+  bool closed_ = false;  // The coordinator has closed the stream.
+  bool ended_ = false;   // The coordinator knows that the stream has ended.
   bool broken_ = false;
-  Schedule::Moment to_coordinator_{}, to_worker_{};  // when the last message arrives
+  Schedule::Moment to_coordinator_{}, to_worker_{};  // The last messages arrive at these times.
 };
 
 }  // namespace zkp::services::simulation

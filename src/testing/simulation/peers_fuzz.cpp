@@ -12,8 +12,8 @@
 #include "testing/simulation/simulated_store.h"
 #include "testing/simulation/squares.h"
 
-// Workers and operators that send a coordinator any messages in any order, in virtual time. Each
-// request of an operator gets one answer, and tasks complete only with valid proofs.
+// Fuzzes a coordinator with workers and operators that send any messages in any order, in virtual
+// time. Each request of an operator gets one answer, and tasks complete only with valid proofs.
 //
 // The input is a list of steps. Each consists of a letter, the size of a message, and the message:
 //   a b c    this worker sends a WorkerEvent. If it is not connected, it connects first
@@ -59,7 +59,7 @@ class Network {
     }
     upload(kSquareConstraints);
     upload(kSquareKey);
-    schedule_.run_for(2s);  // until the coordinator leads
+    schedule_.run_for(2s);  // This is long enough for the coordinator to become the leader.
   }
 
   void take(char step, base::ByteView message) {

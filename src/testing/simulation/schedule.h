@@ -16,8 +16,9 @@ namespace zkp::services::simulation {
 using namespace std::chrono_literals;  // NOLINT: durations are written 500ms throughout
 using std::chrono::microseconds;
 
-// The tasks of a simulation, in the order of their times. They run on one thread, and time passes
-// only between them. All random decisions come from one seed, so the same seed gives the same run.
+// Runs the tasks (callbacks) of a simulation in virtual time. They run on one thread, and time
+// passes only between them. All random decisions come from one seed, so the same seed gives the
+// same run.
 class Schedule {
  public:
   using Task = std::function<void()>;
@@ -27,7 +28,7 @@ class Schedule {
 
   [[nodiscard]] Moment now() const { return now_; }
   [[nodiscard]] std::chrono::duration<double> elapsed() const { return now_ - kStart; }
-  // Tasks of the same time run in the order of these calls.
+  // Schedules a task. Tasks with equal times run in the order of these calls.
   void after(microseconds delay, Task task) {
     tasks_.emplace(std::pair(now_ + delay, ++count_), std::move(task));
   }
@@ -41,7 +42,7 @@ class Schedule {
     now_ = until;
   }
 
-  // Less than `bound`, which is positive.
+  // Returns a random number that is less than `bound`. REQUIRES: bound > 0.
   std::size_t draw(std::size_t bound) {
     return static_cast<std::size_t>(random_.next_u64() % bound);
   }
@@ -52,7 +53,7 @@ class Schedule {
     return static_cast<double>(random_.next_u64() >> 11U) * 0x1p-53 < probability;
   }
 
-  // What has happened, one event per line. Equal runs have equal traces.
+  // Adds one line to the trace. Equal runs have equal traces.
   template <class... Args>
   void note(fmt::format_string<Args...> format, Args&&... args) {
     trace << fmt::format("{:10.6f} ", elapsed().count())
@@ -61,7 +62,7 @@ class Schedule {
   std::ostringstream trace;
 
  private:
-  static constexpr Moment kStart{1000h};  // a steady clock does not begin at zero
+  static constexpr Moment kStart{1000h};  // A steady clock does not begin at zero.
 
   base::SeededRandom random_;
   Moment now_ = kStart;
@@ -69,16 +70,16 @@ class Schedule {
   std::map<std::pair<Moment, std::uint64_t>, Task> tasks_;
 };
 
-// What goes wrong, and how often: probabilities from 0 to 1. All zero: nothing does.
+// The probability of each kind of fault, from 0 to 1. By default, nothing goes wrong.
 struct Faults {
-  double slow_call = 0;          // a call of the store takes seconds
-  double call_not_sent = 0;      // the store does not get it
-  double answer_lost = 0;        // the store carries it out, and the caller gets an error
-  double late_claim = 0;         // the store carries it out after the caller has given up
-  double notification_lost = 0;  // of the store
-  double process_failure = 0;    // an attempt ends without a proof
-  double declined = 0;           // a worker lacks a key, or its disk is full
-  double wrong_proof = 0;        // a dishonest worker sends one
+  double slow_call = 0;          // A call of the store takes seconds.
+  double call_not_sent = 0;      // The store does not get a call.
+  double answer_lost = 0;        // The store carries out a call, but the caller gets an error.
+  double late_claim = 0;         // The store carries out a claim after the caller has given up.
+  double notification_lost = 0;  // A notification from the store is lost.
+  double process_failure = 0;    // An attempt ends without a proof.
+  double declined = 0;           // A worker lacks a key, or its disk is full.
+  double wrong_proof = 0;        // A dishonest worker sends a wrong proof.
 };
 
 }  // namespace zkp::services::simulation

@@ -11,7 +11,7 @@ namespace zkp::services::simulation {
 // The event loop of one simulated coordinator. Blocking calls and their answers take some time.
 class SimulatedLoop final : public coordinator::EventLoop {
  public:
-  // REQUIRES: both outlive this.
+  // REQUIRES: both arguments outlive the loop.
   SimulatedLoop(Schedule& schedule, const Faults& faults) : schedule_(schedule), faults_(faults) {}
   SimulatedLoop(const SimulatedLoop&) = delete;
   SimulatedLoop& operator=(const SimulatedLoop&) = delete;
@@ -42,7 +42,7 @@ class SimulatedLoop final : public coordinator::EventLoop {
   }
 
  private:
-  // The schedule may hold tasks of a loop that is gone.
+  // This state is shared with the schedule, which may hold tasks of a loop that is gone.
   struct State {
     bool stopped = false;
     std::deque<Task> posted;

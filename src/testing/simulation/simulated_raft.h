@@ -13,12 +13,12 @@ namespace zkp::services::simulation {
 
 namespace consensus = network::consensus;
 
-// What Raft promises, without its messages. Each term has one leader, elected by a majority. A
-// leader that is cut off steps down after a while; until then there may be a newer one beside it.
-// Commands of the leader are committed at once.
+// Models the guarantees of Raft without its messages. Each term has one leader, elected by a
+// majority. A leader that is cut off steps down after a while; until then there may be a newer one
+// beside it. The leader's commands are committed at once.
 class SimulatedRaft {
  public:
-  // REQUIRES: the schedule outlives all tasks of this. `ids` are also the addresses for workers.
+  // `ids` are also the addresses for workers. REQUIRES: the schedule outlives all tasks added here.
   SimulatedRaft(Schedule& schedule, const std::vector<std::string>& ids) : schedule_(schedule) {
     consensus::Agreement first;
     for (const std::string& id : ids) {
@@ -29,7 +29,7 @@ class SimulatedRaft {
     hold_elections();
   }
 
-  // The consensus of a new process of this coordinator. REQUIRES: the previous one is destroyed.
+  // Returns the Consensus for a new process of a coordinator. REQUIRES: its last one is destroyed.
   std::unique_ptr<consensus::Consensus> join(const std::string& id) {
     return std::make_unique<Node>(*this, id);
   }
@@ -48,7 +48,7 @@ class SimulatedRaft {
     peers_.at(id).cut_off = false;
     update(id);
   }
-  // Empty: none.
+  // Returns an empty string if there is no leader.
   [[nodiscard]] const std::string& leader() const { return leader_; }
   [[nodiscard]] bool is_reachable(const std::string& id) const {
     return peers_.at(id).node != nullptr && !peers_.at(id).cut_off;
@@ -65,10 +65,10 @@ class SimulatedRaft {
  private:
   class Node;
   struct Peer {
-    Node* node = nullptr;  // while its process runs
+    Node* node = nullptr;  // It is set while the process runs.
     bool cut_off = false;
-    consensus::State state;                                      // as the process knows it
-    std::shared_ptr<const consensus::Agreement> agreement = {};  // when it was cut off
+    consensus::State state;  // This is the state as the process knows it.
+    std::shared_ptr<const consensus::Agreement> agreement = {};  // This is its view while cut off.
   };
 
   class Node final : public consensus::Consensus {

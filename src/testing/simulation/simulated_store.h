@@ -7,11 +7,12 @@
 #include "testing/simulation/schedule.h"
 #include "testing/store/faulty_store.h"
 
+// The store's clock, and the faulty connections of simulated coordinators to the store.
 namespace zkp::services::simulation {
 
 namespace store = network::store;
 
-// The time of the store's machine.
+// The clock of the store's machine, which can differ from the simulation's.
 class StoreTime final : public base::Clock {
  public:
   explicit StoreTime(const Schedule& schedule) : schedule_(schedule) {}
@@ -28,13 +29,13 @@ class StoreTime final : public base::Clock {
 // One coordinator's connection to the store. Its notifications are late, and sometimes lost.
 class Connection final : public store::FaultyStore {
  public:
-  // REQUIRES: all of them outlive this.
+  // REQUIRES: all arguments outlive the connection.
   Connection(Store& store, Schedule& schedule, const Faults& faults)
       : FaultyStore(store), store_(store), schedule_(schedule), faults_(faults) {
     set([this](std::string_view call) { return draw_fault(call); });
   }
 
-  // Whether the coordinator reaches the store, and whether its answers come back.
+  // These say whether the coordinator reaches the store, and whether the answers come back.
   bool connected = true, hears = true;
 
   base::Result<std::optional<base::Bytes>> claim(store::Term term, const store::TaskId& id,

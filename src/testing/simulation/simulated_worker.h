@@ -14,6 +14,7 @@
 #include "testing/simulation/link.h"
 #include "testing/simulation/squares.h"
 
+// The workers of the simulation.
 namespace zkp::services::simulation {
 
 namespace task = network::task;
@@ -23,31 +24,31 @@ using services::worker::write_hello;
 using services::worker::write_message;
 using worker::AttemptRef;
 
-// What a worker sees of the world.
+// The parts of the simulation that a worker uses.
 struct Surroundings {
   Schedule& schedule;
   const Faults& faults;
   network::store::ArtifactStore& artifacts;
   const InputKeys& inputs;
-  std::vector<std::string> coordinators;  // their addresses
-  // Null if no process takes streams there.
+  std::vector<std::string> coordinators;  // These are their addresses.
+  // It returns null if no process accepts streams at the address.
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
-  std::function<void(const AttemptRef&)> on_start;  // of an attempt
+  std::function<void(const AttemptRef&)> on_start;  // It is called when an attempt starts.
   std::function<void(const std::string&)> violate;
 };
 
-// A machine with a worker: the state machine of the real one, with a simulated connection, disk and
-// prover. The disk survives the process.
+// A machine with a worker: the state machine of a real worker, with a simulated connection, disk
+// and prover. The disk survives the process.
 class SimulatedWorker {
  public:
   static constexpr std::size_t kSlots = 2;
   struct Traits {
     std::uint64_t memory_bytes;
-    std::size_t bytes_per_ms;  // of its link
+    std::size_t bytes_per_ms;  // This is the bandwidth of its link.
     bool honest;
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
-  // REQUIRES: the surroundings outlive this.
+  // REQUIRES: the surroundings outlive the worker.
   SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
       : world_(world), schedule_(world.schedule), name_(std::move(name)), traits_(traits) {}
 
@@ -85,7 +86,7 @@ class SimulatedWorker {
   void lose_connection_to(const std::shared_ptr<Port>& port) {
     if (link_ && link_->goes_to(port)) link_->break_off();
   }
-  // Whether the process has this attempt, or its result.
+  // Returns whether the process has this attempt, or its result.
   [[nodiscard]] bool has(const AttemptRef& ref) const {
     if (!machine_) return false;
     const auto hello = machine_->hello({});
@@ -93,7 +94,7 @@ class SimulatedWorker {
   }
 
  private:
-  // Runs the task later, unless the process ends before.
+  // Runs the task later, unless the process ends first.
   void later(microseconds delay, Schedule::Task task) {
     schedule_.after(delay, [process = std::weak_ptr(process_), task = std::move(task)] {
       if (!process.expired()) task();
@@ -165,7 +166,7 @@ class SimulatedWorker {
   }
   void end(const AttemptRef& ref, bool has_failed) {
     const auto found = assignments_.extract(ref);
-    if (!found) return;  // it was stopped, and has ended before
+    if (!found) return;  // The attempt was stopped, and has already ended.
     if (has_failed) {
       feed(worker::AttemptEnded{ref, task::Failure{task::FailureCode::internal, "it was stopped"}});
       return;
@@ -209,7 +210,7 @@ class SimulatedWorker {
     return upload->finish().value();
   }
   void carry_out(worker::StopSetup& /*e*/) {}
-  // The disk carries out its effects in order.
+  // Returns the delay of the next effect on the disk, which carries out its effects in order.
   microseconds disk_delay() {
     disk_free_at_ = std::max(disk_free_at_, schedule_.now()) + schedule_.draw(100us, 20ms);
     return std::chrono::duration_cast<microseconds>(disk_free_at_ - schedule_.now());
@@ -223,11 +224,11 @@ class SimulatedWorker {
   Schedule::Moment disk_free_at_{};
   std::uint64_t processes_ = 0;
 
-  // Of the process.
-  std::shared_ptr<std::uint64_t> process_;  // its number
+  // These members belong to the current process.
+  std::shared_ptr<std::uint64_t> process_;  // It holds the process's number.
   std::optional<worker::StateMachine> machine_;
   std::shared_ptr<Link> link_;
-  std::string leader_;  // where the last coordinator has sent us
+  std::string leader_;  // This is the target of the last redirect.
   std::map<AttemptRef, v1::Assign> assignments_;
   std::optional<Schedule::Moment> tick_at_;
 };

@@ -17,17 +17,18 @@
 
 namespace zkp::services::simulation {
 
-// A cluster in one thread: three coordinators, a large and two small workers, a store, and the clients of
-// three projects. First all kinds of faults happen, then none. Checks, from outside of the coordinators:
-//  1. Every task ends exactly once: as cancelled or too late if it was, and else with one proof. Only a
-//     restore removes a task, or undoes its end.
+// Simulates a cluster in one thread: three coordinators, a large and two small workers, a store,
+// and the clients of three projects. A phase with all kinds of faults is followed by one without
+// any. These properties are checked from outside of the coordinators:
+//  1. Every task ends exactly once: as cancelled or too late if it was, and otherwise with one
+//     proof. Only a restore removes a task, or undoes its end.
 //  2. No task is assigned or running for long while no worker has the attempt, or is receiving it.
-//  3. No worker idles beside a task that it could run.
+//  3. No worker idles while there is a task that it could run.
 //  4. No honest worker is quarantined.
-//  5. Without faults, each task is proved once, also if leadership is transferred meanwhile.
-//  6. Behind the backlog of another project, a task gets the next free slot.
+//  5. Without faults, each task is proved once, even if leadership is transferred meanwhile.
+//  6. A task gets the next free slot even if another project has a backlog.
 //  7. A task is assigned only to a worker that knows its proof system.
-// 2, 3 and 7 are checked while a leader is able to act and no faults happen.
+// Properties 2, 3 and 7 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
   explicit Simulation(std::uint64_t seed);
@@ -35,23 +36,23 @@ class Simulation {
   Simulation& operator=(const Simulation&) = delete;
   ~Simulation();
 
-  // Returns the first violation; empty if there is none.
+  // Runs the simulation. Returns the first violation, or an empty string if there is none.
   std::string run();
   [[nodiscard]] std::string trace() const { return schedule_.trace.str(); }
   [[nodiscard]] std::chrono::duration<double> elapsed() const { return schedule_.elapsed(); }
 
  private:
-  struct Machine {  // of a coordinator
+  struct Machine {  // It runs one coordinator.
     std::string id;
     std::unique_ptr<Connection> store;
     std::unique_ptr<network::consensus::Consensus> consensus;
     std::shared_ptr<Port> port;
-    std::unique_ptr<services::coordinator::Coordinator>
-        coordinator;  // null: its process does not run
+    // The coordinator, which is null while its process is not running.
+    std::unique_ptr<services::coordinator::Coordinator> coordinator;
   };
   struct Leader {
     coordinator::ClusterState state;
-    Schedule::Moment since;  // it is able to act, and no faults happen
+    Schedule::Moment since;  // Since then, it has been able to act and no faults have happened.
   };
 
   void start(Machine& machine);
@@ -72,7 +73,7 @@ class Simulation {
   void run_without_faults();
   void run_behind_a_backlog();
 
-  // checks_test.cpp
+  // These are defined in checks_test.cpp.
   void check();
   std::optional<Leader> find_leader();
   void check_attempts(const Leader& leader);
@@ -86,7 +87,7 @@ class Simulation {
   Schedule schedule_;
   Faults faults_;
   bool calm_ = false;
-  double large_inputs_ = 0.03;  // their share
+  double large_inputs_ = 0.03;  // This fraction of the tasks has large inputs.
   std::string violation_;
 
   StoreTime store_time_{schedule_};
@@ -101,18 +102,18 @@ class Simulation {
   Surroundings surroundings_;
   std::deque<SimulatedWorker> workers_;
 
-  // What clients were told.
+  // The outcomes that clients have been told about.
   struct Promises {
     std::set<task::TaskId> accepted, cancelled, ended;
   };
   Promises promises_, promises_at_backup_;
   std::unique_ptr<store::Store> backup_;
   bool was_restored_ = false;
-  std::map<task::TaskId, int> starts_;  // of attempts, since the faults have ended
+  std::map<task::TaskId, int> starts_;  // It counts attempts since the faults ended.
   std::uint64_t leaders_term_ = 0;
   Schedule::Moment leader_since_{};
   std::map<AttemptRef, Schedule::Moment> unattended_;
-  std::map<std::string, Schedule::Moment> idle_since_;  // by worker
+  std::map<std::string, Schedule::Moment> idle_since_;  // The key is the worker's name.
 };
 
 }  // namespace zkp::services::simulation

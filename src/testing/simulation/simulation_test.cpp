@@ -13,11 +13,12 @@
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 
+// Implements Simulation (simulation.h) apart from its checks, and runs it with many seeds.
 namespace zkp::services::simulation {
 namespace {
 
 constexpr std::size_t kMaxTasks = 40;
-// The large worker holds one large task, and the small ones none.
+// The large worker holds one large task, and the small workers hold none.
 constexpr std::uint64_t kSmallTask = 100, kSmallWorker = 1'000, kLargeTask = 3'000,
                         kLargeWorker = 4'000;
 // Large inputs take longer than a lease on a slow link.
@@ -163,7 +164,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
   if (!calm_ && schedule_.chance(0.1)) {
     submission.options.deadline = std::chrono::ceil<base::Duration>(schedule_.draw(1s, 20s));
   }
-  if (!calm_ && schedule_.chance(0.1)) submission.now += 1h;  // a gateway's clock is wrong
+  if (!calm_ && schedule_.chance(0.1)) submission.now += 1h;  // A gateway's clock is wrong.
   schedule_.note("submit {} of {} for {}", submission.id.to_string(), name.project.value,
                  name.name);
   if (store_->submit(submission, kMaxTasks).ok()) promises_.accepted.insert(submission.id);
@@ -266,11 +267,11 @@ void Simulation::end_faults() {
     start(machine);
   }
   for (SimulatedWorker& worker : workers_) worker.start();
-  schedule_.run_for(20s);  // until slow calls and partitions have ended
+  schedule_.run_for(20s);  // Slow calls and partitions end within this time.
 }
 
 std::string Simulation::run() {
-  // Each run has some kinds of faults only, and so finds what others hide.
+  // Each run has only some kinds of faults, so that it can find bugs that other faults would hide.
   for (double* rate : {&faults_.slow_call, &faults_.call_not_sent, &faults_.answer_lost,
                        &faults_.late_claim, &faults_.notification_lost, &faults_.process_failure,
                        &faults_.declined, &faults_.wrong_proof}) {
@@ -292,12 +293,12 @@ std::string Simulation::run() {
 }
 
 void Simulation::run_without_faults() {
-  schedule_.run_for(30s);  // until slow links have delivered what was cancelled
+  schedule_.run_for(30s);  // Slow links deliver what was cancelled within this time.
   starts_.clear();
   large_inputs_ = 1;
   submit_any();
   run_until_all_ended();
-  large_inputs_ = 0;  // on a slow link, they delay the news of a transfer by more than a lease
+  large_inputs_ = 0;  // On a slow link, they delay the news of a transfer by more than a lease.
   for (int i = 0; i < 6; ++i) {
     submit_any();
     schedule_.run_for(schedule_.draw(0us, 1s));
@@ -344,7 +345,7 @@ std::string last_lines(const std::string& text, std::size_t max) {
   return text.substr(start);
 }
 
-// For assertions, which end the process.
+// This line is printed if an assertion aborts the process.
 std::array<char, 32> seed_line{};
 void print_seed(int /*signal*/) {
   (void)!::write(STDERR_FILENO, seed_line.data(), std::strlen(seed_line.data()));

@@ -5,14 +5,15 @@
 
 #include "prover/checker.h"
 
-// Proofs that take no time. The statement is "I know a root of this square", and the proof is the root.
+// A fake proof system whose proofs take no time. The statement is "I know a root of this square",
+// and the proof is the root.
 namespace zkp::services::simulation {
 
 // The files of the circuit.
 inline const base::Bytes kSquareConstraints = base::to_bytes("square = root * root"),
                          kSquareKey = base::to_bytes("the key of squares");
 
-// `inputs`: {"root": NUMBER}, and perhaps padding.
+// `inputs` is {"root": NUMBER}, which padding may follow.
 inline base::Result<statement::Proof> prove_square(std::string_view inputs) {
   const auto json = nlohmann::json::parse(inputs.substr(0, inputs.find('}') + 1), nullptr, false);
   if (!json.contains("root") || !json["root"].is_number_unsigned()) {

@@ -17,7 +17,7 @@ using base::ErrorCode;
 constexpr std::string_view kAddressVersion = "1";
 constexpr std::size_t kFields = 5;
 
-// Printable ASCII without the space, which parts the fields.
+// Returns whether the text is printable ASCII without spaces, which separate the fields.
 bool is_plain(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c <= '~'; });
 }

@@ -7,26 +7,27 @@
 #include "base/result.h"
 #include "network/consensus/consensus.h"
 
+// Parses and encodes the addresses of coordinators.
 namespace zkp::network::consensus::raft {
 
 constexpr std::size_t kMaxIdBytes = 64;
-constexpr std::size_t kMaxAddressBytes = 300;  // of one host:port
+constexpr std::size_t kMaxAddressBytes = 300;  // It limits one host:port.
 
 struct HostPort {
-  std::string host;  // without brackets
-  std::string port;  // 1 to 65535, in decimal
+  std::string host;  // An IPv6 address has no brackets here.
+  std::string port;  // It is a decimal number from 1 to 65535.
 };
 // Parses name:port, 192.0.2.1:port or [2001:db8::1]:port.
 base::Result<HostPort> parse_host_port(std::string_view text);
 
-// Raft's configuration is the only list of members. It stores one address string for each of them,
-// so that string contains the id and all addresses: "1 id raft worker http". `voter` is not
-// included. C-Raft compares the strings, so the encoding is the same on each node.
+// Encodes a member as "1 id raft worker http", without `voter`. Raft's configuration is the only
+// list of members and stores one address string for each, so that string must hold the id and all
+// addresses. C-Raft compares the strings, so the encoding must be the same on every node.
 base::Result<std::string> encode_address(const Member& member);
-// Accepts only strings of encode_address().
+// Accepts only strings that encode_address() can produce.
 base::Result<Member> decode_address(std::string_view text);
 
-// A coordinator's number in Raft: the start of the SHA-256 of its id. Never 0.
+// Returns a coordinator's number in Raft, which is the start of the SHA-256 of its id and never 0.
 std::uint64_t number_of(std::string_view id);
 
 }  // namespace zkp::network::consensus::raft

@@ -8,23 +8,24 @@ namespace zkp::network::consensus::raft {
 
 // Tells from the leader's messages whether a follower has caught up with it. The goal is the end of
 // the first message that reaches into the leader's own term, or the commit index in that message if
-// it is higher. A log that is stored up to there has all that was committed before. The goal does not
-// move, so a follower under load stays caught up.
+// it is higher. A log that is stored up to the goal has everything that was committed before. The
+// goal does not move, so a follower under load stays caught up.
 //
-// Replies and votes leave by another connection than the one by which the leader's messages arrive, so
-// this also notes whether the last reply was sent. No timer is involved, so a slow disk changes nothing.
+// Replies and votes leave by another connection than the one by which the leader's messages arrive,
+// so this also notes whether the last reply was sent. No timer is involved, so a slow disk changes
+// nothing.
 class CatchUp {
  public:
   // Call this with each message, before C-Raft gets it.
   void on_message(const ::raft& raft, const raft_message& message);
-  // Call this when a reply to entries was written to the receiver's connection, or was given up.
+  // Call this when a reply to AppendEntries has been written to the connection, or has failed.
   void on_reply(raft_id receiver, bool is_sent);
   // Call this after C-Raft has handled events.
   void update(const ::raft& raft);
 
-  // These are as of the last update(). A leader is known if it has spoken in the current term, and within
-  // the longest election timeout. C-Raft keeps naming a leader of an earlier term, and a node that
-  // cannot start an election never forgets its leader.
+  // These report the state as of the last update(). A leader is known if it has sent a message in
+  // the current term, and within the longest election timeout. C-Raft's own answer is not enough:
+  // it keeps naming a leader of an earlier term, and so does a node that cannot start an election.
   [[nodiscard]] bool knows_leader() const { return term_ != 0; }
   [[nodiscard]] bool has_log() const { return has_log_; }
   [[nodiscard]] bool is_done() const { return has_log_ && is_reply_sent_.value_or(false); }
@@ -32,7 +33,7 @@ class CatchUp {
 
  private:
   raft_id leader_ = 0;
-  raft_term term_ = 0;  // The leader has spoken in this term.
+  raft_term term_ = 0;  // The leader has sent a message in this term.
   raft_time heard_at_ = 0;
   raft_index goal_ = 0;  // The goal is 0 until it is known.
   bool has_log_ = false;

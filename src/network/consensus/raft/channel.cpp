@@ -72,7 +72,7 @@ void Channel::resume() {
   ZKP_ASSERT(failure == 0 || failure == UV_EALREADY);
 }
 
-// Each call of the owner may destroy this channel, so it comes last.
+// Any call to the owner may destroy this channel, so nothing may follow such a call.
 void Channel::on_read(ssize_t size) {
   if (size == 0) return;
   if (size < 0) return owner_->on_end(*this, lost(static_cast<int>(size)));
@@ -107,7 +107,7 @@ void Channel::write_next() {
         auto* const channel = static_cast<Channel*>(request->handle->data);
         if (channel != nullptr) channel->on_written(status);
       });
-  ZKP_ASSERT(failure == 0);  // the callback gets errors of the connection
+  ZKP_ASSERT(failure == 0);  // Errors of the connection go to the callback.
   writing_ = true;
 }
 

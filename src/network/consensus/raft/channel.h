@@ -9,6 +9,7 @@
 #include "network/consensus/raft/c_raft.h"
 #include "network/consensus/raft/tls_session.h"
 
+// Byte streams over libuv, with optional TLS, for the connections between coordinators.
 namespace zkp::network::consensus::raft {
 
 // Closes a libuv stream, and frees its memory when libuv no longer needs it. C-Raft can take such a
@@ -18,27 +19,26 @@ struct CloseStream {
 };
 using Stream = std::unique_ptr<uv_stream_t, CloseStream>;
 
-// A TCP socket that is not connected yet.
+// Returns a TCP socket that is not connected yet.
 Stream make_socket(uv_loop_t& loop);
 
 struct StreamPair {
-  Stream first, second;  // connected with each other
+  Stream first, second;  // They are connected to each other.
 };
 base::Result<StreamPair> make_stream_pair(uv_loop_t& loop);
 
-// Moves bytes over a connected stream, encrypted if there is a TlsSession. Belongs to the loop's
-// thread.
+// Moves bytes over a connected stream, with optional TLS. Only the loop's thread may use it.
 class Channel {
  public:
-  // Calls come from the loop, never from within a function of the channel. Each of them may destroy
-  // the channel.
+  // Receives the channel's events. Calls come from the loop, never from within a function of the
+  // channel. Each of them may destroy the channel.
   class Owner {
    public:
     virtual void on_received(Channel& channel, base::ByteView bytes) = 0;
-    // Everything has been sent.
+    // Everything that was passed to send() has been written.
     virtual void on_sent(Channel& channel) = 0;
-    // unavailable: the connection was lost. Other errors: the peer is not accepted. The owner must
-    // destroy the channel.
+    // The code `unavailable` means that the connection was lost, and any other code that the peer
+    // is not accepted. The owner must destroy the channel.
     virtual void on_end(Channel& channel, const base::Error& why) = 0;
 
    protected:
@@ -52,10 +52,10 @@ class Channel {
 
   void set_owner(Owner& owner) { owner_ = &owner; }
   void send(base::ByteView bytes);
-  // Reads no more from the stream until resume().
+  // Stops reading from the stream until resume().
   void pause() { uv_read_stop(stream_.get()); }
   void resume();
-  // The coordinator in the peer's certificate. Empty without TLS.
+  // Returns the coordinator's id in the peer's certificate, or an empty string without TLS.
   [[nodiscard]] std::string peer_id() const { return tls_ == nullptr ? "" : tls_->peer_id(); }
 
  private:
@@ -71,7 +71,7 @@ class Channel {
   const std::unique_ptr<TlsSession> tls_;
   Owner* owner_;
   std::array<std::uint8_t, 16UL * 1024> buffer_{};
-  base::Bytes unsent_;  // without TLS
+  base::Bytes unsent_;  // It is used only without TLS.
   bool writing_ = false;
 };
 

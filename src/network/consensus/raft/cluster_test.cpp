@@ -1,4 +1,4 @@
-// The implementation of test_cluster.h.
+// Implements test_cluster.h for the other tests of this module.
 #include <cstdlib>
 #include <set>
 #include <unistd.h>
@@ -13,8 +13,8 @@
 
 namespace zkp::network::consensus::raft {
 
-// The address contains the process id, so no other test can take the port. The kernel may choose a port
-// again that was closed.
+// The address contains the process id, so no other test can take the port. `given` is needed
+// because the kernel may reuse a closed port.
 std::string free_address() {
   static std::set<std::string> given;
   const auto process = static_cast<unsigned>(::getpid());

@@ -115,7 +115,7 @@ TEST(Records, NameCommandsOfAnotherVersion) {
 }
 
 TEST(Records, NameALaterFormat) {
-  const base::Bytes payload{15 << 3, 3};  // format = 3
+  const base::Bytes payload{15 << 3, 3};  // This encodes `format = 3`.
   base::Bytes record(16);
   record[0] = 2;
   std::copy_n(base::sha256(payload).begin(), 8, record.begin() + 4);

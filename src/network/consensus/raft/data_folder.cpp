@@ -39,7 +39,7 @@ bool is_whole_metadata(const fs::path& path) {
 }
 
 struct RaftFiles {
-  std::vector<fs::path> metadata, log;  // log: and snapshots
+  std::vector<fs::path> metadata, log;  // `log` includes snapshots.
 };
 
 base::Result<RaftFiles> raft_files(const fs::path& folder) {

@@ -8,24 +8,24 @@
 
 namespace zkp::network::consensus::raft {
 
-// A coordinator's Raft files. Besides C-Raft's own files, the folder contains:
-//   lock           locked while a process uses the folder
-//   owner          the cluster and the node. On another node's folder, a node would forget its votes
+// The folder with a coordinator's Raft files. Besides C-Raft's own files, it contains these:
+//   lock           is locked while a process uses the folder.
+//   owner          names the cluster and the node. With another's folder, a node loses its votes.
 //   bootstrapping  exists while the first files are written. The node has not voted before that is
-//                  complete, so the files of an interrupted bootstrap can be deleted
-//   joining        exists from a start without a log until the node has caught up (Node::is_joining())
+//                  complete, so the files of an interrupted bootstrap can be deleted.
+//   joining        exists from a start without a log until the node has caught up (see Node).
 class DataFolder {
  public:
   struct Owner {
     std::string cluster_id, node_id;
   };
 
-  // Creates the folder if necessary, and locks it. Returns data_loss if files are missing that make
-  // C-Raft treat an existing node as a new one.
+  // Creates the folder if necessary, and locks it. Returns `data_loss` if files are missing without
+  // which C-Raft would treat an existing node as a new one.
   static base::Result<DataFolder> open(std::filesystem::path path, const Owner& owner);
 
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-  // The folder has no files of C-Raft.
+  // Returns whether the folder had no files of C-Raft when it was opened.
   [[nodiscard]] bool is_new() const { return new_; }
   // Call these before and after writing a new node's first files. open() deletes incomplete ones.
   base::Status begin_bootstrap();
@@ -46,7 +46,7 @@ class DataFolder {
   bool joining_ = false;
 };
 
-// Instructions for a node whose folder is lost or damaged.
+// Returns instructions for the operator of a node whose folder is lost or damaged.
 std::string how_to_heal(const std::filesystem::path& folder, const std::string& node_id);
 
 }  // namespace zkp::network::consensus::raft

@@ -5,7 +5,7 @@
 #include "network/consensus/raft/hello.h"
 #include "network/consensus/raft/records.h"
 
-// The first byte says what the rest is taken for. What is accepted survives the way back and forth.
+// Fuzzes the decoder that the first byte selects. What it accepts must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::network::consensus;
   if (size == 0) return 0;

@@ -80,7 +80,7 @@ void Handshake::fail(const base::Error& why) {
       side_ == Side::dialing
           ? fmt::format("Raft connection to {} at {}", peer_.id, peer_.raft_address)
           : fmt::format("Raft connection from {}", client_ip_);
-  // It is no news that a coordinator is down, or that a port check has ended.
+  // A coordinator that is down, or a port check that hangs up, is routine and not a rejection.
   const bool is_silent = why.code == ErrorCode::deadline_exceeded && side_ == Side::dialing;
   if (why.code == ErrorCode::unavailable || is_silent) {
     base::log_debug("{}: {}", connection, why.message);
@@ -151,8 +151,8 @@ void Handshake::connect_next() {
                      [](uv_connect_t* request, int status) { of(request).on_connected(status); });
   if (failure != 0) return connect_next();
   ++holds_;
-  // A load balancer sends all packets of one attempt to the same host, even if that is gone. Closing
-  // the socket ends the attempt in on_connected().
+  // A load balancer sends all packets of one attempt to the same host, even if that is gone.
+  // Closing the socket ends the attempt in on_connected().
   uv_timer_start(
       &connect_timer_, [](uv_timer_t* timer) { of(timer).socket_.reset(); },
       static_cast<std::uint64_t>(context_.connect_timeout.count()), 0);
@@ -202,7 +202,7 @@ void Handshake::on_received(Channel&, base::ByteView bytes) {
   if (!payload) return fail(payload.error());
   const std::size_t expected = kHelloHeaderBytes + *payload;
   if (received_.size() < expected) return;
-  // Raft's messages come after both Hellos.
+  // Raft's messages may only come after both Hellos.
   if (received_.size() > expected) {
     return fail({ErrorCode::invalid_argument,
                  fmt::format("hello: {} bytes, expected {}", received_.size(), expected)});

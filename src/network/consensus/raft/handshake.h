@@ -14,10 +14,10 @@
 
 namespace zkp::network::consensus::raft {
 
-// Shared by all handshakes of a transport.
+// The settings that all handshakes of a transport share.
 struct HandshakeContext {
   uv_loop_t* loop = nullptr;
-  std::shared_ptr<certificates::CredentialsFolder> certificates;  // null: without TLS
+  std::shared_ptr<certificates::CredentialsFolder> certificates;  // If null, TLS is not used.
   std::string cluster_id;
   Member self;
   std::chrono::milliseconds connect_timeout{};  // This limits the TCP connection to one address.
@@ -25,14 +25,14 @@ struct HandshakeContext {
   std::shared_ptr<certificates::RejectionLog> rejections;
 };
 
-// Prepares one connection for Raft. The client resolves the address and connects. Then both sides
-// begin TLS, if they have certificates, and each sends a Hello. After any error the connection is
-// closed. Belongs to the loop's thread. Calls `done` exactly once. Must live until it calls `gone`,
-// after that.
+// Sets up one connection for Raft. The client resolves the address and connects. Then both sides
+// begin TLS, if they have certificates, and each sends a Hello. Any error closes the connection.
+// Only the loop's thread may use a handshake. It calls `done` exactly once, and later `gone`, after
+// which it may be destroyed.
 class Handshake final : public Channel::Owner {
  public:
   struct Outcome {
-    std::unique_ptr<Channel> channel;  // null: failed. REQUIRES: `done` sets another owner
+    std::unique_ptr<Channel> channel;  // It is null on failure, or else `done` must set its owner.
     Member peer;
   };
   using Done = std::function<void(Outcome)>;
@@ -42,12 +42,12 @@ class Handshake final : public Channel::Owner {
   Handshake(const Handshake&) = delete;
   Handshake& operator=(const Handshake&) = delete;
 
-  // Call exactly one of these two.
+  // Call exactly one of these two functions.
   void dial(const Member& peer);
   void accept(uv_stream_t* listener);
-  // Fails immediately, unless it has ended.
+  // Fails the handshake at once, unless it has ended.
   void cancel() { finish(nullptr); }
-  // An unknown client has connected, and has not finished the handshake.
+  // Returns whether a client has connected and has not yet finished the handshake.
   [[nodiscard]] bool awaits_client() const { return side_ == Side::accepting && !finished_; }
 
  private:
@@ -75,10 +75,10 @@ class Handshake final : public Channel::Owner {
   const Side side_;
   Done done_;
   const Gone gone_;
-  int holds_ = 0;  // pending callbacks of libuv
+  int holds_ = 0;  // It counts the pending callbacks of libuv.
   bool finished_ = false;
   Member peer_;
-  std::string client_ip_;  // if this side accepts
+  std::string client_ip_;  // It is set if this side accepts.
   std::vector<sockaddr_storage> addresses_;
   std::size_t next_address_ = 0;
   Stream socket_;

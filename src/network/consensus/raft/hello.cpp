@@ -13,7 +13,7 @@ using base::ErrorCode;
 
 constexpr std::string_view kMagic = "zkpR";
 constexpr std::uint32_t kHelloVersion = 1;
-constexpr std::uint8_t kTlsHandshake = 22;  // the first byte from a client with TLS
+constexpr std::uint8_t kTlsHandshake = 22;  // A TLS client sends this byte first.
 
 }  // namespace
 

@@ -8,15 +8,15 @@
 
 namespace zkp::network::consensus::raft {
 
-// The first message in each direction of a connection, before Raft's messages. Format: "zkpR", the
-// payload's size (32 bits), and the payload, a ClusterHello of cluster.proto.
+// The first message in each direction of a connection, before Raft's messages. It consists of
+// "zkpR", the payload's size (32 bits), and the payload, which is a ClusterHello of cluster.proto.
 struct Hello {
   std::string cluster_id;
-  std::string wanted_id;  // the coordinator that the client wants to reach; empty in the reply
-  Member speaker;         // the sender
+  std::string wanted_id;  // The client names the coordinator that it wants. A reply has none.
+  Member speaker;         // This is the sender.
 };
 constexpr std::size_t kHelloHeaderBytes = 8;
-constexpr std::size_t kMaxHelloBytes = 4096;  // of the payload
+constexpr std::size_t kMaxHelloBytes = 4096;  // It limits the payload.
 
 // REQUIRES: encode_address() accepts the speaker.
 base::Bytes encode_hello(const Hello& hello);

@@ -12,7 +12,7 @@
 namespace zkp::network::consensus::raft {
 namespace {
 
-// How long closing waits for writes of the log. On a full disk they may never end.
+// Closing waits this long for writes of the log. On a full disk they may never end.
 constexpr std::uint64_t kLongestWriteMs = 2000;
 
 HandshakeContext handshake_context(const Raft::Options& options, uv_loop_t& loop) {
@@ -56,7 +56,7 @@ base::Status LoopIo::open(Node& node) {
   replace_functions();
   node_ = &node;
   if (folder_->is_joining()) node.resume_joining();
-  // After the timers, and after input and finished writes.
+  // The first hook runs after the timers, and the second after input and finished writes.
   uv_prepare_start(
       &prepare_, [](uv_prepare_t* handle) { static_cast<LoopIo*>(handle->data)->on_iteration(); });
   uv_check_start(&check_,

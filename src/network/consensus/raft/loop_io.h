@@ -15,8 +15,8 @@ namespace zkp::network::consensus::raft {
 class Node;
 
 // The raft_io of production: the data folder, connections to the other members, the loop's clock
-// and the system's randomness. It is C-Raft's own implementation for libuv with its defects worked
-// around.
+// and the system's randomness. It is C-Raft's own implementation for libuv, with workarounds for
+// its defects.
 //
 // C-Raft 0.22.1 does not report that a write of the log failed. It leaves a message in `errmsg`,
 // waits, and crashes when it retries, because its timer passes the wrong object. If the write fails
@@ -24,7 +24,7 @@ class Node;
 // - in the iteration of the loop in which a write failed, which C-Raft handles correctly;
 // - otherwise only when no write is in progress.
 //
-// Belongs to the loop's thread. Must outlive the node and the loop's last run.
+// Only the loop's thread may use it. It must outlive the node and the loop's last run.
 class LoopIo final : public raft_io {
  public:
   LoopIo(const Raft::Options& options, uv_loop_t& loop);
@@ -32,8 +32,7 @@ class LoopIo final : public raft_io {
   LoopIo& operator=(const LoopIo&) = delete;
   ~LoopIo();
 
-  // Locks the data folder and binds the port. Then calls node.update() in each iteration of the
-  // loop.
+  // Locks the data folder and binds the port. Each iteration of the loop then calls node.update().
   base::Status open(Node& node);
   // Closes what C-Raft has not closed. REQUIRES: the node is closed.
   void release();
@@ -63,12 +62,12 @@ class LoopIo final : public raft_io {
   Node* node_ = nullptr;
   uv_prepare_t prepare_{};
   uv_check_t check_{};
-  raft_io original_{};        // the functions of C-Raft's implementation
-  std::list<Write> writes_;   // in progress
-  std::list<Write> refused_;  // C-Raft may still call back for these when it closes
+  raft_io original_{};        // It keeps the functions of C-Raft's implementation.
+  std::list<Write> writes_;   // These writes are in progress.
+  std::list<Write> refused_;  // C-Raft may still call back for these when it closes.
   bool log_failed_ = false;
-  raft_io_close_cb closed_ = nullptr;  // set while the log waits to be closed
-  std::uint64_t closing_since_ = 0;    // the loop's time
+  raft_io_close_cb closed_ = nullptr;  // It is set while the log waits to be closed.
+  std::uint64_t closing_since_ = 0;    // It is in the loop's time.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -16,18 +16,18 @@ namespace zkp::network::consensus::raft {
 // correct index, and marks changes as committed.
 class MemberChanges {
  public:
-  // Call this when C-Raft truncates the log from `index` on, which it does before each append.
+  // Call this when C-Raft truncates the log at `index`, which it does before each append.
   void truncate(raft_index index);
   // Call this when C-Raft appends at the index of the last truncate().
   void append(::raft& raft, std::span<const raft_entry> entries);
   // Marks applied changes as committed. Call this after C-Raft has applied entries.
   void settle(::raft& raft);
-  // settle() has nothing to do.
+  // Returns true if settle() has nothing to do.
   [[nodiscard]] bool are_settled(const ::raft& raft) const;
 
  private:
   raft_index next_ = 1;
-  std::map<raft_index, base::Bytes> changes_;  // encoded configurations that are not applied yet
+  std::map<raft_index, base::Bytes> changes_;  // These configurations are not applied yet.
 };
 
 }  // namespace zkp::network::consensus::raft

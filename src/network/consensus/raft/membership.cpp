@@ -72,8 +72,8 @@ bool Membership::check_log(raft_id member, const raft_append_entries_result& rep
   return !is_lost;
 }
 
-// A member's addresses in the log cannot change. It has to be removed and added again. A request
-// may also name it by its addresses among the peers.
+// A member's addresses in the log cannot change. The member has to be removed and added again. A
+// request may also give the member's addresses from Peers.
 base::Status Membership::check_newcomer(const Member& member) const {
   ZKP_TRY(const std::string address, encode_address(member));
   const char* const of_peer = peers_.address_of(number_of(member.id));

@@ -13,12 +13,12 @@
 
 namespace zkp::network::consensus::raft {
 
-// Changes the cluster's members, one at a time, and transfers leadership. Not thread-safe.
+// Changes the cluster's members, one at a time, and transfers leadership. It is not thread-safe.
 // REQUIRES: close() is called before raft_close().
 class Membership {
  public:
-  // `is_leading`: this node leads and has committed an entry of its own term. Only then is it safe
-  // to change members. `before_done` is called before each Done.
+  // `is_leading` tells whether this node leads and has committed an entry of its own term. Only
+  // then is it safe to change members. `before_done` is called before each Done.
   Membership(::raft& raft, const Peers& peers, std::function<bool()> is_leading,
              std::function<void()> before_done);
   Membership(const Membership&) = delete;
@@ -27,8 +27,9 @@ class Membership {
   void add(const Member& member, Done done);
   void remove(const std::string& id, Done done);
   void transfer(const std::string& id, Done done);
-  // Returns false if this reply shows that a member has lost entries that it acknowledged to this leader.
-  // C-Raft must not get such a reply: it would send no more entries, or abort if it has assertions.
+  // Returns false if this reply shows that a member has lost entries that it acknowledged to this
+  // leader. C-Raft must not get such a reply: it would send no more entries, or abort if it has
+  // assertions.
   bool check_log(raft_id member, const raft_append_entries_result& reply);
   // Rejects new requests. raft_close() ends those in progress.
   void close() { closed_ = true; }

@@ -16,7 +16,7 @@ using base::Error;
 using base::ErrorCode;
 
 // The format is in C-Raft's uv_encoding.c. All numbers are little-endian, and have 64 bits unless
-// something else is said.
+// stated otherwise.
 //   preamble       type (8 bits), 0 (8 bits), version (8 bits), 0 (40 bits), size of the header
 //   header         append: term, index, term, index, number of entries, entries, 0
 //                    for each entry: term, type (8 bits), 0 (24 bits), size (32 bits)
@@ -31,7 +31,7 @@ constexpr std::size_t kMembersAt = 40;
 constexpr std::size_t kMaxHeaderBytes = 64UL * 1024;
 constexpr std::size_t kMaxPayloadBytes = 64UL * 1024 * 1024;
 
-// The least size of the header for each type. C-Raft reads so much without looking.
+// The minimum size of the header for each type. C-Raft reads this many bytes without checking.
 constexpr std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> kMinHeaderBytes = [] {
   std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> min{};
   min[RAFT_APPEND_ENTRIES] = kEntriesAt;
@@ -70,7 +70,7 @@ base::Result<std::size_t> size_of_entries(ByteView header) {
   std::size_t size = 0;
   for (std::size_t i = 0; i < count; ++i) {
     const Entry entry = entry_at(header, i);
-    // C-Raft 0.22.1 crashes otherwise.
+    // C-Raft 0.22.1 crashes on an unknown type.
     if (entry.type < RAFT_COMMAND || entry.type > RAFT_CHANGE) {
       return malformed(fmt::format("an entry of the unknown type {}", entry.type));
     }
@@ -108,12 +108,12 @@ base::Result<std::size_t> size_of_payload(std::uint8_t type, ByteView header) {
   return 0;
 }
 
-// REQUIRES: the whole header is there.
+// REQUIRES: the whole header has arrived.
 ByteView header_of(ByteView message) {
   return message.subspan(kPreambleBytes, number_at(message, 8));
 }
 
-// The size of the first message, or while its header is incomplete, what is needed to know more.
+// Returns the first message's size or, if its header is incomplete, the size needed to learn more.
 base::Result<std::size_t> size_of_first(ByteView bytes) {
   if (bytes.size() < kPreambleBytes) return kPreambleBytes;
   const std::uint64_t header_bytes = number_at(bytes, 8);
@@ -131,8 +131,8 @@ base::Result<std::size_t> size_of_first(ByteView bytes) {
   return payload_at + payload_bytes;
 }
 
-// Members have this format: 1 (8 bits), their number, and for each one its id, its address with a 0
-// at the end, and its role (8 bits). C-Raft checks the values, but not whether they are there.
+// A list of members consists of a 1 (8 bits), the count, and for each member its id, its
+// zero-terminated address and its role (8 bits). C-Raft checks the values, but not the bounds.
 base::Status check_members(ByteView bytes) {
   const auto wrong = [] { return malformed("the list of members is damaged"); };
   constexpr std::size_t kFirstMember = 9;

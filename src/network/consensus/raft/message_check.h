@@ -7,8 +7,8 @@
 
 namespace zkp::network::consensus::raft {
 
-// Holds back what another coordinator sends until it is a complete and well-formed message of
-// C-Raft. C-Raft 0.22.1 itself trusts the sizes in messages, and reads beyond the end of short ones.
+// Buffers what another coordinator sends until it is a complete and well-formed message of C-Raft.
+// C-Raft 0.22.1 itself trusts the sizes in messages, and reads beyond the end of short ones.
 class MessageCheck {
  public:
   // Takes the next bytes, and returns the messages that are complete now.
@@ -16,7 +16,7 @@ class MessageCheck {
 
  private:
   base::Bytes incomplete_;
-  std::size_t needed_bytes_ = 0;  // nothing is complete before incomplete_ has this size
+  std::size_t needed_bytes_ = 0;  // Nothing is complete before incomplete_ has this size.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -4,7 +4,7 @@
 #include "base/assert.h"
 #include "network/consensus/raft/message_check.h"
 
-// What passes does not depend on the sizes in which the bytes arrive, and is the start of them.
+// Fuzzes MessageCheck. What it passes on must be a prefix of the input, however the input is split.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using zkp::network::consensus::raft::MessageCheck;
   const zkp::base::ByteView bytes{data, size};

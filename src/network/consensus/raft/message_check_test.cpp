@@ -15,7 +15,7 @@ base::Bytes operator+(base::Bytes a, const base::Bytes& b) {
   return a;
 }
 
-// Numbers of 64 bits.
+// Encodes the values as 64-bit numbers.
 base::Bytes numbers(std::initializer_list<std::uint64_t> values) {
   base::Bytes bytes;
   for (const std::uint64_t value : values) {
@@ -62,7 +62,7 @@ base::Bytes snapshot(std::uint64_t members_size, const base::Bytes& members,
 
 const base::Bytes kMembers = members({{1, "a:1"}, {2, "b:1"}});
 
-// One message of each type.
+// Returns one valid message of each type.
 std::vector<base::Bytes> good_messages() {
   return {
       message(RAFT_REQUEST_VOTE, numbers({3, 1, 7, 2, 0})),

@@ -16,8 +16,8 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// Below this many kilobytes of prepared log files, C-Raft's leader refuses entries. Its own
-// default.
+// C-Raft's leader refuses entries if fewer kilobytes than this are preallocated for the log. This
+// is C-Raft's own default.
 constexpr unsigned short kMinCapacity = 4096;
 
 std::string own_address(const Member& self) {
@@ -104,7 +104,7 @@ base::Status Node::open() {
     return error_of(failure == RAFT_IOERR ? RAFT_CORRUPT : failure,
                     fmt::format("cannot load it: {}", raft_.errmsg));
   }
-  (void)take_message(io_);  // loading leaves messages about files that are not needed
+  (void)take_message(io_);  // Loading leaves messages about files that are not needed.
   return check_own_address();
 }
 
@@ -153,8 +153,8 @@ void Node::replace_io_functions() {
         },
         [](raft_io* from, raft_message* message) { node_of(from).receive(*message); });
   };
-  // Starts in options_.min_term. This is safe: the node has not voted in it. A node without a log
-  // waits for a leader and takes its term.
+  // The node starts in options_.min_term or later, which is safe because it has not voted in that
+  // term. A node without a log waits for a leader and takes the leader's term.
   io_.load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot,
                 raft_index* first_index, raft_entry** entries, size_t* count) {
     Node& node = node_of(io);
@@ -196,8 +196,8 @@ int Node::send(raft_io_send* request, raft_message message, raft_io_send_cb done
   return original_.send(&io_, request, &message, done);
 }
 
-// Without a connection, the io keeps the latest few messages, and fails the others after each attempt
-// to connect.
+// Without a connection, the io keeps the latest few messages, and fails the others after each
+// attempt to connect.
 int Node::send_reply(raft_io_send* request, const raft_message& message, raft_io_send_cb done) {
   auto reply = std::make_unique<Reply>(
       Reply{.node = this, .receiver = message.server_id, .request = request, .done = done});
@@ -218,8 +218,8 @@ void Node::receive(raft_message& message) {
   receive_(&io_, &message);
 }
 
-// Returns whether C-Raft gets this message. A joining node has forgotten the terms that it has seen, so
-// the store's last term tells it which leaders are outdated.
+// Returns whether C-Raft gets this message. A joining node does not know which terms it has seen,
+// so the store's last term tells it which leaders are outdated.
 bool Node::admit(const raft_message& message) {
   const auto is_outdated = [this](raft_term term) { return joining_ && term < options_.min_term; };
   switch (message.type) {
@@ -231,8 +231,8 @@ bool Node::admit(const raft_message& message) {
     case RAFT_APPEND_ENTRIES_RESULT:
       return membership_.check_log(message.server_id, message.append_entries_result);
     case RAFT_INSTALL_SNAPSHOT:
-      // C-Raft ignores a snapshot that arrives while it installs one, and does not free it. On a slow
-      // disk, the leader sends several.
+      // C-Raft ignores a snapshot that arrives while it installs one, and does not free it. On a
+      // slow disk, the leader sends several.
       return !raft_.snapshot.installing && !is_outdated(message.install_snapshot.term);
     default:
       return true;
@@ -240,7 +240,7 @@ bool Node::admit(const raft_message& message) {
 }
 
 base::Status Node::bootstrap() {
-  std::map<std::string, Member> members;  // the same order on each node
+  std::map<std::string, Member> members;  // The order must be the same on each node.
   for (const Member& member : options_.bootstrap_members) members[member.id] = member;
   raft_configuration configuration;
   raft_configuration_init(&configuration);
@@ -252,11 +252,12 @@ base::Status Node::bootstrap() {
   }
   if (failure == 0) failure = raft_bootstrap(&raft_, &configuration);
   raft_configuration_close(&configuration);
-  if (failure == 0 || failure == RAFT_CANTBOOTSTRAP) return {};  // or the disk is not empty
+  // RAFT_CANTBOOTSTRAP only means that the disk is not empty.
+  if (failure == 0 || failure == RAFT_CANTBOOTSTRAP) return {};
   return error_of(failure, fmt::format("cannot write the first files: {}", take_message(io_)));
 }
 
-// The others connect to the address with which this node was added, unless it is among the peers.
+// Other nodes connect to the address with which this node was added, unless Peers overrides it.
 base::Status Node::check_own_address() const {
   if (peers_.address_of(raft_.id) != nullptr) return {};
   for (const Member& member : members_of(raft_.configuration)) {

@@ -17,7 +17,7 @@
 
 namespace zkp::network::consensus::raft {
 
-// The node's latest state and agreement, for other threads. Thread-safe.
+// Publishes the node's latest state and agreement to other threads. It is thread-safe.
 class SharedState {
  public:
   explicit SharedState(State state)
@@ -48,28 +48,28 @@ class SharedState {
 // One member of the cluster: C-Raft with the records of workers as its state machine.
 //
 // Time, randomness, disk and network come from `io`: LoopIo in production, a simulation in tests.
-// Whoever runs the io calls update() after each batch of its events. Not thread-safe.
+// The code that drives `io` calls update() after each batch of its events. It is not thread-safe.
 class Node {
  public:
   Node(const Raft::Options& options, raft_io& io, SharedState& shared,
        std::function<void(const State&)> on_change);
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
-  ~Node();  // REQUIRES: closed
+  ~Node();  // REQUIRES: close() has finished.
 
   // Loads the disk and starts. An empty disk is first written with the bootstrap members, if there
   // are any. After a failure, close() is still required.
   base::Status open();
-  // A node that starts without a log is joining until it has caught up with a leader. It may have lost
-  // its disk, and with a part of the log it could help to elect a node that lacks committed entries.
-  // So it takes no part in elections meanwhile. Whoever keeps the disk stores this flag, and calls
-  // resume_joining() before open().
+  // A node that starts without a log is joining until it has caught up with a leader. It may have
+  // lost its disk, and with only a part of the log it could help to elect a node that lacks
+  // committed entries. So it takes no part in elections meanwhile. The owner of the data folder
+  // persists this flag, and calls resume_joining() before open().
   [[nodiscard]] bool is_joining() const { return joining_; }
   void resume_joining() { joining_ = true; }
   // Acts on what has changed since the last call, and publishes it.
   void update();
-  // The node sends nothing more, and closes C-Raft in the next update(). `why` becomes
-  // State::failure.
+  // Makes the node leave the cluster: it sends nothing more, and closes C-Raft in the next
+  // update(). `why` becomes State::failure.
   void fail(std::string why);
   // Fails the requests in progress, and calls `closed` once C-Raft no longer uses the io.
   void close(std::function<void()> closed);
@@ -82,7 +82,7 @@ class Node {
  private:
   struct Proposal;
   struct Reply;
-  // Whether raft_ is initialised.
+  // The life cycle of raft_, which is not initialised in the phase `none`.
   enum class Phase { none, open, closing };
 
   base::Status bootstrap();
@@ -100,7 +100,7 @@ class Node {
   int snapshot(raft_buffer** buffers, unsigned* count);
   int restore(raft_buffer& buffer);
 
-  // The values from which a new State can follow, cheap to compare.
+  // The values that State is derived from, in a form that is cheap to compare.
   struct Observed {
     int raft_state = 0;
     raft_term term = 0;
@@ -120,7 +120,7 @@ class Node {
   const std::string address_;
   const Peers peers_;
   raft_io& io_;
-  raft_io original_{};  // io_ before replace_io_functions()
+  raft_io original_{};  // This is io_ as it was before replace_io_functions().
   raft_io_tick_cb tick_ = nullptr;
   raft_io_recv_cb receive_ = nullptr;
   SharedState& shared_;
@@ -135,7 +135,7 @@ class Node {
   CatchUp catch_up_;
   bool joining_ = false;
   struct raft_barrier barrier_{};
-  raft_term asked_term_ = 0, confirmed_term_ = 0;  // of leadership
+  raft_term asked_term_ = 0, confirmed_term_ = 0;  // See confirm_leadership().
   bool barrier_pending_ = false;
 
   WorkerRecords workers_;
@@ -145,7 +145,7 @@ class Node {
   Observed seen_;
   std::optional<State> announced_;
   raft_time following_since_ = 0;
-  bool has_had_space_ = false;  // io_.capacity was sufficient at least once
+  bool has_had_space_ = false;  // io_.capacity was sufficient at least once.
 };
 
 }  // namespace zkp::network::consensus::raft

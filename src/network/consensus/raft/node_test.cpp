@@ -1,5 +1,5 @@
-// Clusters in virtual time. The simulation itself checks that each term has one leader, and that no
-// acknowledged record is lost.
+// Tests clusters in virtual time. The simulation itself checks that each term has one leader, and
+// that no acknowledged record is lost.
 #include "network/consensus/raft/node.h"
 
 #include <algorithm>
@@ -162,7 +162,7 @@ TEST(Node, AnIsolatedLeaderStepsDownAndItsProposalsAreUncertain) {
   EXPECT_GT(cluster.state(cluster.leader()).term, term);
 }
 
-// This is what pre-votes are for.
+// Raft's pre-votes prevent the disruption.
 TEST(Node, AFollowerThatReturnsDoesNotUnseatTheLeader) {
   Simulation cluster(3);
   cluster.start_all();
@@ -191,7 +191,7 @@ TEST(Node, LeavesTheClusterWhenItsVoteCannotBeWritten) {
   EXPECT_EQ(cluster.state(broken).leader_id, "");
   EXPECT_EQ(cluster.ask(broken, proposing("worker-1")).error().code,
             ErrorCode::failed_precondition);
-  cluster.run_for(std::chrono::seconds(1));  // delivers its earlier messages
+  cluster.run_for(std::chrono::seconds(1));  // This delivers the node's earlier messages.
   const auto silent_from = static_cast<std::ptrdiff_t>(cluster.trace().size());
   cluster.start(leader);
   cluster.put("worker-1", kAsked);
@@ -466,7 +466,7 @@ TEST(Node, AStandbyForgetsALeaderThatIsGone) {
 TEST(Node, NeverNamesTheOldLeaderWithTheNewTerm) {
   Simulation cluster(3);
   cluster.start_all();
-  std::map<std::uint64_t, std::set<std::string>> named;  // by term
+  std::map<std::uint64_t, std::set<std::string>> named;  // The key is the term.
   for (int round = 0; round < 5; ++round) {
     const int target = cluster.a_follower();
     EXPECT_TRUE(cluster

@@ -9,12 +9,12 @@
 
 namespace zkp::network::consensus::raft {
 
-// The addresses at which coordinators are reached, where these differ from the addresses in the log.
-// Node applies them to all that leaves it: messages, State and Agreement. They are never stored, and
-// make nobody a member.
+// Overrides the addresses in the log with those at which coordinators are reached. Node applies the
+// overrides to all of its output: messages, State and Agreement. They are never stored, and being
+// listed here does not make a coordinator a member.
 class Peers {
  public:
-  // REQUIRES: encode_address() accepts each of them.
+  // REQUIRES: encode_address() accepts each peer.
   explicit Peers(const std::vector<Member>& peers);
 
   // Returns the member with the addresses at which it is reached.

@@ -81,7 +81,7 @@ base::Status check_options(const Raft::Options& options) {
   return check_bootstrap_members(options);
 }
 
-// Writing to a closed connection then returns an error instead of ending the process.
+// With SIGPIPE blocked, a write to a closed connection fails instead of ending the process.
 void block_sigpipe() {
   sigset_t signals;
   sigemptyset(&signals);
@@ -192,7 +192,7 @@ class Raft::Thread {
     if (!status.ok()) started.set_value(std::move(status));
   }
 
-  // Names the data folder in the error.
+  // Opens the node, and names the data folder in any error.
   base::Status open(raft::Node& node) {
     const base::Status status = node.open();
     if (status.ok()) return {};

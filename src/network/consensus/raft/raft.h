@@ -12,40 +12,40 @@
 
 namespace zkp::network::consensus {
 
-// Consensus of several coordinators by Raft (C-Raft). The members are in Raft's configuration, and
-// the records of workers are its state machine.
+// Implements Consensus for several coordinators with the library C-Raft. The members are in Raft's
+// configuration, and the records of workers are its state machine.
 //
-// The data folder contains the node's votes. A node that has lost it must not bootstrap again,
-// because it could vote twice in a term. Start it with an empty folder and without bootstrap
+// The data folder contains the node's votes. A node that has lost its folder must not bootstrap
+// again, because it could vote twice in a term. Start it with an empty folder and without bootstrap
 // members, then remove and add it on the leader.
 class Raft final : public Consensus {
  public:
   struct Options {
-    std::string cluster_id = "zkp";  // connections from other clusters are rejected
-    Member self;                     // `voter` is ignored
+    std::string cluster_id = "zkp";  // Connections from other clusters are rejected.
+    Member self;                     // `voter` is ignored.
     std::filesystem::path data_dir;
-    std::string listen_address;  // host:port to bind to; empty: self.raft_address
-    // The voters of a new cluster, the same list on each node. Empty: this node waits until a
-    // leader adds it. Ignored if the data folder has data.
+    std::string listen_address;  // The node binds to it, or if empty to self.raft_address.
+    // The voters of a new cluster, which must be the same on each node. If the list is empty, this
+    // node waits until a leader adds it. The list is ignored if the data folder has data.
     std::vector<Member> bootstrap_members;
     // These coordinators are reached at these addresses, whatever the log says (peers.h).
     std::vector<Member> peers;
     // The last term that the store has seen, perhaps of an earlier cluster. The store rejects
-    // leaders of lower terms, so the node starts at least in this one.
+    // leaders of lower terms, so the node starts in this term or a later one.
     std::uint64_t min_term = 0;
     // Followers start an election after one to two times this period without a heartbeat.
     std::chrono::milliseconds election{500};
     std::chrono::milliseconds heartbeat{100};
     std::chrono::milliseconds connect_retry{250};
-    // A TCP connection to one address may take this long. The next attempt may find another host there.
+    // Connecting to one address may take this long. The next attempt may find another host there.
     std::chrono::milliseconds connect{1000};
-    std::chrono::milliseconds handshake{5000};  // timeout of a connection until Raft can use it
-    unsigned snapshot_threshold = 4096;         // log entries between two snapshots
-    unsigned snapshot_trailing =
-        16384;  // entries kept before a snapshot, for members that are behind
-    // For connections between the coordinators. Null: they are neither encrypted nor authenticated.
+    std::chrono::milliseconds handshake{5000};  // A connection must be ready within this time.
+    unsigned snapshot_threshold = 4096;         // A snapshot is taken after this many log entries.
+    // This many entries are kept before a snapshot, for members that are behind.
+    unsigned snapshot_trailing = 16384;
+    // If this is null, connections between coordinators are neither encrypted nor authenticated.
     std::shared_ptr<certificates::CredentialsFolder> certificates;
-    // Gets the connections that this node rejects.
+    // The node adds the connections that it rejects to this log.
     std::shared_ptr<certificates::RejectionLog> rejections =
         std::make_shared<certificates::RejectionLog>();
   };
@@ -53,7 +53,7 @@ class Raft final : public Consensus {
   explicit Raft(Options options);
   ~Raft() override;
 
-  // data_loss if the folder is damaged. The message names the file and says what to do.
+  // Returns `data_loss` if the folder is damaged. The message names the file and says what to do.
   base::Status start(std::function<void(const State&)> on_change) override;
   void stop() override;
   [[nodiscard]] State state() const override;

@@ -1,4 +1,4 @@
-// What the driver adds to its nodes: threads, and C-Raft's own disk.
+// Tests what the class Raft adds to Node: threads, and C-Raft's own disk I/O.
 #include "network/consensus/raft/raft.h"
 
 #include <fmt/format.h>

@@ -7,17 +7,18 @@
 #include "base/result.h"
 #include "network/consensus/consensus.h"
 
+// Serializes the commands and snapshots that are stored in the Raft log.
 namespace zkp::network::consensus::raft {
 
 using WorkerRecords = std::map<std::string, WorkerRecord>;
 
-// The format of log entries and snapshots: the payload's size (32 bits), the first 64 bits of its
-// SHA-256, the payload (a message of cluster.proto), and zeros up to a multiple of 8 bytes, as
-// C-Raft's log requires.
+// An entry or snapshot consists of the payload's size (32 bits), the first 64 bits of its SHA-256,
+// the payload (a message of cluster.proto), and zeros up to a multiple of 8 bytes, as C-Raft
+// requires.
 base::Bytes encode_command(const Command& command);
 base::Bytes encode_snapshot(const WorkerRecords& workers);
 
-// data_loss if the bytes are damaged; failed_precondition if a newer version wrote the command.
+// These return `data_loss` for damaged bytes, and `failed_precondition` for a newer format.
 base::Result<Command> decode_command(base::ByteView bytes);
 base::Result<WorkerRecords> decode_snapshot(base::ByteView bytes);
 

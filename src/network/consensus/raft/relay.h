@@ -8,15 +8,16 @@
 
 namespace zkp::network::consensus::raft {
 
-// Connects C-Raft with another coordinator. C-Raft only reads from and writes to libuv streams, so it
-// gets one end of a pair, and the relay moves the bytes between the other end and the peer. It stops
-// reading from one side while the other side does not take more. Belongs to the loop's thread.
+// Connects C-Raft with another coordinator. C-Raft only reads from and writes to libuv streams, so
+// it gets one end of a pair, and the relay moves the bytes between the other end and the peer. It
+// stops reading from one side while the other side cannot take more. Only the loop's thread may use
+// it.
 class Relay final : public Channel::Owner {
  public:
-  // One side has ended the connection, or the peer has sent something wrong. Must destroy the relay.
+  // This is called when a side hangs up or the peer sends bad data. It must destroy the relay.
   using OnEnd = std::function<void(Relay* relay, const base::Error& why)>;
 
-  // REQUIRES: nothing was received from the peer that belongs to C-Raft.
+  // REQUIRES: none of the bytes that the peer has sent so far are meant for C-Raft.
   Relay(std::unique_ptr<Channel> peer, Stream to_raft, OnEnd on_end)
       : peer_(std::move(peer)),
         raft_(std::make_unique<Channel>(std::move(to_raft), nullptr, *this)),
@@ -29,13 +30,13 @@ class Relay final : public Channel::Owner {
   void on_sent(Channel& to) override { (&to == peer_.get() ? raft_ : peer_)->resume(); }
   void on_end(Channel&, const base::Error& why) override { end(why); }
   void end(const base::Error& why) {
-    const OnEnd on_end = std::move(on_end_);  // outlives the relay
+    const OnEnd on_end = std::move(on_end_);  // The callback must outlive the relay.
     on_end(this, why);
   }
 
   const std::unique_ptr<Channel> peer_, raft_;
   OnEnd on_end_;
-  MessageCheck check_;  // of what the peer sends
+  MessageCheck check_;  // It validates what the peer sends.
 };
 
 }  // namespace zkp::network::consensus::raft

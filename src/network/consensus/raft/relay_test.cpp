@@ -37,7 +37,7 @@ class RelayTest : public testing::Test {
     EXPECT_EQ(uv_loop_close(&loop_), 0);
   }
 
-  // Sends `piece` again and again, until the relay takes no more. Returns the number of bytes.
+  // Sends `piece` repeatedly until the relay takes no more. Returns the number of bytes sent.
   std::size_t fill(const Stream& from, base::ByteView piece) {
     std::size_t sent = 0;
     for (int refused = 0; refused < 10 && sent < kTooMuch; uv_run(&loop_, UV_RUN_NOWAIT)) {
@@ -48,7 +48,7 @@ class RelayTest : public testing::Test {
     }
     return sent;
   }
-  // Expects the same bytes on the other side.
+  // Expects `size` bytes of repeated `piece` to arrive on the other side.
   void expect(const Stream& to, base::ByteView piece, std::size_t size) {
     std::array<std::uint8_t, 10'000> buffer;
     for (std::size_t received = 0; received < size; uv_run(&loop_, UV_RUN_NOWAIT)) {
@@ -73,7 +73,7 @@ class RelayTest : public testing::Test {
   std::optional<base::Error> ended_;
 };
 
-// A request for a vote.
+// Returns a RequestVote message.
 base::Bytes message() {
   base::Bytes bytes(56);
   bytes[0] = RAFT_REQUEST_VOTE;

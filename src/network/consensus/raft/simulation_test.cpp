@@ -1,4 +1,4 @@
-// The implementation of test_simulation.h.
+// Implements test_simulation.h for the other tests of this module.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -72,7 +72,7 @@ const char* name_of_message(int type) {
 // C-Raft queues requests that have ended. Its own I/O calls them back after each iteration of the
 // loop, with a function that the library does not export.
 void call_back_requests(::raft& raft) {
-  void** const queue = raft.legacy.requests;  // next, previous
+  void** const queue = raft.legacy.requests;  // It holds the next and the previous entry.
   while (queue[0] != queue) {
     auto** const entry = static_cast<void**>(queue[0]);
     static_cast<void**>(entry[0])[1] = entry[1];
@@ -219,7 +219,7 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
     return 0;
   };
   send = [](raft_io* io, raft_io_send* request, const raft_message* message, raft_io_send_cb done) {
-    ZKP_ASSERT(decode_address(message->server_address).ok());  // C-Raft's own io reads it, too
+    ZKP_ASSERT(decode_address(message->server_address).ok());  // C-Raft's own I/O reads it too.
     of(io).transmit(*message);
     done(request, 0);
     return 0;
@@ -263,7 +263,7 @@ void SimulatedIo::put_snapshot(unsigned trailing, const raft_snapshot& snapshot,
                               .data = copy(snapshot.bufs[0])};
   enqueue({[trailing, copied = std::move(copied)](Disk& disk) {
              disk.snapshot = copied;
-             // No trailing entries: the snapshot came from the leader and replaces the log.
+             // Without trailing entries, the snapshot came from the leader and replaces the log.
              const raft_index next = copied.index + 1;
              const raft_index first =
                  trailing == 0

@@ -20,11 +20,12 @@
 #include "network/certificates/test_certificates.h"
 #include "network/consensus/raft/raft.h"
 
+// Test support for Raft clusters that use real threads, disks and connections.
 namespace zkp::network::consensus::raft {
 
 inline const WorkerRecord kDraining{.draining = true, .quarantined = false, .reason = "asked to"};
 
-// An unused host:port, on a loopback address that only this process uses.
+// Returns an unused host:port on a loopback address that only this process uses.
 std::string free_address();
 
 // Waits for the outcome of one request.
@@ -45,14 +46,14 @@ inline std::string name_of(Encryption encryption) {
   return encryption == Encryption::tls ? "Tls" : "Plain";
 }
 
-// Coordinators in one process, with real threads, disks and connections. Nodes are numbered from 1.
-// Use a Simulation for everything that does not need those.
+// Runs coordinators in one process. Nodes are numbered from 1. Prefer a Simulation
+// (test_simulation.h) for tests that need no real threads, disks or connections.
 class TestCluster {
  public:
   explicit TestCluster(int size, Encryption encryption = Encryption::none);
   ~TestCluster();
 
-  // Takes effect at the next start().
+  // Changes to the options take effect at the next start().
   Raft::Options& options(int node) { return nodes_.at(node).options; }
   Raft& raft(int node) { return *nodes_.at(node).raft; }
   static std::string id_of(int node) { return "coordinator-" + std::to_string(node); }
@@ -72,13 +73,13 @@ class TestCluster {
   void put(const std::string& worker, const WorkerRecord& record);
   // Repeats the request on the current leader until it succeeds.
   void on_leader(const std::function<void(Raft&, Done)>& request);
-  // Waits until this holds. Checks after each change of a node's state, and every few milliseconds.
+  // Waits until `holds` is true, checking after each change of state and every few milliseconds.
   bool eventually(const std::function<bool()>& holds);
   bool eventually_agree(const std::function<bool(const Agreement&)>& holds);
-  // All states that the nodes have announced.
+  // Returns all states that the nodes have announced.
   std::vector<std::pair<int, State>> history();
   std::string describe_history();
-  // REQUIRES: Encryption::tls.
+  // REQUIRES: the cluster was made with Encryption::tls.
   certificates::Cluster& certificates() { return *certificates_; }
 
  private:

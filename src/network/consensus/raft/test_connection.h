@@ -17,7 +17,7 @@
 
 namespace zkp::network::consensus::raft {
 
-// A TCP connection to a coordinator's Raft port.
+// A raw TCP connection to a coordinator's Raft port, for tests.
 class RawConnection {
  public:
   explicit RawConnection(const std::string& address) : socket_(::socket(AF_INET, SOCK_STREAM, 0)) {
@@ -59,7 +59,7 @@ class RawConnection {
   int socket_;
 };
 
-// Of a coordinator that is not a member.
+// Returns a valid Hello from a coordinator that is not a member.
 inline Hello good_hello(const std::string& to) {
   return {.cluster_id = "zkp",
           .wanted_id = to,

@@ -18,9 +18,9 @@ namespace zkp::network::consensus::raft {
 
 class SimulatedIo;
 
-// A cluster in one thread, with virtual time and a simulated network and disk. Nodes are known by
-// their numbers, from 1. The seed decides the order of simultaneous events, latencies, lost
-// messages and C-Raft's timeouts, so the same seed and calls give the same trace().
+// Runs a Raft cluster for tests in one thread, with virtual time and a simulated network and disk.
+// Nodes are known by their numbers, from 1. The seed decides the order of simultaneous events,
+// latencies, lost messages and C-Raft's timeouts, so the same seed and calls give the same trace().
 //
 // After each event, the simulation checks that no term has two leaders, and that a new leader has
 // all records that were acknowledged before.
@@ -32,7 +32,7 @@ class Simulation {
   explicit Simulation(int size, std::uint64_t seed = 1);
   ~Simulation();
 
-  // Takes effect at the next start().
+  // Changes to the options take effect at the next start().
   Raft::Options& options(int node) { return machines_.at(node).options; }
   [[nodiscard]] State state(int node) const;
   [[nodiscard]] std::shared_ptr<const Agreement> agreement(int node) const;
@@ -50,14 +50,13 @@ class Simulation {
   void wipe_disk(int node);
   // A broken disk refuses to write the term and the vote.
   void break_disk(int node, bool broken = true) { machines_.at(node).disk.broken = broken; }
-  // Loses all messages between two nodes, or between one and all others, until they are connected
-  // again.
+  // These drop all messages between two nodes, or between one and all others, until undone.
   void disconnect(int node, int other, bool disconnected = true);
   void isolate(int node, bool isolated = true);
   void lose_messages(unsigned percent) { loss_percent_ = percent; }
 
   void run_for(Duration duration);
-  // Returns false if this does not hold within 60 s of virtual time.
+  // Returns false if the condition does not hold within 60 s of virtual time.
   bool run_until(const std::function<bool()>& holds);
   // Sends the request to this node, and runs until it has ended.
   base::Status ask(int node, const Request& request);
@@ -65,7 +64,7 @@ class Simulation {
   void on_leader(const Request& request);
   // Sets a worker's record, or removes it.
   void put(const std::string& worker, const std::optional<WorkerRecord>& record);
-  // Proposes this to each node that believes that it leads, without waiting.
+  // Proposes the command to each node that believes that it leads, without waiting.
   void propose_to_leaders(const Command& command);
 
   // Runs until all running nodes know the same leader.
@@ -92,12 +91,12 @@ class Simulation {
     raft_term term;
     base::Bytes configuration, data;
   };
-  // What survives a kill.
+  // The state that survives a kill.
   struct Disk {
     bool broken = false;
     raft_term term = 0;
     raft_id vote = 0;
-    raft_index first_index = 1;  // of the log
+    raft_index first_index = 1;  // This is the index of log[0].
     std::vector<LogEntry> log;
     std::optional<Snapshot> snapshot;
   };
@@ -120,13 +119,14 @@ class Simulation {
 
   base::SeededRandom random_;
   std::uint64_t now_ms_ = 0, events_made_ = 0, processes_made_ = 0;
-  // By time, then in random order.
+  // The events are ordered by time, and then randomly.
   std::map<std::tuple<std::uint64_t, std::uint64_t, std::uint64_t>, std::function<void()>> events_;
-  std::map<std::pair<int, int>, std::uint64_t> last_delivery_;  // in ms, by sender and receiver
-  std::set<std::pair<int, int>> disconnected_;                  // senders and receivers
+  // The time in ms of the last delivery, by sender and receiver.
+  std::map<std::pair<int, int>, std::uint64_t> last_delivery_;
+  std::set<std::pair<int, int>> disconnected_;  // Each pair is a sender and a receiver.
   unsigned loss_percent_ = 0;
   std::map<int, Machine> machines_;
-  std::map<std::uint64_t, int> leaders_;  // by term
+  std::map<std::uint64_t, int> leaders_;  // The key is the term.
   Records acknowledged_;
   std::vector<std::string> trace_;
 };

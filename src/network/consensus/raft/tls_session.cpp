@@ -9,7 +9,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// A peer that never reads could ask for answers without end, with KeyUpdate messages.
+// Without a limit, a peer that never reads could pile up replies by sending KeyUpdate messages.
 constexpr std::size_t kMaxOutputBytes = 256UL * 1024;
 
 Error denied(std::string why) { return {ErrorCode::permission_denied, std::move(why)}; }
@@ -22,7 +22,7 @@ TlsSession::TlsSession(std::shared_ptr<const certificates::Credentials> own, Sid
   BIO* const output = BIO_new(BIO_s_mem());
   ZKP_ASSERT(session_ != nullptr && input != nullptr && output != nullptr);
   SSL_set_bio(session_.get(), input, output);
-  SSL_set_mode(session_.get(), SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);  // unsent_ can grow
+  SSL_set_mode(session_.get(), SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);  // unsent_ can be reallocated.
   if (side == Side::dialing) {
     SSL_set_connect_state(session_.get());
   } else {
@@ -61,7 +61,7 @@ Error TlsSession::failure() const {
 }
 
 base::Result<base::Bytes> TlsSession::receive(base::ByteView bytes) {
-  // The type of a record comes first: RFC 8446, section 5.1.
+  // A record begins with its type (RFC 8446, section 5.1).
   if (!std::exchange(has_received_, true) && bytes.front() != SSL3_RT_HANDSHAKE &&
       bytes.front() != SSL3_RT_ALERT) {
     return denied("the peer does not use TLS");
@@ -96,7 +96,7 @@ base::Bytes TlsSession::output() {
   if (!peer_id_.empty() && !unsent_.empty()) {
     ERR_clear_error();
     std::size_t size = 0;
-    // It fails while OpenSSL waits for the rest of a message from the peer.
+    // The write fails while OpenSSL waits for the rest of a message from the peer.
     if (SSL_write_ex(session_.get(), unsent_.data(), unsent_.size(), &size) == 1) unsent_.clear();
   }
   BIO* const output = SSL_get_wbio(session_.get());

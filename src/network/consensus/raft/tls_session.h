@@ -11,24 +11,24 @@ namespace zkp::network::consensus::raft {
 
 enum class Side { dialing, accepting };
 
-// One side of a TLS 1.3 connection between coordinators, in memory: the caller moves the bytes. Both
-// sides need a coordinator's certificate from the cluster's CA.
+// One side of a TLS 1.3 connection between coordinators, in memory: the caller moves the bytes.
+// Both sides need a coordinator's certificate from the cluster's CA.
 class TlsSession {
  public:
   TlsSession(std::shared_ptr<const certificates::Credentials> own, Side side);
 
-  // Takes bytes from the peer, and returns their content. After an error, the connection must end,
-  // but output() can still tell the peer the reason. permission_denied if one side does not accept
-  // the other. REQUIRES: `bytes` is not empty.
+  // Takes bytes from the peer, and returns the plaintext. After an error, the connection must end,
+  // but output() can still tell the peer the reason. The error is `permission_denied` if one side
+  // does not accept the other. REQUIRES: `bytes` is not empty.
   base::Result<base::Bytes> receive(base::ByteView bytes);
-  // Encrypts this as soon as the handshake allows it.
+  // Queues bytes, which are encrypted as soon as the handshake allows it.
   void send(base::ByteView bytes) { unsent_.insert(unsent_.end(), bytes.begin(), bytes.end()); }
-  // Takes the bytes for the peer. Call this at the beginning, and after receive() and send().
+  // Returns the bytes to send to the peer. Call this at the start, and after receive() and send().
   base::Bytes output();
 
-  // send() was called, and the bytes were not in output() yet.
+  // Returns whether bytes from send() have yet to appear in output().
   [[nodiscard]] bool has_unsent() const { return !unsent_.empty(); }
-  // Empty until the handshake is complete.
+  // Returns an empty string until the handshake is complete.
   [[nodiscard]] const std::string& peer_id() const { return peer_id_; }
 
  private:

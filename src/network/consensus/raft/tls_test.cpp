@@ -1,4 +1,4 @@
-// Coordinators with certificates: who may connect, and what the log says about the others.
+// Tests which peers may connect to coordinators with certificates, and how rejections are logged.
 #include <atomic>
 #include <thread>
 
@@ -21,7 +21,7 @@ using testing::HasSubstr;
 
 constexpr auto kCoordinator = certificates::Role::coordinator;
 
-// What all threads log until the destructor.
+// Captures what all threads log while it exists.
 class LogCapture {
  public:
   LogCapture() { spdlog::set_default_logger(std::make_shared<spdlog::logger>("test", lines_)); }
@@ -44,7 +44,7 @@ class LogCapture {
   const std::shared_ptr<spdlog::logger> previous_ = spdlog::default_logger();
 };
 
-// The files of a node, also if they are not valid. The other side must be of the CA in `ca`.
+// Loads a node's files even if they are invalid. The peer must be signed by the CA in `ca`.
 std::shared_ptr<const Credentials> unchecked(const path& node, const path& ca) {
   auto credentials = std::make_shared<Credentials>();
   credentials->tls = std::shared_ptr<SSL_CTX>(SSL_CTX_new(TLS_method()), SSL_CTX_free);
@@ -57,7 +57,7 @@ std::shared_ptr<const Credentials> unchecked(const path& node, const path& ca) {
   return credentials;
 }
 
-// A client of a Raft port.
+// A TLS client for a coordinator's Raft port.
 class TlsConnection {
  public:
   TlsConnection(const std::string& address, std::shared_ptr<const Credentials> own)
@@ -86,7 +86,7 @@ class TlsConnection {
 
 class Tls : public testing::Test {
  protected:
-  // Says hello to the first coordinator, and returns the answer.
+  // Sends a Hello to the first coordinator, and returns the answer.
   base::Result<base::Bytes> greet(std::shared_ptr<const Credentials> own, const Hello& hello) {
     TlsConnection connection(cluster_.member(1).raft_address, std::move(own));
     connection.send(encode_hello(hello));
@@ -162,7 +162,7 @@ TEST_F(Tls, ACoordinatorCannotSpeakForAnother) {
   logs("has the certificate of coordinator-7, but says that it is coordinator-8");
 }
 
-// OpenSSL's own client sees what we promise.
+// OpenSSL's own client serves as an independent check.
 TEST_F(Tls, OpenSslConnectsWithTls13Only) {
   cluster_.start_all();
   const path node = cluster_.certificates().issue({kCoordinator, "coordinator-7"});
@@ -223,11 +223,11 @@ TEST_F(Tls, AnUnfinishedHandshakeIsClosedInTime) {
                              cluster_.certificates().folder());
   const RawConnection connection(cluster_.member(1).raft_address);
   connection.send(TlsSession(own, Side::dialing).output());
-  (void)connection.receive();  // until the coordinator closes the connection
+  (void)connection.receive();  // This returns when the coordinator closes the connection.
   logs("the handshake takes too long");
 }
 
-// Each KeyUpdate of the client asks for one of the server (RFC 8446, section 4.6.3).
+// Each KeyUpdate of the client asks for a KeyUpdate from the server (RFC 8446, section 4.6.3).
 TEST_F(Tls, AClientThatOnlyAsksForAnswersIsRejected) {
   const auto own = unchecked(cluster_.certificates().issue({kCoordinator, "coordinator-7"}),
                              cluster_.certificates().folder());
@@ -258,7 +258,7 @@ TEST_F(Tls, AClientThatOnlyAsksForAnswersIsRejected) {
 
 class TlsCluster : public testing::Test {
  protected:
-  // Whether a node has this reason for a rejection, for its log and for the gateways.
+  // Returns whether any node has recorded a rejection with this reason.
   static bool is_rejected(TestCluster& cluster, const std::string& reason) {
     for (int node = 1; node <= 3; ++node) {
       for (const std::string& one : cluster.options(node).rejections->latest()) {
@@ -267,7 +267,7 @@ class TlsCluster : public testing::Test {
     }
     return false;
   }
-  // The first two nodes agree without the third one, and connections are rejected for these reasons.
+  // Expects that two nodes agree without the third, whose connections are rejected for `reasons`.
   void expect_outsider(TestCluster& cluster, const std::vector<std::string>& reasons) {
     cluster.start_all();
     cluster.put("worker-1", kDraining);
@@ -308,8 +308,8 @@ TEST_F(TlsCluster, AMemberWithoutCertificatesStaysOutside) {
                             "the peer uses TLS, but this coordinator has no certificates"});
 }
 
-// The steps of replacing a CA: first all nodes trust both, then they get certificates from the new
-// one, then they trust only that. Each step is a change of files.
+// A CA is replaced in three steps: all nodes trust both CAs, then they get certificates from the
+// new one, and then they trust only the new one. Each step only changes files.
 TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
   TestCluster cluster(3, Encryption::tls);
   const auto all_have = [&](const std::string& worker) {
@@ -318,7 +318,7 @@ TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
   };
   cluster.start_all();
   cluster.put("first", kDraining);
-  ASSERT_TRUE(all_have("first"));  // so all nodes have used their first certificates
+  ASSERT_TRUE(all_have("first"));  // Now all nodes have used their first certificates.
   std::atomic<bool> stop = false;
   std::atomic<int> written = 0;
   std::thread traffic([&] {
@@ -338,8 +338,8 @@ TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
   for (int node = 1; node <= 3; ++node) write(folder(node) / certificates::kCaFile, both);
   for (int node = 1; node <= 3; ++node) {
     const path fresh = next.issue({kCoordinator, TestCluster::id_of(node)});
-    // The key and the certificate of a running node do not match for a moment. It then continues
-    // with the previous ones.
+    // The key and the certificate of a running node do not match for a moment. The node then
+    // continues with the previous ones.
     write(folder(node) / certificates::kKeyFile, read(fresh / certificates::kKeyFile));
     write(folder(node) / certificates::kCertificateFile,
           read(fresh / certificates::kCertificateFile));

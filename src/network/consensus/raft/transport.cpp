@@ -15,7 +15,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr int kBacklog = 64;
-// The most clients with an unfinished handshake.
+// At most this many clients may have an unfinished handshake.
 constexpr std::ptrdiff_t kMaxUnknownClients = 64;
 
 bool is_unsupported(int failure) {
@@ -101,14 +101,14 @@ void Transport::on_connection(uv_stream_t* listener) {
 }
 
 // Makes room for another client. A coordinator needs only milliseconds for its handshake, so the
-// oldest client is none.
+// oldest client is unlikely to be a coordinator.
 void Transport::close_oldest_client() {
   const auto is_unknown = [](const auto& handshake) { return handshake->awaits_client(); };
   if (std::ranges::count_if(handshakes_, is_unknown) < kMaxUnknownClients) return;
   (*std::ranges::find_if(handshakes_, is_unknown))->cancel();
 }
 
-// Returns C-Raft's end, or null if the system refuses it.
+// Returns C-Raft's end of a new relay, or null if the system cannot create the socket pair.
 uv_stream_t* Transport::start_relay(std::unique_ptr<Channel> channel, const std::string& peer_id) {
   auto pair = make_stream_pair(*context_.loop);
   if (!pair) {

@@ -11,8 +11,8 @@
 namespace zkp::network::consensus::raft {
 
 // Creates connections for C-Raft. Each begins with a Handshake, and then a Relay connects it with
-// C-Raft, which uses it in one direction. Belongs to the loop's thread. Must outlive the loop's last
-// run.
+// C-Raft, which uses it in one direction. Only the loop's thread may use it. It must outlive the
+// loop's last run.
 class Transport {
  public:
   explicit Transport(HandshakeContext context);
@@ -21,7 +21,7 @@ class Transport {
 
   // Listens on all addresses of host:port. Connections are rejected until Raft has started.
   base::Status listen(const std::string& address);
-  // For raft_uv_init(). C-Raft calls close() through it.
+  // Returns the interface for raft_uv_init(), through which C-Raft also calls close().
   raft_uv_transport* for_raft() { return &interface_; }
   // Closes the listeners and all connections. Then calls `closed`, unless it is null.
   void close(std::function<void()> closed);

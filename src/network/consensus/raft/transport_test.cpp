@@ -22,7 +22,7 @@ TEST(Transport, AnswersAGoodHello) {
   TestCluster cluster(1);
   cluster.start_all();
   const RawConnection connection(cluster.member(1).raft_address);
-  // One byte at a time, as a slow network could deliver it.
+  // The Hello is sent one byte at a time, as a slow network could deliver it.
   for (const std::uint8_t& byte : encode_hello(good_hello("coordinator-1"))) {
     connection.send({&byte, 1});
   }
@@ -139,7 +139,7 @@ TEST(Transport, RefusesAPortThatIsTaken) {
   cluster.put("worker-1", kDraining);
 }
 
-// A port of the loopback address that the kernel gives to no other socket while this lives.
+// A port of the loopback address that the kernel gives to no other socket while this object exists.
 // A node can still listen there, since both sockets have SO_REUSEADDR.
 class ReservedPort {
  public:
@@ -158,7 +158,7 @@ class ReservedPort {
       number_ = ntohs(reinterpret_cast<sockaddr_in*>(&address)->sin_port);
     }
   }
-  // False if the machine does not support the family.
+  // Returns false if the machine does not support the family.
   explicit operator bool() const { return number_ != 0; }
   [[nodiscard]] std::string at(const std::string& host) const {
     return host + ":" + std::to_string(number_);
@@ -214,8 +214,8 @@ TEST_P(Connections, GoToTheAddressesOfPeers) {
   }));
 }
 
-// The kernel drops each SYN for a listener whose queue is full. Without a limit for the connection, the
-// attempt would last as long as the whole handshake may.
+// The kernel drops each SYN for a listener whose queue is full. Without a limit for the connection,
+// the attempt would last as long as the whole handshake may.
 TEST(Transport, GivesUpAConnectionThatIsNeverAnswered) {
   const base::Descriptor listener(::socket(AF_INET, SOCK_STREAM, 0));
   sockaddr_in place{.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};

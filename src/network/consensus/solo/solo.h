@@ -10,15 +10,15 @@
 
 namespace zkp::network::consensus {
 
-// A cluster of one node. It leads from start() on, in a constant term. The store distinguishes
-// processes by their terms, so each process must use a higher term than the previous one. Workers'
-// records are kept in memory only. Members cannot be added.
+// Implements Consensus for a cluster of one node, which becomes the leader in start() and keeps one
+// term. The store distinguishes processes by their terms, so each process must use a higher term
+// than the previous one. Workers' records are kept in memory only. Members cannot be added.
 class Solo final : public Consensus {
  public:
   struct Options {
     std::string node_id;
-    std::string address;     // for workers
-    std::uint64_t term = 1;  // at least 1
+    std::string address;     // Workers connect to it.
+    std::uint64_t term = 1;  // It must be at least 1.
   };
   explicit Solo(const Options& options);
   ~Solo() override;
