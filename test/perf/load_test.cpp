@@ -90,7 +90,7 @@ TEST(Load, CountsRefusals) {
   EXPECT_FALSE(all_went_well(result, options));
 }
 
-TEST(Load, CountsWhatCouldNotConnect) {
+TEST(Load, CountsFailedConnections) {
   const auto bodies = Bodies::open({});
   const LoadOptions options{.connections = 1, .max_requests = 2};
   const auto result = run_load(options, {"127.0.0.1", "1"}, *bodies);

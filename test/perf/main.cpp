@@ -85,8 +85,8 @@ int main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : kUsage;
   }
-  const auto well = run(settings);
-  if (well.ok()) return *well ? 0 : kFailed;
-  fmt::print(stderr, "zkp-load: {}\n", well.error().message);
-  return well.error().code == zkp::base::ErrorCode::invalid_argument ? kUsage : kFailed;
+  const auto outcome = run(settings);
+  if (outcome.ok()) return *outcome ? 0 : kFailed;
+  fmt::print(stderr, "zkp-load: {}\n", outcome.error().message);
+  return outcome.error().code == zkp::base::ErrorCode::invalid_argument ? kUsage : kFailed;
 }

@@ -12,7 +12,7 @@ TEST(Percentiles, AreZeroWithoutValues) {
   EXPECT_EQ(percentiles_of({}).max, 0);
 }
 
-TEST(Percentiles, OfOneValueAreThatValue) {
+TEST(Percentiles, EqualTheOnlyValue) {
   const Percentiles one = percentiles_of({7});
   EXPECT_EQ(one.p50, 7);
   EXPECT_EQ(one.p999, 7);

@@ -30,7 +30,7 @@ std::string error_of(const path& folder) {
   return credentials.ok() ? "" : credentials.error().message;
 }
 
-TEST_F(Certificates, OpenSslAcceptsThemForWhatTheRoleMayDo) {
+TEST_F(Certificates, OpenSslAcceptsEachCertificateForItsRole) {
   for (const Identity& identity : {kCoordinator, kGateway, kWorker, kOperator}) {
     SCOPED_TRACE(to_uri(identity));
     const path node = cluster_.issue(identity);
@@ -89,27 +89,27 @@ TEST_F(Certificates, NothingIsOverwritten) {
 TEST_F(Certificates, ErrorsSayWhichFileIsWrongAndWhy) {
   const path node = cluster_.issue(kWorker);
   EXPECT_EQ(error_of(node), "");
-  const auto with = [&](const char* name, const path& from) {
+  const auto error_with = [&](const char* name, const path& from) {
     const path changed = temporary_.path() / "changed";
     std::filesystem::remove_all(changed);
     std::filesystem::copy(node, changed);
     std::filesystem::copy(from, changed / name, std::filesystem::copy_options::overwrite_existing);
     return error_of(changed);
   };
-  EXPECT_THAT(with(kCaFile, other_.folder() / kCaFile),
+  EXPECT_THAT(error_with(kCaFile, other_.folder() / kCaFile),
               HasSubstr("node.crt: the certificate was not signed by the CA of this cluster"));
-  EXPECT_THAT(with(kKeyFile, cluster_.issue(kGateway) / kKeyFile),
+  EXPECT_THAT(error_with(kKeyFile, cluster_.issue(kGateway) / kKeyFile),
               HasSubstr("node.key: want the key of node.crt, got another key"));
-  EXPECT_THAT(with(kCertificateFile, node / kKeyFile),
+  EXPECT_THAT(error_with(kCertificateFile, node / kKeyFile),
               HasSubstr("node.crt: want a certificate in PEM format"));
-  EXPECT_THAT(with(kKeyFile, node / kCertificateFile), HasSubstr("node.key: "));
+  EXPECT_THAT(error_with(kKeyFile, node / kCertificateFile), HasSubstr("node.key: "));
   EXPECT_THAT(error_of(cluster_.issue(kWorker, std::chrono::days(-1))),
               HasSubstr("node.crt: the certificate has expired"));
   EXPECT_THAT(error_of(temporary_.path() / "none"), HasSubstr("ca.crt: cannot open"));
 }
 
 // Returns TLS settings that present the certificate in a folder, and accept any peer.
-std::shared_ptr<SSL_CTX> careless(const path& folder) {
+std::shared_ptr<SSL_CTX> unverified_tls(const path& folder) {
   std::shared_ptr<SSL_CTX> tls(SSL_CTX_new(TLS_method()), SSL_CTX_free);
   SSL_CTX_use_certificate_file(tls.get(), (folder / kCertificateFile).c_str(), SSL_FILETYPE_PEM);
   SSL_CTX_use_PrivateKey_file(tls.get(), (folder / kKeyFile).c_str(), SSL_FILETYPE_PEM);
@@ -162,7 +162,7 @@ TEST_F(Certificates, BothSidesOfAConnectionKnowWhoTheOtherIs) {
 TEST_F(Certificates, AServerRejectsWrongClientsAndSaysWhy) {
   const auto server = read_credentials(cluster_.issue(kCoordinator)).value();
   const auto rejected = [&](const path& client, const std::string& why) {
-    const auto tls = careless(client);
+    const auto tls = unverified_tls(client);
     const Connection connection(*tls, *server.tls);
     EXPECT_FALSE(connection.connected());
     EXPECT_THAT(reason(peer_of(*connection.server)), HasSubstr(why));
@@ -181,7 +181,7 @@ TEST_F(Certificates, AServerRejectsWrongClientsAndSaysWhy) {
 TEST_F(Certificates, AClientConnectsOnlyToCoordinatorsOfItsCluster) {
   const auto client = read_credentials(cluster_.issue(kWorker)).value();
   const auto rejected = [&](const path& server, const std::string& why) {
-    const auto tls = careless(server);
+    const auto tls = unverified_tls(server);
     const Connection connection(*client.tls, *tls);
     EXPECT_FALSE(connection.connected());
     EXPECT_THAT(reason(peer_of(*connection.client)), HasSubstr(why));
@@ -193,7 +193,7 @@ TEST_F(Certificates, AClientConnectsOnlyToCoordinatorsOfItsCluster) {
 
 TEST_F(Certificates, OlderVersionsOfTlsAreRejected) {
   const auto server = read_credentials(cluster_.issue(kCoordinator)).value();
-  const auto client = careless(cluster_.issue(kWorker));
+  const auto client = unverified_tls(cluster_.issue(kWorker));
   EXPECT_TRUE(Connection(*client, *server.tls).connected());
   SSL_CTX_set_max_proto_version(client.get(), TLS1_2_VERSION);
   EXPECT_FALSE(Connection(*client, *server.tls).connected());

@@ -8,13 +8,13 @@ namespace {
 constexpr std::chrono::seconds kPeriod{10};
 constexpr int kMaxInPeriod = 10;
 constexpr std::size_t kMaxKept = 10;
-constexpr std::chrono::minutes kKept{5};
+constexpr std::chrono::minutes kRetention{5};
 
 }  // namespace
 
 void RejectionLog::add(std::string_view reason, Clock::time_point now) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(latest_, [&](const Rejection& one) { return one.reason == reason; });
+  std::erase_if(latest_, [&](const Rejection& rejection) { return rejection.reason == reason; });
   if (latest_.size() == kMaxKept) latest_.pop_back();
   latest_.insert(latest_.begin(), {std::string(reason), now});
   if (now - since_ >= kPeriod) {
@@ -33,8 +33,8 @@ void RejectionLog::add(std::string_view reason, Clock::time_point now) {
 std::vector<std::string> RejectionLog::latest(Clock::time_point now) {
   const std::lock_guard lock(mutex_);
   std::vector<std::string> reasons;
-  for (const Rejection& one : latest_) {
-    if (now - one.at <= kKept) reasons.push_back(one.reason);
+  for (const Rejection& rejection : latest_) {
+    if (now - rejection.at <= kRetention) reasons.push_back(rejection.reason);
   }
   return reasons;
 }

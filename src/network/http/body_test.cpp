@@ -106,20 +106,20 @@ class BodyTest : public testing::Test {
   static Task<base::Result<Response>> list_parts(const Request& request, BodySource& body) {
     auto reader = MultipartReader::open(request, body);
     if (!reader.ok()) co_return reader.error();
-    std::string story;
+    std::string transcript;
     while (true) {
       const auto event = co_await reader->next();
       if (!event.ok()) co_return event.error();
       if (std::holds_alternative<MultipartReader::End>(*event)) break;
       if (const auto* part = std::get_if<MultipartParser::PartBegin>(&*event)) {
-        story += part->name + "=";
+        transcript += part->name + "=";
       } else if (const auto* data = std::get_if<MultipartParser::Data>(&*event)) {
-        story += data->bytes;
+        transcript += data->bytes;
       } else {
-        story += ";";
+        transcript += ";";
       }
     }
-    co_return Response{.body = story};
+    co_return Response{.body = transcript};
   }
 
   void start() {
@@ -272,7 +272,7 @@ TEST_F(BodyTest, GivesMoreTimeForMoreBytes) {
   EXPECT_EQ(client.read().body, std::to_string(4 * kPiece));
 }
 
-TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
+TEST_F(BodyTest, DisconnectsAClientBelowTheMinimumRate) {
   options_.body_timeout = 200ms;
   options_.min_bytes_per_second = 64 * kPiece;
   start();
@@ -293,7 +293,7 @@ TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
   EXPECT_EQ(failed.get(), base::ErrorCode::deadline_exceeded);
 }
 
-TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
+TEST_F(BodyTest, RespectsTheMemoryLimit) {
   options_.max_body_bytes = 2 * kPiece;
   options_.max_memory_bytes = 3 * kPiece;
   std::promise<void> is_held;
@@ -335,7 +335,7 @@ TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
 
 TEST(Budget, KeepsTheLastEighthForOtherOwners) {
   Budget budget(80);
-  Budget::Share first(budget), second(budget), other(budget);
+  Budget::Reservation first(budget), second(budget), other(budget);
   first.set_owner("a");
   second.set_owner("a");
   other.set_owner("b");
@@ -369,7 +369,7 @@ TEST_F(BodyTest, CutsOffAClientThatIsTooSlow) {
   EXPECT_EQ(failed_.get_future().get(), base::ErrorCode::deadline_exceeded);
 }
 
-TEST_F(BodyTest, TellsTheHandlerThatTheClientBrokeOff) {
+TEST_F(BodyTest, TellsTheHandlerThatTheClientDisconnected) {
   start();
   {
     auto client = this->client();
@@ -410,7 +410,7 @@ TEST_F(BodyTest, FinishesAStreamedRequestWhenItStops) {
   stopped.get();
 }
 
-TEST_F(BodyTest, IsTakenApartWhileItComesIn) {
+TEST_F(BodyTest, ParsesMultipartWhileItArrives) {
   start();
   auto client = this->client();
   const std::string type = "Content-Type: multipart/form-data; boundary=B\r\n";

@@ -17,12 +17,12 @@ class Budget {
 
   // The amount that one request or connection has reserved, which the destructor releases. It is
   // not thread-safe. REQUIRES: the budget outlives it.
-  class Share {
+  class Reservation {
    public:
-    explicit Share(Budget& budget) : budget_(budget) {}
-    ~Share() { release(); }
-    Share(const Share&) = delete;
-    Share& operator=(const Share&) = delete;
+    explicit Reservation(Budget& budget) : budget_(budget) {}
+    ~Reservation() { release(); }
+    Reservation(const Reservation&) = delete;
+    Reservation& operator=(const Reservation&) = delete;
 
     // REQUIRES: nothing is reserved.
     void set_owner(std::string owner) { owner_ = std::move(owner); }

@@ -163,7 +163,7 @@ void log_exchange(base::LogLevel level, const Exchange& exchange, const Request&
 }  // namespace
 
 // What is needed to send and log a response, besides its content.
-struct Connection::Terms {
+struct Connection::ResponseInfo {
   std::string request_id;
   std::string_view route;  // This is the pattern, or empty if none matched.
   unsigned version = 11;
@@ -193,7 +193,7 @@ Task<void> Connection::serve() {
     co_await stream_.end();
   }
   // The server may accept the next connection before this object is destroyed.
-  place_.release();
+  reservation_.release();
   error_code ignored;
   stream_.socket().shutdown(asio::ip::tcp::socket::shutdown_both, ignored);
   stream_.close();
@@ -231,13 +231,13 @@ Task<bool> Connection::serve_one() {
   parser.header_limit(context_.options.max_header_bytes);
   parser.body_limit(boost::none);  // RequestBody applies the route's limit.
   const auto [error, size] = co_await wire::async_read_header(stream_, buffer_, parser, kNoThrow);
-  Terms terms{.request_id = request_id_of(parser.get(), context_.random)};
-  auto response = error ? problem_of_read(error, context_.options, terms.request_id)
-                        : problem_of_header(parser.get(), terms.request_id);
-  if (!error && !response) co_return co_await serve(parser, terms);
+  ResponseInfo info{.request_id = request_id_of(parser.get(), context_.random)};
+  auto response = error ? problem_of_read(error, context_.options, info.request_id)
+                        : problem_of_header(parser.get(), info.request_id);
+  if (!error && !response) co_return co_await serve(parser, info);
 
   if (response) {
-    co_await send(*std::move(response), terms);
+    co_await send(*std::move(response), info);
     serving_ = false;
     co_await drain();
   }
@@ -245,25 +245,25 @@ Task<bool> Connection::serve_one() {
 }
 
 // Serves the request whose header the parser has read.
-Task<bool> Connection::serve(RequestParser& parser, Terms& terms) {
+Task<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   const auto& message = parser.get();
-  terms.version = message.version();
-  terms.head = message.method() == wire::verb::head;
+  info.version = message.version();
+  info.head = message.method() == wire::verb::head;
 
   const auto began = std::chrono::steady_clock::now();
-  Request request = request_of(message, terms.request_id, context_.random);
+  Request request = request_of(message, info.request_id, context_.random);
   const auto& options = context_.options;
   RequestBody body(stream_, buffer_, parser, context_.memory,
                    {options.max_body_bytes, options.body_timeout, options.min_bytes_per_second});
-  Response response = co_await respond(request, message.target(), body, terms);
+  Response response = co_await respond(request, message.target(), body, info);
   options.sites.add_headers(request, response);
   body.release();
-  Exchange exchange{.method = request.method, .route = terms.route};
+  Exchange exchange{.method = request.method, .route = info.route};
   const auto time_passed = [began] {
     return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() -
                                                                  began);
   };
-  if (body.deserted()) {
+  if (body.is_client_gone()) {
     exchange.duration = time_passed();
     log_exchange(level_of(exchange, ""), exchange, request, "");
     co_return false;
@@ -273,22 +273,22 @@ Task<bool> Connection::serve(RequestParser& parser, Terms& terms) {
   const base::LogLevel level =
       response.is_logged ? base::LogLevel::debug : level_of(exchange, error);
   const bool is_reusable = body.finished() || body.worth_finishing();
-  terms.keep_alive =
+  info.keep_alive =
       message.keep_alive() && is_reusable && !only_probes_ && !closing_ && !context_.stopping;
-  const bool sent = co_await send(std::move(response), terms);
+  const bool sent = co_await send(std::move(response), info);
   exchange.duration = time_passed();
   serving_ = false;
 
   log_exchange(level, exchange, request, error);
   if (options.on_exchange) options.on_exchange(exchange);
-  if (sent && terms.keep_alive) co_return co_await body.skip();
+  if (sent && info.keep_alive) co_return co_await body.skip();
   if (!body.finished()) co_await drain();
   co_return false;
 }
 
 // Finds and calls the handler. Errors become problem+json responses.
 Task<Response> Connection::respond(Request& request, std::string_view target, RequestBody& body,
-                                   Terms& terms) {
+                                   ResponseInfo& info) {
   const std::size_t mark = target.find('?');
   request.path = target.substr(0, mark);
   auto query = parse_query(mark == std::string_view::npos ? "" : target.substr(mark + 1));
@@ -315,7 +315,7 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
     response.headers.emplace_back("Allow", found->allow);
     co_return response;
   }
-  terms.route = found->route->pattern;
+  info.route = found->route->pattern;
   request.parameters = std::move(found->parameters);
 
   // Our code does not throw, but libraries may, for example std::bad_alloc.
@@ -325,7 +325,8 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
       auto refusal = co_await context_.options.admit(request, *found->route);
       if (refusal) co_return *std::move(refusal);
     }
-    if (!found->route->is_probe && !take_place(request.owner)) co_return overloaded(request);
+    if (!found->route->is_probe && !reserve_connection(request.owner))
+      co_return overloaded(request);
     body.set_owner(request.owner);
     auto response = co_await handle(*found->route, request, body);
     co_return response.ok() ? *std::move(response)
@@ -338,10 +339,10 @@ Task<Response> Connection::respond(Request& request, std::string_view target, Re
 
 // Reserves one connection in the owner's quota, which is kept while the connection is idle. If the
 // quota is used up, the connection ends after the response.
-bool Connection::take_place(const std::string& owner) {
-  place_.release();
-  place_.set_owner(owner);
-  if (place_.grow(1)) return true;
+bool Connection::reserve_connection(const std::string& owner) {
+  reservation_.release();
+  reservation_.set_owner(owner);
+  if (reservation_.grow(1)) return true;
   closing_ = true;
   return false;
 }
@@ -354,25 +355,25 @@ Task<base::Result<Response>> Connection::handle(const Router::Route& route, Requ
   if (auto accepted = body.limit(max_bytes); !accepted.ok()) co_return accepted.error();
   if (route.streamed) co_return co_await route.streamed(request, body);
 
-  const auto whole = co_await read_whole(body, max_bytes);
-  if (!whole.ok()) co_return whole.error();
-  request.body = base::as_text(whole->reveal());
+  const auto buffer = co_await read_whole(body, max_bytes);
+  if (!buffer.ok()) co_return buffer.error();
+  request.body = base::as_text(buffer->reveal());
   co_return co_await route.handler(request);
 }
 
-Task<bool> Connection::send(Response response, const Terms& terms) {
+Task<bool> Connection::send(Response response, const ResponseInfo& info) {
   wire::response<wire::empty_body> message{wire::int_to_status(unsigned(response.status)),
-                                           terms.version};
+                                           info.version};
   message.set(wire::field::date,
               fmt::format("{:%a, %d %b %Y %H:%M:%S} GMT", fmt::gmtime(std::time(nullptr))));
-  message.set("X-Request-Id", terms.request_id);
+  message.set("X-Request-Id", info.request_id);
   message.set("X-Content-Type-Options", "nosniff");
   message.set(wire::field::cache_control, "no-store");
   message.set(wire::field::content_type, response.content_type);
   for (const auto& [name, value] : response.headers) message.set(name, value);
 
-  const bool chunked = response.stream && terms.version >= 11;
-  message.keep_alive(terms.keep_alive && (!response.stream || chunked));
+  const bool chunked = response.stream && info.version >= 11;
+  message.keep_alive(info.keep_alive && (!response.stream || chunked));
   if (response.stream) {
     message.chunked(chunked);
   } else if (response.status != 304) {  // A 304 would need the length of the cached copy.
@@ -382,10 +383,10 @@ Task<bool> Connection::send(Response response, const Terms& terms) {
   stream_.expires_after(context_.options.write_timeout);
   wire::fields::writer fields(message, message.version(), message.result_int());
   const std::string header = beast::buffers_to_string(fields.get());
-  const bool header_only = terms.head || response.stream;
+  const bool header_only = info.head || response.stream;
   const error_code error =
       co_await http::write(stream_, {header, header_only ? std::string_view() : response.body});
-  if (error || !response.stream || terms.head) co_return !error && message.keep_alive();
+  if (error || !response.stream || info.head) co_return !error && message.keep_alive();
 
   ChunkWriter writer(stream_, chunked, context_.options.write_timeout);
   co_await response.stream(writer);

@@ -42,25 +42,25 @@ class Connection {
   static void close_when_idle(const std::shared_ptr<Connection>& self);
 
  private:
-  struct Terms;
+  struct ResponseInfo;
 
   Task<bool> begin();
   Task<boost::system::error_code> wait_for_request();
   Task<bool> serve_one();
-  Task<bool> serve(RequestParser& parser, Terms& terms);
+  Task<bool> serve(RequestParser& parser, ResponseInfo& info);
   Task<Response> respond(Request& request, std::string_view target, RequestBody& body,
-                         Terms& terms);
-  bool take_place(const std::string& owner);
+                         ResponseInfo& info);
+  bool reserve_connection(const std::string& owner);
   Task<base::Result<Response>> handle(const Router::Route& route, Request& request,
                                       RequestBody& body);
-  Task<bool> send(Response response, const Terms& terms);
+  Task<bool> send(Response response, const ResponseInfo& info);
   Task<void> drain();
 
   Transport stream_;
   ServerContext& context_;
   const bool only_probes_;
   // The connection counts towards the quota of the latest request's owner.
-  Budget::Share place_{context_.connections};
+  Budget::Reservation reservation_{context_.connections};
   ReadBuffer buffer_;
   bool serving_ = false;  // It is true from a request's first byte to its response's last.
   bool has_served_ = false;

@@ -59,7 +59,7 @@ class FairPool::Threads {
   using Clock = std::chrono::steady_clock;
   using Seconds = std::chrono::duration<double>;
   // This caps the debt, so that an owner is not throttled for long after its load has ended.
-  static constexpr Seconds kLongestDebt{2};
+  static constexpr Seconds kMaxDebt{2};
 
   struct Use {
     std::deque<Job> waiting;
@@ -110,7 +110,7 @@ class FairPool::Threads {
   void charge(Owner& owner, Seconds cost) {
     const auto now = Clock::now();
     const Seconds debt = std::max(owner.paid_at, now) - now + cost / options_.cores_of_owner;
-    const Seconds max_debt = kLongestDebt + Seconds(options_.burst) / options_.cores_of_owner;
+    const Seconds max_debt = kMaxDebt + Seconds(options_.burst) / options_.cores_of_owner;
     owner.paid_at = now + std::chrono::duration_cast<Clock::duration>(std::min(debt, max_debt));
   }
 

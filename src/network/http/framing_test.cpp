@@ -69,7 +69,7 @@ TEST_F(FramingTest, WantsOneHost) {
                  "Host: localhost\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n");
 }
 
-TEST_F(FramingTest, TakesChunksAndLengthsAsTheyAreMeant) {
+TEST_F(FramingTest, AcceptsValidChunksAndLengths) {
   TestClient client(server_->address());
   const std::string first = "POST /echo HTTP/1.1\r\nHost: localhost\r\n";
   client.send(first + "transfer-encoding: Chunked\r\n\r\n5\r\nhello\r\n0\r\n\r\n");

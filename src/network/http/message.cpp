@@ -27,19 +27,19 @@ const std::string& Request::parameter(std::string_view name) const {
 }
 
 Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes) {
-  WholeBody whole;
+  WholeBody buffer;
   while (true) {
     const auto piece = co_await body.next();
     if (!piece.ok()) co_return piece.error();
     if (piece->empty()) break;
-    if (piece->size() > max_bytes - whole.size()) {
+    if (piece->size() > max_bytes - buffer.size()) {
       co_return base::Error{base::ErrorCode::too_large,
                             "the body is larger than " + std::to_string(max_bytes) + " bytes"};
     }
     if (auto kept = body.keep(piece->size()); !kept.ok()) co_return kept.error();
-    whole.append(base::as_bytes(*piece));
+    buffer.append(base::as_bytes(*piece));
   }
-  co_return std::move(whole);
+  co_return std::move(buffer);
 }
 
 bool equal_without_case(std::string_view a, std::string_view b) {

@@ -12,7 +12,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-Error wrong(std::string what) {
+Error malformed(std::string what) {
   return {ErrorCode::invalid_argument, "multipart: " + std::move(what)};
 }
 
@@ -62,7 +62,7 @@ base::Result<std::string> take_quoted(std::string_view& rest) {
     if (escape) ++i;
     text += rest[i];
   }
-  return wrong("a quoted string is not terminated");
+  return malformed("a quoted string is not terminated");
 }
 
 base::Result<FieldValue> parse_value(std::string_view text) {
@@ -70,13 +70,13 @@ base::Result<FieldValue> parse_value(std::string_view text) {
   value.token = trimmed(text.substr(0, text.find(';')));
   std::string_view rest = text.substr(std::min(text.find(';'), text.size()));
   while (!rest.empty()) {
-    if (rest.front() != ';') return wrong("expected ';' between parameters");
+    if (rest.front() != ';') return malformed("expected ';' between parameters");
     rest = trimmed(rest.substr(1));
     if (rest.empty()) break;
     const std::size_t equals = rest.find('=');
-    if (equals == std::string_view::npos) return wrong("expected a parameter NAME=VALUE");
+    if (equals == std::string_view::npos) return malformed("expected a parameter NAME=VALUE");
     const std::string_view name = trimmed(rest.substr(0, equals));
-    if (value.find(name) != nullptr) return wrong("duplicate parameter");
+    if (value.find(name) != nullptr) return malformed("duplicate parameter");
     rest = trimmed(rest.substr(equals + 1));
     std::string content;
     if (rest.starts_with('"')) {
@@ -96,12 +96,12 @@ base::Result<FieldValue> parse_value(std::string_view text) {
 base::Result<MultipartParser> MultipartParser::from_content_type(std::string_view content_type) {
   ZKP_TRY(const FieldValue value, parse_value(content_type));
   if (!equal_without_case(value.token, "multipart/form-data")) {
-    return wrong("expected Content-Type: multipart/form-data");
+    return malformed("expected Content-Type: multipart/form-data");
   }
   const std::string* const boundary = value.find("boundary");
-  if (boundary == nullptr) return wrong("Content-Type has no boundary");
+  if (boundary == nullptr) return malformed("Content-Type has no boundary");
   if (!is_boundary(*boundary)) {
-    return wrong("expected a boundary of 1 to 70 letters, digits or '()+_,-./:=?");
+    return malformed("expected a boundary of 1 to 70 letters, digits or '()+_,-./:=?");
   }
   return MultipartParser(*boundary);
 }
@@ -135,7 +135,7 @@ base::Result<MultipartParser::Event> MultipartParser::next() {
 
 base::Status MultipartParser::finish() const {
   if (state_ == State::epilogue) return {};
-  return wrong("the body ends before its last boundary");
+  return malformed("the body ends before its last boundary");
 }
 
 // Returns where the delimiter starts in rest_, even if the end of rest_ cuts it short.
@@ -191,7 +191,7 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::read_line()
     return std::optional<Event>();
   }
   if (!line_.ends_with('\n')) return std::optional<Event>();
-  if (!line_.ends_with("\r\n")) return wrong("expected CR before each LF in a part's header");
+  if (!line_.ends_with("\r\n")) return malformed("expected CR before each LF in a part's header");
   line_.resize(line_.size() - 2);
   auto event = end_line();
   line_.clear();
@@ -200,7 +200,7 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::read_line()
 
 base::Result<std::optional<MultipartParser::Event>> MultipartParser::end_line() {
   if (state_ == State::header_line) return end_header_line();
-  if (!trimmed(line_).empty()) return wrong("expected CRLF or '--' after a boundary");
+  if (!trimmed(line_).empty()) return malformed("expected CRLF or '--' after a boundary");
   if (++parts_ > kMaxParts) {
     return Error{ErrorCode::too_large,
                  "multipart: there are more than " + std::to_string(kMaxParts) + " parts"};
@@ -211,29 +211,29 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::end_line() 
 
 base::Result<std::optional<MultipartParser::Event>> MultipartParser::end_header_line() {
   if (line_.empty()) {
-    if (!part_) return wrong("a part has no Content-Disposition");
+    if (!part_) return malformed("a part has no Content-Disposition");
     header_bytes_ = 0;
     state_ = State::data;
     return std::optional<Event>(*std::exchange(part_, std::nullopt));
   }
   const std::size_t colon = line_.find(':');
   if (colon == std::string::npos || is_blank(line_.front())) {
-    return wrong("expected NAME: VALUE in a part's header");
+    return malformed("expected NAME: VALUE in a part's header");
   }
   const std::string_view name = std::string_view(line_).substr(0, colon);
   const std::string_view text = trimmed(std::string_view(line_).substr(colon + 1));
   if (equal_without_case(name, "Content-Transfer-Encoding") &&
       !equal_without_case(text, "binary") && !equal_without_case(text, "8bit") &&
       !equal_without_case(text, "7bit")) {
-    return wrong("expected Content-Transfer-Encoding: binary or none");
+    return malformed("expected Content-Transfer-Encoding: binary or none");
   }
   if (!equal_without_case(name, "Content-Disposition")) return std::optional<Event>();
 
-  if (part_) return wrong("a part has two Content-Disposition headers");
+  if (part_) return malformed("a part has two Content-Disposition headers");
   ZKP_TRY(const FieldValue value, parse_value(text));
   const std::string* const part_name = value.find("name");
   if (!equal_without_case(value.token, "form-data") || part_name == nullptr) {
-    return wrong("expected Content-Disposition: form-data; name=...");
+    return malformed("expected Content-Disposition: form-data; name=...");
   }
   part_ = PartBegin{*part_name, std::nullopt};
   if (const std::string* filename = value.find("filename")) part_->filename = *filename;

@@ -8,33 +8,33 @@
 namespace zkp::network::http {
 namespace {
 
-void describe(const MultipartParser::PartBegin& begin, std::string& story) {
-  story += "<" + begin.name + "|" + begin.filename.value_or("") + ">";
+void describe(const MultipartParser::PartBegin& begin, std::string& transcript) {
+  transcript += "<" + begin.name + "|" + begin.filename.value_or("") + ">";
 }
-void describe(const MultipartParser::Data& data, std::string& story) {
+void describe(const MultipartParser::Data& data, std::string& transcript) {
   ZKP_ASSERT(!data.bytes.empty());
-  story += data.bytes;
+  transcript += data.bytes;
 }
-void describe(const MultipartParser::PartEnd&, std::string& story) { story += "</>"; }
+void describe(const MultipartParser::PartEnd&, std::string& transcript) { transcript += "</>"; }
 void describe(const MultipartParser::NeedMore&, std::string&) {}
 
 // Describes the parser's events. The piece sizes cycle through `cut`; if empty, there is one piece.
-std::string story_of(std::string_view body, base::ByteView cut) {
+std::string transcript_of(std::string_view body, base::ByteView cut) {
   auto parser = MultipartParser::from_content_type("multipart/form-data; boundary=B");
-  std::string story;
+  std::string transcript;
   for (std::size_t i = 0; !body.empty(); ++i) {
     const auto size = cut.empty() ? body.size() : std::size_t{1} + cut[i % cut.size()] % 16;
     parser->feed(body.substr(0, size));
     body.remove_prefix(std::min(size, body.size()));
     while (true) {
       const auto event = parser->next();
-      if (!event.ok()) return story + event.error().message;
-      std::visit([&](const auto& known) { describe(known, story); }, *event);
+      if (!event.ok()) return transcript + event.error().message;
+      std::visit([&](const auto& known) { describe(known, transcript); }, *event);
       if (std::holds_alternative<MultipartParser::NeedMore>(*event)) break;
     }
   }
-  const auto whole = parser->finish();
-  return whole.ok() ? story : story + whole.error().message;
+  const auto finished = parser->finish();
+  return finished.ok() ? transcript : transcript + finished.error().message;
 }
 
 }  // namespace
@@ -48,6 +48,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto cut = input.subspan(1, cuts);
   const std::string_view body = base::as_text(input.subspan(1 + cuts));
   (void)network::http::MultipartParser::from_content_type(body);
-  ZKP_ASSERT(network::http::story_of(body, cut) == network::http::story_of(body, {}));
+  ZKP_ASSERT(network::http::transcript_of(body, cut) == network::http::transcript_of(body, {}));
   return 0;
 }

@@ -24,7 +24,7 @@ Task<base::Result<MultipartReader::Event>> MultipartReader::next() {
     if (piece->empty()) break;
     parser_.feed(*piece);
   }
-  if (const auto whole = parser_.finish(); !whole.ok()) co_return whole.error();
+  if (const auto finished = parser_.finish(); !finished.ok()) co_return finished.error();
   co_return Event(End{});
 }
 

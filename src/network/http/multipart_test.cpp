@@ -73,7 +73,7 @@ TEST(Multipart, DoesNotDependOnHowTheBodyIsCut) {
   EXPECT_EQ(parts_of(bytes), whole);
 }
 
-TEST(Multipart, PassesLongDataOnAsItLies) {
+TEST(Multipart, PassesLongDataOnWithoutCopying) {
   std::string data;
   for (int i = 0; i < 20'000; ++i) data += static_cast<char>(i * 7 % 256);
   const std::string body = part("name=a", data) + "--B--";

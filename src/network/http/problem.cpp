@@ -67,11 +67,11 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
   }
   const std::string what = error.for_clients.empty() ? "internal error" : error.for_clients;
   // Other reasons concern the server's own files, and a client would mistake them for its own.
-  const bool is_of_service =
+  const bool is_service_failure =
       error.reason == base::Reason::storage_failed || error.reason == base::Reason::database_failed;
   const bool has_advice = error.reason == base::Reason::storage_failed;
   const base::Error shown{.message = has_advice ? what : what + "; the server's log says why",
-                          .reason = is_of_service ? error.reason : base::Reason::none};
+                          .reason = is_service_failure ? error.reason : base::Reason::none};
   Response response = problem_with(status, base::name_of(error.code), shown, request_id);
   response.log_error = fmt::format("{}: {}", base::name_of(error.code), error.message);
   return response;

@@ -24,8 +24,8 @@ RequestBody::RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& p
       buffer_(buffer),
       parser_(parser),
       limits_(limits),
-      must_ask_(parser.get().version() >= 11 &&
-                equal_without_case(parser.get()[wire::field::expect], "100-continue")),
+      expects_continue_(parser.get().version() >= 11 &&
+                        equal_without_case(parser.get()[wire::field::expect], "100-continue")),
       memory_(memory),
       time_left_(limits.timeout) {}
 
@@ -70,7 +70,7 @@ base::Status RequestBody::keep(std::size_t bytes) {
 
 bool RequestBody::worth_finishing() const {
   const auto left = parser_.content_length_remaining();
-  return !failure_ && !must_ask_ && left && *left <= kMaxPieceBytes;
+  return !failure_ && !expects_continue_ && left && *left <= kMaxPieceBytes;
 }
 
 Task<bool> RequestBody::skip() {
@@ -86,8 +86,8 @@ Task<error_code> RequestBody::read_some() {
   stream_.expires_after(time_left_);
   error_code error;
   std::size_t size = 0;
-  if (must_ask_) {
-    must_ask_ = false;
+  if (expects_continue_) {
+    expects_continue_ = false;
     error = co_await write(stream_, {"HTTP/1.1 100 Continue\r\n\r\n"});
   }
   if (!error) {
@@ -104,7 +104,7 @@ void RequestBody::fail(error_code error) {
     failure_ = {ErrorCode::invalid_argument, "not an HTTP/1.1 request: " + error.message()};
     return;
   }
-  deserted_ = true;
+  is_client_gone_ = true;
   failure_ = error == beast::error::timeout
                  ? base::Error{ErrorCode::deadline_exceeded, "the client is too slow"}
                  : base::Error{ErrorCode::cancelled, "the client disconnected"};

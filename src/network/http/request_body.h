@@ -86,7 +86,7 @@ class RequestBody final : public BodySource {
 
   [[nodiscard]] bool finished() const { return parser_.is_done(); }
   // Returns true if the client has disconnected or was too slow, so that no response can be sent.
-  [[nodiscard]] bool deserted() const { return deserted_; }
+  [[nodiscard]] bool is_client_gone() const { return is_client_gone_; }
   // Returns true if the rest of the body is on its way, and is so short that reading it is cheaper
   // than a new connection.
   [[nodiscard]] bool worth_finishing() const;
@@ -102,12 +102,12 @@ class RequestBody final : public BodySource {
   ReadBuffer& buffer_;
   RequestParser& parser_;
   Limits limits_;
-  bool must_ask_;  // The client waits for "100 Continue".
+  bool expects_continue_;  // The client waits for "100 Continue".
   std::uint64_t received_ = 0;
-  Budget::Share memory_;
+  Budget::Reservation memory_;
   std::chrono::nanoseconds time_left_;
   std::optional<base::Error> failure_;
-  bool deserted_ = false;
+  bool is_client_gone_ = false;
 };
 
 }  // namespace zkp::network::http

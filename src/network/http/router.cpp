@@ -27,7 +27,7 @@ bool matches(const std::vector<std::string>& pattern, const std::vector<std::str
 }
 
 // Returns true if `a` is literal at the first segment where only one of the patterns is.
-bool more_literal(const std::vector<std::string>& a, const std::vector<std::string>& b) {
+bool is_more_specific(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(),
                                       [](const std::string& left, const std::string& right) {
                                         return !is_parameter(left) && is_parameter(right);
@@ -74,7 +74,7 @@ base::Result<Router::Found> Router::find(std::string_view method, std::string_vi
   const Route* best = nullptr;
   for (const Route& route : routes_) {
     if (!matches(route.segments, segments)) continue;
-    if (best == nullptr || more_literal(route.segments, best->segments)) best = &route;
+    if (best == nullptr || is_more_specific(route.segments, best->segments)) best = &route;
   }
   Found found;
   if (best == nullptr) return found;

@@ -21,7 +21,7 @@ using asio::ip::tcp;
 using boost::system::error_code;
 
 // The pause after a failed accept, for example when the process has no free descriptor.
-constexpr std::chrono::milliseconds kAcceptBackOff{100};
+constexpr std::chrono::milliseconds kAcceptBackoff{100};
 
 base::Result<tcp::endpoint> resolve(asio::io_context& io, const std::string& listen) {
   const base::Error malformed{base::ErrorCode::invalid_argument,
@@ -74,7 +74,7 @@ class AsioServer final : public Server {
   AsioServer(Options options, Router router, base::Random& random)
       : context_{.options = std::move(options), .router = std::move(router), .random = random},
         acceptor_(asio::make_strand(io_)),
-        room_(acceptor_.get_executor()) {}
+        accept_timer_(acceptor_.get_executor()) {}
 
   ~AsioServer() override { stop(); }
 
@@ -102,7 +102,7 @@ class AsioServer final : public Server {
     if (context_.stopping.exchange(true)) return;
     asio::post(acceptor_.get_executor(), [this] {
       close_listener();
-      room_.cancel();
+      accept_timer_.cancel();
     });
     {
       std::unique_lock lock(mutex_);
@@ -160,8 +160,8 @@ class AsioServer final : public Server {
       if (error) {
         if (context_.stopping) break;
         base::log_warning("cannot accept a connection: {}", error.message());
-        room_.expires_after(kAcceptBackOff);
-        co_await room_.async_wait(kNoThrow);
+        accept_timer_.expires_after(kAcceptBackoff);
+        co_await accept_timer_.async_wait(kNoThrow);
         continue;
       }
       begin(std::move(socket));
@@ -187,8 +187,8 @@ class AsioServer final : public Server {
     const Options& options = context_.options;
     while (connection_count_ >= options.max_connections &&
            probe_connection_count_ >= options.probe_connections && !context_.stopping) {
-      room_.expires_at(std::chrono::steady_clock::time_point::max());
-      co_await room_.async_wait(kNoThrow);
+      accept_timer_.expires_at(std::chrono::steady_clock::time_point::max());
+      co_await accept_timer_.async_wait(kNoThrow);
     }
   }
 
@@ -204,14 +204,14 @@ class AsioServer final : public Server {
     }
     asio::co_spawn(
         executor, [connection] { return connection->serve(); },
-        [this, connection](const std::exception_ptr&) { forget(connection); });
+        [this, connection](const std::exception_ptr&) { remove_connection(connection); });
   }
 
-  void forget(const std::shared_ptr<Connection>& connection) {
+  void remove_connection(const std::shared_ptr<Connection>& connection) {
     asio::post(acceptor_.get_executor(), [this, only_probes = connection->only_probes()] {
       --(only_probes ? probe_connection_count_ : connection_count_);
       context_.is_crowded = 2 * connection_count_ > context_.options.max_connections;
-      room_.cancel();
+      accept_timer_.cancel();
     });
     const std::lock_guard lock(mutex_);
     connections_.erase(connection);
@@ -229,7 +229,7 @@ class AsioServer final : public Server {
   // This comes last so that suspended coroutines, which use everything above, are destroyed first.
   asio::io_context io_;
   tcp::acceptor acceptor_;
-  asio::steady_timer room_;  // It wakes accept() when a connection ends.
+  asio::steady_timer accept_timer_;  // It wakes accept() when a connection ends.
   std::vector<std::thread> threads_;
 };
 

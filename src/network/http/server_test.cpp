@@ -167,7 +167,7 @@ TEST_F(ServerTest, ListensOnIpv6InBrackets) {
   EXPECT_EQ(client().get("/hello/you").body, "hello you");
 }
 
-TEST_F(ServerTest, RefusesAddressesThatAreNone) {
+TEST_F(ServerTest, RejectsMalformedAddresses) {
   for (const char* listen : {"", "8080", ":8080", "127.0.0.1", "127.0.0.1:", "127.0.0.1:http",
                              "127.0.0.1:70000", "::1:8080", "[::1:80"}) {
     options_.listen = listen;
@@ -202,7 +202,7 @@ TEST_F(ServerTest, KeepsASaneRequestIdAndMakesAnotherOtherwise) {
   EXPECT_EQ(problem.header("X-Request-Id"), "mine");
 }
 
-TEST_F(ServerTest, TellsErrorsAsProblems) {
+TEST_F(ServerTest, ReportsErrorsAsProblemDocuments) {
   start();
   auto client = this->client();
   const auto wrong = client.get("/wrong");
@@ -223,7 +223,7 @@ TEST_F(ServerTest, TellsErrorsAsProblems) {
   EXPECT_EQ(client.get("/query?q=%zz").status, 400U);
 }
 
-TEST_F(ServerTest, KeepsWhatWentWrongInsideToItself) {
+TEST_F(ServerTest, HidesInternalErrors) {
   start();
   auto client = this->client();
   for (const char* path : {"/broken", "/throws"}) {
@@ -290,7 +290,7 @@ TEST_F(ServerTest, LetsAClientReadTheRefusalOfALargeBody) {
   EXPECT_EQ(reply.json()["status"], 413);
 }
 
-TEST_F(ServerTest, AsksForABodyThatWaitsToBeAskedFor) {
+TEST_F(ServerTest, Sends100ContinueWhenExpected) {
   start();
   auto client = this->client();
   client.send(
@@ -354,7 +354,7 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   EXPECT_EQ(second.get(), 200U);
 }
 
-TEST_F(ServerTest, GivesThePlaceOfAClosedConnectionToTheNext) {
+TEST_F(ServerTest, AClosedConnectionFreesItsReservation) {
   options_.max_connections = 1;
   options_.probe_connections = 0;
   start();
@@ -455,7 +455,7 @@ TEST_F(ServerTest, StopsIdleConnectionsAtOnceAndBusyOnesAfterTheirAnswer) {
   stopped.get();
 }
 
-TEST_F(ServerTest, AnswersWhatHadBegunToComeInWhenItStops) {
+TEST_F(ServerTest, FinishesAPartlyReceivedRequestWhenItStops) {
   start();
   auto idle = client();
   EXPECT_EQ(idle.get("/hello/a").status, 200U);
@@ -567,7 +567,7 @@ TEST_F(SharedSocketTest, ConnectionsWaitWhileThereIsNoServer) {
   EXPECT_EQ(waiting.read().body, "second");
 }
 
-TEST_F(SharedSocketTest, OnlyATcpSocketThatListensWillDo) {
+TEST_F(SharedSocketTest, RequiresAListeningTcpSocket) {
   tcp::socket silent(io_, tcp::v4());
   asio::local::stream_protocol::acceptor local(io_, std::string("\0zkp-http-test", 14));
   for (const int descriptor : {-1, silent.native_handle(), local.native_handle()}) {
@@ -647,7 +647,7 @@ TEST_F(ServerTest, StartsATraceIfTheClientSendsNone) {
   }
 }
 
-TEST_F(ServerTest, TellsEachExchange) {
+TEST_F(ServerTest, ReportsEachExchange) {
   std::promise<std::string> told;
   options_.on_exchange = [&](const Exchange& exchange) {
     told.set_value(std::string(exchange.method) + " " + std::string(exchange.route) + " " +

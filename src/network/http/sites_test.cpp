@@ -8,7 +8,7 @@
 namespace zkp::network::http {
 namespace {
 
-Sites known_by(const std::vector<std::string>& urls = {}) {
+Sites sites_with(const std::vector<std::string>& urls = {}) {
   auto made = Sites::of_urls(urls);
   EXPECT_TRUE(made.ok()) << made.error().message;
   return *std::move(made);
@@ -24,7 +24,7 @@ TEST(Sites, KnowsAddressesAndLoopbackNamesOnAnyPort) {
   for (const char* host :
        {"localhost", "localhost:8080", "LOCALHOST:1", "zkp.localhost:8080", "127.0.0.1:8080",
         "127.0.1.3", "10.0.0.7:80", "[::1]:8080", "[::1]", "[2001:db8::7]:443"}) {
-    EXPECT_EQ(refusal_of(known_by(), "GET", {{"Host", host}}), 0) << host;
+    EXPECT_EQ(refusal_of(sites_with(), "GET", {{"Host", host}}), 0) << host;
   }
 }
 
@@ -33,13 +33,13 @@ TEST(Sites, RefusesEveryOtherHost) {
        {"evil.example", "evil.example:8080", "localhost.evil.example", "notlocalhost",
         "127.0.0.1.evil.example", "evil.example:localhost", "", ":8080", "[::1", "[::1]x",
         "[evil.example]", "[127.0.0.1]", "::1", "localhost@evil.example", "localhost/", "1"}) {
-    EXPECT_EQ(refusal_of(known_by(), "GET", {{"Host", host}}), 421) << host;
-    EXPECT_EQ(refusal_of(known_by(), "POST", {{"Host", host}}), 421) << host;
+    EXPECT_EQ(refusal_of(sites_with(), "GET", {{"Host", host}}), 421) << host;
+    EXPECT_EQ(refusal_of(sites_with(), "POST", {{"Host", host}}), 421) << host;
   }
 }
 
 TEST(Sites, KnowsTheHostsOfItsPublicUrls) {
-  const Sites known = known_by({"https://Proofs.example", "http://gateway:8080/"});
+  const Sites known = sites_with({"https://Proofs.example", "http://gateway:8080/"});
   for (const char* host : {"proofs.example", "PROOFS.example:443", "gateway:8080", "gateway"}) {
     EXPECT_EQ(refusal_of(known, "GET", {{"Host", host}}), 0) << host;
   }
@@ -48,13 +48,14 @@ TEST(Sites, KnowsTheHostsOfItsPublicUrls) {
 }
 
 TEST(Sites, NamesAnUnknownHostAndTheSettingForIt) {
-  const auto refusal = known_by().refusal({.method = "GET", .headers = {{"Host", "zkp.lan:8080"}}});
+  const auto refusal =
+      sites_with().refusal({.method = "GET", .headers = {{"Host", "zkp.lan:8080"}}});
   ASSERT_TRUE(refusal);
   EXPECT_THAT(refusal->body, testing::HasSubstr("unknown host 'zkp.lan:8080'"));
 }
 
 TEST(Sites, LetsOnlyItsOwnPagesWrite) {
-  const Sites known = known_by({"https://proofs.example"});
+  const Sites known = sites_with({"https://proofs.example"});
   const auto write = [&](const std::string& host, const std::string& origin) {
     return refusal_of(known, "POST", {{"Host", host}, {"Origin", origin}});
   };
@@ -76,19 +77,19 @@ TEST(Sites, LetsOnlyItsOwnPagesWrite) {
   }
 }
 
-TEST(Sites, AsksWhereAWriteWithoutOriginComesFrom) {
+TEST(Sites, UsesSecFetchSiteForAWriteWithoutOrigin) {
   const auto write = [](const char* site) {
-    return refusal_of(known_by(), "POST", {{"Host", "localhost"}, {"Sec-Fetch-Site", site}});
+    return refusal_of(sites_with(), "POST", {{"Host", "localhost"}, {"Sec-Fetch-Site", site}});
   };
   EXPECT_EQ(write("same-origin"), 0);
   EXPECT_EQ(write("none"), 0);
   EXPECT_EQ(write("cross-site"), 403);
   EXPECT_EQ(write("same-site"), 403);
-  EXPECT_EQ(refusal_of(known_by(), "POST", {{"Host", "localhost"}}), 0) << "no browser";
-  EXPECT_EQ(refusal_of(known_by(), "POST", {}), 0) << "HTTP/1.0";
+  EXPECT_EQ(refusal_of(sites_with(), "POST", {{"Host", "localhost"}}), 0) << "no browser";
+  EXPECT_EQ(refusal_of(sites_with(), "POST", {}), 0) << "HTTP/1.0";
 }
 
-TEST(Sites, TakesUrlsOfAServerOnly) {
+TEST(Sites, RejectsMalformedPublicUrls) {
   for (const char* url :
        {"", "proofs.example", "ftp://proofs.example", "https://", "https:///",
         "https://proofs.example/zkp", "https://a b", "https://user@proofs.example",
@@ -97,7 +98,7 @@ TEST(Sites, TakesUrlsOfAServerOnly) {
     ASSERT_FALSE(made.ok()) << url;
     EXPECT_EQ(made.error().code, base::ErrorCode::invalid_argument) << url;
   }
-  EXPECT_EQ(refusal_of(known_by({"https://proofs.example:443"}), "POST",
+  EXPECT_EQ(refusal_of(sites_with({"https://proofs.example:443"}), "POST",
                        {{"Host", "10.0.0.1"}, {"Origin", "https://proofs.example"}}),
             0);
 }

@@ -17,12 +17,12 @@ using base::Error;
 using base::ErrorCode;
 using Description = base::Result<v1::ClusterDescription>;
 
-void limit(grpc::ClientContext& context, std::chrono::milliseconds timeout) {
+void set_timeout(grpc::ClientContext& context, std::chrono::milliseconds timeout) {
   context.set_deadline(std::chrono::system_clock::now() + timeout);
 }
 
 // Returns whether a retry may succeed. `failed_precondition` means that the leader has changed.
-bool may_pass(const Error& error) {
+bool is_retryable(const Error& error) {
   return error.code == ErrorCode::unavailable || error.code == ErrorCode::deadline_exceeded ||
          error.code == ErrorCode::failed_precondition;
 }
@@ -49,7 +49,7 @@ std::vector<Description> AdministrationClient::describe_each() const {
   for (std::size_t i = 0; i < calls.size(); ++i) {
     PendingDescription& call = calls[i];
     call.stub = v1::Administration::NewStub(options_.make_channel(options_.coordinators[i]));
-    limit(call.context, options_.describe_timeout);
+    set_timeout(call.context, options_.describe_timeout);
     call.stub->async()->Describe(
         &call.context, &call.request, &call.description,
         [&call](const grpc::Status& status) { call.done.set_value(status); });
@@ -78,13 +78,13 @@ const v1::ClusterDescription* leaders_description(const std::vector<Description>
 base::Result<v1::ClusterDescription> AdministrationClient::describe() const {
   const auto descriptions = describe_each();
   if (const v1::ClusterDescription* leader = leaders_description(descriptions)) return *leader;
-  std::string said;
+  std::string replies;
   for (std::size_t i = 0; i < descriptions.size(); ++i) {
-    const Description& one = descriptions[i];
-    said += fmt::format("{}{}: {}", said.empty() ? "" : "; ", options_.coordinators[i],
-                        one.ok() ? "is a " + one->role() : one.error().message);
+    const Description& reply = descriptions[i];
+    replies += fmt::format("{}{}: {}", replies.empty() ? "" : "; ", options_.coordinators[i],
+                           reply.ok() ? "is a " + reply->role() : reply.error().message);
   }
-  return Error{ErrorCode::unavailable, fmt::format("no coordinator leads ({})", said)};
+  return Error{ErrorCode::unavailable, fmt::format("no coordinator leads ({})", replies)};
 }
 
 base::Result<std::string> AdministrationClient::find_leader() const {
@@ -104,7 +104,7 @@ base::Status AdministrationClient::ask_leader(Call call) const {
   ZKP_TRY(const std::string leader, find_leader());
   const auto stub = v1::Administration::NewStub(options_.make_channel(leader));
   grpc::ClientContext context;
-  limit(context, options_.change_timeout);
+  set_timeout(context, options_.change_timeout);
   v1::Done done;
   const grpc::Status status = call(*stub, context, done);
   if (!status.ok()) return from_grpc(status);
@@ -118,13 +118,13 @@ base::Status AdministrationClient::add_coordinator(
       return stub.AddCoordinator(&context, coordinator, &done);
     });
   };
-  const auto end = std::chrono::steady_clock::now() + options_.add_patience;
+  const auto end = std::chrono::steady_clock::now() + options_.add_retry_timeout;
   base::Status status = add();
-  if (status.ok() || !may_pass(status.error())) return status;
+  if (status.ok() || !is_retryable(status.error())) return status;
   if (std::ranges::none_of(describe_each(), &Description::ok)) return status;
   base::log_info("{} is not added yet, and attempts continue for up to {} s", coordinator.id(),
-                 std::chrono::ceil<std::chrono::seconds>(options_.add_patience).count());
-  while (!status.ok() && may_pass(status.error()) && std::chrono::steady_clock::now() < end) {
+                 std::chrono::ceil<std::chrono::seconds>(options_.add_retry_timeout).count());
+  while (!status.ok() && is_retryable(status.error()) && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(options_.add_pause);
     status = add();
   }

@@ -20,7 +20,7 @@ class AdministrationClient {
     ChannelFactory make_channel;
     std::chrono::milliseconds describe_timeout{1'000};
     std::chrono::milliseconds change_timeout{30'000};  // A new coordinator has to catch up.
-    std::chrono::milliseconds add_patience{60'000}, add_pause{1'000};
+    std::chrono::milliseconds add_retry_timeout{60'000}, add_pause{1'000};
   };
   // REQUIRES: options.coordinators is not empty.
   explicit AdministrationClient(const Options& options);
@@ -30,8 +30,8 @@ class AdministrationClient {
   // Returns the leader's reply, or else `unavailable` with a message that lists the other replies.
   [[nodiscard]] base::Result<v1::ClusterDescription> describe() const;
 
-  // Retries for `add_patience` while there is no leader or the new coordinator has not caught up.
-  // Fails at once if no coordinator answers at all.
+  // Retries for `add_retry_timeout` while there is no leader or the new coordinator has not caught
+  // up. Fails at once if no coordinator answers at all.
   base::Status add_coordinator(const v1::CoordinatorAddress& coordinator) const;
   base::Status remove_coordinator(const std::string& id) const;
   base::Status transfer_leadership(const std::string& id) const;

@@ -138,7 +138,7 @@ class NamedCoordinator final : AdministrationHandler {
 };
 
 // Restarted containers may get each other's addresses.
-TEST(AdministrationClient, AsksWhoHasTheNameAndNotWhoHasItsOldAddress) {
+TEST(AdministrationClient, ResolvesTheNameForEachCall) {
   const NamedCoordinator one("one", "127.0.0.1", 0);
   const NamedCoordinator two("two", "127.0.0.2", one.port());
   NameServer names("127.0.0.1");
@@ -162,7 +162,7 @@ TEST(AdministrationClient, RepeatsAnAdditionThatMaySucceedLater) {
   EXPECT_TRUE(AdministrationClient(options).add_coordinator({}).ok());
   leader.refuse_additions({unavailable, conflict});
   EXPECT_EQ(AdministrationClient(options).add_coordinator({}).error().code, conflict);
-  options.add_patience = {};
+  options.add_retry_timeout = {};
   leader.refuse_additions({unavailable});
   EXPECT_EQ(AdministrationClient(options).add_coordinator({}).error().code, unavailable);
 }

@@ -17,10 +17,10 @@ struct Timing {
   milliseconds first_reconnect{50};
 };
 constexpr milliseconds kQuickPing{1'000};
-constexpr Timing kPatient{milliseconds(10'000), milliseconds(60'000)};
+constexpr Timing kSlowLinkTiming{milliseconds(10'000), milliseconds(60'000)};
 // The bounds of the reconnect backoff. gRPC also uses the upper one as the timeout of a handshake.
 // A caller that needs a failed channel sooner resets its backoff.
-constexpr milliseconds kMinReconnect{2'000}, kMaxReconnect = kLongestHandshake;
+constexpr milliseconds kMinReconnect{2'000}, kMaxReconnect = kMaxHandshakeTime;
 // A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
 // This leaves time to ask a second server, which resolvers do after 5 s.
 constexpr milliseconds kLookupTimeout{6'000};
@@ -61,15 +61,15 @@ ChannelFactory open_channels(const Certificates& certificates, std::chrono::seco
 }
 
 ChannelFactory open_file_channels(const Certificates& certificates) {
-  return channels_with(kPatient, certificates);
+  return channels_with(kSlowLinkTiming, certificates);
 }
 
 void allow_pings(grpc::ServerBuilder& builder) {
   builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS,
                              count(kQuickPing) / 2);
   builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, count(kPatient.after_silence));
-  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(kPatient.timeout));
+  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, count(kSlowLinkTiming.after_silence));
+  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, count(kSlowLinkTiming.timeout));
 }
 
 }  // namespace zkp::network::rpc

@@ -17,7 +17,7 @@ using ChannelFactory = std::function<std::shared_ptr<grpc::Channel>(const std::s
 
 // With a shorter timeout, clients of a busy coordinator would keep restarting their handshakes, and
 // none would finish.
-inline constexpr std::chrono::seconds kLongestHandshake{20};
+inline constexpr std::chrono::seconds kMaxHandshakeTime{20};
 
 // Creates channels over the network. They connect when they are used. If the peer does not answer a
 // ping in time (a frozen process, a broken cable), the connection is closed.

@@ -143,7 +143,7 @@ base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
   return answers ? check_protocol(description) : base::Status();
 }
 
-std::chrono::milliseconds up_to(std::chrono::milliseconds max) {
+std::chrono::milliseconds random_up_to(std::chrono::milliseconds max) {
   std::random_device random;
   return max * std::uniform_int_distribution(0, 1000)(random) / 1000;
 }
@@ -172,29 +172,29 @@ class GrpcLink final : public CoordinatorLink {
     ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
-    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.stream_ended.get_token(), [&] { context.TryCancel(); });
     v1::FetchRequest request;
     request.set_digest(digest);
     request.set_offset(offset);
     if (options_.storage) request.set_storage_url(options_.storage->address().url());
     const auto reader = files.stub->Fetch(&context, request);
     v1::Chunk chunk;
-    base::Status sunk;
+    base::Status sink_status;
     std::optional<v1::Chunk> linked;
-    while (sunk.ok() && reader->Read(&chunk)) {
+    while (sink_status.ok() && reader->Read(&chunk)) {
       if (chunk.has_link()) {
         linked = chunk;
       } else {
-        sunk = sink(base::as_bytes(chunk.data()));
+        sink_status = sink(base::as_bytes(chunk.data()));
       }
     }
-    if (!sunk.ok()) context.TryCancel();
+    if (!sink_status.ok()) context.TryCancel();
     const grpc::Status status = reader->Finish();
-    if (!sunk.ok()) return sunk;
+    if (!sink_status.ok()) return sink_status;
     if (!status.ok()) return files.error_of(status);
     base::Status fetched;
-    if (linked && options_.storage) fetched = follow(*linked, offset, sink, stop);
-    report(digest, fetched);
+    if (linked && options_.storage) fetched = download_link(*linked, offset, sink, stop);
+    report_storage_status(digest, fetched);
     return fetched;
   }
 
@@ -202,7 +202,7 @@ class GrpcLink final : public CoordinatorLink {
     ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
-    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.stream_ended.get_token(), [&] { context.TryCancel(); });
     v1::PublishReply reply;
     const auto writer = files.stub->Publish(&context, &reply);
     v1::Chunk chunk;
@@ -223,10 +223,10 @@ class GrpcLink final : public CoordinatorLink {
   // The stub for file transfers, which go to the coordinator of the current stream and end with it.
   struct Files {
     std::shared_ptr<Stub> stub;
-    std::stop_source left;
+    std::stop_source stream_ended;
 
     [[nodiscard]] base::Error error_of(const grpc::Status& status) const {
-      if (!left.stop_requested()) return from_grpc(status);
+      if (!stream_ended.stop_requested()) return from_grpc(status);
       return {base::ErrorCode::unavailable, "the connection to the coordinator has ended"};
     }
   };
@@ -239,8 +239,8 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   // Downloads from the object storage link in `chunk`. A change of leader does not interrupt this.
-  [[nodiscard]] base::Status follow(const v1::Chunk& chunk, std::uint64_t offset, const Sink& sink,
-                                    const std::stop_token& stop) const {
+  [[nodiscard]] base::Status download_link(const v1::Chunk& chunk, std::uint64_t offset,
+                                           const Sink& sink, const std::stop_token& stop) const {
     const v1::ObjectLink& link = chunk.link();
     return s3::download(
         *options_.storage,
@@ -254,7 +254,7 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   // Tells the leader if object storage has failed for this file, and when it works again.
-  void report(const std::string& name, const base::Status& fetched) {
+  void report_storage_status(const std::string& name, const base::Status& fetched) {
     if (!fetched.ok() && !s3::is_storage_error(fetched.error())) return;
     v1::FetchRequest request;
     {
@@ -292,14 +292,14 @@ class GrpcLink final : public CoordinatorLink {
       std::unique_lock lock(mutex_);
       if (welcomed_) left_at = Clock::now();
       if (std::exchange(refused_, false)) {
-        changed_.wait_for(lock, stop, options_.refused_back_off(++refusals), [] { return false; });
+        changed_.wait_for(lock, stop, options_.refused_backoff(++refusals), [] { return false; });
         continue;
       }
       if (welcomed_) refusals = 0;
       if (!redirect_.empty() && !redirected) continue;  // The first redirect needs no pause.
       const auto without_leader =
           std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - left_at);
-      changed_.wait_for(lock, stop, options_.back_off(without_leader), [] { return false; });
+      changed_.wait_for(lock, stop, options_.backoff(without_leader), [] { return false; });
     }
   }
 
@@ -308,9 +308,9 @@ class GrpcLink final : public CoordinatorLink {
     const auto channel =
         options_.prepare_within ? channels_.connect(address) : options_.make_channel(address);
     if (channel == nullptr) return handler_.on_disconnected(address + " has not answered yet");
-    if (options_.asks_for_protocol && !understands(ask_for_protocol(channel))) return;
+    if (options_.asks_for_protocol && !accept_protocol(ask_for_protocol(channel))) return;
     const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(channel);
-    Files files{.stub = stub, .left = {}};
+    Files files{.stub = stub, .stream_ended = {}};
     if (options_.make_file_channel) {
       files.stub = v1::Coordinator::NewStub(options_.make_file_channel(address));
     }
@@ -330,8 +330,9 @@ class GrpcLink final : public CoordinatorLink {
     std::string reason;
     {
       const std::stop_callback cancel(stop, [&] { stream.cancel(); });
-      while (options_.prepare_within && !stream.ends_within(up_to(*options_.prepare_within))) {
-        channels_.prepare(options_.coordinators);
+      while (options_.prepare_within &&
+             !stream.ends_within(random_up_to(*options_.prepare_within))) {
+        channels_.preconnect(options_.coordinators);
       }
       reason = stream.wait();
     }
@@ -342,12 +343,12 @@ class GrpcLink final : public CoordinatorLink {
       stream_ = nullptr;
       files_ = {};
     }
-    files.left.request_stop();
+    files.stream_ended.request_stop();
     handler_.on_disconnected(reason);
   }
 
   // Returns whether the protocol check passed. A mismatch is handled like a refusal.
-  bool understands(const base::Status& protocol) {
+  bool accept_protocol(const base::Status& protocol) {
     if (protocol.ok()) return true;
     v1::Instruction refusal;
     refusal.mutable_refused()->set_reason(protocol.error().message);
@@ -358,7 +359,7 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   bool on_instruction(v1::Instruction instruction) {
-    if (instruction.has_welcome() && !understands(check_protocol(instruction.welcome()))) {
+    if (instruction.has_welcome() && !accept_protocol(check_protocol(instruction.welcome()))) {
       return false;
     }
     {
@@ -390,13 +391,13 @@ class GrpcLink final : public CoordinatorLink {
 
 }  // namespace
 
-std::chrono::milliseconds CoordinatorLink::Options::back_off(
+std::chrono::milliseconds CoordinatorLink::Options::backoff(
     std::chrono::milliseconds without_leader) const {
-  return std::clamp(without_leader / 8, min_back_off, max_back_off);
+  return std::clamp(without_leader / 8, min_backoff, max_backoff);
 }
 
-std::chrono::milliseconds CoordinatorLink::Options::refused_back_off(int refusals) const {
-  return std::min(min_back_off * (1 << std::min(refusals, 20)), max_refused_back_off);
+std::chrono::milliseconds CoordinatorLink::Options::refused_backoff(int refusals) const {
+  return std::min(min_backoff * (1 << std::min(refusals, 20)), max_refused_backoff);
 }
 
 std::unique_ptr<CoordinatorLink> CoordinatorLink::start(Options options, LinkHandler& handler) {

@@ -47,15 +47,14 @@ class CoordinatorLink {
     // keeps connecting to the other coordinators in advance, at random intervals up to this length.
     std::optional<std::chrono::milliseconds> prepare_within = std::nullopt;
     static constexpr std::chrono::seconds kPrepareWithin{20};  // Remote workers use this.
-    std::chrono::milliseconds min_back_off{50}, max_back_off{2000};
+    std::chrono::milliseconds min_backoff{50}, max_backoff{2000};
     // Returns the pause before the next attempt: an eighth of the time without a leader, within the
     // two limits. With exponential backoff, a worker that just missed the new leader would wait
     // again for as long as the election took.
-    [[nodiscard]] std::chrono::milliseconds back_off(
-        std::chrono::milliseconds without_leader) const;
-    // The pause after consecutive refusals doubles each time, from min_back_off up to this limit.
-    std::chrono::milliseconds max_refused_back_off{30'000};
-    [[nodiscard]] std::chrono::milliseconds refused_back_off(int refusals) const;
+    [[nodiscard]] std::chrono::milliseconds backoff(std::chrono::milliseconds without_leader) const;
+    // The pause after consecutive refusals doubles each time, from min_backoff up to this limit.
+    std::chrono::milliseconds max_refused_backoff{30'000};
+    [[nodiscard]] std::chrono::milliseconds refused_backoff(int refusals) const;
   };
   // REQUIRES: the handler outlives the link.
   static std::unique_ptr<CoordinatorLink> start(Options options, LinkHandler& handler);

@@ -73,7 +73,9 @@ struct FileStreams::Threads {
   StoreThreads for_database{8, std::chrono::hours(1)};
   StoreThreads for_objects{4, std::chrono::seconds(10)};
 
-  StoreThreads& of(bool object_storage) { return object_storage ? for_objects : for_database; }
+  StoreThreads& pool_for(bool object_storage) {
+    return object_storage ? for_objects : for_database;
+  }
 };
 
 namespace {
@@ -95,7 +97,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
       return;
     }
     chunk_ = {};
-    threads_.of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.pool_for(is_object_).run(this, &FetchReactor::send_next);
   }
   void OnDone() override { delete this; }
 
@@ -125,7 +127,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
     is_object_ = link.has_value();
     ZKP_TRY(const std::uint64_t size_bytes, artifacts_.size_bytes(request_.digest()));
     chunk_.set_total_bytes(size_bytes);
-    threads_.of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.pool_for(is_object_).run(this, &FetchReactor::send_next);
     return {};
   }
 
@@ -160,7 +162,7 @@ class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
   }
 
   void OnReadDone(bool ok) override {
-    threads_.of(artifacts_.is_object_storage())
+    threads_.pool_for(artifacts_.is_object_storage())
         .run(this, ok ? &PublishReactor::append : &PublishReactor::finish);
   }
   void OnDone() override { delete this; }

@@ -15,17 +15,17 @@ bool is_connected(grpc::Channel& channel) { return channel.GetState(false) == GR
 
 // Returns the address's channel, which it opens or replaces if necessary. A failed channel reports
 // failure until it is connected again, even during the handshake.
-std::shared_ptr<grpc::Channel> KeptChannels::try_out(const std::string& address) {
+std::shared_ptr<grpc::Channel> KeptChannels::open_or_reuse(const std::string& address) {
   const Clock::time_point now = Clock::now();
   Kept& kept = kept_[address];
   if (!kept.replace_at) {
     if (kept.channel == nullptr) kept.channel = open_(address);
-    kept.patience = min_patience_;
-    kept.replace_at = now + kept.patience;
+    kept.grace = min_grace_;
+    kept.replace_at = now + kept.grace;
   } else if (now >= *kept.replace_at) {
     kept.channel = open_(address);
-    kept.patience = std::min<Clock::duration>(2 * kept.patience, kLongestHandshake);
-    kept.replace_at = now + kept.patience;
+    kept.grace = std::min<Clock::duration>(2 * kept.grace, kMaxHandshakeTime);
+    kept.replace_at = now + kept.grace;
   }
   if (kept.channel->GetState(true) == GRPC_CHANNEL_TRANSIENT_FAILURE) {
     grpc::experimental::ChannelResetConnectionBackoff(kept.channel.get());
@@ -34,7 +34,7 @@ std::shared_ptr<grpc::Channel> KeptChannels::try_out(const std::string& address)
 }
 
 std::shared_ptr<grpc::Channel> KeptChannels::connect(const std::string& address) {
-  std::shared_ptr<grpc::Channel> channel = try_out(address);
+  std::shared_ptr<grpc::Channel> channel = open_or_reuse(address);
   const auto now = std::chrono::system_clock::now();
   const auto deadline = now + kWaitForHandshake;
   if (channel->GetState(true) == GRPC_CHANNEL_TRANSIENT_FAILURE) {
@@ -48,7 +48,7 @@ std::shared_ptr<grpc::Channel> KeptChannels::connect(const std::string& address)
   return channel;
 }
 
-void KeptChannels::prepare(const std::vector<std::string>& addresses) {
+void KeptChannels::preconnect(const std::vector<std::string>& addresses) {
   for (const std::string& address : addresses) {
     Kept& kept = kept_[address];
     if (kept.channel == nullptr) kept.channel = open_(address);

@@ -19,17 +19,17 @@ class KeptChannels {
  public:
   // REQUIRES: `open` returns channels over the network.
   explicit KeptChannels(ChannelFactory open,
-                        std::chrono::seconds min_patience = std::chrono::seconds(2))
-      : open_(std::move(open)), min_patience_(min_patience) {}
+                        std::chrono::seconds min_grace = std::chrono::seconds(2))
+      : open_(std::move(open)), min_grace_(min_grace) {}
 
   // Returns a channel that is connected, or one whose calls fail at once and say why. Returns null
   // if the coordinator has not answered within a second. The handshake then goes on, for a later
   // call.
   std::shared_ptr<grpc::Channel> connect(const std::string& address);
   // Begins to connect to the addresses that have no connection.
-  void prepare(const std::vector<std::string>& addresses);
+  void preconnect(const std::vector<std::string>& addresses);
   // Records that the last connect() led to a leader. An unconfirmed channel is replaced after
-  // `min_patience`, and then at growing intervals. A new channel resolves the name again, and uses
+  // `min_grace`, and then at growing intervals. A new channel resolves the name again, and uses
   // the latest certificate.
   void confirm(const std::string& address);
   // Drops the channels that have no connection. Call it when the leader is lost.
@@ -40,12 +40,12 @@ class KeptChannels {
   struct Kept {
     std::shared_ptr<grpc::Channel> channel;
     std::optional<Clock::time_point> replace_at;  // It is empty once the channel is confirmed.
-    Clock::duration patience{};
+    Clock::duration grace{};
   };
-  std::shared_ptr<grpc::Channel> try_out(const std::string& address);
+  std::shared_ptr<grpc::Channel> open_or_reuse(const std::string& address);
 
   const ChannelFactory open_;
-  const std::chrono::seconds min_patience_;
+  const std::chrono::seconds min_grace_;
   std::map<std::string, Kept> kept_;
 };
 

@@ -31,7 +31,7 @@ class KeptChannelsTest : public testing::Test {
   }
 
   Leader first, second;
-  Administrators administrators;
+  FakeAdministration administrators;
   const Artifacts artifacts = store::make_memory_artifacts();
   Watched<std::vector<std::string>> opened;
   const ChannelFactory open = [this](const std::string& address) {
@@ -64,7 +64,7 @@ TEST_F(KeptChannelsTest, AFrozenCoordinatorIsPassedOverAndGetsNoSecondHandshake)
   ASSERT_EQ(::listen(frozen, 8), 0);
   const std::string address = address_of(ntohs(place.sin_port));
   EXPECT_EQ(channels.connect(address), nullptr);
-  channels.prepare({address});
+  channels.preconnect({address});
   EXPECT_EQ(opened.copy().size(), 1U);
   ::close(frozen);
   EXPECT_NE(connect(address)->GetState(false), GRPC_CHANNEL_READY);
@@ -75,22 +75,22 @@ TEST_F(KeptChannelsTest, AFrozenCoordinatorIsPassedOverAndGetsNoSecondHandshake)
   EXPECT_EQ(opened.copy().size(), 2U);
 }
 
-TEST_F(KeptChannelsTest, AWorkerReachesTheNextLeaderOverAConnectionThatItHasPrepared) {
+TEST_F(KeptChannelsTest, AWorkerReachesTheNextLeaderOverAnExistingConnection) {
   const auto old_leader = serve(first), new_leader = serve(second);
   const std::vector addresses{address_of(old_leader->port()), address_of(new_leader->port())};
   Worker worker;
-  std::promise<std::shared_ptr<grpc::Channel>> prepared;
+  std::promise<std::shared_ptr<grpc::Channel>> preconnected;
   std::once_flag once;
   const auto open_and_tell = [&](const std::string& address) {
     const auto channel = open(address);
-    if (address == addresses[1]) std::call_once(once, [&] { prepared.set_value(channel); });
+    if (address == addresses[1]) std::call_once(once, [&] { preconnected.set_value(channel); });
     return channel;
   };
   const auto link = CoordinatorLink::start(
       {.coordinators = addresses, .make_channel = open_and_tell, .prepare_within = 10ms}, worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
-  ASSERT_TRUE(prepared.get_future().get()->WaitForConnected(std::chrono::system_clock::now() +
-                                                            base::kTestTimeout));
+  ASSERT_TRUE(preconnected.get_future().get()->WaitForConnected(std::chrono::system_clock::now() +
+                                                                base::kTestTimeout));
   old_leader->stop();
   ASSERT_TRUE(second.heard.wait([](const auto& state) { return !state.events.empty(); }));
   EXPECT_EQ(std::ranges::count(opened.copy(), addresses[1]), 1);

@@ -20,17 +20,17 @@ base::Status compare(const Protocols& spoken) {
 
 }  // namespace
 
-base::Status check_protocol(const v1::Hello& of_worker) {
-  if (of_worker.protocol() != 0) return compare({.worker = of_worker.protocol()});
-  return compare({.worker = of_worker.process_id().empty() ? 1U : 2U});
+base::Status check_protocol(const v1::Hello& hello) {
+  if (hello.protocol() != 0) return compare({.worker = hello.protocol()});
+  return compare({.worker = hello.process_id().empty() ? 1U : 2U});
 }
 
-base::Status check_protocol(const v1::Welcome& of_leader) {
-  return compare({.coordinator = of_leader.protocol() == 0 ? 2 : of_leader.protocol()});
+base::Status check_protocol(const v1::Welcome& welcome) {
+  return compare({.coordinator = welcome.protocol() == 0 ? 2 : welcome.protocol()});
 }
 
-base::Status check_protocol(const v1::ClusterDescription& of_coordinator) {
-  return of_coordinator.unix_time_ms() == 0 ? compare({.coordinator = 1}) : base::Status();
+base::Status check_protocol(const v1::ClusterDescription& description) {
+  return description.unix_time_ms() == 0 ? compare({.coordinator = 1}) : base::Status();
 }
 
 }  // namespace zkp::network::rpc

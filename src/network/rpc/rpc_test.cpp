@@ -28,7 +28,7 @@ class Rpc : public testing::Test {
         worker);
   }
   Leader leader;
-  Administrators administrators;
+  FakeAdministration administrators;
   const Artifacts artifacts = store::make_memory_artifacts();
   std::unique_ptr<CoordinatorServer> server;
 };
@@ -57,7 +57,7 @@ TEST_F(Rpc, EventsAndInstructionsArriveInOrderAfterHello) {
   }
 }
 
-TEST_F(Rpc, AClosedStreamIsToldToBothAndTheWorkerComesBack) {
+TEST_F(Rpc, BothSidesSeeAClosedStreamAndTheWorkerReconnects) {
   Worker worker;
   const auto link = connect(worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
@@ -88,8 +88,8 @@ TEST_F(Rpc, ARedirectGoesToTheLeaderAtOnce) {
                                                              ? (*second)->in_process_channel()
                                                              : server->in_process_channel();
                                                 },
-                                            .min_back_off = 1h,  // A redirect must not wait.
-                                            .max_back_off = 1h},
+                                            .min_backoff = 1h,  // A redirect must not wait.
+                                            .max_backoff = 1h},
                                            worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
   EXPECT_THAT(other.heard.copy().events, ElementsAre("hello worker-1"));
@@ -125,7 +125,7 @@ TEST_F(Rpc, AWorkerLeavesALeaderOfAnotherProtocol) {
   }
 }
 
-TEST(Protocol, ACoordinatorThatDoesNotTellItsTimeSpeaksTheFirst) {
+TEST(Protocol, ACoordinatorThatReportsNoTimeSpeaksProtocol1) {
   v1::ClusterDescription description;
   EXPECT_THAT(check_protocol(description).error().message,
               testing::HasSubstr("the coordinator protocol 1"));
@@ -135,18 +135,18 @@ TEST(Protocol, ACoordinatorThatDoesNotTellItsTimeSpeaksTheFirst) {
 
 TEST(Link, WaitsTwiceAsLongAfterEachRefusal) {
   const CoordinatorLink::Options options;
-  EXPECT_EQ(options.refused_back_off(1), 100ms);
-  EXPECT_EQ(options.refused_back_off(2), 200ms);
-  EXPECT_EQ(options.refused_back_off(100), 30s);
+  EXPECT_EQ(options.refused_backoff(1), 100ms);
+  EXPECT_EQ(options.refused_backoff(2), 200ms);
+  EXPECT_EQ(options.refused_backoff(100), 30s);
 }
 
 // Workers reach a new leader soon after an election, and retry rarely during a long outage.
 TEST(Link, WaitsAnEighthOfTheTimeWithoutALeader) {
   const CoordinatorLink::Options options;
-  EXPECT_EQ(options.back_off(0ms), 50ms);
-  EXPECT_EQ(options.back_off(1s), 125ms);
-  EXPECT_EQ(options.back_off(8s), 1s);
-  EXPECT_EQ(options.back_off(24h), 2s);
+  EXPECT_EQ(options.backoff(0ms), 50ms);
+  EXPECT_EQ(options.backoff(1s), 125ms);
+  EXPECT_EQ(options.backoff(8s), 1s);
+  EXPECT_EQ(options.backoff(24h), 2s);
 }
 
 TEST_F(Rpc, FilesTravelBothWaysAndResumeAtAnOffset) {
@@ -193,7 +193,7 @@ TEST_F(Rpc, ACoordinatorReceivesNoMoreThanWorkersNeedToSend) {
             "publish: the file has 2147483648 bytes, want at most 1073741824");
 }
 
-TEST_F(Rpc, FetchTellsOfAMissingFileAndOfARefusal) {
+TEST_F(Rpc, FetchReportsAMissingFileAndAnErrorOfTheSink) {
   Worker worker;
   const auto link = connect(worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
@@ -228,7 +228,7 @@ class Administration : public testing::Test {
  protected:
   struct Node {
     Leader sessions;
-    Administrators administrators;
+    FakeAdministration administrators;
     const Artifacts artifacts = store::make_memory_artifacts();
     std::unique_ptr<CoordinatorServer> server;
   };
@@ -263,7 +263,7 @@ class Administration : public testing::Test {
   }();
 };
 
-TEST_F(Administration, EachCoordinatorTellsWhatItKnowsAndOneThatIsGoneIsAnError) {
+TEST_F(Administration, DescribesEachCoordinatorOrReturnsItsError) {
   const auto descriptions = client({"one", "gone", "two"}).describe_each();
   ASSERT_EQ(descriptions.size(), 3U);
   EXPECT_EQ(descriptions[0].value().coordinator_id(), "one");
@@ -290,7 +290,7 @@ TEST_F(Administration, TheLeaderOfTheHighestTermIsAsked) {
   EXPECT_TRUE(nodes_["one"].administrators.asked.empty());
 }
 
-TEST_F(Administration, ItsErrorsComeBack) {
+TEST_F(Administration, ReturnsTheLeadersErrors) {
   leads("one", 1);
   nodes_["one"].administrators.outcome = base::Error{base::ErrorCode::not_found, "no such worker"};
   const base::Status status = client({"one"}).drain_worker("worker-9");
@@ -299,7 +299,7 @@ TEST_F(Administration, ItsErrorsComeBack) {
   EXPECT_EQ(status.error().message, "no such worker");
 }
 
-TEST_F(Administration, WithoutALeaderTheAnswerSaysWhatEachOneSaid) {
+TEST_F(Administration, WithoutALeaderTheErrorListsAllReplies) {
   nodes_["one"].administrators.description.set_role("candidate");
   const auto description = client({"one", "gone"}).describe();
   ASSERT_FALSE(description.ok());
@@ -310,7 +310,7 @@ TEST_F(Administration, WithoutALeaderTheAnswerSaysWhatEachOneSaid) {
 
 TEST(CoordinatorServerPort, APortThatIsTakenIsRefused) {
   Leader sessions;
-  Administrators administrators;
+  FakeAdministration administrators;
   const Artifacts artifacts = store::make_memory_artifacts();
   const CoordinatorServer::Ports ports{sessions, administrators, *artifacts};
   const auto first = CoordinatorServer::start({.listen = "127.0.0.1:0"}, ports);

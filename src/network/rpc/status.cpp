@@ -28,8 +28,8 @@ constexpr std::array kCodes{
 base::Reason reason_of(const grpc::Status& status) {
   if (!status.error_details().empty()) return base::reason_named(status.error_details());
   // This has to go by the text, because coordinators of release 3 send no reason.
-  const bool is_of_storage = status.error_message().starts_with("object storage: ");
-  return is_of_storage ? base::Reason::storage_failed : base::Reason::none;
+  const bool is_storage_failure = status.error_message().starts_with("object storage: ");
+  return is_storage_failure ? base::Reason::storage_failed : base::Reason::none;
 }
 
 }  // namespace

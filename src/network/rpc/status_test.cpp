@@ -14,11 +14,11 @@ TEST(Status, CarriesTheReasonWhateverTheMessageSays) {
 }
 
 TEST(Status, KnowsTheStorageErrorsOfRelease3) {
-  const auto of_release = [](const char* text) {
+  const auto from_release_3 = [](const char* text) {
     return from_grpc({grpc::StatusCode::UNAVAILABLE, text});
   };
-  EXPECT_TRUE(s3::is_storage_error(of_release("object storage: it is overloaded")));
-  EXPECT_FALSE(s3::is_storage_error(of_release("the database does not answer")));
+  EXPECT_TRUE(s3::is_storage_error(from_release_3("object storage: it is overloaded")));
+  EXPECT_FALSE(s3::is_storage_error(from_release_3("the database does not answer")));
 }
 
 }  // namespace

@@ -110,7 +110,7 @@ inline v1::WorkerEvent started(const std::string& task) {
 }
 
 // A fake that has a configurable description, and records the requests.
-class Administrators final : public AdministrationHandler {
+class FakeAdministration final : public AdministrationHandler {
  public:
   v1::ClusterDescription describe() override { return description; }
   void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) override {

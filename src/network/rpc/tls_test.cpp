@@ -29,7 +29,7 @@ using testing::HasSubstr;
 constexpr std::chrono::days kExpired{-1};
 
 // Returns a channel that presents the certificate in a folder, and checks no certificate at all.
-std::shared_ptr<grpc::Channel> careless_channel(const path& folder, const std::string& address) {
+std::shared_ptr<grpc::Channel> unverified_channel(const path& folder, const std::string& address) {
   const auto text = [&](const char* name) { return base::read_file(folder / name).value(); };
   grpc::experimental::TlsChannelCredentialsOptions options;
   options.set_certificate_provider(
@@ -97,7 +97,7 @@ class Tls : public testing::Test {
   Cluster other_{temporary_.path() / "other"};
   const path server_folder_ = cluster_.issue(certificates::kCoordinator);
   Leader leader_;
-  Administrators administrators_;
+  FakeAdministration administrators_;
   const Artifacts artifacts_ = store::make_memory_artifacts();
   std::unique_ptr<CoordinatorServer> server_;
   bool log_read_ = false;
@@ -148,7 +148,7 @@ TEST_F(Tls, EachRoleMayMakeOnlyItsOwnCalls) {
 
 TEST_F(Tls, TheServerRejectsOtherCertificatesAndLogsWhy) {
   const auto connects = [&](const path& folder) {
-    return client([&](const std::string& to) { return careless_channel(folder, to); })
+    return client([&](const std::string& to) { return unverified_channel(folder, to); })
         .describe_each()[0]
         .ok();
   };
@@ -166,7 +166,7 @@ TEST_F(Tls, TheServerRejectsOtherCertificatesAndLogsWhy) {
   EXPECT_THAT(log, HasSubstr("Rejected: zkp://operator/bob: the certificate has expired"));
 }
 
-TEST_F(Tls, TheClientRejectsServersThatAreNoCoordinatorOfItsCluster) {
+TEST_F(Tls, TheClientRejectsAServerOfAnotherCluster) {
   const auto folder = other_.issue(kOperator);
   const auto other =
       open_channels(certificates::CredentialsFolder::open(folder, Role::operator_).value());

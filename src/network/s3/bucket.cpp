@@ -17,7 +17,7 @@ constexpr unsigned kTries = 3;
 constexpr std::chrono::minutes kLinkLifetime{5};
 // The wait is short, because the threads that make links also serve the files in the database.
 constexpr std::chrono::seconds kMaxWaitForLink{1};
-constexpr unsigned kPatienceForCompletion = 30;  // S3 can take minutes to join the parts.
+constexpr unsigned kCompletionTimeoutFactor = 30;  // S3 can take minutes to join the parts.
 
 // Not all servers check the body against the signed hash, but all check it against Content-MD5.
 void add_content_md5(base::ByteView body, Fields& headers) {
@@ -95,14 +95,14 @@ base::Status Bucket::put(const std::string& key, base::ByteView bytes) {
 }
 
 base::Status Bucket::remove(const std::string& key) {
-  ZKP_CHECK(call({.method = "DELETE", .path = path_of(key), .harmless = "NoSuchKey"}));
+  ZKP_CHECK(call({.method = "DELETE", .path = path_of(key), .ignored_code = "NoSuchKey"}));
   return {};
 }
 
 base::Result<std::string> Bucket::read_marker() {
   ZKP_TRY(Answer answer, call({.method = "GET",
                                .path = endpoint().address().path + kMarker,
-                               .harmless = "NoSuchKey"}));
+                               .ignored_code = "NoSuchKey"}));
   return answer.response.status == 404 ? std::string() : std::move(answer.response.body);
 }
 
@@ -147,8 +147,8 @@ base::Status Bucket::complete(const Multipart& upload, const std::vector<std::st
                   .query = {{"uploadId", upload.id}},
                   .body = base::as_bytes(xml),
                   .answer = "CompleteMultipartUploadResult",
-                  .harmless = "NoSuchUpload",
-                  .patience = kPatienceForCompletion}));
+                  .ignored_code = "NoSuchUpload",
+                  .timeout_factor = kCompletionTimeoutFactor}));
   return {};
 }
 
@@ -159,7 +159,7 @@ base::Status Bucket::abort(const std::string& key) {
     ZKP_CHECK(call({.method = "DELETE",
                     .path = path_of(key),
                     .query = {{"uploadId", upload.id}},
-                    .harmless = "NoSuchUpload"}));
+                    .ignored_code = "NoSuchUpload"}));
   }
   return {};
 }
@@ -274,7 +274,7 @@ base::Result<Bucket::Answer> Bucket::call_once(const Call& call, bool& is_transi
 base::Status Bucket::with_credentials(const SignedRequest& request, bool& is_transient) {
   CredentialSource& source = *options_.credentials;
   for (bool is_repeat = false;; is_repeat = true) {
-    ZKP_TRY(const auto credentials, source.current(kWholeRenewal, stop_.get_token()));
+    ZKP_TRY(const auto credentials, source.current(kNoWaitLimit, stop_.get_token()));
     Refusal refused{.code = {}, .is_transient = true, .cause = {}};
     base::Status status = request(*credentials, refused);
     is_transient = refused.is_transient && !(is_repeat && refused.may_be_expiry);
@@ -309,11 +309,11 @@ base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& c
                .headers = signer.signed_headers(
                    {call.method, call.path, call.query, std::move(headers)}, call.body),
                .body = call.body,
-               .patience = call.patience,
+               .timeout_factor = call.timeout_factor,
                .stop = stop_.get_token()}));
   if (answer.response.status == 404 && std::string_view(call.method) == "HEAD") return answer;
   if (const auto refusal = find_refusal(answer.response, clock.now())) {
-    if (call.harmless != nullptr && refusal->code == call.harmless) return answer;
+    if (call.ignored_code != nullptr && refusal->code == call.ignored_code) return answer;
     refused = *refusal;
     // A server that treats a listing as a request for an object expects the bucket in the host.
     if (refusal->code != "NoSuchKey" || !call.query.contains("prefix")) {
@@ -330,7 +330,7 @@ base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& c
 // Sleeps for an exponential backoff with jitter. Returns false if there is no further try.
 bool Bucket::pause_after(unsigned failures) const {
   if (failures >= kTries) return false;
-  const auto max = options_.first_back_off * (1 << failures);
+  const auto max = options_.first_backoff * (1 << failures);
   const auto percent = static_cast<int>(50 + base::SystemRandom().next_u64() % 50);
   return base::pause(max * percent / 100, stop_.get_token());
 }

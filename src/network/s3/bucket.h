@@ -28,7 +28,7 @@ class Bucket {
     bool is_style_guessed = false;  // If true, probe() also tries the other style.
     std::string region;
     std::shared_ptr<CredentialSource> credentials;
-    std::chrono::milliseconds first_back_off{250};
+    std::chrono::milliseconds first_backoff{250};
   };
   explicit Bucket(Options options);
 
@@ -87,9 +87,9 @@ class Bucket {
     std::string path;
     Fields query = {};
     base::ByteView body = {};
-    const char* answer = nullptr;    // This is the root element of a successful answer's XML.
-    const char* harmless = nullptr;  // A refusal with this S3 code counts as a success.
-    unsigned patience = 1;
+    const char* answer = nullptr;        // This is the root element of a successful answer's XML.
+    const char* ignored_code = nullptr;  // A refusal with this S3 code counts as a success.
+    unsigned timeout_factor = 1;
   };
   struct Answer {
     Response response;

@@ -14,7 +14,7 @@ namespace zkp::network::s3 {
 using SharedCredentials = std::shared_ptr<const Credentials>;
 
 // A `max_wait` that is so long that only the provider's own timeout limits the wait.
-inline constexpr std::chrono::hours kWholeRenewal{24};
+inline constexpr std::chrono::hours kNoWaitLimit{24};
 
 // Supplies a bucket with the credentials for each request. Errors are a storage_error(), or
 // `cancelled` after a stop request. Implementations are thread-safe.

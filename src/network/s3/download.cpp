@@ -19,18 +19,18 @@ class CheckedBlocks {
         offset_(wanted.begin - wanted.begin % kBlockBytes),
         end_(std::min(wanted.size_bytes, offset_ + digests_.size() / kDigestBytes * kBlockBytes)) {}
 
-  [[nodiscard]] bool is_whole() const { return offset_ >= end_; }
+  [[nodiscard]] bool is_complete() const { return offset_ >= end_; }
   [[nodiscard]] std::string range() const { return fmt::format("bytes={}-{}", offset_, end_ - 1); }
 
   base::Status take(base::ByteView piece) {
     while (!piece.empty()) {
-      if (is_whole()) return wrong_bytes();
+      if (is_complete()) return wrong_bytes();
       const std::size_t size = std::min<std::uint64_t>(kBlockBytes, end_ - offset_);
       const base::ByteView taken = piece.first(std::min(piece.size(), size - block_.size()));
       block_.reserve(size);
       block_.insert(block_.end(), taken.begin(), taken.end());
       piece = piece.subspan(taken.size());
-      if (block_.size() == size) ZKP_CHECK(hand_on());
+      if (block_.size() == size) ZKP_CHECK(emit_block());
     }
     return {};
   }
@@ -41,7 +41,7 @@ class CheckedBlocks {
   }
 
  private:
-  base::Status hand_on() {
+  base::Status emit_block() {
     if (!std::ranges::equal(base::sha256(block_), digests_.first(kDigestBytes))) {
       return wrong_bytes();
     }
@@ -93,7 +93,7 @@ base::Status download(Endpoint& endpoint, const Download& wanted, const Sink& si
                       Refusal* refused) {
   if (wanted.begin >= wanted.size_bytes) return {};
   CheckedBlocks blocks(wanted, sink);
-  if (blocks.is_whole() || !is_plain_name(wanted.key)) {
+  if (blocks.is_complete() || !is_plain_name(wanted.key)) {
     return storage_error("the database has a damaged record of an object");
   }
   ZKP_TRY(const Response response,
@@ -107,7 +107,7 @@ base::Status download(Endpoint& endpoint, const Download& wanted, const Sink& si
     if (refused != nullptr) *refused = *refusal;
     return storage_error(fmt::format("{}, for the object {}", refusal->cause, wanted.key));
   }
-  return blocks.is_whole() ? base::Status() : blocks.wrong_bytes();
+  return blocks.is_complete() ? base::Status() : blocks.wrong_bytes();
 }
 
 }  // namespace zkp::network::s3

@@ -23,7 +23,7 @@ class Endpoint::Exchange {
   Exchange(Endpoint& endpoint, const Request& request)
       : endpoint_(endpoint),
         request_(request),
-        timeout_(endpoint.options_.timeout * request.patience),
+        timeout_(endpoint.options_.timeout * request.timeout_factor),
         easy_(endpoint.take_handle()) {}
   Exchange(const Exchange&) = delete;
   Exchange& operator=(const Exchange&) = delete;

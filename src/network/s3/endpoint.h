@@ -48,8 +48,8 @@ class Endpoint {
     std::string target;  // This is the path and the query.
     Fields headers = {};
     base::ByteView body = {};
-    Sink sink = {};         // If set, it gets the body of a successful response.
-    unsigned patience = 1;  // The timeout is multiplied by this.
+    Sink sink = {};               // If set, it gets the body of a successful response.
+    unsigned timeout_factor = 1;  // The timeout is multiplied by this.
     std::stop_token stop = {};
   };
   // Returns a storage_error() if no complete answer arrives, an error of the sink, or `cancelled`.

@@ -18,7 +18,7 @@ bool is_one_of(std::string_view code, std::initializer_list<std::string_view> co
 }
 
 // Only short names from a server are put into messages, because other text can quote the request.
-std::string name_or_nothing(const std::string& text) {
+std::string safe_name(const std::string& text) {
   return text.size() <= 64 && is_plain_name(text) ? text : "";
 }
 
@@ -43,7 +43,7 @@ std::string explain(const Response& response, const Element& error, base::Time n
   if (response.status / 100 == 3 ||
       is_one_of(code, {"AuthorizationHeaderMalformed", "AuthorizationQueryParametersError"})) {
     const std::string region =
-        name_or_nothing(response.region.empty() ? error.text_of("Region") : response.region);
+        safe_name(response.region.empty() ? error.text_of("Region") : response.region);
     return fmt::format("the bucket is in {}, or at another address; see --s3-region and --s3-url",
                        region.empty() ? "another region" : "the region " + region);
   }
@@ -79,7 +79,7 @@ std::optional<Refusal> find_refusal(const Response& response, base::Time now) {
   const Element error = parse_xml(response.body).value_or(Element());
   const bool is_success = response.status / 100 == 2;
   if (is_success && error.name != "Error") return std::nullopt;
-  const std::string code = name_or_nothing(error.text_of("Code"));
+  const std::string code = safe_name(error.text_of("Code"));
   return Refusal{
       .code = code,
       .is_transient = is_success || response.status >= 500 || response.status == 408 ||

@@ -79,7 +79,7 @@ base::Result<std::string> amazons_sts(const Variables& variable, const std::stri
   if (!is_plain_name(region)) return wrong_variable(name, "want a name such as eu-west-1");
   if (region == "aws-global") return std::string("https://sts.amazonaws.com");
   const auto* const partition = std::ranges::find_if(
-      kPartitions, [&](const auto& each) { return region.starts_with(each.first); });
+      kPartitions, [&](const auto& entry) { return region.starts_with(entry.first); });
   return fmt::format("https://sts.{}.{}", region,
                      partition == kPartitions.end() ? "amazonaws.com" : partition->second);
 }

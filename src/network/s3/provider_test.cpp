@@ -108,7 +108,7 @@ TEST(SessionTest, ReadsTheTimesOfAllProviders) {
   }
 }
 
-TEST(SessionTest, TheProvidersClockCounts) {
+TEST(SessionTest, UsesTheProvidersClock) {
   const Response answer{.status = 200, .body = sts_answer("2026-11-23T12:00:05Z"), .date = kNoon};
   EXPECT_EQ(read_sts_answer(answer, kNoon + 300ms)->lifetime, 4700ms);
   EXPECT_EQ(read_sts_answer(answer, kNoon + 10min)->lifetime, 4001ms);
@@ -116,24 +116,26 @@ TEST(SessionTest, TheProvidersClockCounts) {
 }
 
 TEST(SessionTest, ErrorsQuoteNoSecret) {
-  const auto of_sts = [](long status, const char* body) {
+  const auto sts_error = [](long status, const char* body) {
     return read_sts_answer({.status = status, .body = body}, kNoon).error().message;
   };
-  const auto of_container = [](long status, const char* body) {
+  const auto container_error = [](long status, const char* body) {
     return read_container_answer({.status = status, .body = body}, kNoon).error().message;
   };
   EXPECT_EQ(
-      of_sts(400, "<R><Error><Code>InvalidIdentityToken</Code><Message>hush</Message></Error></R>"),
+      sts_error(400,
+                "<R><Error><Code>InvalidIdentityToken</Code><Message>hush</Message></Error></R>"),
       "it does not accept the token (status 400, InvalidIdentityToken)");
-  EXPECT_EQ(of_sts(500, "<Error><Code>hush.1</Code></Error>"), "the request failed (status 500)");
-  EXPECT_EQ(of_sts(200, "<html>hush</html>"),
+  EXPECT_EQ(sts_error(500, "<Error><Code>hush.1</Code></Error>"),
+            "the request failed (status 500)");
+  EXPECT_EQ(sts_error(200, "<html>hush</html>"),
             "its answer is not that of AssumeRoleWithWebIdentity");
-  EXPECT_EQ(of_container(400, R"({"code":"NoId","message":"hush"})"),
+  EXPECT_EQ(container_error(400, R"({"code":"NoId","message":"hush"})"),
             "the request failed (status 400, NoId)");
-  EXPECT_EQ(of_container(200, R"({"Token":"hush)"), "its answer is no JSON object");
+  EXPECT_EQ(container_error(200, R"({"Token":"hush)"), "its answer is no JSON object");
   for (const char* body : {R"({"AccessKeyId":1,"SecretAccessKey":"hush"})",
                            R"({"AccessKeyId":"a","SecretAccessKey":"b","Token":"hush\r\n"})"}) {
-    EXPECT_EQ(of_container(200, body), "its answer has no credentials that can be used");
+    EXPECT_EQ(container_error(200, body), "its answer has no credentials that can be used");
   }
 }
 

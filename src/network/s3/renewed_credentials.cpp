@@ -16,7 +16,7 @@ constexpr int kRefusalBurst = 5;
 constexpr std::chrono::seconds kRefusalInterval{2};
 
 // Returns an exponential backoff with jitter, which is kMinPause or more.
-base::Duration growing_pause(unsigned failures) {
+base::Duration backoff(unsigned failures) {
   const auto longest = std::min(kMinPause * (1 << std::min(failures, 8U)), kMaxPause);
   return longest * static_cast<int>(50 + base::SystemRandom().next_u64() % 50) / 100;
 }
@@ -43,7 +43,7 @@ base::Result<bool> RenewedCredentials::replace(const SharedCredentials& refused,
     renew_at_ = now;
     changed_.notify_all();
   }
-  ZKP_CHECK(await_renewal(lock, kWholeRenewal, stop));
+  ZKP_CHECK(await_renewal(lock, kNoWaitLimit, stop));
   return true;
 }
 
@@ -84,7 +84,7 @@ void RenewedCredentials::take(Session session) {
                              session.lifetime / std::chrono::seconds(1)));
   const auto now = Clock::now();
   expired_sessions_ = session.lifetime > base::Duration::zero() ? 0 : expired_sessions_ + 1;
-  renew_at_ = now + (expired_sessions_ > 0 ? growing_pause(expired_sessions_)
+  renew_at_ = now + (expired_sessions_ > 0 ? backoff(expired_sessions_)
                                            : std::max(session.lifetime / 2, kMinPause));
   valid_until_ = std::max(now + session.lifetime, renew_at_);
   credentials_ = std::make_shared<const Credentials>(std::move(session.credentials));
@@ -96,7 +96,7 @@ void RenewedCredentials::note_failure(const base::Error& error, Clock::duration 
   const auto now = Clock::now();
   const auto left = std::chrono::duration_cast<base::Duration>(valid_until_ - now);
   const bool is_valid = left > base::Duration::zero();
-  base::Duration pause = growing_pause(++failures_);
+  base::Duration pause = backoff(++failures_);
   if (is_valid) pause = std::clamp(left / 2, kMinPause, pause);
   renew_at_ = now + pause;
   if (!failure_ && failures_ < kAwaitedTries && took < kSlowTry) return;

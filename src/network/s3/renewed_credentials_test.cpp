@@ -35,14 +35,14 @@ class RenewalTest : public testing::Test {
     const std::lock_guard lock(mutex_);
     return requests_;
   }
-  base::Result<SharedCredentials> current(std::chrono::milliseconds max_wait = kWholeRenewal) {
+  base::Result<SharedCredentials> current(std::chrono::milliseconds max_wait = kNoWaitLimit) {
     return source_->current(max_wait, {});
   }
   Bucket open_bucket() {
     return Bucket({.endpoint = *Endpoint::open({*Address::parse(storage_.url() + "/zkp")}),
                    .region = "us-east-1",
                    .credentials = source_,
-                   .first_back_off = 0ms});
+                   .first_backoff = 0ms});
   }
   void refuse(int status, const std::string& code) {
     storage_.answer(status, code.empty() ? "" : "<Error><Code>" + code + "</Code></Error>");
@@ -111,7 +111,7 @@ TEST_F(RenewalTest, SessionsThatSeemExpiredAreUsedAndCauseNoStorm) {
   EXPECT_GE(Clock::now() - start, 750ms);
 }
 
-TEST_F(RenewalTest, RefusalsOfOneSessionShareOneRenewal) {
+TEST_F(RenewalTest, RefusalsOfOneSessionCauseOneRenewal) {
   answer(1h, 100);
   const SharedCredentials first = *current();
   std::vector<std::jthread> callers(8);

@@ -133,13 +133,13 @@ class BucketTest : public testing::Test {
                    .region = "us-east-1",
                    .credentials = std::make_shared<GivenCredentials>(
                        [] { return std::make_shared<Credentials>(example_credentials()); }),
-                   .first_back_off = 0ms});
+                   .first_backoff = 0ms});
   }
 
   ScriptedServer server_;
 };
 
-TEST_F(BucketTest, OnlyWhatMaySucceedIsRepeated) {
+TEST_F(BucketTest, OnlyTransientFailuresAreRetried) {
   Bucket bucket = open("/zkp");
   for (const int status : {503, 500, 200, 403, 500, 500, 500}) server_.answer(status, "");
   EXPECT_TRUE(bucket.put("a", {}).ok());

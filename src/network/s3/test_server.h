@@ -51,7 +51,7 @@ class ScriptedServer {
   }
 
  private:
-  static bool is_whole(const std::string& request) {
+  static bool is_complete(const std::string& request) {
     const std::size_t end = request.find("\r\n\r\n"), length = request.find("Content-Length: ");
     if (end == std::string::npos) return false;
     return length > end || request.size() >= end + 4 + std::stoul(request.substr(length + 16, 12));
@@ -59,7 +59,7 @@ class ScriptedServer {
 
   void serve(const base::Descriptor& client) {
     std::string request, piece(1 << 16, ' ');
-    while (!is_whole(request)) {
+    while (!is_complete(request)) {
       const ssize_t size = read(client.get(), piece.data(), piece.size());
       if (size <= 0) return;
       request.append(piece, 0, static_cast<std::size_t>(size));

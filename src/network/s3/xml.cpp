@@ -18,17 +18,17 @@ struct TreeBuilder {
 
   static void begin(void* self, const char* name, const char** /*attributes*/) {
     auto& tree = *static_cast<TreeBuilder*>(self);
-    const std::string_view whole = name;
-    tree.open.emplace_back().name = whole.substr(whole.find(':') + 1);
+    const std::string_view complete = name;
+    tree.open.emplace_back().name = complete.substr(complete.find(':') + 1);
     if (tree.open.size() > kMaxDepth || ++tree.elements > kMaxElements) {
       XML_StopParser(tree.parser, XML_FALSE);
     }
   }
   static void end(void* self, const char* /*name*/) {
     std::vector<Element>& open = static_cast<TreeBuilder*>(self)->open;
-    Element whole = std::move(open.back());
+    Element complete = std::move(open.back());
     open.pop_back();
-    open.back().children.push_back(std::move(whole));
+    open.back().children.push_back(std::move(complete));
   }
   static void text(void* self, const char* letters, int count) {
     static_cast<TreeBuilder*>(self)->open.back().text.append(letters,

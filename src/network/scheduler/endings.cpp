@@ -10,9 +10,9 @@ namespace {
 
 // A task that workers keep declining is offered less often, because each attempt is stored.
 constexpr std::uint64_t kManyAttempts = 20;
-constexpr base::Duration kAfterManyAttempts = std::chrono::minutes(5);
+constexpr base::Duration kPauseAfterManyAttempts = std::chrono::minutes(5);
 constexpr base::Duration kFirstSuspension = std::chrono::minutes(1);
-constexpr base::Duration kLongestSuspension = std::chrono::hours(1);
+constexpr base::Duration kMaxSuspension = std::chrono::hours(1);
 
 }  // namespace
 
@@ -41,7 +41,7 @@ bool Scheduler::occupies_slot(Phase phase) {
   return phase == Phase::claiming || phase == Phase::assigned || phase == Phase::running;
 }
 
-void Scheduler::enter(Flight& flight, Phase phase) {
+void Scheduler::set_phase(Flight& flight, Phase phase) {
   if (sends_inputs(flight.phase)) input_bytes_ -= flight.input_bytes;
   if (sends_inputs(phase)) input_bytes_ += flight.input_bytes;
   if (is_being_claimed(flight.phase)) open_claims_ -= 1;
@@ -49,10 +49,10 @@ void Scheduler::enter(Flight& flight, Phase phase) {
   if (flight.phase == Phase::verifying) open_proofs_ -= 1;
   if (phase == Phase::verifying) open_proofs_ += 1;
   if (!occupies_slot(flight.phase) && occupies_slot(phase)) {
-    shares_.take_slot(flight.project);
+    fair_queuing_.take_slot(flight.project);
     flight.slot_since = lease_now_;
   } else if (occupies_slot(flight.phase) && !occupies_slot(phase)) {
-    shares_.free_slot(flight.project, lease_now_ - flight.slot_since);
+    fair_queuing_.free_slot(flight.project, lease_now_ - flight.slot_since);
     workers_.free_slot(flight.worker, flight.memory_bytes());
   }
   flight.phase = phase;
@@ -83,7 +83,7 @@ std::vector<AttemptRef> Scheduler::attempts_at(const WorkerId& worker) const {
 }
 
 void Scheduler::drop(const TaskId& task) {
-  enter(flights_.at(task), Phase::ending);
+  set_phase(flights_.at(task), Phase::ending);
   if (compared_) dropped_since_compare_.insert(task);
   flights_.erase(task);
 }
@@ -93,19 +93,20 @@ void Scheduler::withdraw(const TaskId& task) {
   const auto found = flights_.find(task);
   if (found == flights_.end()) return;
   Flight& flight = found->second;
-  if (is_being_claimed(flight.phase)) return enter(flight, Phase::given_up);
-  if (is_sent(flight.phase)) tell(flight.worker, SendCancel{flight.worker, flight.ref});
+  if (is_being_claimed(flight.phase)) return set_phase(flight, Phase::given_up);
+  if (is_sent(flight.phase))
+    send_if_connected(flight.worker, SendCancel{flight.worker, flight.ref});
   drop(task);
 }
 
 void Scheduler::end(Flight& flight) {
   if (!flight.worker.value.empty()) counters_.assignments_failed += 1;
-  enter(flight, Phase::ending);
+  set_phase(flight, Phase::ending);
 }
 
 void Scheduler::release(Flight& flight, base::Time not_before,
                         std::optional<task::Failure> failure) {
-  if (is_being_claimed(flight.phase)) return enter(flight, Phase::given_up);
+  if (is_being_claimed(flight.phase)) return set_phase(flight, Phase::given_up);
   end(flight);
   emit(Release{flight.ref, not_before, std::move(failure), flight.memory_floor_bytes});
 }
@@ -131,8 +132,8 @@ void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
   }
   if (failure.code == task::FailureCode::out_of_memory) {
     const Worker* worker = workers_.find(flight.worker);
-    const std::uint64_t had = worker == nullptr ? 0 : worker->memory_bytes;
-    flight.memory_floor_bytes = std::max(flight.memory_floor_bytes, had);
+    const std::uint64_t worker_memory_bytes = worker == nullptr ? 0 : worker->memory_bytes;
+    flight.memory_floor_bytes = std::max(flight.memory_floor_bytes, worker_memory_bytes);
   }
   release(flight, now_ + task::back_off(failures, random_.next_u64()), std::move(failure));
 }
@@ -144,7 +145,7 @@ void Scheduler::end_declined(Flight& flight, task::Failure failure) {
   const std::uint64_t attempts = flight.ref.attempt.value;
   const base::Duration pause = attempts < kManyAttempts
                                    ? task::back_off(static_cast<int>(attempts), random_.next_u64())
-                                   : kAfterManyAttempts;
+                                   : kPauseAfterManyAttempts;
   release(flight, now_ + pause, std::move(failure));
 }
 
@@ -180,14 +181,14 @@ void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
     emit(Quarantined{worker, reason, std::nullopt});
   } else {
     const base::Duration suspension =
-        std::min(kFirstSuspension * (1 << std::min(found->suspensions++, 10)), kLongestSuspension);
+        std::min(kFirstSuspension * (1 << std::min(found->suspensions++, 10)), kMaxSuspension);
     found->suspended_until = lease_now_ + suspension;
     emit(Quarantined{worker, reason, suspension});
   }
   setups_.take_from(worker);  // Its next heartbeat is answered with a CancelSetup.
   for (const AttemptRef& ref : attempts_at(worker)) {
     Flight& flight = *find(ref);
-    if (flight.phase != Phase::claiming) tell(worker, SendCancel{worker, ref});
+    if (flight.phase != Phase::claiming) send_if_connected(worker, SendCancel{worker, ref});
     release(flight, now_);
   }
 }

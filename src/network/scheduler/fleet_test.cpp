@@ -35,14 +35,14 @@ void add_tasks(TestWorld& world, int count) {
   }
 }
 
-TEST(Fleet, WorkersWithEverNewNamesFillNothingAndLiftNoQuarantine) {
+TEST(Fleet, ChangingWorkerNamesNeitherFillTheTableNorEvictAQuarantine) {
   TestWorld world({.max_workers = 4});
   world.take_over();
   world.tell(TestWorld::hello("liar"));
   const int task = world.submit();
   world.tell(AttemptSucceeded{{"liar"}, TestWorld::ref(task, 1), {.proof_json = "wrong"}});
   world.cancel(task);
-  world.beating.clear();
+  world.heartbeating.clear();
   world.pass(10s);
 
   for (int round = 0; round < 20; ++round) {
@@ -90,7 +90,7 @@ TEST(Fleet, WorkersGetNoTasksWhileTooManyProofsWaitForTheirVerdict) {
   world.take_over();
   add_tasks(world, 1024);
   world.tell(TestWorld::hello("w1", 1024));
-  for (const auto& [worker, refs] : std::exchange(world.beating, {})) {
+  for (const auto& [worker, refs] : std::exchange(world.heartbeating, {})) {
     for (const AttemptRef& ref : refs) world.feed(AttemptSucceeded{worker, ref, {}});
   }
   add_tasks(world, 1025);

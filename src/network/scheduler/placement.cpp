@@ -15,12 +15,12 @@ constexpr std::size_t kMaxReadOfFewQueues = 256;
 constexpr std::size_t kFewClaims = 32;
 // While this many proofs await verification, workers outrun the leader and get no tasks.
 constexpr std::size_t kMaxOpenProofs = 1024;
-constexpr base::Duration kReadAgain = std::chrono::milliseconds(500);
-constexpr base::Duration kSurveyEvery = std::chrono::milliseconds(100);
+constexpr base::Duration kReadRetryDelay = std::chrono::milliseconds(500);
+constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
 
 }  // namespace
 
-void Scheduler::pump() {
+void Scheduler::schedule_work() {
   if (!reading_ && !queues_outdated_) fill_slots();
   setups_.place(workers_, lease_now_, effects_);
   read_queues();
@@ -29,8 +29,8 @@ void Scheduler::pump() {
 
 void Scheduler::read_queues() {
   if (!queues_outdated_ || reading_ || now_ < read_not_before_) return;
-  if (open_claims_ > kFewClaims && now_ < read_at_ + kReadAgain) {
-    read_not_before_ = read_at_ + kReadAgain;
+  if (open_claims_ > kFewClaims && now_ < read_at_ + kReadRetryDelay) {
+    read_not_before_ = read_at_ + kReadRetryDelay;
     return;
   }
   const std::size_t max =
@@ -53,13 +53,13 @@ void Scheduler::handle(QueuesRead& event) {
   reading_ = false;
   if (!event.heads) {
     queues_outdated_ = true;
-    read_not_before_ = now_ + kReadAgain;
+    read_not_before_ = now_ + kReadRetryDelay;
     return;
   }
   setups_.note_projects(*event.heads);
   queues_.replace(*std::move(event.heads), read_limit_,
                   [this](const TaskId& task) { return flights_.contains(task); });
-  shares_.set_waiting(queues_.projects());
+  fair_queuing_.set_waiting(queues_.projects());
   fill_slots();
 }
 
@@ -76,27 +76,27 @@ void Scheduler::fill_slots() {
 const Queues::Queue* Scheduler::fill_one_slot() {
   if (open_proofs_ >= kMaxOpenProofs || workers_.free_slots(1, lease_now_) == 0) return nullptr;
   Workers::Reserved reserved;
-  const std::vector<ProjectId> order = shares_.order();
+  const std::vector<ProjectId> order = fair_queuing_.order();
   for (std::size_t place = 0; place < order.size(); ++place) {
-    if (shares_.is_at_limit(order[place])) continue;
-    for (Queues::Queue* queue : queues_.of(order[place])) {
+    if (fair_queuing_.is_at_limit(order[place])) continue;
+    for (Queues::Queue* queue : queues_.sorted_queues(order[place])) {
       const task::QueuedTask& first = queue->head.front();
       if (!has_room_for_inputs(first.task)) continue;
       const Need need{.proof_system = first.proof_system,
                       .memory_bytes = first.memory_bytes,
                       .memory_floor_bytes = first.task.memory_floor_bytes,
                       .key_digest = first.key_digest,
-                      .not_again = first.task.worker,
+                      .previous_worker = first.task.worker,
                       .extra_memory_bytes = extra_memory_bytes_of(first.task)};
       if (const WorkerId* worker = choose_or_reserve(need, reserved)) {
-        shares_.serve(order, place);
+        fair_queuing_.serve(order, place);
         claim(first, *worker);
         queue->head.pop_front();
         return queue;
       }
     }
   }
-  shares_.serve_nobody(order);
+  fair_queuing_.serve_nobody(order);
   return nullptr;
 }
 
@@ -129,7 +129,7 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   Flight& flight = entry->second;
   flight.ref.attempt = flight.ref.attempt.next();
   flight.worker = worker;
-  enter(flight, Phase::claiming);
+  set_phase(flight, Phase::claiming);
   workers_.take_slot(worker, flight.memory_bytes());
   emit(Claim{flight.ref, worker, flight.project, queued.task.statement, queued.task.not_before,
              flight.input_bytes});
@@ -142,13 +142,13 @@ void Scheduler::handle(Claimed& event) {
   const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker) &&
                          workers_.find(flight.worker)->proof_systems.contains(flight.proof_system);
   if (event.result == Claimed::Result::claimed && is_wanted) {
-    enter(flight, Phase::assigned);
+    set_phase(flight, Phase::assigned);
     flight.lease_until = lease_now_ + options_.delivery(input_bytes_);
     counters_.tasks_assigned += 1;
     emit(SendAssign{flight.worker, event.ref, std::move(event.instruction)});
     return;
   }
-  enter(flight, Phase::ending);
+  set_phase(flight, Phase::ending);
   switch (event.result) {
     case Claimed::Result::claimed:
       release(flight, now_);
@@ -167,7 +167,7 @@ void Scheduler::survey() {
   if (!survey_due_ || surveying_ || now_ < survey_not_before_) return;
   survey_due_ = false;
   surveying_ = true;
-  survey_not_before_ = now_ + kSurveyEvery;
+  survey_not_before_ = now_ + kSurveyInterval;
   // Outdated queues are about to be read, and that read finds everything that is due by now.
   emit(Survey{.due_after = queues_outdated_ ? now_ : read_at_,
               .count_pending = std::exchange(count_due_, false)});

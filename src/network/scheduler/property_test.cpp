@@ -15,9 +15,9 @@ using task::FailureCode;
 using task::Status;
 
 // A world in which a few workers send arbitrary events at any time.
-class Storm {
+class RandomScenario {
  public:
-  explicit Storm(std::uint64_t seed)
+  explicit RandomScenario(std::uint64_t seed)
       : world_({.max_workers = 3, .max_input_bytes = 100, .seed = seed}), random_(seed) {
     world_.take_over();
   }
@@ -60,10 +60,10 @@ class Storm {
   }
 
   // Disconnects all workers and answers all calls. No attempt may stay in flight afterwards.
-  void calm_down() {
+  void disconnect_all() {
     world_.commit_late();
     for (const WorkerId& worker : std::set(connected_)) leave(worker);
-    world_.beating.clear();
+    world_.heartbeating.clear();
     world_.settle();
     world_.pass(std::chrono::seconds(40));
   }
@@ -71,7 +71,7 @@ class Storm {
   void check() {
     std::map<WorkerId, std::size_t> used;
     std::set<AttemptRef> seen;
-    for (const auto& [worker, refs] : world_.beating) {
+    for (const auto& [worker, refs] : world_.heartbeating) {
       for (const AttemptRef& ref : refs) RC_ASSERT(seen.insert(ref).second);
     }
     for (const WorkerView& worker : world_.scheduler().workers()) {
@@ -82,7 +82,7 @@ class Storm {
     count_outstanding();
   }
 
-  void check_calm() {
+  void check_nothing_in_flight() {
     for (const auto& [task, row] : world_.rows) {
       RC_ASSERT(row.task.status != Status::assigned);
       RC_ASSERT(row.task.status != Status::running);
@@ -101,7 +101,7 @@ class Storm {
       for (const auto& [circuit, problem] : std::map(world_.wanted)) {
         world_.tell(SetupSucceeded{worker, circuit, "r1cs", "zkey"});
       }
-      for (const AttemptRef& ref : std::exchange(world_.beating[worker], {})) {
+      for (const AttemptRef& ref : std::exchange(world_.heartbeating[worker], {})) {
         world_.tell(AttemptSucceeded{worker, ref, {.proof_json = "good"}});
       }
     }
@@ -162,9 +162,9 @@ class Storm {
   // Connects a worker with some of its attempts, and sometimes with one that it never had.
   void join(const WorkerId& worker) {
     WorkerJoined hello = TestWorld::hello(worker.value, kSlots, 4'000 + 4'000 * draw(2));
-    std::vector<AttemptRef>& mine = world_.beating[worker];
-    std::erase_if(mine, [&](const AttemptRef&) { return draw(3) == 0; });
-    hello.running = mine;
+    std::vector<AttemptRef>& attempts = world_.heartbeating[worker];
+    std::erase_if(attempts, [&](const AttemptRef&) { return draw(3) == 0; });
+    hello.running = attempts;
     hello.setups_running = {{"c1/1"}};
     if (draw(5) == 0) hello.running.push_back(TestWorld::ref(1, 1 + draw(3)));
     connected_.insert(worker);
@@ -176,22 +176,22 @@ class Storm {
 
   void report(const WorkerId& worker) {
     if (!connected_.contains(worker)) return;
-    std::vector<AttemptRef>& mine = world_.beating[worker];
-    if (mine.empty() || draw(4) == 0) {
+    std::vector<AttemptRef>& attempts = world_.heartbeating[worker];
+    if (attempts.empty() || draw(4) == 0) {
       Heartbeat beat{.worker = worker, .setups = {{"c0/1"}}};
-      for (const AttemptRef& ref : mine) beat.progress.push_back({ref, 0.1});
+      for (const AttemptRef& ref : attempts) beat.progress.push_back({ref, 0.1});
       feed(std::move(beat));
       feed(SetupSucceeded{worker, {"c0/1"}, "r1cs", "zkey"});
       return;
     }
-    const AttemptRef ref = mine[draw(mine.size())];
-    const std::size_t what = draw(6);
-    if (what < 2) {
+    const AttemptRef ref = attempts[draw(attempts.size())];
+    const std::size_t action = draw(6);
+    if (action < 2) {
       feed(AttemptStarted{worker, ref});
       return;
     }
-    std::erase(mine, ref);
-    if (what == 2) {
+    std::erase(attempts, ref);
+    if (action == 2) {
       constexpr std::array kCodes = {FailureCode::internal, FailureCode::out_of_memory,
                                      FailureCode::unsatisfied, FailureCode::declined};
       feed(AttemptFailed{worker, ref, {kCodes[draw(kCodes.size())], "it broke"}});
@@ -202,7 +202,7 @@ class Storm {
 
   // Checks that at most one read and one survey are outstanding, and that no attempt is sent twice.
   void count_outstanding() {
-    const auto count = [&](auto is) { return std::ranges::count_if(world_.calls, is); };
+    const auto count = [&](auto matches) { return std::ranges::count_if(world_.calls, matches); };
     RC_ASSERT(count([](const Effect& e) { return std::holds_alternative<ReadQueues>(e); }) <= 1);
     RC_ASSERT(count([](const Effect& e) { return std::holds_alternative<Survey>(e); }) <= 1);
     for (; checked_ < world_.trace.size(); ++checked_) {
@@ -220,23 +220,23 @@ class Storm {
   std::size_t read_ = 0, checked_ = 0;
 };
 
-TEST(SchedulerProperties, InvariantsHoldInAnyStorm) {
+TEST(SchedulerProperties, InvariantsHoldForRandomEvents) {
   EXPECT_TRUE(rc::check([](std::uint64_t seed) {
-    Storm storm(seed);
+    RandomScenario scenario(seed);
     for (int i = 0; i < 400; ++i) {
-      storm.step();
-      storm.check();
+      scenario.step();
+      scenario.check();
     }
-    storm.calm_down();
-    storm.check_calm();
-    storm.finish();
-    storm.check_finished();
+    scenario.disconnect_all();
+    scenario.check_nothing_in_flight();
+    scenario.finish();
+    scenario.check_finished();
   }));
 }
 
 TEST(SchedulerProperties, TheSameEventsGiveTheSameEffects) {
   EXPECT_TRUE(rc::check([](std::uint64_t seed) {
-    Storm first(seed), second(seed);
+    RandomScenario first(seed), second(seed);
     for (int i = 0; i < 200; ++i) {
       first.step();
       second.step();

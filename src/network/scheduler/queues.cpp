@@ -28,7 +28,7 @@ std::map<task::ProjectId, task::Allowance> Queues::projects() const {
   return waiting;
 }
 
-std::vector<Queues::Queue*> Queues::of(const task::ProjectId& project) {
+std::vector<Queues::Queue*> Queues::sorted_queues(const task::ProjectId& project) {
   std::vector<Queue*> found;
   for (auto& [id, queue] : queues_[project]) {
     if (!queue.head.empty()) found.push_back(&queue);

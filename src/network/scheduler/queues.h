@@ -28,7 +28,7 @@ class Queues {
   // Returns the projects that have tasks.
   [[nodiscard]] std::map<task::ProjectId, task::Allowance> projects() const;
   // Returns the project's non-empty queues by their first tasks. They are valid until replace().
-  std::vector<Queue*> of(const task::ProjectId& project);
+  std::vector<Queue*> sorted_queues(const task::ProjectId& project);
 
  private:
   std::map<task::ProjectId, std::map<task::QueueId, Queue>> queues_;

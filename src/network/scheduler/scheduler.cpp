@@ -8,9 +8,9 @@ namespace zkp::network::scheduler {
 namespace {
 
 constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // These limit one call of the store.
-constexpr base::Duration kRemoveEvery = std::chrono::minutes(10);
+constexpr base::Duration kRemoveInterval = std::chrono::minutes(10);
 // The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
-constexpr base::Duration kRemoveMore = std::chrono::milliseconds(100);
+constexpr base::Duration kRemoveBatchPause = std::chrono::milliseconds(100);
 // Checking the invariants visits every attempt and worker. While there are few, it is done after
 // each event, and otherwise less often, so that the cost per event does not grow with the cluster.
 constexpr std::size_t kAlwaysChecked = 32, kCheckedPerEvent = 2;
@@ -33,7 +33,7 @@ Effects Scheduler::on(Event event, base::Time now) {
   pass_time(now);
   std::visit([this](auto& e) { handle(e); }, event);
   run_timers();
-  pump();
+  schedule_work();
   const std::size_t checkable = flights_.size() + workers_.all().size();
   if (kAlwaysChecked + kCheckedPerEvent * ++events_unchecked_ >= checkable) {
     events_unchecked_ = 0;
@@ -80,7 +80,7 @@ bool Scheduler::hears(const WorkerId& worker) const {
 void Scheduler::pass_time(base::Time now) {
   const base::Duration passed = std::clamp(now - now_, base::Duration(0), options_.heartbeat);
   if (took_over_) lease_now_ += passed;
-  shares_.pass(passed);
+  fair_queuing_.charge(passed);
   if (now < now_) {
     poll_at_ = lease_check_at_ = remove_at_ = survey_not_before_ = read_not_before_ = now;
     read_at_ = std::min(read_at_, now);
@@ -108,7 +108,7 @@ void Scheduler::run_timers() {
   }
   if (now_ >= compare_at_ && !compared_) compare();
   if (now_ >= remove_at_) {
-    remove_at_ = now_ + kRemoveEvery;
+    remove_at_ = now_ + kRemoveInterval;
     if (!removing_) emit(RemoveFinished{now_ - options_.retention, kMaxRemoved});
     removing_ = true;
   }
@@ -122,7 +122,7 @@ void Scheduler::expire_leases() {
   }
   for (const AttemptRef& ref : expired) {
     Flight& flight = *find(ref);
-    tell(flight.worker, SendCancel{flight.worker, ref});
+    send_if_connected(flight.worker, SendCancel{flight.worker, ref});
     lose(flight, !hears(flight.worker));
   }
   setups_.expire(lease_now_, effects_);
@@ -157,11 +157,11 @@ void Scheduler::handle(TookOver& event) {
       continue;
     }
     flight.worker = task.worker;
-    enter(flight, task.status == task::Status::running ? Phase::running : Phase::assigned);
+    set_phase(flight, task.status == task::Status::running ? Phase::running : Phase::assigned);
     flight.lease_until = lease_now_ + options_.lease();
   }
-  workers_.recall(event.workers, lease_now_, now_);
-  setups_.want(event.wanted, lease_now_ + options_.heartbeat, effects_);
+  workers_.restore(event.workers, lease_now_, now_);
+  setups_.set_wanted(event.wanted, lease_now_ + options_.heartbeat, effects_);
 }
 
 // Reconciles the flights with the store. An attempt that only the scheduler has was ended
@@ -191,7 +191,7 @@ void Scheduler::handle(AttemptEnded& event) {
   }
   queues_outdated_ = survey_due_ = true;
   if (const auto owed = acks_owed_.extract(event.ref)) {
-    tell(owed.mapped(), SendAck{owed.mapped(), event.ref});
+    send_if_connected(owed.mapped(), SendAck{owed.mapped(), event.ref});
   }
 }
 
@@ -201,7 +201,7 @@ void Scheduler::handle(ProofVerified& event) {
     found->second.erase(event.ref);
     if (found->second.empty()) verifying_.erase(found);
   }
-  tell(event.worker, SendAck{event.worker, event.ref});
+  send_if_connected(event.worker, SendAck{event.worker, event.ref});
   Flight* flight = find(event.ref);
   const bool is_current =
       flight != nullptr && flight->phase == Phase::verifying && flight->worker == event.worker;
@@ -244,7 +244,7 @@ void Scheduler::handle(Surveyed& event) {
   if (std::exchange(survey_outdated_, false)) {
     survey_due_ = true;
   } else {
-    setups_.want(event.wanted, lease_now_, effects_);
+    setups_.set_wanted(event.wanted, lease_now_, effects_);
   }
 }
 
@@ -271,7 +271,7 @@ void Scheduler::handle(CircuitFailed& event) {
 
 void Scheduler::handle(FinishedRemoved& event) {
   removing_ = false;
-  if (event.count >= kMaxRemoved) remove_at_ = now_ + kRemoveMore;
+  if (event.count >= kMaxRemoved) remove_at_ = now_ + kRemoveBatchPause;
 }
 
 void Scheduler::handle(TaskSubmitted&) { queues_outdated_ = survey_due_ = true; }

@@ -11,7 +11,7 @@
 #include "base/random.h"
 #include "network/scheduler/effects.h"
 #include "network/scheduler/events.h"
-#include "network/scheduler/fair_share.h"
+#include "network/scheduler/fair_queuing.h"
 #include "network/scheduler/queues.h"
 #include "network/scheduler/setups.h"
 #include "network/scheduler/workers.h"
@@ -137,7 +137,7 @@ class Scheduler {
   }
   // In these phases, the store's pending answer will say what happened to the task.
   static bool is_ending(Phase phase) { return phase == Phase::verifying || phase == Phase::ending; }
-  void enter(Flight& flight, Phase phase);
+  void set_phase(Flight& flight, Phase phase);
   void check_invariants() const;
   void check_invariants_of(const Flight& flight) const;
 
@@ -180,7 +180,7 @@ class Scheduler {
   void compare();
 
   // These claim and assign tasks (placement.cpp).
-  void pump();
+  void schedule_work();
   void read_queues();
   void fill_slots();
   const Queues::Queue* fill_one_slot();
@@ -208,7 +208,7 @@ class Scheduler {
   void emit(Effect effect) { effects_.push_back(std::move(effect)); }
   bool connected(const WorkerId& worker);
   template <class Message>
-  void tell(const WorkerId& worker, Message message) {
+  void send_if_connected(const WorkerId& worker, Message message) {
     if (connected(worker)) emit(std::move(message));
   }
 
@@ -225,7 +225,7 @@ class Scheduler {
   Workers workers_;
   Setups setups_;
   Queues queues_;
-  FairShare shares_;
+  FairQueuing fair_queuing_;
   std::map<TaskId, Flight> flights_;
   std::uint64_t input_bytes_ = 0;                  // See invariant 7.
   std::size_t open_claims_ = 0, open_proofs_ = 0;  // They count flights being claimed and verified.

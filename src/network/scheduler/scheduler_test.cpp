@@ -31,11 +31,11 @@ class SchedulerTest : public testing::Test {
   }
   void succeeds(int number, std::uint64_t attempt, const std::string& worker,
                 const std::string& proof = "good") {
-    std::erase(world.beating[{worker}], ref(number, attempt));
+    std::erase(world.heartbeating[{worker}], ref(number, attempt));
     world.tell(AttemptSucceeded{{worker}, ref(number, attempt), {.proof_json = proof}});
   }
   void fails(int number, std::uint64_t attempt, const std::string& worker, FailureCode code) {
-    std::erase(world.beating[{worker}], ref(number, attempt));
+    std::erase(world.heartbeating[{worker}], ref(number, attempt));
     world.tell(AttemptFailed{{worker}, ref(number, attempt), {code, "it broke"}});
   }
   void submit_until_claim() {
@@ -43,7 +43,7 @@ class SchedulerTest : public testing::Test {
     world.feed(TaskSubmitted{});
     while (!std::holds_alternative<Claim>(world.calls.front())) world.answer(0);
   }
-  void falls_silent(const std::string& worker) { world.beating.erase({worker}); }
+  void falls_silent(const std::string& worker) { world.heartbeating.erase({worker}); }
 
   TestWorld world;
 };
@@ -72,10 +72,10 @@ TEST_F(SchedulerTest, AFreedSlotTakesTheNextTaskAtOnce) {
   EXPECT_EQ(world.sent(), "ack t1#1 w1; assign t2#1 w1");
 }
 
-TEST_F(SchedulerTest, ThePollFindsWhatNoNotificationTold) {
+TEST_F(SchedulerTest, ThePollFindsATaskWithoutANotification) {
   start({hello("w1")});
   world.rows[TestWorld::id(9)].task.id = TestWorld::id(9);
-  world.beating[{"w1"}];
+  world.heartbeating[{"w1"}];
   world.pass(2s);
   EXPECT_EQ(world.sent(), "assign t9#1 w1");
 }
@@ -125,7 +125,7 @@ TEST_F(SchedulerTest, PrefersTheWorkerThatHasTheKeyButLeavesNoSlotIdle) {
   EXPECT_EQ(world.sent(), "assign t2#1 w1");
 }
 
-TEST_F(SchedulerTest, SpendsTheBudgetOnReportedFailuresAndChangesTheWorker) {
+TEST_F(SchedulerTest, RetriesFailuresOnAnotherWorkerUpToTheLimit) {
   start({hello("w1", 4), hello("w2")});
   world.submit();
   EXPECT_EQ(world.sent(), "assign t1#1 w1");
@@ -133,7 +133,7 @@ TEST_F(SchedulerTest, SpendsTheBudgetOnReportedFailuresAndChangesTheWorker) {
   EXPECT_EQ(world.sent(), "ack t1#1 w1");
   EXPECT_EQ(task(1).status, Status::pending);
   EXPECT_GE(task(1).not_before, world.now + 100ms);
-  world.beating = {{{"w1"}, {}}, {{"w2"}, {}}};
+  world.heartbeating = {{{"w1"}, {}}, {{"w2"}, {}}};
   world.pass(200ms);
   EXPECT_EQ(world.sent(), "assign t1#2 w2");
   fails(1, 2, "w2", FailureCode::internal);
@@ -165,7 +165,7 @@ TEST_F(SchedulerTest, OutOfMemoryGoesToALargerWorkerOnly) {
   EXPECT_EQ(world.sent(), "assign t1#1 w1");
   fails(1, 1, "w1", FailureCode::out_of_memory);
   EXPECT_EQ(task(1).memory_floor_bytes, 4'000U);
-  world.beating = {{{"w1"}, {}}, {{"w2"}, {}}};
+  world.heartbeating = {{{"w1"}, {}}, {{"w2"}, {}}};
   world.pass(200ms);
   EXPECT_EQ(world.sent(), "ack t1#1 w1; assign t1#2 w2");
   fails(1, 2, "w2", FailureCode::out_of_memory);
@@ -188,7 +188,7 @@ TestWorld::Row plonk_task() {
 
 TEST_F(SchedulerTest, TasksWaitUntouchedForAWorkerThatKnowsTheirProofSystem) {
   start({hello("old")});
-  world.beating[{"old"}];
+  world.heartbeating[{"old"}];
   for (int i = 0; i < 100; ++i) world.submit(plonk_task());
   world.pass(1min);
   world.submit();
@@ -218,7 +218,7 @@ TEST_F(SchedulerTest, AWorkerThatIsDowngradedDuringAClaimDoesNotGetTheTask) {
 
 TEST_F(SchedulerTest, TasksThatNoWorkerCanRunWaitUntouchedAndHinderNobody) {
   start({hello("small")});
-  world.beating[{"small"}];
+  world.heartbeating[{"small"}];
   for (int i = 0; i < 100; ++i) world.submit({.key_memory_bytes = 9'000});
   world.pass(1min);
   world.submit();
@@ -232,7 +232,7 @@ TEST_F(SchedulerTest, LargeInputsMayTravelForLongerThanALease) {
   TestWorld::Row row;
   row.task.input_bytes = 32 << 20;
   world.submit(row);
-  world.beating[{"w1"}].clear();
+  world.heartbeating[{"w1"}].clear();
   world.pass(10min);
   EXPECT_EQ(world.sent(), "assign t1#1 w1");
 }
@@ -290,7 +290,7 @@ TEST_F(SchedulerTest, ANewLeaderCountsTheMemoryOfProofsThatRunAlready) {
   EXPECT_EQ(next.sent(), "ack t1#1 w1; assign t2#1 w1");
 }
 
-TEST(Inputs, LargeOnesAreSentAFewAtATimeAndSmallOnesGoAtOnce) {
+TEST(Inputs, LargeInputsAreThrottledAndSmallOnesAreNot) {
   TestWorld world({.max_input_bytes = 100});
   world.take_over();
   world.tell(hello("w1", 4));
@@ -312,7 +312,7 @@ TEST_F(SchedulerTest, ALostWorkersTaskGoesElsewhereAndCostsNothing) {
   world.submit();
   starts(1, 1, "w1");
   world.sent();
-  world.beating = {{{"w2"}, {}}};
+  world.heartbeating = {{{"w2"}, {}}};
   world.pass(5s);
   EXPECT_EQ(world.sent(), "") << "the lease still runs";
   world.pass(2s);
@@ -386,7 +386,7 @@ TEST_F(SchedulerTest, AWorkerThatLeftBeforeItsAssignmentWasRecordedDoesNotGetIt)
   EXPECT_EQ(task(1).status, Status::pending);
 }
 
-TEST_F(SchedulerTest, AWorkerIsToldToStopWhatIsNotItsToDo) {
+TEST_F(SchedulerTest, AWorkerIsToldToStopUnknownAttempts) {
   start({});
   WorkerJoined stranger = hello("w1");
   stranger.running = {ref(7, 3)};
@@ -411,7 +411,7 @@ TEST_F(SchedulerTest, CancelReachesTheWorkerAndFreesTheSlot) {
 
 TEST_F(SchedulerTest, ADeadlineEndsAWaitingAndARunningTask) {
   start({hello("w1")});
-  world.beating[{"w1"}];
+  world.heartbeating[{"w1"}];
   TestWorld::Row row;
   row.task.deadline_at = world.now + 3s;
   world.submit(row);
@@ -423,7 +423,7 @@ TEST_F(SchedulerTest, ADeadlineEndsAWaitingAndARunningTask) {
   EXPECT_EQ(world.sent(), "cancel t1#1 w1");
 }
 
-TEST_F(SchedulerTest, AWrongProofCostsTheWorkerItsTrust) {
+TEST_F(SchedulerTest, AWrongProofQuarantinesTheWorker) {
   start({hello("w1", 3), hello("w2")});
   world.submit();
   world.submit();
@@ -436,14 +436,14 @@ TEST_F(SchedulerTest, AWrongProofCostsTheWorkerItsTrust) {
   EXPECT_EQ(task(2).failures, 0);
   world.tell(hello("w1", 3));
   succeeds(2, 2, "w2");
-  world.beating = {{{"w1"}, {}}, {{"w2"}, {}}};
+  world.heartbeating = {{{"w1"}, {}}, {{"w2"}, {}}};
   world.pass(1s);
   EXPECT_EQ(world.sent(), "ack t2#2 w2; assign t1#2 w2") << "coming again does not help";
 }
 
 TEST_F(SchedulerTest, AnOperatorReleasesAWorkerFromItsQuarantine) {
   start({hello("w1")});
-  world.beating[{"w1"}];
+  world.heartbeating[{"w1"}];
   world.submit();
   succeeds(1, 1, "w1", "wrong");
   world.pass(60s);
@@ -460,7 +460,7 @@ TEST_F(SchedulerTest, NoMoreThanAThirdOfTheSlotsIsQuarantinedWithoutAnOperator) 
   std::vector<WorkerJoined> workers;
   for (const char* id : {"w1", "w2", "w3", "w4", "w5", "w6"}) {
     workers.push_back(hello(id));
-    world.beating[{id}];
+    world.heartbeating[{id}];
   }
   start(workers);
   for (int number = 1; number <= 6; ++number) {
@@ -485,7 +485,7 @@ TEST_F(SchedulerTest, NoMoreThanAThirdOfTheSlotsIsQuarantinedWithoutAnOperator) 
 
 TEST_F(SchedulerTest, AWorkerThatKeepsGivingWrongProofsWaitsLongerEachTime) {
   start({hello("quarantined", 2), hello("w1")});
-  world.beating = {{{"quarantined"}, {}}, {{"w1"}, {}}};
+  world.heartbeating = {{{"quarantined"}, {}}, {{"w1"}, {}}};
   const auto give_wrong_proof = [&] {
     TestWorld::Row row;
     row.task.max_attempts = 1;
@@ -524,7 +524,7 @@ TEST_F(SchedulerTest, AWrongProofDoesNotEndTheAttemptOfAnotherWorker) {
 TEST_F(SchedulerTest, ALateProofCompletesTheTaskAndStopsTheNewAttempt) {
   start({hello("w1", 2), hello("w2")});
   world.submit();
-  world.beating = {{{"w2"}, {}}};
+  world.heartbeating = {{{"w2"}, {}}};
   world.pass(7s);
   world.sent();
   EXPECT_EQ(task(1).worker.value, "w2");
@@ -536,7 +536,7 @@ TEST_F(SchedulerTest, ALateProofCompletesTheTaskAndStopsTheNewAttempt) {
   EXPECT_EQ(world.sent(), "ack t1#1 w1; cancel t1#2 w2");
 }
 
-TEST_F(SchedulerTest, ADrainingWorkerGetsNothingNewAndItsRestGoesOnAtOnce) {
+TEST_F(SchedulerTest, ADrainingWorkerGetsNoTasksAndItsAttemptsMoveWhenItLeaves) {
   start({hello("w1", 3), hello("w2")});
   world.submit();
   world.tell(WorkerDraining{{"w1"}});
@@ -566,7 +566,7 @@ TEST_F(SchedulerTest, AWorkerThatIsToldToDrainIsANewOneWhenItComesAgain) {
   EXPECT_EQ(world.sent(), "assign t3#1 w1");
 }
 
-TEST_F(SchedulerTest, ANewLeaderKnowsWhoWasToldToDrainAndWhoLied) {
+TEST_F(SchedulerTest, ANewLeaderKnowsDrainingAndQuarantinedWorkers) {
   world.feed(TookOver{.in_flight = {},
                       .wanted = {},
                       .workers = {{{"drained"}, {.draining = true}},
@@ -581,7 +581,7 @@ TEST_F(SchedulerTest, ANewLeaderKnowsWhoWasToldToDrainAndWhoLied) {
   world.tell(again);
   world.submit();
   EXPECT_EQ(world.sent(), "") << "nobody gets work, and who knows is not told again";
-  world.beating = {{{"drained"}, {}}, {{"liar"}, {}}};
+  world.heartbeating = {{{"drained"}, {}}, {{"liar"}, {}}};
   EXPECT_TRUE(world.scheduler().worker_records().contains({"gone"})) << "its lease runs";
   world.pass(10s);
   EXPECT_EQ(world.sent(), "");
@@ -615,7 +615,7 @@ TEST_F(SchedulerTest, ANewLeaderAdoptsWhatRunsAndGivesTheRestToOthers) {
   world.tell(first);
   EXPECT_EQ(task(1).status, Status::running);
   EXPECT_EQ(world.sent(), "");
-  world.beating[{"w1"}] = {ref(1, 2)};
+  world.heartbeating[{"w1"}] = {ref(1, 2)};
   world.pass(7s);
   EXPECT_EQ(task(1).attempt.value, 2U);
   EXPECT_EQ(task(2).status, Status::pending) << "its worker did not come within the grace";
@@ -638,9 +638,9 @@ TEST_F(SchedulerTest, AReleaseDoesNotOvertakeItsClaim) {
   EXPECT_EQ(world.sent(), "assign t1#2 w2");
 }
 
-TEST_F(SchedulerTest, WhatOnlyTheStoreHasInFlightIsGivenBackSoon) {
+TEST_F(SchedulerTest, AnAttemptThatOnlyTheStoreHasIsReleasedSoon) {
   start({hello("w1")});
-  world.beating[{"w1"}];
+  world.heartbeating[{"w1"}];
   task::Task& stray = world.rows[TestWorld::id(1)].task;
   stray.id = TestWorld::id(1);
   stray.attempt = {1};
@@ -660,7 +660,7 @@ TEST_F(SchedulerTest, AnAttemptThatTheStoreHasEndedIsStoppedSoon) {
   EXPECT_EQ(world.sent(), "cancel t1#1 w1");
 }
 
-TEST_F(SchedulerTest, TheLeadersOwnPauseCostsNobodyHisLease) {
+TEST_F(SchedulerTest, APauseOfTheLeaderEndsNoLease) {
   start({hello("w1")});
   world.submit();
   world.sent();
@@ -680,7 +680,7 @@ class SetupTest : public SchedulerTest {
     pass(100ms);
   }
   void pass(base::Duration duration) {
-    for (const char* worker : {"w1", "w2"}) world.beating[{worker}];
+    for (const char* worker : {"w1", "w2"}) world.heartbeating[{worker}];
     world.pass(duration);
   }
 };
@@ -741,7 +741,7 @@ TEST_F(SetupTest, ALostWorkersSetupIsLeasedToAnother) {
   start({hello("w1"), hello("w2")});
   want();
   world.sent();
-  world.beating = {{{"w2"}, {}}};
+  world.heartbeating = {{{"w2"}, {}}};
   world.pass(7s);
   EXPECT_EQ(world.sent(),
             "disconnect w1 'it sent nothing for a whole lease'; "
@@ -775,7 +775,7 @@ TEST_F(SetupTest, AQuarantinedWorkersKeyIsIgnored) {
   world.tell(SetupSucceeded{{"liar"}, {"test/1"}, "r1cs", "zkey"});
   world.tell(SetupFailed{{"liar"}, {"test/1"}, "disk full"});
   EXPECT_TRUE(world.wanted.contains({"test/1"}));
-  world.beating = {{{"w1"}, {}}, {{"liar"}, {}}};
+  world.heartbeating = {{{"w1"}, {}}, {{"liar"}, {}}};
   world.pass(3s);
   EXPECT_EQ(world.sent(), "setup test/1 w1");
 }
@@ -790,7 +790,7 @@ TEST_F(SetupTest, OnlyTheWorkerThatHasTheJobCanEndIt) {
   EXPECT_TRUE(world.wanted.contains({"test/1"})) << "the circuit has failed";
 }
 
-TEST_F(SetupTest, OnlyAFewAreMadeAtATimeAndOneByEachWorker) {
+TEST_F(SetupTest, FewSetupsRunAtOnceAndOnePerWorker) {
   start({hello("w1"), hello("w2"), hello("w3")});
   for (const CircuitId& circuit : {CircuitId("a/1"), CircuitId("b/1"), CircuitId("c/1")}) {
     world.wanted[circuit] = "";

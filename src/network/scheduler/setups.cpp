@@ -13,7 +13,8 @@ bool contains(const std::vector<CircuitId>& circuits, const CircuitId& circuit) 
 
 }  // namespace
 
-void Setups::want(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects) {
+void Setups::set_wanted(const std::vector<CircuitId>& circuits, LeaseTime not_before,
+                        Effects& effects) {
   const std::set<CircuitId> wanted(circuits.begin(), circuits.end());
   std::erase_if(jobs_, [&](const auto& entry) {
     const auto& [circuit, job] = entry;
@@ -110,7 +111,7 @@ void Setups::on_joined(const WorkerJoined& event, LeaseTime lease_now, Effects& 
   for (auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running && job.worker == event.worker &&
         !contains(event.setups_running, circuit)) {
-      lose_once(circuit, job, effects);
+      count_loss(circuit, job, effects);
     }
   }
 }
@@ -129,11 +130,11 @@ void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& 
 
 void Setups::on_lost(const WorkerId& worker, Effects& effects) {
   for (auto& [circuit, job] : jobs_) {
-    if (job.state == Job::State::running && job.worker == worker) lose_once(circuit, job, effects);
+    if (job.state == Job::State::running && job.worker == worker) count_loss(circuit, job, effects);
   }
 }
 
-void Setups::lose_once(const CircuitId& circuit, Job& job, Effects& effects) {
+void Setups::count_loss(const CircuitId& circuit, Job& job, Effects& effects) {
   job.state = Job::State::waiting;
   if (++job.losses < task::kMaxLosses) return;
   job.state = Job::State::failing;
@@ -166,7 +167,7 @@ void Setups::on_succeeded(const SetupSucceeded& event, Effects& effects) {
 
 void Setups::on_failed(const SetupFailed& event, Effects& effects) {
   Job* job = find_at_worker(event.circuit, event.worker);
-  if (job != nullptr) fail_once(event.circuit, *job, event.worker, event.message, effects);
+  if (job != nullptr) count_failure(event.circuit, *job, event.worker, event.message, effects);
 }
 
 bool Setups::on_checked(const SetupChecked& event, Effects& effects) {
@@ -176,12 +177,12 @@ bool Setups::on_checked(const SetupChecked& event, Effects& effects) {
     jobs_.erase(found);
     return true;
   }
-  fail_once(event.circuit, found->second, event.worker, event.problem, effects);
+  count_failure(event.circuit, found->second, event.worker, event.problem, effects);
   return false;
 }
 
-void Setups::fail_once(const CircuitId& circuit, Job& job, const WorkerId& worker,
-                       const std::string& message, Effects& effects) {
+void Setups::count_failure(const CircuitId& circuit, Job& job, const WorkerId& worker,
+                           const std::string& message, Effects& effects) {
   job.failed_on.insert(worker);
   job.failures += 1;
   job.state = Job::State::waiting;

@@ -23,7 +23,7 @@ class Setups {
   explicit Setups(Options options) : options_(options) {}
 
   // Sets the circuits that need a key. New setups are not started before `not_before`.
-  void want(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects);
+  void set_wanted(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects);
   // Learns from the heads of the queues which projects wait for which key.
   void note_projects(const std::vector<task::QueuedTask>& heads);
   // Assigns waiting setups to workers. The projects take turns.
@@ -60,9 +60,9 @@ class Setups {
   std::map<CircuitId, Job>::iterator take_turn(LeaseTime lease_now);
   // Returns the job if this worker runs it, or else null.
   Job* find_at_worker(const CircuitId& circuit, const WorkerId& worker);
-  static void lose_once(const CircuitId& circuit, Job& job, Effects& effects);
-  void fail_once(const CircuitId& circuit, Job& job, const WorkerId& worker,
-                 const std::string& message, Effects& effects);
+  static void count_loss(const CircuitId& circuit, Job& job, Effects& effects);
+  void count_failure(const CircuitId& circuit, Job& job, const WorkerId& worker,
+                     const std::string& message, Effects& effects);
 
   const Options options_;
   std::map<CircuitId, Job> jobs_;

@@ -49,8 +49,8 @@ class TestWorld {
   void answer(std::size_t place);
   void commit_late();
   void settle();
-  // Lets time pass tick by tick, and settles after each. Workers in `beating` send heartbeats with
-  // the attempts that were assigned to them.
+  // Lets time pass tick by tick, and settles after each. Workers in `heartbeating` send heartbeats
+  // with the attempts that were assigned to them.
   void pass(base::Duration duration);
 
   // Adds a task to the store, notifies the scheduler, and returns the task's number.
@@ -70,7 +70,7 @@ class TestWorld {
   std::size_t outdated = 0;  // Retention may remove this many finished tasks.
   std::deque<Effect> calls;
   std::vector<std::string> trace;  // It lists every effect.
-  std::map<WorkerId, std::vector<AttemptRef>> beating;
+  std::map<WorkerId, std::vector<AttemptRef>> heartbeating;
   Fault fault = Fault::none;  // It applies to the next answer only.
 
  private:

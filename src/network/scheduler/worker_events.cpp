@@ -34,7 +34,7 @@ void Scheduler::handle(WorkerJoined& event) {
     if (contains(event.running, ref)) {
       flight.lease_until = lease_now_ + options_.lease();
       if (flight.phase == Phase::assigned) emit(RecordStart{ref});
-      enter(flight, Phase::running);
+      set_phase(flight, Phase::running);
     } else if (contains(event.finished, ref)) {
       flight.lease_until = lease_now_ + options_.lease();
     } else if (flight.phase == Phase::running) {
@@ -78,7 +78,7 @@ void Scheduler::handle(DrainRequested& event) {
   Worker* worker = workers_.find(event.worker);
   if (worker == nullptr || !worker->alive) return;
   worker->draining = worker->record.draining = true;
-  tell(event.worker, SendDrain{event.worker});
+  send_if_connected(event.worker, SendDrain{event.worker});
 }
 
 void Scheduler::handle(ReleaseRequested& event) {
@@ -102,7 +102,7 @@ void Scheduler::handle(Heartbeat& event) {
       flight->fraction = fraction;
       report.progress.push_back({progress.ref, fraction});
     } else if (const Flight* other = find(progress.ref); !other || other->worker != event.worker) {
-      tell(event.worker, SendCancel{event.worker, progress.ref});
+      send_if_connected(event.worker, SendCancel{event.worker, progress.ref});
     }
   }
   if (!report.progress.empty()) emit(std::move(report));
@@ -113,12 +113,13 @@ void Scheduler::handle(AttemptStarted& event) {
   workers_.heard(event.worker, lease_now_, now_);
   Flight* flight = find_at_worker(event.ref, event.worker);
   if (flight == nullptr) {
-    if (find(event.ref) == nullptr) tell(event.worker, SendCancel{event.worker, event.ref});
+    if (find(event.ref) == nullptr)
+      send_if_connected(event.worker, SendCancel{event.worker, event.ref});
     return;
   }
   flight->lease_until = lease_now_ + options_.lease();
   if (flight->phase == Phase::running) return;
-  enter(*flight, Phase::running);
+  set_phase(*flight, Phase::running);
   emit(RecordStart{event.ref});
 }
 
@@ -136,7 +137,7 @@ void Scheduler::handle(AttemptSucceeded& event) {
     return;
   }
   if (!verifying.insert(event.ref).second) return;
-  if (flight != nullptr) enter(*flight, Phase::verifying);
+  if (flight != nullptr) set_phase(*flight, Phase::verifying);
   emit(Verify{event.worker, event.ref, std::move(event.proof)});
 }
 
@@ -146,7 +147,7 @@ void Scheduler::handle(AttemptFailed& event) {
     acks_owed_[event.ref] = event.worker;
     end_with_failure(*flight, std::move(event.failure));
   } else if (!acks_owed_.contains(event.ref)) {
-    tell(event.worker, SendAck{event.worker, event.ref});
+    send_if_connected(event.worker, SendAck{event.worker, event.ref});
   }
 }
 

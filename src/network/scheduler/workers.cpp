@@ -6,8 +6,8 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr base::Duration kDeadKept = std::chrono::minutes(10);
-constexpr base::Duration kAvoided = std::chrono::seconds(10);
+constexpr base::Duration kDeadRetention = std::chrono::minutes(10);
+constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
 constexpr std::size_t kMaxKeys = 64;  // This many keys are remembered for each worker.
 
 std::uint64_t free_bytes_of(const Worker& worker) {
@@ -44,8 +44,8 @@ const char* name_of(Health health) {
 }
 
 bool Workers::MostFreeFirst::operator()(const Entry* a, const Entry* b) const {
-  const std::size_t of_a = free_slots_of(a->second), of_b = free_slots_of(b->second);
-  return of_a != of_b ? of_a > of_b : a->first < b->first;
+  const std::size_t free_a = free_slots_of(a->second), free_b = free_slots_of(b->second);
+  return free_a != free_b ? free_a > free_b : a->first < b->first;
 }
 
 template <class Edit>
@@ -74,7 +74,7 @@ bool Workers::make_room() {
   return true;
 }
 
-void Workers::recall(const WorkerRecords& records, LeaseTime lease_now, base::Time now) {
+void Workers::restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now) {
   for (const auto& [id, record] : records) {
     if (!make_room()) return;
     workers_[id] = Worker{.heard = lease_now,
@@ -174,7 +174,7 @@ bool Workers::may_quarantine(const WorkerId& id) const {
 std::vector<WorkerId> Workers::expire(LeaseTime lease_now) {
   std::erase_if(workers_, [&](const auto& entry) {
     const Worker& worker = entry.second;
-    return !worker.alive && !worker.record.quarantined && lease_now - worker.heard > kDeadKept;
+    return !worker.alive && !worker.record.quarantined && lease_now - worker.heard > kDeadRetention;
   });
   std::vector<WorkerId> expired;
   for (const auto& [id, worker] : workers_) {
@@ -194,7 +194,7 @@ bool Workers::is_heard(const Worker& worker, LeaseTime lease_now) const {
   return worker.connected && lease_now - worker.heard <= 2 * options_.heartbeat;
 }
 
-bool Workers::suits(const Worker& worker, const Need& need, LeaseTime lease_now) const {
+bool Workers::can_run(const Worker& worker, const Need& need, LeaseTime lease_now) const {
   if (worker.memory_bytes < task::min_memory_bytes(need.memory_bytes, need.memory_floor_bytes)) {
     return false;
   }
@@ -215,9 +215,9 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
     const std::uint64_t extra_bytes = worker.used > 0 ? need.extra_memory_bytes : 0;
     if (worker.used_bytes >= kAllMemory) continue;
     if (free_bytes_of(worker) < need.memory_bytes + extra_bytes) continue;
-    const std::pair rank(id != need.not_again, has_key(worker, need.key_digest));
+    const std::pair rank(id != need.previous_worker, has_key(worker, need.key_digest));
     if (best != nullptr && rank <= best_rank) continue;
-    if (reserved.contains(&worker) || !suits(worker, need, lease_now)) continue;
+    if (reserved.contains(&worker) || !can_run(worker, need, lease_now)) continue;
     if (rank == ideal) return &id;
     best = &id;
     best_rank = rank;
@@ -230,7 +230,7 @@ void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                       const Reserved& spared) const {
   const Entry* best = nullptr;
   for (const Entry* entry : with_free_slot_) {
-    if (spared.contains(&entry->second) || !suits(entry->second, need, lease_now)) continue;
+    if (spared.contains(&entry->second) || !can_run(entry->second, need, lease_now)) continue;
     if (best == nullptr || std::forward_as_tuple(free_bytes_of(entry->second), best->first) >
                                std::forward_as_tuple(free_bytes_of(best->second), entry->first)) {
       best = entry;
@@ -241,13 +241,13 @@ void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
 
 void Workers::avoid(const Need& need, LeaseTime lease_now) {
   const auto is_other = [&](const auto& entry) {
-    return entry.first != need.not_again && suits(entry.second, need, lease_now);
+    return entry.first != need.previous_worker && can_run(entry.second, need, lease_now);
   };
-  Worker* worker = find(need.not_again);
+  Worker* worker = find(need.previous_worker);
   if (worker == nullptr || std::ranges::none_of(workers_, is_other)) return;
   std::erase_if(worker->avoided_until,
                 [&](const auto& entry) { return entry.second <= lease_now; });
-  worker->avoided_until[std::string(need.key_digest)] = lease_now + kAvoided;
+  worker->avoided_until[std::string(need.key_digest)] = lease_now + kAvoidDuration;
 }
 
 const WorkerId* Workers::choose_for_setup(const std::vector<WorkerId>& busy,

@@ -48,7 +48,7 @@ struct Need {
   std::uint64_t memory_bytes = 0;        // The worker must have at least this much.
   std::uint64_t memory_floor_bytes = 0;  // Unless this is 0, the worker must have more.
   std::string_view key_digest;           // A worker with this key in memory is preferred.
-  WorkerId not_again;                    // Any other worker is preferred to this one.
+  WorkerId previous_worker;              // Any other worker is preferred to this one.
   // Memory that must also be free unless the worker is idle, so it never keeps a task from running.
   std::uint64_t extra_memory_bytes = 0;
 };
@@ -67,7 +67,7 @@ class Workers {
   Workers& operator=(const Workers&) = delete;
 
   // Adds the workers that the previous leader knew. Each has one lease to connect again.
-  void recall(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
+  void restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
   // Returns the records of all workers that are alive or quarantined.
   [[nodiscard]] WorkerRecords records() const;
   // Returns false if the table is full. A rejoining worker keeps only its record and suspensions.
@@ -98,8 +98,9 @@ class Workers {
   // it becomes free.
   void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                const Reserved& spared = {}) const;
-  // Records that `need.not_again` has declined a task. If another worker can run such tasks, this
-  // one gets none for a while. A worker that declines is always free, so it would get them all.
+  // Records that `need.previous_worker` has declined a task. If another worker can run such tasks,
+  // this one gets none for a while. A worker that declines is always free, so it would get them
+  // all.
   void avoid(const Need& need, LeaseTime lease_now);
   // Returns the best worker for a key setup that is not in `busy`, or null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,
@@ -127,7 +128,7 @@ class Workers {
   void change(const WorkerId& id, const Edit& edit);
   bool make_room();
   // Returns whether the worker could take the task, now or once its other tasks have ended.
-  [[nodiscard]] bool suits(const Worker& worker, const Need& need, LeaseTime lease_now) const;
+  [[nodiscard]] bool can_run(const Worker& worker, const Need& need, LeaseTime lease_now) const;
 
   const Options options_;
   std::map<WorkerId, Worker> workers_;

@@ -33,7 +33,7 @@ std::optional<Event> failure_of(const Effect& effect) {
 }
 
 // Carries out one effect as a store would.
-struct CarryOut {
+struct StoreModel {
   using Answer = std::optional<Event>;
   TestWorld& world;
 
@@ -153,9 +153,10 @@ void TestWorld::feed(Event event) {
     trace.push_back(short_text(describe(effect)));
     if (is_for_worker(effect)) sent_.push_back(trace.back());
     if (const auto* assign = std::get_if<SendAssign>(&effect)) {
-      beating[assign->worker].push_back(assign->ref);
+      heartbeating[assign->worker].push_back(assign->ref);
     } else if (const auto* cancel = std::get_if<SendCancel>(&effect)) {
-      if (beating.contains(cancel->worker)) std::erase(beating[cancel->worker], cancel->ref);
+      if (heartbeating.contains(cancel->worker))
+        std::erase(heartbeating[cancel->worker], cancel->ref);
     }
     if (is_for_store(effect)) calls.push_back(std::move(effect));
   }
@@ -182,7 +183,7 @@ void TestWorld::answer(std::size_t place) {
   const Fault failed = std::exchange(fault, Fault::none);
   std::optional<Event> event;
   if (failed == Fault::none || failed == Fault::answer_lost) {
-    event = std::visit(CarryOut{*this}, effect);
+    event = std::visit(StoreModel{*this}, effect);
   } else if (failed == Fault::late) {
     late_.push_back(effect);
   }
@@ -194,7 +195,7 @@ void TestWorld::answer(std::size_t place) {
 }
 
 void TestWorld::commit_late() {
-  for (const Effect& effect : std::exchange(late_, {})) std::visit(CarryOut{*this}, effect);
+  for (const Effect& effect : std::exchange(late_, {})) std::visit(StoreModel{*this}, effect);
 }
 
 void TestWorld::settle() {
@@ -209,7 +210,7 @@ void TestWorld::pass(base::Duration duration) {
     tell(Tick{});
     if (now - beat_at < std::chrono::seconds(1)) continue;
     beat_at = now;
-    for (const auto& [worker, refs] : beating) {
+    for (const auto& [worker, refs] : heartbeating) {
       Heartbeat beat{.worker = worker};
       for (const AttemptRef& ref : refs) beat.progress.push_back({ref, 0.5});
       tell(std::move(beat));

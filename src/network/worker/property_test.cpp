@@ -16,10 +16,10 @@ namespace {
 constexpr std::array kFromLeader = {"assign", "cancel", "acknowledge", "reconnect", "restart"};
 
 // Simulates a worker whose leader sends any message at any time.
-class Storm {
+class RandomScenario {
  public:
   // `seen` collects the combinations of a leader's message and an attempt's phase that occurred.
-  Storm(std::uint64_t seed, std::set<std::string>& seen) : random_(seed), seen_(seen) {}
+  RandomScenario(std::uint64_t seed, std::set<std::string>& seen) : random_(seed), seen_(seen) {}
 
   void step() {
     const AttemptRef ref = test_ref(static_cast<int>(1 + draw(5)));
@@ -162,12 +162,12 @@ TEST(WorkerProperties, HoldWhateverTheLeaderSaysInWhicheverPhase) {
   std::set<std::string> seen;
   std::uint64_t seed = 0;  // The seeds are fixed, because rare events must occur in every run.
   EXPECT_TRUE(rc::check([&] {
-    Storm storm(++seed, seen);
+    RandomScenario scenario(++seed, seen);
     for (int i = 0; i < 300; ++i) {
-      storm.step();
-      storm.check();
+      scenario.step();
+      scenario.check();
     }
-    storm.finish();
+    scenario.finish();
   }));
   for (const char* event : kFromLeader) {
     for (const char* phase :

@@ -8,7 +8,7 @@ namespace zkp::network::worker {
 namespace {
 
 // A shorter heartbeat interval from the leader is raised to this one.
-constexpr base::Duration kShortestHeartbeat = std::chrono::milliseconds(10);
+constexpr base::Duration kMinHeartbeat = std::chrono::milliseconds(10);
 
 }  // namespace
 
@@ -62,7 +62,7 @@ Summary StateMachine::summary() const {
 void StateMachine::handle(Welcomed& event) {
   welcomed_ = true;
   term_ = event.term;
-  heartbeat_ = std::max(event.heartbeat, kShortestHeartbeat);
+  heartbeat_ = std::max(event.heartbeat, kMinHeartbeat);
   heartbeat_at_ = now_ + heartbeat_;
   for (const auto& [ref, attempt] : attempts_) {
     if (attempt.phase == Phase::unacknowledged) send_result(ref, *attempt.result);

@@ -67,7 +67,7 @@ TEST_F(WorkerStateTest, ARepeatedAssignStartsNothing) {
   EXPECT_EQ(shell.effects(), "forget t1#1; send failure of t1#1");
 }
 
-TEST_F(WorkerStateTest, ACancelledAttemptEndsAndSaysNothing) {
+TEST_F(WorkerStateTest, ACancelledAttemptSendsNoResult) {
   shell.assign(kFirst);
   shell.assign(kSecond);
   shell.effects();
@@ -157,7 +157,7 @@ TEST_F(WorkerStateTest, SetupsRunOneAtATime) {
   EXPECT_EQ(shell.effects(), "start test/1");
 }
 
-TEST_F(WorkerStateTest, ACancelledSetupSaysNothing) {
+TEST_F(WorkerStateTest, ACancelledSetupSendsNoResult) {
   request({"test/1"});
   request({"test/2"});
   shell.effects();

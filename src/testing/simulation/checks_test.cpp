@@ -7,9 +7,9 @@ namespace {
 using task::Status;
 
 // These limit how long something may be wrong while a leader is able to act.
-constexpr auto kToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
-constexpr auto kToFindAttempts = network::scheduler::Options{}.compare;
-constexpr auto kWithoutAnEnd = 10min;  // This is longer than any backoff.
+constexpr auto kMaxTimeToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
+constexpr auto kMaxTimeToFindAttempts = network::scheduler::Options{}.compare;
+constexpr auto kMaxTimeWithoutProgress = 10min;  // This is longer than any backoff.
 
 }  // namespace
 
@@ -20,8 +20,8 @@ void Simulation::run_until_all_ended() {  // (1)
     if (std::exchange(ended, promises_.ended.size()) != promises_.ended.size()) {
       since = schedule_.now();
     }
-    if (schedule_.now() - since > kWithoutAnEnd) {
-      violate(fmt::format("{} tasks do not end", promises_.accepted.size() - ended));
+    if (schedule_.now() - since > kMaxTimeWithoutProgress) {
+      report_violation(fmt::format("{} tasks do not end", promises_.accepted.size() - ended));
     }
     schedule_.run_for(500ms);
     check();
@@ -58,7 +58,7 @@ void Simulation::check_attempts(const Leader& leader) {  // (2)
     const auto& chosen = *std::ranges::find(workers_, task.worker.value, &SimulatedWorker::name);
     const std::string system = store_->find_circuit(task.statement.circuit)->proof_system;
     if (!chosen.traits().proof_systems.contains(system))
-      violate(chosen.name() + " lacks " + system);  // (7)
+      report_violation(chosen.name() + " lacks " + system);  // (7)
     const bool attended = std::ranges::any_of(workers_, [&](const SimulatedWorker& worker) {
       return worker.has(ref) || (worker.name() == task.worker.value && worker.is_receiving());
     });
@@ -66,9 +66,10 @@ void Simulation::check_attempts(const Leader& leader) {  // (2)
     const auto known = unattended_.find(ref);
     const Schedule::Moment since = known == unattended_.end() ? schedule_.now() : known->second;
     unattended[ref] = since;
-    if (schedule_.now() - std::max(since, leader.since) > kToFindAttempts + kToNotice) {
-      violate(fmt::format("no worker has {}#{}, which is {}", task.id.to_string(),
-                          task.attempt.value, name_of(task.status)));
+    if (schedule_.now() - std::max(since, leader.since) >
+        kMaxTimeToFindAttempts + kMaxTimeToNotice) {
+      report_violation(fmt::format("no worker has {}#{}, which is {}", task.id.to_string(),
+                                   task.attempt.value, name_of(task.status)));
     }
   }
   unattended_ = std::move(unattended);
@@ -79,14 +80,15 @@ void Simulation::check_queue(const Leader& leader) {  // (3) and (4)
     const SimulatedWorker& worker =
         *std::ranges::find(workers_, view.id.value, &SimulatedWorker::name);
     const bool is_quarantined = view.health == network::scheduler::Health::quarantined;
-    if (is_quarantined && worker.traits().honest) violate(worker.name() + " is quarantined");
+    if (is_quarantined && worker.traits().honest)
+      report_violation(worker.name() + " is quarantined");
     if (is_quarantined || worker.is_receiving() || !could_run_more(worker)) {
       idle_since_.erase(worker.name());
       continue;
     }
     const auto since = idle_since_.try_emplace(worker.name(), schedule_.now()).first->second;
-    if (schedule_.now() - std::max(since, leader.since) > kToNotice) {
-      violate(worker.name() + " idles beside a task that it could run");
+    if (schedule_.now() - std::max(since, leader.since) > kMaxTimeToNotice) {
+      report_violation(worker.name() + " idles beside a task that it could run");
     }
   }
 }
@@ -126,13 +128,14 @@ void Simulation::check_end(const task::Task& task) {
   const auto proofs = std::ranges::count(attempts, "completed", &task::AttemptRecord::outcome);
   // A proof can come from an attempt that the backup does not have.
   const bool has_its_proof = proofs == 1 || (proofs == 0 && was_restored_ && task.proof);
-  if (may_end_so(task) && (task.status == Status::completed ? has_its_proof : proofs == 0)) return;
-  violate(fmt::format("{} is {} after {} proofs and {} failures: {}", task.id.to_string(),
-                      name_of(task.status), proofs, task.failures,
-                      task.failure ? task.failure->message : ""));
+  if (is_allowed_end(task) && (task.status == Status::completed ? has_its_proof : proofs == 0))
+    return;
+  report_violation(fmt::format("{} is {} after {} proofs and {} failures: {}", task.id.to_string(),
+                               name_of(task.status), proofs, task.failures,
+                               task.failure ? task.failure->message : ""));
 }
 
-bool Simulation::may_end_so(const task::Task& task) const {
+bool Simulation::is_allowed_end(const task::Task& task) const {
   switch (task.status) {
     case Status::completed:
       return true;

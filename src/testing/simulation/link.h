@@ -37,7 +37,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
         worker_(std::move(worker)) {}
 
   // Sends an event from the worker to the coordinator.
-  void say(v1::WorkerEvent event) {
+  void send_event(v1::WorkerEvent event) {
     deliver(to_coordinator_, [this, event = std::move(event)] {
       if (port_->handler != nullptr) port_->handler->on_event(shared_from_this(), event);
     });
@@ -45,12 +45,14 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   // Call this when the worker's process ends or abandons the stream.
   void leave() {
     worker_ = {};
-    break_off();
+    break_connection();
   }
-  void break_off() {
+  void break_connection() {
     if (std::exchange(broken_, true)) return;
-    schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_here(); });
-    schedule_.after(schedule_.draw(0us, 5s), [self = shared_from_this()] { self->end_there(); });
+    schedule_.after(schedule_.draw(0us, 5s),
+                    [self = shared_from_this()] { self->end_at_worker(); });
+    schedule_.after(schedule_.draw(0us, 5s),
+                    [self = shared_from_this()] { self->end_at_coordinator(); });
   }
   // Blocks one direction for a time. Afterwards, TCP delivers what was sent meanwhile.
   void block_one_way(microseconds duration) {
@@ -71,17 +73,17 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   }
   void close() override {
     if (std::exchange(closed_, true)) return;
-    deliver(to_worker_, [this] { end_here(); });
-    deliver(to_coordinator_, [this] { end_there(); });
+    deliver(to_worker_, [this] { end_at_worker(); });
+    deliver(to_coordinator_, [this] { end_at_coordinator(); });
   }
   [[nodiscard]] std::string peer() const override { return name_; }
 
  private:
-  void end_here() {
+  void end_at_worker() {
     const Worker worker = std::exchange(worker_, {});
     if (worker.on_closed) worker.on_closed();
   }
-  void end_there() {
+  void end_at_coordinator() {
     if (std::exchange(ended_, true) || port_->handler == nullptr) return;
     port_->handler->on_closed(shared_from_this());
   }

@@ -41,7 +41,7 @@ class SimulatedRaft {
     schedule_.after(schedule_.draw(300ms, 3s), [this, id, &peer] {
       if (!peer.cut_off) return;
       resign(id);
-      show(id, {.role = consensus::Role::candidate, .term = peer.state.term});
+      announce(id, {.role = consensus::Role::candidate, .term = peer.state.term});
     });
   }
   void reconnect(const std::string& id) {
@@ -113,7 +113,7 @@ class SimulatedRaft {
         return base::Error{base::ErrorCode::failed_precondition, "leadership stays"};
       });
     }
-    void show(const consensus::State& state) const { on_change_(state); }
+    void announce(const consensus::State& state) const { on_change_(state); }
 
    private:
     [[nodiscard]] Peer& peer() const { return raft_.peers_.at(id_); }
@@ -165,12 +165,12 @@ class SimulatedRaft {
   // Tells the process who leads now.
   void update(const std::string& id) {
     if (!is_reachable(id) || leader_.empty()) return;
-    show(id, {.role = leader_ == id ? consensus::Role::leader : consensus::Role::follower,
-              .leader_id = leader_,
-              .leader_address = leader_,
-              .term = term_});
+    announce(id, {.role = leader_ == id ? consensus::Role::leader : consensus::Role::follower,
+                  .leader_id = leader_,
+                  .leader_address = leader_,
+                  .term = term_});
   }
-  void show(const std::string& id, consensus::State state) {
+  void announce(const std::string& id, consensus::State state) {
     Peer& peer = peers_.at(id);
     if (peer.node == nullptr) return;
     state.node_id = id;
@@ -178,7 +178,7 @@ class SimulatedRaft {
     state.caught_up = !state.leader_id.empty();
     if (state.role == peer.state.role && state.term == peer.state.term) return;
     peer.state = state;
-    peer.node->show(state);
+    peer.node->announce(state);
   }
   void apply(const consensus::Command& command) {
     consensus::Agreement next = *agreement_;

@@ -36,7 +36,7 @@ class Connection final : public store::FaultyStore {
   }
 
   // These say whether the coordinator reaches the store, and whether the answers come back.
-  bool connected = true, hears = true;
+  bool connected = true, gets_answers = true;
 
   base::Result<std::optional<base::Bytes>> claim(store::Term term, const store::TaskId& id,
                                                  store::Attempt attempt,
@@ -61,7 +61,7 @@ class Connection final : public store::FaultyStore {
     subscription->listener = std::make_shared<Listener>(std::move(listener));
     subscription->inner = store_.subscribe([this, weak = std::weak_ptr(subscription->listener)](
                                                const store::Notification& notification) {
-      if (!connected || !hears || schedule_.chance(faults_.notification_lost)) return;
+      if (!connected || !gets_answers || schedule_.chance(faults_.notification_lost)) return;
       schedule_.after(schedule_.draw(0us, 5ms), [weak, notification] {
         if (const auto listener = weak.lock()) (*listener)(notification);
       });
@@ -74,7 +74,7 @@ class Connection final : public store::FaultyStore {
     Fault fault = Fault::none;
     if (!connected || schedule_.chance(faults_.call_not_sent)) {
       fault = Fault::not_sent;
-    } else if (!hears || schedule_.chance(faults_.answer_lost)) {
+    } else if (!gets_answers || schedule_.chance(faults_.answer_lost)) {
       fault = Fault::answer_lost;
     }
     if (fault != Fault::none) {

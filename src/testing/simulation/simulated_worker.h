@@ -25,7 +25,7 @@ using services::worker::write_message;
 using worker::AttemptRef;
 
 // The parts of the simulation that a worker uses.
-struct Surroundings {
+struct Environment {
   Schedule& schedule;
   const Faults& faults;
   network::store::ArtifactStore& artifacts;
@@ -34,7 +34,7 @@ struct Surroundings {
   // It returns null if no process accepts streams at the address.
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
   std::function<void(const AttemptRef&)> on_start;  // It is called when an attempt starts.
-  std::function<void(const std::string&)> violate;
+  std::function<void(const std::string&)> report_violation;
 };
 
 // A machine with a worker: the state machine of a real worker, with a simulated connection, disk
@@ -48,8 +48,8 @@ class SimulatedWorker {
     bool honest;
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
-  // REQUIRES: the surroundings outlive the worker.
-  SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
+  // REQUIRES: the environment outlives the worker.
+  SimulatedWorker(const Environment& world, std::string name, const Traits& traits)
       : world_(world), schedule_(world.schedule), name_(std::move(name)), traits_(traits) {}
 
   [[nodiscard]] const std::string& name() const { return name_; }
@@ -76,7 +76,7 @@ class SimulatedWorker {
     if (link_) std::exchange(link_, nullptr)->leave();
   }
   void lose_connection() {
-    if (link_) link_->break_off();
+    if (link_) link_->break_connection();
   }
   void block_one_way(microseconds duration) {
     schedule_.note("{} is cut off in one direction", name_);
@@ -84,7 +84,7 @@ class SimulatedWorker {
   }
   [[nodiscard]] bool is_receiving() const { return link_ && link_->is_delivering(); }
   void lose_connection_to(const std::shared_ptr<Port>& port) {
-    if (link_ && link_->goes_to(port)) link_->break_off();
+    if (link_ && link_->goes_to(port)) link_->break_connection();
   }
   // Returns whether the process has this attempt, or its result.
   [[nodiscard]] bool has(const AttemptRef& ref) const {
@@ -121,7 +121,7 @@ class SimulatedWorker {
     v1::WorkerEvent event;
     *event.mutable_hello() = write_hello(machine_->hello({}));
     event.mutable_hello()->set_process_id(fmt::format("{} {}", name_, *process_));
-    link_->say(std::move(event));
+    link_->send_event(std::move(event));
   }
   void on_closed() {
     link_.reset();
@@ -152,7 +152,7 @@ class SimulatedWorker {
   }
 
   void carry_out(worker::Send& e) {
-    if (link_) link_->say(write_message(e.message));
+    if (link_) link_->send_event(write_message(e.message));
   }
   void carry_out(worker::StartAttempt& e) {
     schedule_.note("{} starts {}#{}", name_, e.ref.task.to_string(), e.ref.attempt.value);
@@ -181,7 +181,8 @@ class SimulatedWorker {
     const auto inputs = world_.inputs.open(
         {ref.task, {assign.project()}, circuit, assign.zkey_digest(), assign.program_digest()},
         base::as_bytes(assign.inputs()));
-    if (!inputs.ok()) return world_.violate("a task came with the files of another circuit");
+    if (!inputs.ok())
+      return world_.report_violation("a task came with the files of another circuit");
     task::Proof proof = prove_square(base::as_text(inputs->reveal())).value();
     if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
@@ -216,7 +217,7 @@ class SimulatedWorker {
     return std::chrono::duration_cast<microseconds>(disk_free_at_ - schedule_.now());
   }
 
-  const Surroundings& world_;
+  const Environment& world_;
   Schedule& schedule_;
   const std::string name_;
   const Traits traits_;

@@ -80,13 +80,13 @@ class Simulation {
   void check_queue(const Leader& leader);
   [[nodiscard]] bool could_run_more(const SimulatedWorker& worker) const;
   void check_end(const task::Task& task);
-  [[nodiscard]] bool may_end_so(const task::Task& task) const;
+  [[nodiscard]] bool is_allowed_end(const task::Task& task) const;
   void run_until_all_ended();
-  void violate(const std::string& what);
+  void report_violation(const std::string& what);
 
   Schedule schedule_;
   Faults faults_;
-  bool calm_ = false;
+  bool faults_ended_ = false;
   double large_inputs_ = 0.03;  // This fraction of the tasks has large inputs.
   std::string violation_;
 
@@ -99,7 +99,7 @@ class Simulation {
   std::unique_ptr<store::Store::Subscription> subscription_;
   SimulatedRaft raft_;
   std::deque<Machine> machines_;
-  Surroundings surroundings_;
+  Environment environment_;
   std::deque<SimulatedWorker> workers_;
 
   // The outcomes that clients have been told about.

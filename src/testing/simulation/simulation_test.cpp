@@ -36,27 +36,28 @@ Simulation::Simulation(std::uint64_t seed)
           {.clock = &store_time_, .notifications = store::Notifier::Delivery::at_once})),
       artifacts_(store::make_memory_artifacts()),
       raft_(schedule_, kIds),
-      surroundings_{.schedule = schedule_,
-                    .faults = faults_,
-                    .artifacts = *artifacts_,
-                    .inputs = keys_,
-                    .coordinators = kIds,
-                    .find_port =
-                        [this](const std::string& address) {
-                          const auto found = std::ranges::find(machines_, address, &Machine::id);
-                          return found->coordinator ? found->port : nullptr;
-                        },
-                    .on_start =
-                        [this](const AttemptRef& ref) {
-                          if (calm_) ++starts_[ref.task];
-                        },
-                    .violate = [this](const std::string& what) { violate(what); }} {
+      environment_{
+          .schedule = schedule_,
+          .faults = faults_,
+          .artifacts = *artifacts_,
+          .inputs = keys_,
+          .coordinators = kIds,
+          .find_port =
+              [this](const std::string& address) {
+                const auto found = std::ranges::find(machines_, address, &Machine::id);
+                return found->coordinator ? found->port : nullptr;
+              },
+          .on_start =
+              [this](const AttemptRef& ref) {
+                if (faults_ended_) ++starts_[ref.task];
+              },
+          .report_violation = [this](const std::string& what) { report_violation(what); }} {
   base::log_to_stream(schedule_.trace);
   subscription_ = store_->subscribe([this](const store::Notification& notification) {
     const bool ends = notification.kind == store::Notification::Kind::task_changed &&
                       is_terminal(notification.status);
     if (ends && !promises_.ended.insert(notification.id).second)
-      violate(notification.id.to_string() + " ended twice");
+      report_violation(notification.id.to_string() + " ended twice");
   });
   for (const std::string& id : kIds) {
     Machine& machine = machines_.emplace_back();
@@ -70,7 +71,7 @@ Simulation::Simulation(std::uint64_t seed)
         .bytes_per_ms = schedule_.chance(0.3) ? kSlowBytesPerMs : kFastBytesPerMs,
         .honest = i != 3};
     if (i != 1) traits.proof_systems.insert("plonk");
-    workers_.emplace_back(surroundings_, fmt::format("worker-{}", i), traits).start();
+    workers_.emplace_back(environment_, fmt::format("worker-{}", i), traits).start();
   }
   for (const char* project : kProjects) {
     const task::Allowance allowance{.weight = 1 + schedule_.draw(4),
@@ -84,7 +85,7 @@ Simulation::~Simulation() {
   base::log_to_stream(std::cerr);
 }
 
-void Simulation::violate(const std::string& what) {
+void Simulation::report_violation(const std::string& what) {
   if (!violation_.empty()) return;
   violation_ = what;
   schedule_.note("VIOLATION: {}", what);
@@ -161,10 +162,10 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
   const InputOwner owner{submission.id, name.project, circuit.id, circuit.key_digest};
   submission.sealed_inputs = keys_.seal().close(owner, base::as_bytes(inputs), random_).value();
   submission.options.priority = static_cast<int>(schedule_.draw(10));
-  if (!calm_ && schedule_.chance(0.1)) {
+  if (!faults_ended_ && schedule_.chance(0.1)) {
     submission.options.deadline = std::chrono::ceil<base::Duration>(schedule_.draw(1s, 20s));
   }
-  if (!calm_ && schedule_.chance(0.1)) submission.now += 1h;  // A gateway's clock is wrong.
+  if (!faults_ended_ && schedule_.chance(0.1)) submission.now += 1h;  // A gateway's clock is wrong.
   schedule_.note("submit {} of {} for {}", submission.id.to_string(), name.project.value,
                  name.name);
   if (store_->submit(submission, kMaxTasks).ok()) promises_.accepted.insert(submission.id);
@@ -210,7 +211,7 @@ void Simulation::disturb_coordinator(Machine& machine) {
       return schedule_.after(duration, [this, &machine] { raft_.reconnect(machine.id); });
     case 2: {
       schedule_.note("{} is cut off from the store", machine.id);
-      bool& way = schedule_.chance(0.5) ? machine.store->connected : machine.store->hears;
+      bool& way = schedule_.chance(0.5) ? machine.store->connected : machine.store->gets_answers;
       way = false;
       return schedule_.after(duration, [&way] { way = true; });
     }
@@ -259,10 +260,10 @@ void Simulation::disturb_store() {
 
 void Simulation::end_faults() {
   schedule_.note("no more faults");
-  calm_ = true;
+  faults_ended_ = true;
   faults_ = {};
   for (Machine& machine : machines_) {
-    machine.store->connected = machine.store->hears = true;
+    machine.store->connected = machine.store->gets_answers = true;
     raft_.reconnect(machine.id);
     start(machine);
   }
@@ -306,12 +307,12 @@ void Simulation::run_without_faults() {
   raft_.transfer(raft_.leader(), kIds[schedule_.draw(kIds.size())]);
   run_until_all_ended();
   for (const auto& [id, count] : starts_) {
-    if (count != 1) violate(fmt::format("{} was proved {} times", id.to_string(), count));
+    if (count != 1) report_violation(fmt::format("{} was proved {} times", id.to_string(), count));
   }
 }
 
 void Simulation::run_behind_a_backlog() {
-  constexpr auto kToHear = 50ms;
+  constexpr auto kNotificationDelay = 50ms;
   std::vector<task::TaskId> backlog;
   for (int i = 0; i < 16; ++i) {
     backlog.push_back(submit({{"backlog"}, i % 4 == 0 ? "large" : "small"}));
@@ -320,13 +321,13 @@ void Simulation::run_behind_a_backlog() {
   const task::TaskId id = submit({{"new"}, "small"});
   run_until_all_ended();
   if (!violation_.empty()) return;
-  const auto claimed_at = [&](const task::TaskId& of) {
-    return store_->attempts_of(of)->at(0).assigned_at;
+  const auto claimed_at = [&](const task::TaskId& task_id) {
+    return store_->attempts_of(task_id)->at(0).assigned_at;
   };
   for (const task::TaskId& other : backlog) {
-    if (claimed_at(other) > store_->find(id)->created_at + kToHear &&
-        claimed_at(other) + kToHear < claimed_at(id)) {
-      violate(id.to_string() + " waited behind the backlog of another project");
+    if (claimed_at(other) > store_->find(id)->created_at + kNotificationDelay &&
+        claimed_at(other) + kNotificationDelay < claimed_at(id)) {
+      report_violation(id.to_string() + " waited behind the backlog of another project");
     }
   }
 }

@@ -25,7 +25,7 @@ Stream open_pipe(uv_loop_t& loop, uv_file file) {
   return Stream(reinterpret_cast<uv_stream_t*>(pipe));
 }
 
-Error lost(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
+Error connection_lost(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
 
 }  // namespace
 
@@ -75,7 +75,7 @@ void Channel::resume() {
 // Any call to the owner may destroy this channel, so nothing may follow such a call.
 void Channel::on_read(ssize_t size) {
   if (size == 0) return;
-  if (size < 0) return owner_->on_end(*this, lost(static_cast<int>(size)));
+  if (size < 0) return owner_->on_end(*this, connection_lost(static_cast<int>(size)));
   const base::ByteView bytes(buffer_.data(), static_cast<std::size_t>(size));
   if (tls_ == nullptr) return owner_->on_received(*this, bytes);
   const auto content = tls_->receive(bytes);
@@ -113,7 +113,7 @@ void Channel::write_next() {
 
 void Channel::on_written(int status) {
   writing_ = false;
-  if (status != 0) return owner_->on_end(*this, lost(status));
+  if (status != 0) return owner_->on_end(*this, connection_lost(status));
   write_next();
   if (!writing_ && (tls_ == nullptr || !tls_->has_unsent())) owner_->on_sent(*this);
 }

@@ -17,7 +17,7 @@ const Member kMember{.id = "coordinator-1",
                      .worker_address = "coordinator-1.example:9090",
                      .http_address = ""};
 
-TEST(Address, ComesBackAsItWent) {
+TEST(Address, SurvivesARoundTrip) {
   Member bare{.id = "c", .raft_address = "127.0.0.1:1"};
   for (const Member& member : {kMember, bare}) {
     const auto text = encode_address(member);
@@ -30,7 +30,7 @@ TEST(Address, ComesBackAsItWent) {
             "1 coordinator-1 [2001:db8::1]:7000 coordinator-1.example:9090 ");
 }
 
-TEST(Address, RefusesWhatIsNoMembers) {
+TEST(Address, RejectsInvalidMembers) {
   for (const char* text :
        {"", "1", "1 a", "1 a h:1", "1 a h:1 w", "2 a h:1 w h", "1  h:1 w h", "1 a h w h",
         "1 a h:0 w h", "1 a h:1 w h x", "1 a h:1 w\n h", "1 a :1 w h", "1 a h:65536 w h"}) {
@@ -66,7 +66,7 @@ TEST(Address, NumbersAreFixed) {
   EXPECT_EQ(number_of("abc"), 0xeacf018fbf1678baULL);
 }
 
-TEST(Records, CommandsComeBackAsTheyWent) {
+TEST(Records, CommandsSurviveARoundTrip) {
   const WorkerRecord record{
       .draining = true, .quarantined = true, .reason = std::string("not \xff UTF-8\0", 13)};
   for (const Command& command : {Command{"worker-1", record}, Command{"worker-2", WorkerRecord{}},
@@ -80,7 +80,7 @@ TEST(Records, CommandsComeBackAsTheyWent) {
   }
 }
 
-TEST(Records, SnapshotsComeBackAsTheyWent) {
+TEST(Records, SnapshotsSurviveARoundTrip) {
   WorkerRecords workers;
   for (int i = 0; i < 100; ++i) {
     const bool odd = i % 2 == 1;
@@ -95,7 +95,7 @@ TEST(Records, SnapshotsComeBackAsTheyWent) {
   EXPECT_TRUE(decode_snapshot(encode_snapshot({}))->empty());
 }
 
-TEST(Records, NoticeEveryDamage) {
+TEST(Records, DamageIsDetected) {
   const base::Bytes good = encode_snapshot({{"worker-1", {.draining = true, .reason = "reason"}}});
   for (std::size_t i = 0; i < good.size(); ++i) {
     base::Bytes changed = good;
@@ -107,14 +107,14 @@ TEST(Records, NoticeEveryDamage) {
   }
 }
 
-TEST(Records, NameCommandsOfAnotherVersion) {
+TEST(Records, AnUnknownCommandIsReported) {
   // An empty snapshot is also a command without content.
   const auto command = decode_command(encode_snapshot({}));
   ASSERT_FALSE(command.ok());
   EXPECT_EQ(command.error().code, ErrorCode::failed_precondition);
 }
 
-TEST(Records, NameALaterFormat) {
+TEST(Records, ANewerFormatIsReported) {
   const base::Bytes payload{15 << 3, 3};  // This encodes `format = 3`.
   base::Bytes record(16);
   record[0] = 2;
@@ -125,8 +125,8 @@ TEST(Records, NameALaterFormat) {
   EXPECT_NE(decode_command(record).error().message.find("has format 3"), std::string::npos);
 }
 
-TEST(Hello, ComesBackAsItWent) {
-  const Hello hello{.cluster_id = "zkp", .wanted_id = "coordinator-2", .speaker = kMember};
+TEST(Hello, SurvivesARoundTrip) {
+  const Hello hello{.cluster_id = "zkp", .wanted_id = "coordinator-2", .sender = kMember};
   const base::Bytes bytes = encode_hello(hello);
   const auto size = decode_hello_header(bytes);
   ASSERT_TRUE(size.ok());
@@ -135,11 +135,11 @@ TEST(Hello, ComesBackAsItWent) {
   ASSERT_TRUE(back.ok());
   EXPECT_EQ(back->cluster_id, hello.cluster_id);
   EXPECT_EQ(back->wanted_id, hello.wanted_id);
-  EXPECT_EQ(back->speaker, hello.speaker);
+  EXPECT_EQ(back->sender, hello.sender);
 }
 
 TEST(Hello, RefusesSizesBeforeReadingThem) {
-  base::Bytes header = encode_hello({.cluster_id = "zkp", .wanted_id = "", .speaker = kMember});
+  base::Bytes header = encode_hello({.cluster_id = "zkp", .wanted_id = "", .sender = kMember});
   for (const std::uint32_t size : {0U, 4097U, 0xffffffffU}) {
     base::store_le(header.data() + 4, size);
     EXPECT_FALSE(decode_hello_header(header).ok()) << size;
@@ -147,7 +147,7 @@ TEST(Hello, RefusesSizesBeforeReadingThem) {
   EXPECT_FALSE(decode_hello(base::Bytes(kMaxHelloBytes + 1)).ok());
 }
 
-TEST(Options, MustMakeSense) {
+TEST(Options, AreValidated) {
   Raft::Options good;
   good.self = kMember;
   good.data_dir = "unused";

@@ -33,7 +33,7 @@ bool is_log_or_snapshot(std::string_view name) {
 bool is_open_segment(const fs::path& path) { return path.filename().native().starts_with("open-"); }
 
 // C-Raft deletes metadata files of the wrong size. Without metadata it would start in term 0.
-bool is_whole_metadata(const fs::path& path) {
+bool is_complete_metadata(const fs::path& path) {
   std::error_code error;
   return fs::file_size(path, error) == kMetadataBytes;
 }
@@ -60,7 +60,7 @@ base::Result<RaftFiles> raft_files(const fs::path& folder) {
 
 }  // namespace
 
-std::string how_to_heal(const fs::path& folder, const std::string& node_id) {
+std::string recovery_instructions(const fs::path& folder, const std::string& node_id) {
   return fmt::format(
       "To heal: stop this coordinator, empty {}, start it again without bootstrap members, and on "
       "the leader run `zkp cluster remove {}` and then `zkp cluster add`",
@@ -73,7 +73,7 @@ base::Result<DataFolder> DataFolder::open(fs::path path, const Owner& owner) {
   ZKP_CHECK(base::remove_unfinished_files(path));
   DataFolder folder(std::move(path), std::move(lock));
   ZKP_CHECK(folder.claim(owner));
-  ZKP_CHECK(folder.look_at_files(owner));
+  ZKP_CHECK(folder.inspect_files(owner));
   return folder;
 }
 
@@ -95,17 +95,17 @@ base::Status DataFolder::claim(const Owner& owner) {
   if (!files.log.empty() || !files.metadata.empty()) {
     return Error{ErrorCode::data_loss,
                  fmt::format("{} is missing or empty, but the folder has a log. {}", path.native(),
-                             how_to_heal(path_, owner.node_id))};
+                             recovery_instructions(path_, owner.node_id))};
   }
   return base::write_file(path, base::as_bytes(wanted), base::kPrivateFileMode);
 }
 
-base::Status DataFolder::look_at_files(const Owner& owner) {
+base::Status DataFolder::inspect_files(const Owner& owner) {
   ZKP_TRY(RaftFiles files, raft_files(path_));
   std::error_code error;
   joining_ = fs::exists(path_ / kJoining, error);
   // C-Raft creates empty segments at its start, but writes its metadata only with the first term.
-  const bool was_waiting = joining_ && std::ranges::none_of(files.metadata, is_whole_metadata) &&
+  const bool was_waiting = joining_ && std::ranges::none_of(files.metadata, is_complete_metadata) &&
                            std::ranges::all_of(files.log, is_open_segment);
   const bool was_bootstrapping = fs::exists(path_ / kBootstrapping, error);
   if (was_waiting || was_bootstrapping) {
@@ -115,10 +115,10 @@ base::Status DataFolder::look_at_files(const Owner& owner) {
     ZKP_TRY(files, raft_files(path_));
   }
   new_ = files.log.empty() && files.metadata.empty();
-  if (!new_ && std::ranges::none_of(files.metadata, is_whole_metadata)) {
+  if (!new_ && std::ranges::none_of(files.metadata, is_complete_metadata)) {
     return Error{ErrorCode::data_loss,
                  fmt::format("{}/metadata1 and metadata2 are missing or truncated. {}",
-                             path_.native(), how_to_heal(path_, owner.node_id))};
+                             path_.native(), recovery_instructions(path_, owner.node_id))};
   }
   return new_ ? set_joining(false) : base::Status();
 }

@@ -38,7 +38,7 @@ class DataFolder {
   DataFolder(std::filesystem::path path, base::FolderLock lock)
       : path_(std::move(path)), lock_(std::move(lock)) {}
   base::Status claim(const Owner& owner);
-  base::Status look_at_files(const Owner& owner);
+  base::Status inspect_files(const Owner& owner);
 
   std::filesystem::path path_;
   base::FolderLock lock_;
@@ -47,6 +47,6 @@ class DataFolder {
 };
 
 // Returns instructions for the operator of a node whose folder is lost or damaged.
-std::string how_to_heal(const std::filesystem::path& folder, const std::string& node_id);
+std::string recovery_instructions(const std::filesystem::path& folder, const std::string& node_id);
 
 }  // namespace zkp::network::consensus::raft

@@ -265,7 +265,7 @@ TEST(DataFolder, HasNoOwnerUntilItsNameIsOnDisk) {
   base::expect_harmless_faults(folder.path(), claim);
 }
 
-TEST(DataFolder, FallsSilentWhenTheLogCannotBeWritten) {
+TEST(DataFolder, TheNodeLeavesWhenTheLogCannotBeWritten) {
   TestCluster cluster(1);
   cluster.start_all();
   cluster.put("worker-1", kDraining);

@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       if (bytes.size() < raft::kHelloHeaderBytes) break;
       (void)raft::decode_hello_header(bytes);
       if (const auto hello = raft::decode_hello(bytes.subspan(raft::kHelloHeaderBytes))) {
-        ZKP_ASSERT(!hello->speaker.id.empty());
+        ZKP_ASSERT(!hello->sender.id.empty());
       }
       break;
     case 'c':

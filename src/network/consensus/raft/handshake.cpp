@@ -19,7 +19,7 @@ using base::ErrorCode;
 constexpr unsigned kUnansweredMs = 3000;
 constexpr unsigned kKeepAliveSeconds = 5;
 
-void tune(uv_tcp_t* socket) {
+void set_socket_options(uv_tcp_t* socket) {
   uv_tcp_nodelay(socket, 1);
   uv_tcp_keepalive(socket, 1, kKeepAliveSeconds);
   uv_os_fd_t file = -1;
@@ -47,18 +47,18 @@ Handshake::Handshake(const HandshakeContext& context, Side side, Done done, Gone
     : context_(context), side_(side), done_(std::move(done)), gone_(std::move(gone)) {
   uv_timer_init(context_.loop, &timer_);
   uv_timer_init(context_.loop, &connect_timer_);
-  holds_ += 2;  // Closing each timer releases one.
+  pending_callbacks_ += 2;  // Closing each timer releases one.
   timer_.data = connect_timer_.data = resolve_.data = connect_.data = this;
   uv_timer_start(
       &timer_,
       [](uv_timer_t* timer) {
-        of(timer).fail({ErrorCode::deadline_exceeded, "the handshake takes too long"});
+        self_of(timer).fail({ErrorCode::deadline_exceeded, "the handshake takes too long"});
       },
       static_cast<std::uint64_t>(context_.timeout.count()), 0);
 }
 
-void Handshake::let_go() {
-  if (--holds_ == 0) gone_(this);
+void Handshake::release_callback() {
+  if (--pending_callbacks_ == 0) gone_(this);
 }
 
 void Handshake::finish(std::unique_ptr<Channel> channel) {
@@ -66,7 +66,7 @@ void Handshake::finish(std::unique_ptr<Channel> channel) {
   finished_ = true;
   for (uv_timer_t* timer : {&timer_, &connect_timer_}) {
     uv_close(reinterpret_cast<uv_handle_t*>(timer),
-             [](uv_handle_t* closed) { of(closed).let_go(); });
+             [](uv_handle_t* closed) { self_of(closed).release_callback(); });
   }
   socket_.reset();
   channel_.reset();
@@ -95,12 +95,12 @@ void Handshake::dial(const Member& peer) {
   const auto place = parse_host_port(peer.raft_address);
   if (!place) return fail(place.error());
   const int port = std::stoi(place->port);
-  sockaddr_in four{};
-  sockaddr_in6 six{};
-  if (uv_ip4_addr(place->host.c_str(), port, &four) == 0) {
-    add_address(reinterpret_cast<const sockaddr*>(&four), sizeof four);
-  } else if (uv_ip6_addr(place->host.c_str(), port, &six) == 0) {
-    add_address(reinterpret_cast<const sockaddr*>(&six), sizeof six);
+  sockaddr_in ipv4{};
+  sockaddr_in6 ipv6{};
+  if (uv_ip4_addr(place->host.c_str(), port, &ipv4) == 0) {
+    add_address(reinterpret_cast<const sockaddr*>(&ipv4), sizeof ipv4);
+  } else if (uv_ip6_addr(place->host.c_str(), port, &ipv6) == 0) {
+    add_address(reinterpret_cast<const sockaddr*>(&ipv6), sizeof ipv6);
   } else {
     return resolve(place->host.c_str(), place->port.c_str());
   }
@@ -115,16 +115,16 @@ void Handshake::resolve(const char* host, const char* port) {
   const int failure = uv_getaddrinfo(
       context_.loop, &resolve_,
       [](uv_getaddrinfo_t* request, int status, addrinfo* found) {
-        of(request).on_resolved(status, found);
+        self_of(request).on_resolved(status, found);
       },
       host, port, &hints);
   if (failure != 0) return fail(unreachable(failure));
-  ++holds_;
+  ++pending_callbacks_;
 }
 
 void Handshake::on_resolved(int status, addrinfo* found) {
-  for (const addrinfo* one = found; one != nullptr; one = one->ai_next) {
-    add_address(one->ai_addr, one->ai_addrlen);
+  for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next) {
+    add_address(entry->ai_addr, entry->ai_addrlen);
   }
   uv_freeaddrinfo(found);
   if (!finished_) {
@@ -134,7 +134,7 @@ void Handshake::on_resolved(int status, addrinfo* found) {
       connect_next();
     }
   }
-  let_go();
+  release_callback();
 }
 
 void Handshake::add_address(const sockaddr* address, std::size_t size) {
@@ -146,15 +146,15 @@ void Handshake::connect_next() {
   if (next_address_ == addresses_.size()) return fail(unreachable(UV_ECONNREFUSED));
   const sockaddr_storage& address = addresses_[next_address_++];
   socket_ = make_socket(*context_.loop);
-  const int failure =
-      uv_tcp_connect(&connect_, tcp(socket_), reinterpret_cast<const sockaddr*>(&address),
-                     [](uv_connect_t* request, int status) { of(request).on_connected(status); });
+  const int failure = uv_tcp_connect(
+      &connect_, tcp(socket_), reinterpret_cast<const sockaddr*>(&address),
+      [](uv_connect_t* request, int status) { self_of(request).on_connected(status); });
   if (failure != 0) return connect_next();
-  ++holds_;
+  ++pending_callbacks_;
   // A load balancer sends all packets of one attempt to the same host, even if that is gone.
   // Closing the socket ends the attempt in on_connected().
   uv_timer_start(
-      &connect_timer_, [](uv_timer_t* timer) { of(timer).socket_.reset(); },
+      &connect_timer_, [](uv_timer_t* timer) { self_of(timer).socket_.reset(); },
       static_cast<std::uint64_t>(context_.connect_timeout.count()), 0);
 }
 
@@ -163,12 +163,12 @@ void Handshake::on_connected(int status) {
     uv_timer_stop(&connect_timer_);
     if (status == 0 && socket_ != nullptr) {
       open_channel();
-      say_hello();
+      send_hello();
     } else {
       connect_next();
     }
   }
-  let_go();
+  release_callback();
 }
 
 void Handshake::accept(uv_stream_t* listener) {
@@ -181,7 +181,7 @@ void Handshake::accept(uv_stream_t* listener) {
 }
 
 void Handshake::open_channel() {
-  tune(tcp(socket_));
+  set_socket_options(tcp(socket_));
   std::unique_ptr<TlsSession> tls;
   if (context_.certificates != nullptr) {
     tls = std::make_unique<TlsSession>(context_.certificates->current(), side_);
@@ -189,10 +189,10 @@ void Handshake::open_channel() {
   channel_ = std::make_unique<Channel>(std::move(socket_), std::move(tls), *this);
 }
 
-void Handshake::say_hello() {
+void Handshake::send_hello() {
   channel_->send(encode_hello({.cluster_id = context_.cluster_id,
                                .wanted_id = side_ == Side::dialing ? peer_.id : "",
-                               .speaker = context_.self}));
+                               .sender = context_.self}));
 }
 
 void Handshake::on_received(Channel&, base::ByteView bytes) {
@@ -213,14 +213,14 @@ void Handshake::on_received(Channel&, base::ByteView bytes) {
 }
 
 base::Status Handshake::check(const Hello& hello) const {
-  const std::string& id = hello.speaker.id;
+  const std::string& id = hello.sender.id;
   const std::string proven_id = channel_->peer_id();
   const auto reject = [](std::string why) {
     return Error{ErrorCode::permission_denied, std::move(why)};
   };
   if (hello.cluster_id != context_.cluster_id) {
     return reject(fmt::format("{} at {} belongs to another cluster, expected {}", id,
-                              hello.speaker.raft_address, context_.cluster_id));
+                              hello.sender.raft_address, context_.cluster_id));
   }
   if (!proven_id.empty() && id != proven_id) {
     return reject(fmt::format("has the certificate of {}, but says that it is {}", proven_id, id));
@@ -230,7 +230,7 @@ base::Status Handshake::check(const Hello& hello) const {
   }
   if (side_ == Side::accepting && hello.wanted_id != context_.self.id) {
     return reject(fmt::format("{} at {} wants to reach another coordinator than {}", id,
-                              hello.speaker.raft_address, context_.self.id));
+                              hello.sender.raft_address, context_.self.id));
   }
   if (side_ == Side::accepting && id == context_.self.id) {
     return reject(fmt::format("another coordinator has the same id, {}", id));
@@ -241,8 +241,8 @@ base::Status Handshake::check(const Hello& hello) const {
 void Handshake::on_hello(const Hello& hello) {
   if (const base::Status fits = check(hello); !fits) return fail(fits.error());
   if (side_ == Side::accepting) {
-    peer_ = hello.speaker;
-    say_hello();
+    peer_ = hello.sender;
+    send_hello();
   }
   finish(std::move(channel_));
 }

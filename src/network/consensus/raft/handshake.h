@@ -52,7 +52,7 @@ class Handshake final : public Channel::Owner {
 
  private:
   template <class Handle>
-  static Handshake& of(Handle* handle) {
+  static Handshake& self_of(Handle* handle) {
     return *static_cast<Handshake*>(handle->data);
   }
   void resolve(const char* host, const char* port);
@@ -61,7 +61,7 @@ class Handshake final : public Channel::Owner {
   void connect_next();
   void on_connected(int status);
   void open_channel();
-  void say_hello();
+  void send_hello();
   void on_received(Channel& channel, base::ByteView bytes) override;
   void on_sent(Channel&) override {}
   void on_end(Channel&, const base::Error& why) override { fail(why); }
@@ -69,13 +69,13 @@ class Handshake final : public Channel::Owner {
   void on_hello(const Hello& hello);
   void fail(const base::Error& why);
   void finish(std::unique_ptr<Channel> channel);
-  void let_go();
+  void release_callback();
 
   const HandshakeContext& context_;
   const Side side_;
   Done done_;
   const Gone gone_;
-  int holds_ = 0;  // It counts the pending callbacks of libuv.
+  int pending_callbacks_ = 0;  // It counts the pending callbacks of libuv.
   bool finished_ = false;
   Member peer_;
   std::string client_ip_;  // It is set if this side accepts.

@@ -18,7 +18,7 @@ constexpr std::uint8_t kTlsHandshake = 22;  // A TLS client sends this byte firs
 }  // namespace
 
 base::Bytes encode_hello(const Hello& hello) {
-  auto address = encode_address(hello.speaker);
+  auto address = encode_address(hello.sender);
   ZKP_ASSERT(address.ok());
   v1::ClusterHello message;
   message.set_version(kHelloVersion);
@@ -62,7 +62,7 @@ base::Result<Hello> decode_hello(base::ByteView payload) {
                  fmt::format("hello: version {}, expected {}", message.version(), kHelloVersion)};
   }
   Hello hello{.cluster_id = message.cluster_id(), .wanted_id = message.wanted_id()};
-  ZKP_TRY(hello.speaker, decode_address(message.address()));
+  ZKP_TRY(hello.sender, decode_address(message.address()));
   return hello;
 }
 

@@ -13,7 +13,7 @@ namespace zkp::network::consensus::raft {
 namespace {
 
 // Closing waits this long for writes of the log. On a full disk they may never end.
-constexpr std::uint64_t kLongestWriteMs = 2000;
+constexpr std::uint64_t kMaxWriteMs = 2000;
 
 HandshakeContext handshake_context(const Raft::Options& options, uv_loop_t& loop) {
   return {.loop = &loop,
@@ -67,17 +67,19 @@ base::Status LoopIo::open(Node& node) {
 void LoopIo::replace_functions() {
   original_ = *this;
   bootstrap = [](raft_io* io, const raft_configuration* members) {
-    return of(io).write_first_files(members);
+    return self_of(io).write_first_files(members);
   };
   // C-Raft has loaded the log by now. Its start creates the first segments and accepts messages.
   start = [](raft_io* io, unsigned interval_ms, raft_io_tick_cb tick, raft_io_recv_cb receive) {
-    of(io).store_joining();
-    return of(io).original_.start(io, interval_ms, tick, receive);
+    self_of(io).store_joining();
+    return self_of(io).original_.start(io, interval_ms, tick, receive);
   };
   append = [](raft_io* io, raft_io_append* request, const raft_entry* entries, unsigned count,
-              raft_io_append_cb done) { return of(io).write_log(request, entries, count, done); };
+              raft_io_append_cb done) {
+    return self_of(io).write_log(request, entries, count, done);
+  };
   close = [](raft_io* io, raft_io_close_cb closed) {
-    LoopIo& self = of(io);
+    LoopIo& self = self_of(io);
     self.closed_ = closed;
     self.closing_since_ = uv_now(&self.loop_);
     self.close_log_if_idle();
@@ -138,7 +140,7 @@ void LoopIo::store_joining() {
 }
 
 void LoopIo::close_log_if_idle() {
-  const bool late = uv_now(&loop_) - closing_since_ >= kLongestWriteMs;
+  const bool late = uv_now(&loop_) - closing_since_ >= kMaxWriteMs;
   if (!writes_.empty() && !log_failed_ && !late) return;
   original_.close(this, std::exchange(closed_, nullptr));
 }

@@ -45,7 +45,7 @@ class LoopIo final : public raft_io {
     raft_io_append* request;
     raft_io_append_cb done;
   };
-  static LoopIo& of(raft_io* io) { return *static_cast<LoopIo*>(io); }
+  static LoopIo& self_of(raft_io* io) { return *static_cast<LoopIo*>(io); }
 
   void replace_functions();
   int write_first_files(const raft_configuration* members);

@@ -76,8 +76,8 @@ bool Membership::check_log(raft_id member, const raft_append_entries_result& rep
 // request may also give the member's addresses from Peers.
 base::Status Membership::check_newcomer(const Member& member) const {
   ZKP_TRY(const std::string address, encode_address(member));
-  const char* const of_peer = peers_.address_of(number_of(member.id));
-  const bool is_of_peer = of_peer != nullptr && address == of_peer;
+  const char* const peer_address = peers_.address_of(number_of(member.id));
+  const bool is_peer_address = peer_address != nullptr && address == peer_address;
   for (const raft_server& server : servers_of(raft_.configuration)) {
     const auto present = decode_address(server.address);
     if (!present) continue;
@@ -86,7 +86,7 @@ base::Status Membership::check_newcomer(const Member& member) const {
       return Error{ErrorCode::conflict,
                    fmt::format("{} is a member, but has lost its log: remove it first", member.id)};
     }
-    if (is_same && address != server.address && !is_of_peer) {
+    if (is_same && address != server.address && !is_peer_address) {
       return Error{
           ErrorCode::conflict,
           fmt::format(
@@ -103,8 +103,8 @@ base::Status Membership::check_newcomer(const Member& member) const {
 }
 
 void Membership::add(const Member& member, Done done) {
-  if (const base::Status may = may_change(); !may) return done(may);
-  if (const base::Status fits = check_newcomer(member); !fits) return done(fits);
+  if (const base::Status allowed = may_change(); !allowed) return done(allowed);
+  if (const base::Status valid = check_newcomer(member); !valid) return done(valid);
   lost_logs_.erase(number_of(member.id));
   begin({.id = member.id,
          .address = *encode_address(member),
@@ -114,10 +114,10 @@ void Membership::add(const Member& member, Done done) {
 }
 
 void Membership::remove(const std::string& id, Done done) {
-  if (const base::Status may = may_change(); !may) return done(may);
+  if (const base::Status allowed = may_change(); !allowed) return done(allowed);
   const auto servers = servers_of(raft_.configuration);
-  const auto voters = std::count_if(servers.begin(), servers.end(), [&](const raft_server& one) {
-    return one.role == RAFT_VOTER && one.id != number_of(id);
+  const auto voters = std::count_if(servers.begin(), servers.end(), [&](const raft_server& server) {
+    return server.role == RAFT_VOTER && server.id != number_of(id);
   });
   if (voters == 0) {
     return done(Error{ErrorCode::failed_precondition, fmt::format("{} is the last voter", id)});

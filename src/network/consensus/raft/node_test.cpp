@@ -97,7 +97,7 @@ TEST(Node, RefusesRequestsOnFollowers) {
   EXPECT_TRUE(cluster.agreement(follower)->workers.empty());
 }
 
-TEST(Node, LeadsInALaterTermThanTheLeastOne) {
+TEST(Node, LeadsInATermAboveTheMinimum) {
   Simulation cluster(3);
   std::uint64_t reached = 0;
   for (const std::uint64_t min : {57U, 5U, 1000U}) {
@@ -453,7 +453,7 @@ TEST(Node, IsACaughtUpVoterUnderLoadButNotAsAStandbyOrAfterItsRemoval) {
   EXPECT_FALSE(cluster.run_until(is_ready));
 }
 
-TEST(Node, AStandbyForgetsALeaderThatIsGone) {
+TEST(Node, AStandbyStopsNamingALeaderThatIsGone) {
   Simulation cluster(1);
   const int second = cluster.add_node();
   cluster.start_all();
@@ -495,7 +495,7 @@ Member at_service(Member member) {
   return member;
 }
 
-TEST(Node, TellsTheAddressesOfPeersAndStoresNone) {
+TEST(Node, ReportsTheAddressesOfPeersWithoutStoringThem) {
   Simulation cluster(3);
   const std::vector stored{cluster.member(1), cluster.member(2), cluster.member(3)};
   const std::vector reached{at_service(stored[0]), at_service(stored[1]), at_service(stored[2])};

@@ -27,17 +27,19 @@ using base::ErrorCode;
 constexpr std::size_t kMaxRequests = 4096;
 constexpr std::size_t kMaxClusterIdBytes = 64;
 
-Error wrong(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
+Error invalid_option(std::string message) {
+  return {ErrorCode::invalid_argument, std::move(message)};
+}
 
 base::Status check_list(std::string_view name, const std::vector<Member>& members) {
   std::set<std::string> ids, addresses;
   for (const Member& member : members) {
     ZKP_CHECK(raft::encode_address(member));
     if (!ids.insert(member.id).second) {
-      return wrong(fmt::format("{}: {} is listed twice", name, member.id));
+      return invalid_option(fmt::format("{}: {} is listed twice", name, member.id));
     }
     if (!addresses.insert(member.raft_address).second) {
-      return wrong(fmt::format("{}: {} is listed twice", name, member.raft_address));
+      return invalid_option(fmt::format("{}: {} is listed twice", name, member.raft_address));
     }
   }
   return {};
@@ -49,10 +51,11 @@ base::Status check_bootstrap_members(const Raft::Options& options) {
   ZKP_CHECK(check_list("bootstrap members", members));
   const auto self = std::ranges::find(members, options.self.id, &Member::id);
   if (self == members.end()) {
-    return wrong(fmt::format("bootstrap members: this node ({}) is missing", options.self.id));
+    return invalid_option(
+        fmt::format("bootstrap members: this node ({}) is missing", options.self.id));
   }
   if (self->raft_address != options.self.raft_address) {
-    return wrong(
+    return invalid_option(
         fmt::format("bootstrap members: {} has the address {}, expected its own address {}",
                     self->id, self->raft_address, options.self.raft_address));
   }
@@ -64,18 +67,18 @@ base::Status check_options(const Raft::Options& options) {
   const std::string& cluster = options.cluster_id;
   if (cluster.empty() || cluster.size() > kMaxClusterIdBytes ||
       cluster.find_first_of(" \n") != std::string::npos) {
-    return wrong(
+    return invalid_option(
         fmt::format("cluster id: expected 1 to {} characters without spaces", kMaxClusterIdBytes));
   }
-  if (options.data_dir.empty()) return wrong("Raft's data folder is not set");
+  if (options.data_dir.empty()) return invalid_option("Raft's data folder is not set");
   if (options.heartbeat.count() < 1 || options.heartbeat >= options.election) {
-    return wrong(
+    return invalid_option(
         fmt::format("Raft's heartbeat: {} ms, expected less than the election timeout of {} ms",
                     options.heartbeat.count(), options.election.count()));
   }
   if (options.connect_retry.count() < 1 || options.connect.count() < 1 ||
       options.handshake.count() < 1 || options.snapshot_threshold < 1) {
-    return wrong("Raft's timeouts and snapshot threshold must be positive");
+    return invalid_option("Raft's timeouts and snapshot threshold must be positive");
   }
   ZKP_CHECK(check_list("peers", options.peers));
   return check_bootstrap_members(options);
@@ -200,7 +203,7 @@ class Raft::Thread {
     error.message =
         fmt::format("Raft's data folder {}: {}", options_.data_dir.native(), error.message);
     if (error.code == ErrorCode::data_loss) {
-      error.message += ". " + raft::how_to_heal(options_.data_dir, options_.self.id);
+      error.message += ". " + raft::recovery_instructions(options_.data_dir, options_.self.id);
     }
     return error;
   }
@@ -213,7 +216,7 @@ class Raft::Thread {
       taken.swap(queue_);
       stopping = !running_;
     }
-    for (Waiting& one : taken) one.request(*node_, std::move(one.done));
+    for (Waiting& waiting : taken) waiting.request(*node_, std::move(waiting.done));
     if (stopping) close();
   }
 
@@ -249,7 +252,7 @@ State Raft::state() const { return thread_->shared().state(); }
 std::shared_ptr<const Agreement> Raft::agreement() const { return thread_->shared().agreement(); }
 
 void Raft::propose(Command command, Done done) {
-  if (const base::Status fits = check(command); !fits) return done(fits);
+  if (const base::Status valid = check(command); !valid) return done(valid);
   thread_->ask(std::move(done), [command = std::move(command)](raft::Node& node, Done answer) {
     node.propose(command, std::move(answer));
   });

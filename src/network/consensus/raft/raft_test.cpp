@@ -11,7 +11,7 @@ namespace {
 
 using base::ErrorCode;
 
-TEST(Raft, LetsADoneCallThePort) {
+TEST(Raft, ACallbackMayCallConsensus) {
   TestCluster cluster(1);
   cluster.start_all();
   Raft& raft = cluster.raft(cluster.leader());
@@ -24,7 +24,7 @@ TEST(Raft, LetsADoneCallThePort) {
   EXPECT_EQ(raft.agreement()->workers.size(), 2U);
 }
 
-TEST(Raft, AnswersEachProposalOnceThoughItStops) {
+TEST(Raft, AnswersEachProposalOnceWhenStopped) {
   TestCluster cluster(1);
   cluster.start_all();
   Raft& raft = cluster.raft(cluster.leader());
@@ -48,7 +48,7 @@ TEST(Raft, AnswersEachProposalOnceThoughItStops) {
   EXPECT_EQ(late.get().error().code, ErrorCode::failed_precondition);
 }
 
-TEST(Raft, BoundsWhatWaits) {
+TEST(Raft, LimitsPendingRequests) {
   TestCluster cluster(1);
   cluster.start_all();
   Raft& raft = cluster.raft(cluster.leader());

@@ -15,7 +15,7 @@ using base::ErrorCode;
 constexpr std::size_t kHeaderBytes = 4 + 8;
 constexpr std::uint32_t kRecordFormat = 2;
 
-base::Bytes seal(const google::protobuf::MessageLite& message) {
+base::Bytes encode_record(const google::protobuf::MessageLite& message) {
   const std::size_t size = message.ByteSizeLong();
   ZKP_ASSERT(size <= std::numeric_limits<std::int32_t>::max());
   base::Bytes bytes((kHeaderBytes + size + 7) / 8 * 8);
@@ -28,7 +28,7 @@ base::Bytes seal(const google::protobuf::MessageLite& message) {
 }
 
 template <class Message>
-base::Result<Message> unseal(base::ByteView bytes) {
+base::Result<Message> decode_record(base::ByteView bytes) {
   const Error damaged{ErrorCode::data_loss, "a record of the cluster's log is damaged"};
   if (bytes.size() < kHeaderBytes) return damaged;
   const std::size_t size = base::load_le<std::uint32_t>(bytes.data());
@@ -64,11 +64,11 @@ base::Bytes encode_command(const Command& command) {
   } else {
     message.set_forget_worker(command.worker_id);
   }
-  return seal(message);
+  return encode_record(message);
 }
 
 base::Result<Command> decode_command(base::ByteView bytes) {
-  ZKP_TRY(const auto message, unseal<v1::ClusterCommand>(bytes));
+  ZKP_TRY(const auto message, decode_record<v1::ClusterCommand>(bytes));
   switch (message.command_case()) {
     case v1::ClusterCommand::kPutWorker:
       return Command{message.put_worker().worker_id(), from_message(message.put_worker().record())};
@@ -84,11 +84,11 @@ base::Result<Command> decode_command(base::ByteView bytes) {
 base::Bytes encode_snapshot(const WorkerRecords& workers) {
   v1::ClusterSnapshot message;
   for (const auto& [id, record] : workers) put_worker(id, record, *message.add_workers());
-  return seal(message);
+  return encode_record(message);
 }
 
 base::Result<WorkerRecords> decode_snapshot(base::ByteView bytes) {
-  ZKP_TRY(const auto message, unseal<v1::ClusterSnapshot>(bytes));
+  ZKP_TRY(const auto message, decode_record<v1::ClusterSnapshot>(bytes));
   WorkerRecords workers;
   for (const v1::PutWorker& worker : message.workers()) {
     workers[worker.worker_id()] = from_message(worker.record());

@@ -14,7 +14,7 @@
 namespace zkp::network::consensus::raft {
 namespace {
 
-constexpr std::uint64_t kLongestWaitMs = 60'000;
+constexpr std::uint64_t kMaxWaitMs = 60'000;
 constexpr std::uint64_t kMaxDiskMs = 10, kMaxNetworkMs = 20;
 
 base::Bytes copy(const raft_buffer& buffer) {
@@ -111,8 +111,10 @@ class SimulatedIo final : public raft_io {
     std::function<void(Disk&)> write;
     std::function<void(int)> done;
   };
-  static SimulatedIo& of(raft_io* io) { return *static_cast<SimulatedIo*>(io); }
-  static Disk& disk_of(raft_io* io) { return of(io).simulation_.machines_.at(of(io).node_).disk; }
+  static SimulatedIo& self_of(raft_io* io) { return *static_cast<SimulatedIo*>(io); }
+  static Disk& disk_of(raft_io* io) {
+    return self_of(io).simulation_.machines_.at(self_of(io).node_).disk;
+  }
 
   int write_metadata(raft_term term, raft_id vote);
   void enqueue(Write write);
@@ -158,9 +160,10 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
   version = 2;
   capacity = 16 * 1024;
   init = [](raft_io*, raft_id, const char*) { return 0; };
-  time = [](raft_io* io) { return static_cast<raft_time>(of(io).simulation_.now_ms_); };
+  time = [](raft_io* io) { return static_cast<raft_time>(self_of(io).simulation_.now_ms_); };
   random = [](raft_io* io, int min, int end) {
-    return min + static_cast<int>(of(io).simulation_.random(static_cast<std::uint64_t>(end - min)));
+    return min +
+           static_cast<int>(self_of(io).simulation_.random(static_cast<std::uint64_t>(end - min)));
   };
   load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot,
             raft_index* first_index, raft_entry** entries, std::size_t* count) {
@@ -168,7 +171,7 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
     return 0;
   };
   start = [](raft_io* io, unsigned interval_ms, raft_io_tick_cb tick, raft_io_recv_cb receive) {
-    SimulatedIo& self = of(io);
+    SimulatedIo& self = self_of(io);
     self.tick_ = tick;
     self.receive_ = receive;
     self.tick(interval_ms);
@@ -181,9 +184,9 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
     disk.log.push_back({.term = 1, .type = RAFT_CHANGE, .data = encode(*members)});
     return 0;
   };
-  set_term = [](raft_io* io, raft_term term) { return of(io).write_metadata(term, 0); };
+  set_term = [](raft_io* io, raft_term term) { return self_of(io).write_metadata(term, 0); };
   set_vote = [](raft_io* io, raft_id vote) {
-    return of(io).write_metadata(disk_of(io).term, vote);
+    return self_of(io).write_metadata(disk_of(io).term, vote);
   };
   append = [](raft_io* io, raft_io_append* request, const raft_entry* entries, unsigned count,
               raft_io_append_cb done) {
@@ -191,41 +194,42 @@ SimulatedIo::SimulatedIo(Simulation& simulation, int node)
     for (const raft_entry& entry : std::span(entries, count)) {
       log.push_back({.term = entry.term, .type = entry.type, .data = copy(entry.buf)});
     }
-    of(io).enqueue({[log = std::move(log)](Disk& disk) {
-                      disk.log.insert(disk.log.end(), log.begin(), log.end());
-                    },
-                    [request, done](int status) { done(request, status); }});
+    self_of(io).enqueue({[log = std::move(log)](Disk& disk) {
+                           disk.log.insert(disk.log.end(), log.begin(), log.end());
+                         },
+                         [request, done](int status) { done(request, status); }});
     return 0;
   };
   truncate = [](raft_io* io, raft_index index) {
-    of(io).enqueue({[index](Disk& disk) {
-                      const auto left = static_cast<std::size_t>(index - disk.first_index);
-                      if (left < disk.log.size()) disk.log.resize(left);
-                    },
-                    [](int) {}});
+    self_of(io).enqueue({[index](Disk& disk) {
+                           const auto left = static_cast<std::size_t>(index - disk.first_index);
+                           if (left < disk.log.size()) disk.log.resize(left);
+                         },
+                         [](int) {}});
     return 0;
   };
   snapshot_put = [](raft_io* io, unsigned trailing, raft_io_snapshot_put* request,
                     const raft_snapshot* snapshot, raft_io_snapshot_put_cb done) {
-    of(io).put_snapshot(trailing, *snapshot,
-                        [request, done](int status) { done(request, status); });
+    self_of(io).put_snapshot(trailing, *snapshot,
+                             [request, done](int status) { done(request, status); });
     return 0;
   };
   snapshot_get = [](raft_io* io, raft_io_snapshot_get* request, raft_io_snapshot_get_cb done) {
-    of(io).enqueue({[](Disk&) {},
-                    [io, request, done](int status) {
-                      done(request, status == 0 ? load_snapshot(disk_of(io)) : nullptr, status);
-                    }});
+    self_of(io).enqueue({[](Disk&) {},
+                         [io, request, done](int status) {
+                           done(request, status == 0 ? load_snapshot(disk_of(io)) : nullptr,
+                                status);
+                         }});
     return 0;
   };
   send = [](raft_io* io, raft_io_send* request, const raft_message* message, raft_io_send_cb done) {
     ZKP_ASSERT(decode_address(message->server_address).ok());  // C-Raft's own I/O reads it too.
-    of(io).transmit(*message);
+    self_of(io).transmit(*message);
     done(request, 0);
     return 0;
   };
   close = [](raft_io* io, raft_io_close_cb closed) {
-    of(io).end_writes();
+    self_of(io).end_writes();
     closed(io);
   };
 }
@@ -474,7 +478,7 @@ void Simulation::run_for(Duration duration) {
 }
 
 bool Simulation::run_until(const std::function<bool()>& holds) {
-  const std::uint64_t end = now_ms_ + kLongestWaitMs;
+  const std::uint64_t end = now_ms_ + kMaxWaitMs;
   while (!holds()) {
     if (events_.empty() || now_ms_ > end) return false;
     step();
@@ -528,7 +532,7 @@ base::Status Simulation::ask(int node, const Request& request) {
 
 void Simulation::on_leader(const Request& request) {
   base::Status status;
-  for (const std::uint64_t end = now_ms_ + kLongestWaitMs; now_ms_ < end; run_for(Duration(20))) {
+  for (const std::uint64_t end = now_ms_ + kMaxWaitMs; now_ms_ < end; run_for(Duration(20))) {
     for (const auto& [number, machine] : machines_) {
       if (!runs(number) || state(number).role != Role::leader) continue;
       status = ask(number, request);

@@ -63,7 +63,7 @@ class RawConnection {
 inline Hello good_hello(const std::string& to) {
   return {.cluster_id = "zkp",
           .wanted_id = to,
-          .speaker = {.id = "coordinator-7", .raft_address = "127.0.0.1:7007"}};
+          .sender = {.id = "coordinator-7", .raft_address = "127.0.0.1:7007"}};
 }
 
 }  // namespace zkp::network::consensus::raft

@@ -28,12 +28,12 @@ TlsSession::TlsSession(std::shared_ptr<const certificates::Credentials> own, Sid
   } else {
     SSL_set_accept_state(session_.get());
   }
-  const auto begun = shake_hands();
+  const auto begun = continue_handshake();
   ZKP_ASSERT(begun.ok());
 }
 
 // Returns whether the handshake is complete.
-base::Result<bool> TlsSession::shake_hands() {
+base::Result<bool> TlsSession::continue_handshake() {
   ERR_clear_error();
   const int outcome = SSL_do_handshake(session_.get());
   if (outcome != 1) {
@@ -70,7 +70,7 @@ base::Result<base::Bytes> TlsSession::receive(base::ByteView bytes) {
   ZKP_ASSERT(BIO_write_ex(SSL_get_rbio(session_.get()), bytes.data(), bytes.size(), &size) == 1 &&
              size == bytes.size());
   if (peer_id_.empty()) {
-    ZKP_TRY(const bool complete, shake_hands());
+    ZKP_TRY(const bool complete, continue_handshake());
     if (!complete) return base::Bytes{};
   }
   base::Bytes content;

@@ -35,7 +35,7 @@ class TlsSession {
   struct Free {
     void operator()(SSL* session) const { SSL_free(session); }
   };
-  base::Result<bool> shake_hands();
+  base::Result<bool> continue_handshake();
   [[nodiscard]] base::Error failure() const;
 
   const std::shared_ptr<const certificates::Credentials> own_;

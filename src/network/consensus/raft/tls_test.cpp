@@ -113,7 +113,7 @@ TEST_F(Tls, ACoordinatorGetsAnAnswer) {
   ASSERT_GT(answer->size(), kHelloHeaderBytes);
   const auto hello = decode_hello(base::ByteView(*answer).subspan(kHelloHeaderBytes));
   ASSERT_TRUE(hello.ok()) << hello.error().message;
-  EXPECT_EQ(hello->speaker.id, "coordinator-1");
+  EXPECT_EQ(hello->sender.id, "coordinator-1");
 }
 
 TEST_F(Tls, OthersAreRejectedAndTheLogSaysWhy) {
@@ -155,7 +155,7 @@ TEST_F(Tls, NobodyGetsInWithoutACertificate) {
 TEST_F(Tls, ACoordinatorCannotSpeakForAnother) {
   cluster_.start_all();
   Hello hello = good_hello("coordinator-1");
-  hello.speaker.id = "coordinator-8";
+  hello.sender.id = "coordinator-8";
   const auto node = cluster_.certificates().issue({kCoordinator, "coordinator-7"});
   const auto answer = greet(unchecked(node, cluster_.certificates().folder()), hello);
   EXPECT_TRUE(!answer.ok() || answer->empty());

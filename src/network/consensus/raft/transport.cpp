@@ -29,15 +29,15 @@ Transport::Transport(HandshakeContext context) : context_(std::move(context)) {
   interface_.impl = this;
   interface_.init = [](raft_uv_transport*, raft_id, const char*) { return 0; };
   interface_.listen = [](raft_uv_transport* transport, raft_uv_accept_cb accepted) {
-    of(transport).accepted_ = accepted;
+    self_of(transport).accepted_ = accepted;
     return 0;
   };
   interface_.connect = [](raft_uv_transport* transport, raft_uv_connect* request, raft_id,
                           const char* address, raft_uv_connect_cb done) {
-    return of(transport).connect(request, address, done);
+    return self_of(transport).connect(request, address, done);
   };
   interface_.close = [](raft_uv_transport* transport, raft_uv_transport_close_cb closed) {
-    of(transport).close([transport, closed] { closed(transport); });
+    self_of(transport).close([transport, closed] { closed(transport); });
   };
 }
 
@@ -55,8 +55,8 @@ base::Status Transport::listen(const std::string& address) {
                  fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
   }
   // A name may have IPv4 and IPv6 addresses, and this machine may support only one kind.
-  for (const addrinfo* one = request.addrinfo; one != nullptr; one = one->ai_next) {
-    const int outcome = listen_on(one->ai_addr);
+  for (const addrinfo* entry = request.addrinfo; entry != nullptr; entry = entry->ai_next) {
+    const int outcome = listen_on(entry->ai_addr);
     if (outcome != 0) failure = outcome;
     if (outcome != 0 && !is_unsupported(outcome)) break;
   }
@@ -71,8 +71,8 @@ int Transport::listen_on(const sockaddr* address) {
   uv_tcp_init(context_.loop, listener);
   listener->data = this;
   ++open_listeners_;
-  const bool six = address->sa_family == AF_INET6;
-  int failure = uv_tcp_bind(listener, address, six ? UV_TCP_IPV6ONLY : 0);
+  const bool is_ipv6 = address->sa_family == AF_INET6;
+  int failure = uv_tcp_bind(listener, address, is_ipv6 ? UV_TCP_IPV6ONLY : 0);
   if (failure == 0) {
     failure = uv_listen(reinterpret_cast<uv_stream_t*>(listener), kBacklog,
                         [](uv_stream_t* stream, int status) {
@@ -122,7 +122,7 @@ uv_stream_t* Transport::start_relay(std::unique_ptr<Channel> channel, const std:
           context_.rejections->add(
               fmt::format("Raft connection with {}: {}", peer_id, why.message));
         }
-        relays_.remove_if([&](const auto& one) { return one.get() == ended; });
+        relays_.remove_if([&](const auto& entry) { return entry.get() == ended; });
       }));
   return pair->second.release();
 }
@@ -143,13 +143,14 @@ int Transport::connect(raft_uv_connect* request, const char* address, raft_uv_co
 }
 
 Handshake& Transport::start(Side side, Handshake::Done done) {
-  return *handshakes_.emplace_back(std::make_unique<Handshake>(
-      context_, side, std::move(done), [this](Handshake* handshake) { forget(handshake); }));
+  return *handshakes_.emplace_back(
+      std::make_unique<Handshake>(context_, side, std::move(done),
+                                  [this](Handshake* handshake) { remove_handshake(handshake); }));
 }
 
-void Transport::forget(Handshake* handshake) {
+void Transport::remove_handshake(Handshake* handshake) {
   handshakes_.remove_if(
-      [&](const std::unique_ptr<Handshake>& one) { return one.get() == handshake; });
+      [&](const std::unique_ptr<Handshake>& entry) { return entry.get() == handshake; });
   maybe_closed();
 }
 

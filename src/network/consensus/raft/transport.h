@@ -28,7 +28,7 @@ class Transport {
   [[nodiscard]] bool is_closing() const { return closing_; }
 
  private:
-  static Transport& of(raft_uv_transport* transport) {
+  static Transport& self_of(raft_uv_transport* transport) {
     return *static_cast<Transport*>(transport->impl);
   }
   int listen_on(const sockaddr* address);
@@ -36,7 +36,7 @@ class Transport {
   int connect(raft_uv_connect* request, const char* address, raft_uv_connect_cb done);
   void close_oldest_client();
   Handshake& start(Side side, Handshake::Done done);
-  void forget(Handshake* handshake);
+  void remove_handshake(Handshake* handshake);
   uv_stream_t* start_relay(std::unique_ptr<Channel> channel, const std::string& peer_id);
   void maybe_closed();
 

@@ -36,7 +36,7 @@ TEST(Transport, AnswersAGoodHello) {
   }
   const auto hello = decode_hello(base::ByteView(answer).subspan(kHelloHeaderBytes));
   ASSERT_TRUE(hello.ok());
-  EXPECT_EQ(hello->speaker, cluster.member(1, false));
+  EXPECT_EQ(hello->sender, cluster.member(1, false));
   EXPECT_EQ(hello->cluster_id, "zkp");
 }
 
@@ -47,7 +47,7 @@ TEST(Transport, RejectsWrongHellos) {
   other_cluster.cluster_id = "another";
   const Hello to_another = good_hello("coordinator-2");
   Hello namesake = good_hello("coordinator-1");
-  namesake.speaker.id = "coordinator-1";
+  namesake.sender.id = "coordinator-1";
   for (const Hello& hello : {other_cluster, to_another, namesake}) {
     const RawConnection connection(cluster.member(1).raft_address);
     connection.send(encode_hello(hello));
@@ -102,7 +102,7 @@ TEST_P(Connections, ClosesConnectionsThatStaySilent) {
   EXPECT_TRUE(connection.receive().empty());
 }
 
-TEST_P(Connections, SilentOnesMakeRoomForCoordinators) {
+TEST_P(Connections, SilentClientsAreEvictedForCoordinators) {
   TestCluster cluster(3, GetParam());
   cluster.options(3).handshake = 2 * base::kTestTimeout;
   ASSERT_TRUE(cluster.start(3).ok());

@@ -10,7 +10,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-Error alone() {
+Error no_cluster_error() {
   return {ErrorCode::failed_precondition,
           "this coordinator has no cluster: members and leadership cannot be changed"};
 }
@@ -76,7 +76,7 @@ void Solo::serve() {
   }
 }
 
-bool Solo::hand_over(Call call) {
+bool Solo::enqueue(Call call) {
   if (!running_) return false;
   calls_.push_back(std::move(call));
   changed_.notify_all();
@@ -96,7 +96,7 @@ std::shared_ptr<const Agreement> Solo::agreement() const {
 void Solo::propose(Command command, Done done) {
   if (base::Status fit = check(command); !fit) return refuse(done, std::move(fit).error());
   std::unique_lock lock(mutex_);
-  if (!hand_over([done] { done({}); })) {
+  if (!enqueue([done] { done({}); })) {
     lock.unlock();
     return done(Error{ErrorCode::failed_precondition, "this coordinator is not running"});
   }
@@ -110,14 +110,14 @@ void Solo::propose(Command command, Done done) {
   state_.commit_index = ++state_.applied_index;
 }
 
-void Solo::add_member(Member, Done done) { refuse(done, alone()); }
-void Solo::remove_member(std::string, Done done) { refuse(done, alone()); }
-void Solo::transfer(std::string, Done done) { refuse(done, alone()); }
+void Solo::add_member(Member, Done done) { refuse(done, no_cluster_error()); }
+void Solo::remove_member(std::string, Done done) { refuse(done, no_cluster_error()); }
+void Solo::transfer(std::string, Done done) { refuse(done, no_cluster_error()); }
 
 void Solo::refuse(const Done& done, Error why) {
   {
     const std::lock_guard lock(mutex_);
-    if (hand_over([done, why] { done(why); })) return;
+    if (enqueue([done, why] { done(why); })) return;
   }
   done(why);
 }

@@ -37,7 +37,7 @@ class Solo final : public Consensus {
 
   void serve();
   // Queues a call for the thread. Returns false if it is not running. REQUIRES: mutex_ is held.
-  bool hand_over(Call call);
+  bool enqueue(Call call);
   void refuse(const Done& done, base::Error why);
 
   mutable std::mutex mutex_;

@@ -21,7 +21,7 @@ TEST(Solo, LeadsFromTheStart) {
   EXPECT_STREQ(name_of(state.role), "leader");
 }
 
-TEST(Solo, SaysNothingAfterStop) {
+TEST(Solo, MakesNoCallbackAfterStop) {
   int calls = 0;
   {
     Solo solo({.node_id = "coordinator-1"});
@@ -70,7 +70,7 @@ TEST(Solo, KeepsRecordsOfWorkers) {
   EXPECT_EQ(before->workers.size(), 1U);
 }
 
-TEST(Solo, LetsADoneProposeAgain) {
+TEST(Solo, ACallbackMayProposeAgain) {
   Solo solo({.node_id = "coordinator-1"});
   ASSERT_TRUE(solo.start([](const State&) {}).ok());
   Outcome second;
@@ -81,7 +81,7 @@ TEST(Solo, LetsADoneProposeAgain) {
   EXPECT_EQ(solo.agreement()->workers.size(), 2U);
 }
 
-TEST(Solo, AnswersEachRequestOnceThoughItStops) {
+TEST(Solo, AnswersEachRequestOnceWhenStopped) {
   int answers = 0;
   Solo solo({.node_id = "coordinator-1"});
   const auto count = [&](const base::Status& status) {

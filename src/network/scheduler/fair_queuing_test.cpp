@@ -26,7 +26,7 @@ class BusyProjects {
     world.take_over();
     for (const WorkerJoined& worker : workers) {
       world.tell(worker);
-      world.beating[worker.worker];
+      world.heartbeating[worker.worker];
       slots_ += worker.slots;
     }
   }
@@ -78,7 +78,7 @@ class BusyProjects {
   std::size_t slots_ = 0;
 };
 
-TEST(FairShare, SlotTimeFollowsTheWeightsWhateverTasksCost) {
+TEST(FairQueuing, SlotTimeFollowsTheWeightsWhateverTasksCost) {
   base::SeededRandom random(1);
   for (int round = 0; round < 4; ++round) {
     const std::size_t slots = 1 + random.next_u64() % 6;
@@ -93,7 +93,7 @@ TEST(FairShare, SlotTimeFollowsTheWeightsWhateverTasksCost) {
   }
 }
 
-TEST(FairShare, ANewProjectGetsTheNextSlotAndTheOldOneGoesOn) {
+TEST(FairQueuing, ANewProjectGetsTheNextSlotAndTheOldOneGoesOn) {
   BusyProjects busy({TestWorld::hello("w1")});
   busy.add("batch", {.cost = 1s, .allowance = {100}});
   busy.run(1min);
@@ -102,7 +102,7 @@ TEST(FairShare, ANewProjectGetsTheNextSlotAndTheOldOneGoesOn) {
   EXPECT_LE(busy.run(1min)["batch"].longest_pause, 2s);
 }
 
-TEST(FairShare, PriorityCountsOnlyWithinAProject) {
+TEST(FairQueuing, PriorityCountsOnlyWithinAProject) {
   TestWorld world;
   world.take_over();
   for (const auto& [project, priority] : {std::pair("a", 8), {"a", 9}, {"a", 9}, {"b", 0}}) {
@@ -115,7 +115,7 @@ TEST(FairShare, PriorityCountsOnlyWithinAProject) {
   EXPECT_EQ(world.sent(), "assign t2#1 w1; assign t4#1 w1");
 }
 
-TEST(FairShare, ALimitHoldsAndSavesNothingUp) {
+TEST(FairQueuing, ASlotLimitHoldsAndEarnsNoCredit) {
   BusyProjects busy({TestWorld::hello("w1", 6)});
   busy.add("batch", {.cost = 1s, .allowance = {.max_slots = 1}});
   EXPECT_EQ(busy.run(10s)["batch"].max_slots, 1U) << "also beside idle slots";
@@ -125,7 +125,7 @@ TEST(FairShare, ALimitHoldsAndSavesNothingUp) {
   EXPECT_LE(busy.run(1min)["shop"].longest_pause, 2s);
 }
 
-TEST(FairShare, ProjectsThatNeedTheLargeWorkerShareItByTheirWeights) {
+TEST(FairQueuing, ProjectsThatNeedTheLargeWorkerUseItByTheirWeights) {
   BusyProjects busy({TestWorld::hello("large", 1, 8'000), TestWorld::hello("small", 4, 1'000)});
   busy.add("light", {.cost = 700ms});
   busy.add("one", {.cost = 3s, .allowance = {1}, .memory_bytes = 5'000});
@@ -134,7 +134,7 @@ TEST(FairShare, ProjectsThatNeedTheLargeWorkerShareItByTheirWeights) {
   EXPECT_NEAR(uses["three"].slot_ms / uses["one"].slot_ms, 3, 0.3);
 }
 
-TEST(FairShare, LongTasksDoNotTakeAllSlotsFromShortOnes) {
+TEST(FairQueuing, LongTasksDoNotTakeAllSlotsFromShortOnes) {
   BusyProjects busy({TestWorld::hello("w1", 8)});
   busy.add("shop", {.cost = 500ms});
   busy.run(5s);

@@ -17,10 +17,10 @@ using statement::ProjectId;
 //
 // A project earns no credit while it has no tasks or cannot use a slot. Otherwise it could stall
 // the other projects later.
-class FairShare {
+class FairQueuing {
  public:
   // Charges the projects for the slots that they hold.
-  void pass(base::Duration time);
+  void charge(base::Duration time);
   void take_slot(const ProjectId& project);
   void free_slot(const ProjectId& project, base::Duration held);
 
@@ -37,19 +37,19 @@ class FairShare {
  private:
   struct Account {
     task::Allowance allowance;
-    bool waits = false;
+    bool is_waiting = false;
     std::size_t slots = 0;
-    double used = 0;  // This is slot time in ms, divided by the weight. Only differences matter.
+    double usage = 0;  // This is slot time in ms, divided by the weight. Only differences matter.
     double attempt_ms = 0;   // This is a moving average of the attempts' durations.
     std::uint64_t turn = 0;  // This is the value of turns_ when the project was last served.
 
-    [[nodiscard]] bool is_busy() const { return waits || slots > 0; }
-    [[nodiscard]] double used_after(double ms) const {
-      return used + ms * static_cast<double>(slots) / static_cast<double>(allowance.weight);
+    [[nodiscard]] bool is_busy() const { return is_waiting || slots > 0; }
+    [[nodiscard]] double usage_after(double ms) const {
+      return usage + ms * static_cast<double>(slots) / static_cast<double>(allowance.weight);
     }
   };
 
-  void raise(std::span<const ProjectId> passed_over, double level);
+  void raise_usage(std::span<const ProjectId> passed_over, double level);
 
   std::map<ProjectId, Account> accounts_;
   std::uint64_t turns_ = 0;
