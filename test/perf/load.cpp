@@ -1,12 +1,12 @@
 #include "test/perf/load.h"
 
-#include <array>
-#include <charconv>
 #include <csignal>
 #include <memory>
 
 #include <boost/asio.hpp>
 #include <nlohmann/json.hpp>
+
+#include "base/time.h"
 
 namespace zkp::test::perf {
 namespace {
@@ -150,8 +150,8 @@ class Load {
       sample.finished_ms = ms_of(Steady::now() - due_at);
       sample.queue_ms = number_of(task, "queue_ms");
       sample.prove_ms = number_of(task, "prove_ms");
-      if (const auto started = parse_rfc3339_ms(text_of(task, "started_at"))) {
-        sample.started_ms = static_cast<double>(*started) - wall_ms(due_at);
+      if (const auto started = base::parse_rfc3339(text_of(task, "started_at"))) {
+        sample.started_ms = static_cast<double>(base::to_unix_ms(*started)) - wall_ms(due_at);
       }
       co_return;
     }
@@ -186,30 +186,6 @@ base::Result<LoadResult> run_load(const LoadOptions& options, const Address& add
   ZKP_TRY(const auto endpoint, resolve(address));
   Load load(options, address, endpoint, bodies);
   return load.run();
-}
-
-std::optional<std::int64_t> parse_rfc3339_ms(std::string_view text) {
-  constexpr std::string_view kForm = "0000-00-00T00:00:00.000Z";
-  if (text.size() != kForm.size()) return std::nullopt;
-  std::array<int, 7> parts{};
-  std::size_t part = 0;
-  for (std::size_t i = 0; i < kForm.size(); ++i) {
-    if (kForm[i] != '0') {
-      if (text[i] != kForm[i]) return std::nullopt;
-      ++part;
-    } else if (text[i] < '0' || text[i] > '9') {
-      return std::nullopt;
-    } else {
-      parts.at(part) = 10 * parts.at(part) + (text[i] - '0');
-    }
-  }
-  using namespace std::chrono;  // NOLINT: units and fields of dates
-  const year_month_day date{year(parts[0]), month(static_cast<unsigned>(parts[1])),
-                            day(static_cast<unsigned>(parts[2]))};
-  if (!date.ok()) return std::nullopt;
-  return duration_cast<milliseconds>(sys_days(date).time_since_epoch() + hours(parts[3]) +
-                                     minutes(parts[4]) + seconds(parts[5]) + milliseconds(parts[6]))
-      .count();
 }
 
 }  // namespace zkp::test::perf

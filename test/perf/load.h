@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -52,8 +51,5 @@ struct LoadResult {
 // Runs on this thread until all due requests have ended. SIGINT or SIGTERM stops new requests.
 base::Result<LoadResult> run_load(const LoadOptions& options, const Address& address,
                                   const Bodies& bodies);
-
-// Converts a time like 2026-11-23T20:21:20.123Z to milliseconds since 1970.
-std::optional<std::int64_t> parse_rfc3339_ms(std::string_view text);
 
 }  // namespace zkp::test::perf

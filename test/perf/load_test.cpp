@@ -98,13 +98,6 @@ TEST(Load, CountsFailedConnections) {
   EXPECT_EQ(report_of(*result, options)["errors"]["connect: Connection refused"], 2);
 }
 
-TEST(Load, ReadsMoments) {
-  EXPECT_EQ(parse_rfc3339_ms("1970-01-02T00:00:01.005Z"), 86'401'005);
-  EXPECT_EQ(parse_rfc3339_ms("1970-01-02T00:00:01Z"), std::nullopt);
-  EXPECT_EQ(parse_rfc3339_ms("1970-13-02T00:00:01.005Z"), std::nullopt);
-  EXPECT_EQ(parse_rfc3339_ms(""), std::nullopt);
-}
-
 TEST(Load, ReadsAddresses) {
   EXPECT_EQ(parse_url("http://127.0.0.1:8080/")->port, "8080");
   EXPECT_EQ(parse_url("localhost:1")->host, "localhost");

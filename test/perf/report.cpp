@@ -31,11 +31,6 @@ ordered_json times_of(const std::vector<Sample>& samples,
   return json_of(percentiles_of(std::move(values)));
 }
 
-template <class Key>
-void count(std::map<std::string, std::size_t>& counts, const Key& key) {
-  ++counts[key];
-}
-
 }  // namespace
 
 ordered_json report_of(const LoadResult& result, const LoadOptions& options) {
@@ -43,9 +38,9 @@ ordered_json report_of(const LoadResult& result, const LoadOptions& options) {
   std::size_t polls_failed = 0;
   for (const Sample& sample : result.samples) {
     polls_failed += sample.polls_failed;
-    if (sample.status != 0) count(statuses, std::to_string(sample.status));
-    if (!sample.error.empty()) count(errors, sample.error);
-    if (!sample.task_status.empty()) count(tasks, sample.task_status);
+    if (sample.status != 0) ++statuses[std::to_string(sample.status)];
+    if (!sample.error.empty()) ++errors[sample.error];
+    if (!sample.task_status.empty()) ++tasks[sample.task_status];
   }
   const auto& samples = result.samples;
   const double seconds = std::max(result.elapsed.count(), 1e-9);

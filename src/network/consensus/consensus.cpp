@@ -34,4 +34,12 @@ base::Status check(const Command& command) {
   return {};
 }
 
+void apply_command(const Command& command, std::map<std::string, WorkerRecord>& workers) {
+  if (command.record) {
+    workers[command.worker_id] = *command.record;
+  } else {
+    workers.erase(command.worker_id);
+  }
+}
+
 }  // namespace zkp::network::consensus

@@ -75,6 +75,7 @@ constexpr std::size_t kMaxWorkerIdBytes = 256;
 constexpr std::size_t kMaxReasonBytes = 1024;
 // Returns `invalid_argument` if the worker's id is empty or a limit is exceeded.
 base::Status check(const Command& command);
+void apply_command(const Command& command, std::map<std::string, WorkerRecord>& workers);
 
 // Receives the outcome of a request. It is called exactly once: on the implementation's thread, or
 // within the request if the node is not running. It must not block, and may call any function of

@@ -4,6 +4,7 @@
 
 #include "base/os/system_random.h"
 #include "base/os/test_files.h"
+#include "base/test_timeout.h"
 #include "network/certificates/test_certificates.h"
 #include "network/http/server.h"
 
@@ -48,9 +49,9 @@ class Https : public testing::Test {
   }
   // Returns the response, and curl's exit status as the last line.
   [[nodiscard]] std::string curl(const std::string& target, const std::string& options = "") const {
-    return certificates::run(fmt::format("curl -sS --max-time 20 --cacert {} {} https://{}{}",
-                                         files_.certificate.native(), options, server_->address(),
-                                         target));
+    return certificates::run(fmt::format("curl -sS --max-time {} --cacert {} {} https://{}{}",
+                                         base::kTestTimeout.count(), files_.certificate.native(),
+                                         options, server_->address(), target));
   }
   [[nodiscard]] const path& folder() const { return temporary_.path(); }
 
@@ -75,7 +76,8 @@ TEST_F(Https, CurlGetsResponsesOfAllKinds) {
 }
 
 TEST_F(Https, ClientsWithoutTlsOrWithAnOldVersionGetNoResponse) {
-  EXPECT_THAT(certificates::run("curl -sS --max-time 20 http://" + server_->address() + "/hello"),
+  EXPECT_THAT(certificates::run(fmt::format("curl -sS --max-time {} http://{}/hello",
+                                            base::kTestTimeout.count(), server_->address())),
               testing::Not(HasSubstr("hello\n")));
   EXPECT_THAT(curl("/hello", "--tls-max 1.2"), HasSubstr("hello\nstatus 0"));
   EXPECT_THAT(openssl(fmt::format("s_client -connect {} -tls1_1 -cipher ALL:@SECLEVEL=0 </dev/null",

@@ -17,6 +17,7 @@
 
 #include "base/log/log_to_stream.h"
 #include "base/os/system_random.h"
+#include "base/test_timeout.h"
 #include "network/http/blocking_pool.h"
 #include "network/http/problem.h"
 #include "network/http/test_client.h"
@@ -473,7 +474,7 @@ TEST_F(ServerTest, FinishesAPartlyReceivedRequestWhenItStops) {
 }
 
 TEST_F(ServerTest, AnswersTheNextRequestOfAConnectionWithinItsGraceAndSaysThatItCloses) {
-  options_.idle_grace = 60s;
+  options_.idle_grace = 2 * base::kTestTimeout;
   start();
   auto used = client();
   EXPECT_EQ(used.get("/hello/a").header("Connection"), "");
@@ -488,19 +489,19 @@ TEST_F(ServerTest, AnswersTheNextRequestOfAConnectionWithinItsGraceAndSaysThatIt
     EXPECT_TRUE(client->closed());
   }
   stopped.get();
-  EXPECT_LT(std::chrono::steady_clock::now() - began, 30s) << "it waits for nobody";
+  EXPECT_LT(std::chrono::steady_clock::now() - began, base::kTestTimeout) << "it waits for nobody";
 }
 
 TEST_F(ServerTest, ClosesConnectionsThatStayIdleForTheGrace) {
   options_.idle_grace = 20ms;
-  options_.stop_timeout = 60s;
+  options_.stop_timeout = 2 * base::kTestTimeout;
   start();
   auto idle = client();
   EXPECT_EQ(idle.get("/hello/a").status, 200U);
   const auto began = std::chrono::steady_clock::now();
   server_->stop();
   EXPECT_TRUE(idle.closed());
-  EXPECT_LT(std::chrono::steady_clock::now() - began, 30s);
+  EXPECT_LT(std::chrono::steady_clock::now() - began, base::kTestTimeout);
 }
 
 // Servers that share a socket, each with its own descriptor, as several processes would.

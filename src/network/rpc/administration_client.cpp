@@ -1,6 +1,7 @@
 #include "network/rpc/administration_client.h"
 
 #include <algorithm>
+#include <functional>
 #include <future>
 #include <thread>
 
@@ -28,6 +29,13 @@ bool is_retryable(const Error& error) {
 }
 
 using AdministrationStub = v1::Administration::Stub;
+
+template <class Request>
+Request request_for(const std::string& id) {
+  Request request;
+  request.set_id(id);
+  return request;
+}
 
 // A Describe call in progress.
 struct PendingDescription {
@@ -98,26 +106,22 @@ base::Result<std::string> AdministrationClient::find_leader() const {
   return Error{ErrorCode::unavailable, "no coordinator leads at present; try again"};
 }
 
-// Runs call(AdministrationStub&, ClientContext&, Done&) on the leader. It returns a grpc::Status.
-template <class Call>
-base::Status AdministrationClient::ask_leader(Call call) const {
+// Calls a method of AdministrationStub on the leader.
+template <class Method, class Request>
+base::Status AdministrationClient::ask_leader(Method method, const Request& request) const {
   ZKP_TRY(const std::string leader, find_leader());
   const auto stub = v1::Administration::NewStub(options_.make_channel(leader));
   grpc::ClientContext context;
   set_timeout(context, options_.change_timeout);
   v1::Done done;
-  const grpc::Status status = call(*stub, context, done);
+  const grpc::Status status = std::invoke(method, *stub, &context, request, &done);
   if (!status.ok()) return from_grpc(status);
   return {};
 }
 
 base::Status AdministrationClient::add_coordinator(
     const v1::CoordinatorAddress& coordinator) const {
-  const auto add = [&] {
-    return ask_leader([&](auto& stub, auto& context, auto& done) {
-      return stub.AddCoordinator(&context, coordinator, &done);
-    });
-  };
+  const auto add = [&] { return ask_leader(&AdministrationStub::AddCoordinator, coordinator); };
   const auto end = std::chrono::steady_clock::now() + options_.add_retry_timeout;
   base::Status status = add();
   if (status.ok() || !is_retryable(status.error())) return status;
@@ -132,35 +136,21 @@ base::Status AdministrationClient::add_coordinator(
 }
 
 base::Status AdministrationClient::remove_coordinator(const std::string& id) const {
-  v1::RemoveCoordinatorRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.RemoveCoordinator(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::RemoveCoordinator,
+                    request_for<v1::RemoveCoordinatorRequest>(id));
 }
 
 base::Status AdministrationClient::transfer_leadership(const std::string& id) const {
-  v1::TransferLeadershipRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.TransferLeadership(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::TransferLeadership,
+                    request_for<v1::TransferLeadershipRequest>(id));
 }
 
 base::Status AdministrationClient::drain_worker(const std::string& id) const {
-  v1::DrainWorkerRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.DrainWorker(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::DrainWorker, request_for<v1::DrainWorkerRequest>(id));
 }
 
 base::Status AdministrationClient::release_worker(const std::string& id) const {
-  v1::ReleaseWorkerRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.ReleaseWorker(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::ReleaseWorker, request_for<v1::ReleaseWorkerRequest>(id));
 }
 
 }  // namespace zkp::network::rpc

@@ -39,8 +39,8 @@ class AdministrationClient {
   base::Status release_worker(const std::string& id) const;
 
  private:
-  template <class Call>
-  base::Status ask_leader(Call call) const;
+  template <class Method, class Request>
+  base::Status ask_leader(Method method, const Request& request) const;
   [[nodiscard]] base::Result<std::string> find_leader() const;  // Returns its address.
 
   const Options options_;

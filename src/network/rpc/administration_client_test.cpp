@@ -17,6 +17,7 @@
 #include "base/test_timeout.h"
 #include "network/rpc/administration.h"
 #include "network/rpc/channel.h"
+#include "network/rpc/test_peers.h"
 
 namespace zkp::network::rpc {
 namespace {
@@ -90,10 +91,12 @@ class NameServer {
 };
 
 // A leader that reports its name, and refuses additions when told to. Port 0 means any free port.
-class NamedCoordinator final : AdministrationHandler {
+class NamedCoordinator final : FakeAdministration {
  public:
-  NamedCoordinator(std::string id, const std::string& host, int port)
-      : id_(std::move(id)), service_(serve_administration(*this)) {
+  NamedCoordinator(const std::string& id, const std::string& host, int port)
+      : service_(serve_administration(*this)) {
+    description.set_coordinator_id(id);
+    description.set_role("leader");
     grpc::ServerBuilder builder;
     builder.AddListeningPort(fmt::format("{}:{}", host, port), grpc::InsecureServerCredentials(),
                              &port_);
@@ -107,12 +110,6 @@ class NamedCoordinator final : AdministrationHandler {
     refusals_ = std::move(codes);
   }
 
-  v1::ClusterDescription describe() override {
-    v1::ClusterDescription description;
-    description.set_coordinator_id(id_);
-    description.set_role("leader");
-    return description;
-  }
   void add_coordinator(const v1::CoordinatorAddress& /*address*/, Done done) override {
     std::unique_lock lock(mutex_);
     base::Status status;
@@ -123,13 +120,8 @@ class NamedCoordinator final : AdministrationHandler {
     lock.unlock();
     done(status);
   }
-  void remove_coordinator(const std::string& /*id*/, Done done) override { done({}); }
-  void transfer_leadership(const std::string& /*id*/, Done done) override { done({}); }
-  void drain_worker(const std::string& /*id*/, Done done) override { done({}); }
-  void release_worker(const std::string& /*id*/, Done done) override { done({}); }
 
  private:
-  const std::string id_;
   std::mutex mutex_;
   std::deque<base::ErrorCode> refusals_;
   const std::unique_ptr<grpc::Service> service_;
@@ -144,7 +136,7 @@ TEST(AdministrationClient, ResolvesTheNameForEachCall) {
   NameServer names("127.0.0.1");
   const AdministrationClient client({.coordinators = {names.target(one.port())},
                                      .make_channel = open_channels(nullptr),
-                                     .describe_timeout = std::chrono::seconds(30)});
+                                     .describe_timeout = base::kTestTimeout});
   EXPECT_EQ(client.describe_each()[0].value().coordinator_id(), "one");
   names.point_to("127.0.0.2");
   EXPECT_EQ(client.describe_each()[0].value().coordinator_id(), "two");

@@ -254,7 +254,7 @@ class Administration : public testing::Test {
                                                   ? open_channels(nullptr)("127.0.0.1:1")
                                                   : node->second.server->in_process_channel();
                                      },
-                                 .describe_timeout = 30s});
+                                 .describe_timeout = base::kTestTimeout});
   }
   std::map<std::string, Node> nodes_ = [] {
     std::map<std::string, Node> nodes;
@@ -322,7 +322,7 @@ TEST(CoordinatorServerPort, APortThatIsTakenIsRefused) {
   EXPECT_THAT(second.error().message, testing::HasSubstr("cannot listen"));
   const AdministrationClient asker({.coordinators = {fmt::format("127.0.0.1:{}", (*first)->port())},
                                     .make_channel = open_channels(nullptr),
-                                    .describe_timeout = 30s});
+                                    .describe_timeout = base::kTestTimeout});
   EXPECT_TRUE(asker.describe_each()[0].ok());
 }
 

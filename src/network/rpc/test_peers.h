@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/test_timeout.h"
 #include "network/rpc/coordinator_link.h"
 #include "network/rpc/coordinator_server.h"
 #include "testing/memory_store/memory_artifacts.h"
@@ -28,7 +29,7 @@ class Watched {
   template <class Condition>
   [[nodiscard]] bool wait(Condition condition) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, 20s, [&] { return condition(value_); });
+    return changed_.wait_for(lock, base::kTestTimeout, [&] { return condition(value_); });
   }
   T copy() {
     const std::lock_guard lock(mutex_);
@@ -110,7 +111,7 @@ inline v1::WorkerEvent started(const std::string& task) {
 }
 
 // A fake that has a configurable description, and records the requests.
-class FakeAdministration final : public AdministrationHandler {
+class FakeAdministration : public AdministrationHandler {
  public:
   v1::ClusterDescription describe() override { return description; }
   void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) override {

@@ -88,8 +88,9 @@ class Tls : public testing::Test {
         certificates::CredentialsFolder::open(cluster_.issue(identity), identity.role).value());
   }
   [[nodiscard]] AdministrationClient client(const ChannelFactory& make_channel) const {
-    return AdministrationClient(
-        {.coordinators = {address()}, .make_channel = make_channel, .describe_timeout = 30s});
+    return AdministrationClient({.coordinators = {address()},
+                                 .make_channel = make_channel,
+                                 .describe_timeout = base::kTestTimeout});
   }
 
   const base::TemporaryFolder temporary_;
@@ -207,7 +208,7 @@ TEST_F(Tls, ARenewedCertificateIsUsedWithoutARestart) {
   EXPECT_THAT(before, HasSubstr("Fingerprint="));
   ASSERT_TRUE(
       cluster_.authority().renew(server_folder_, certificates::valid_for(kNodeLifetime)).ok());
-  const auto until = std::chrono::steady_clock::now() + 20s;
+  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (fingerprint() == before && std::chrono::steady_clock::now() < until) {
   }
   const auto renewed = certificates::read_credentials(server_folder_).value();

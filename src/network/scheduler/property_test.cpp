@@ -69,7 +69,6 @@ class RandomScenario {
   }
 
   void check() {
-    std::map<WorkerId, std::size_t> used;
     std::set<AttemptRef> seen;
     for (const auto& [worker, refs] : world_.heartbeating) {
       for (const AttemptRef& ref : refs) RC_ASSERT(seen.insert(ref).second);

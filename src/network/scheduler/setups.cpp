@@ -118,10 +118,8 @@ void Setups::on_joined(const WorkerJoined& event, LeaseTime lease_now, Effects& 
 
 void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& effects) {
   for (const CircuitId& circuit : event.setups) {
-    const auto found = jobs_.find(circuit);
-    if (found != jobs_.end() && found->second.state == Job::State::running &&
-        found->second.worker == event.worker) {
-      found->second.lease_until = lease_now + options_.lease;
+    if (Job* job = find_at_worker(circuit, event.worker)) {
+      job->lease_until = lease_now + options_.lease;
     } else {
       effects.push_back(SendCancelSetup{event.worker, circuit});
     }

@@ -182,11 +182,7 @@ class SimulatedRaft {
   }
   void apply(const consensus::Command& command) {
     consensus::Agreement next = *agreement_;
-    if (command.record) {
-      next.workers[command.worker_id] = *command.record;
-    } else {
-      next.workers.erase(command.worker_id);
-    }
+    apply_command(command, next.workers);
     agreement_ = std::make_shared<const consensus::Agreement>(std::move(next));
   }
 

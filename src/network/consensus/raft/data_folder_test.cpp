@@ -52,6 +52,15 @@ void fill(TestCluster& cluster, bool snapshots) {
   }
 }
 
+// Expects that the node fails to start with this code, and returns the error's message.
+std::string failed_start(TestCluster& cluster, int node, ErrorCode code) {
+  const base::Status status = cluster.start(node);
+  EXPECT_FALSE(status.ok());
+  if (status.ok()) return "";
+  EXPECT_EQ(status.error().code, code) << status.error().message;
+  return status.error().message;
+}
+
 TEST(DataFolder, RefusesADamagedSegmentByName) {
   TestCluster cluster(1);
   fill(cluster, false);
@@ -63,12 +72,10 @@ TEST(DataFolder, RefusesADamagedSegmentByName) {
   content[content.size() / 2] = static_cast<char>(content[content.size() / 2] ^ 1);
   write(folder / *segment, content);
   for (int attempt = 0; attempt < 2; ++attempt) {
-    const base::Status status = cluster.start(1);
-    ASSERT_FALSE(status.ok());
-    EXPECT_EQ(status.error().code, ErrorCode::data_loss);
-    EXPECT_THAT(status.error().message, HasSubstr(*segment));
-    EXPECT_THAT(status.error().message, HasSubstr(folder.native()));
-    EXPECT_THAT(status.error().message, HasSubstr("zkp cluster remove coordinator-1"));
+    const std::string message = failed_start(cluster, 1, ErrorCode::data_loss);
+    EXPECT_THAT(message, HasSubstr(*segment));
+    EXPECT_THAT(message, HasSubstr(folder.native()));
+    EXPECT_THAT(message, HasSubstr("zkp cluster remove coordinator-1"));
   }
   // A failed start does not change the folder.
   EXPECT_EQ(names_in(folder), names);
@@ -117,11 +124,9 @@ TEST(DataFolder, RefusesLostMetadata) {
   const fs::path& folder = cluster.options(1).data_dir;
   fs::remove(folder / "metadata1");
   write(folder / "metadata2", "too short");
-  const base::Status status = cluster.start(1);
-  ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().code, ErrorCode::data_loss);
-  EXPECT_THAT(status.error().message, HasSubstr("metadata1"));
-  EXPECT_THAT(status.error().message, HasSubstr("zkp cluster add"));
+  const std::string message = failed_start(cluster, 1, ErrorCode::data_loss);
+  EXPECT_THAT(message, HasSubstr("metadata1"));
+  EXPECT_THAT(message, HasSubstr("zkp cluster add"));
 }
 
 TEST(DataFolder, RefusesADamagedSnapshot) {
@@ -138,10 +143,7 @@ TEST(DataFolder, RefusesADamagedSnapshot) {
     ++damaged;
   }
   ASSERT_GT(damaged, 0);
-  const base::Status status = cluster.start(1);
-  ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().code, ErrorCode::data_loss);
-  EXPECT_THAT(status.error().message, HasSubstr("snapshot"));
+  EXPECT_THAT(failed_start(cluster, 1, ErrorCode::data_loss), HasSubstr("snapshot"));
 }
 
 TEST(DataFolder, BelongsToOneCoordinatorOfOneCluster) {
@@ -150,17 +152,12 @@ TEST(DataFolder, BelongsToOneCoordinatorOfOneCluster) {
   cluster.stop_all();
   const fs::path own = cluster.options(2).data_dir;
   cluster.options(2).data_dir = cluster.options(1).data_dir;
-  const base::Status other = cluster.start(2);
-  ASSERT_FALSE(other.ok());
-  EXPECT_EQ(other.error().code, ErrorCode::failed_precondition);
-  EXPECT_THAT(other.error().message, HasSubstr("coordinator-1"));
+  EXPECT_THAT(failed_start(cluster, 2, ErrorCode::failed_precondition), HasSubstr("coordinator-1"));
   cluster.options(2).data_dir = own;
   cluster.options(2).cluster_id = "another";
   EXPECT_FALSE(cluster.start(2).ok());
   fs::remove(own / "owner");
-  const base::Status ownerless = cluster.start(2);
-  ASSERT_FALSE(ownerless.ok());
-  EXPECT_EQ(ownerless.error().code, ErrorCode::data_loss);
+  failed_start(cluster, 2, ErrorCode::data_loss);
 }
 
 TEST(DataFolder, ServesOneProcessAtATime) {
@@ -183,10 +180,7 @@ TEST(DataFolder, MustBeAFolderThatCanBeMade) {
   const base::TemporaryFolder folder;
   write(folder.path() / "file", "a file");
   cluster.options(1).data_dir = folder.path() / "file" / "raft";
-  const base::Status status = cluster.start(1);
-  ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().code, ErrorCode::unavailable);
-  EXPECT_THAT(status.error().message, HasSubstr("file/raft"));
+  EXPECT_THAT(failed_start(cluster, 1, ErrorCode::unavailable), HasSubstr("file/raft"));
 }
 
 TEST(DataFolder, UndoesABootstrapThatWasCutShort) {
@@ -212,9 +206,7 @@ TEST(DataFolder, TiesANodeToTheAddressOthersKnow) {
   fill(cluster, false);
   cluster.options(1).bootstrap_members.clear();
   cluster.options(1).self.raft_address = free_address();
-  const base::Status status = cluster.start(1);
-  ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().code, ErrorCode::failed_precondition);
+  failed_start(cluster, 1, ErrorCode::failed_precondition);
 }
 
 // Simulates a full disk: no file can grow above the limit.
@@ -334,9 +326,7 @@ TEST(DataFolder, KeepsTheLogOfAJoiningNodeThatHasLostItsMetadata) {
   for (const char* name : {"metadata1", "metadata2"}) fs::remove(folder / name);
   write(folder / "joining", "");
   const auto names = names_in(folder);
-  const base::Status status = cluster.start(1);
-  ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().code, ErrorCode::data_loss);
+  failed_start(cluster, 1, ErrorCode::data_loss);
   EXPECT_EQ(names_in(folder), names);
 }
 

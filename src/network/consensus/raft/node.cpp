@@ -348,16 +348,12 @@ void Node::transfer(const std::string& id, Done done) { membership_.transfer(id,
 
 int Node::apply(const raft_buffer& buffer) {
   if (!failure_.empty()) return 0;
-  auto command = decode_command(view(buffer));
+  const auto command = decode_command(view(buffer));
   if (!command) {
     fail(command.error().message);
     return 0;
   }
-  if (command->record) {
-    workers_[command->worker_id] = *std::move(command->record);
-  } else {
-    workers_.erase(command->worker_id);
-  }
+  apply_command(*command, workers_);
   workers_changed_ = true;
   return 0;
 }

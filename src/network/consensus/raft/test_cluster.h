@@ -76,6 +76,9 @@ class TestCluster {
   // Waits until `holds` is true, checking after each change of state and every few milliseconds.
   bool eventually(const std::function<bool()>& holds);
   bool eventually_agree(const std::function<bool(const Agreement&)>& holds);
+  bool eventually_all_have(const std::string& worker) {
+    return eventually_agree([&](const Agreement& state) { return state.workers.contains(worker); });
+  }
   // Returns all states that the nodes have announced.
   std::vector<std::pair<int, State>> history();
   std::string describe_history();

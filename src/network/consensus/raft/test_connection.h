@@ -3,13 +3,13 @@
 #include <chrono>
 #include <poll.h>
 #include <string>
-#include <unistd.h>
 
 #include <arpa/inet.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include "base/os/descriptor.h"
 #include "base/test_timeout.h"
 #include "network/consensus/raft/address.h"
 #include "network/consensus/raft/hello.h"
@@ -26,29 +26,26 @@ class RawConnection {
     to.sin_family = AF_INET;
     to.sin_port = htons(static_cast<std::uint16_t>(std::stoi(place->port)));
     ::inet_pton(AF_INET, place->host.c_str(), &to.sin_addr);
-    ZKP_ASSERT(::connect(socket_, reinterpret_cast<sockaddr*>(&to), sizeof to) == 0);
+    ZKP_ASSERT(::connect(socket_.get(), reinterpret_cast<sockaddr*>(&to), sizeof to) == 0);
   }
-  ~RawConnection() { ::close(socket_); }
-  RawConnection(const RawConnection&) = delete;
-  RawConnection& operator=(const RawConnection&) = delete;
 
   void send(base::ByteView bytes) const {
-    (void)!::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    (void)!::send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
   }
-  void hang_up() const { ::shutdown(socket_, SHUT_WR); }
+  void hang_up() const { ::shutdown(socket_.get(), SHUT_WR); }
   // Receives until the other side closes, or until there are `enough` bytes.
   [[nodiscard]] base::Bytes receive(std::size_t enough = SIZE_MAX) const {
     base::Bytes bytes;
     std::uint8_t buffer[4096];
     while (bytes.size() < enough) {
-      pollfd ready{.fd = socket_, .events = POLLIN, .revents = 0};
+      pollfd ready{.fd = socket_.get(), .events = POLLIN, .revents = 0};
       const auto timeout =
           std::chrono::duration_cast<std::chrono::milliseconds>(base::kTestTimeout);
       if (::poll(&ready, 1, static_cast<int>(timeout.count())) != 1) {
         ADD_FAILURE() << "the connection stays open";
         break;
       }
-      const ssize_t size = ::recv(socket_, buffer, sizeof buffer, 0);
+      const ssize_t size = ::recv(socket_.get(), buffer, sizeof buffer, 0);
       if (size <= 0) break;
       bytes.insert(bytes.end(), buffer, buffer + size);
     }
@@ -56,7 +53,7 @@ class RawConnection {
   }
 
  private:
-  int socket_;
+  const base::Descriptor socket_;
 };
 
 // Returns a valid Hello from a coordinator that is not a member.

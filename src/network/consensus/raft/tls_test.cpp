@@ -95,6 +95,10 @@ class Tls : public testing::Test {
   base::Result<base::Bytes> greet(const path& node) {
     return greet(unchecked(node, cluster_.certificates().folder()), good_hello("coordinator-1"));
   }
+  std::shared_ptr<const Credentials> valid_peer() {
+    return unchecked(cluster_.certificates().issue({kCoordinator, "coordinator-7"}),
+                     cluster_.certificates().folder());
+  }
   bool logs(const std::string& text) {
     const bool found = cluster_.eventually([&] { return log_.has(text); });
     EXPECT_TRUE(found) << "expected in the log: " << text << "\ngot: " << log_.text();
@@ -156,8 +160,7 @@ TEST_F(Tls, ACoordinatorCannotSpeakForAnother) {
   cluster_.start_all();
   Hello hello = good_hello("coordinator-1");
   hello.sender.id = "coordinator-8";
-  const auto node = cluster_.certificates().issue({kCoordinator, "coordinator-7"});
-  const auto answer = greet(unchecked(node, cluster_.certificates().folder()), hello);
+  const auto answer = greet(valid_peer(), hello);
   EXPECT_TRUE(!answer.ok() || answer->empty());
   logs("has the certificate of coordinator-7, but says that it is coordinator-8");
 }
@@ -181,8 +184,7 @@ TEST_F(Tls, OpenSslConnectsWithTls13Only) {
 
 TEST_F(Tls, SurvivesDamagedHandshakes) {
   cluster_.start_all();
-  const auto own = unchecked(cluster_.certificates().issue({kCoordinator, "coordinator-7"}),
-                             cluster_.certificates().folder());
+  const auto own = valid_peer();
   const std::string address = cluster_.member(1).raft_address;
   const auto answer_to = [&](const base::Bytes& bytes) {
     const RawConnection connection(address);
@@ -219,8 +221,7 @@ TEST_F(Tls, SurvivesDamagedHandshakes) {
 TEST_F(Tls, AnUnfinishedHandshakeIsClosedInTime) {
   cluster_.options(1).handshake = std::chrono::milliseconds(100);
   cluster_.start_all();
-  const auto own = unchecked(cluster_.certificates().issue({kCoordinator, "coordinator-7"}),
-                             cluster_.certificates().folder());
+  const auto own = valid_peer();
   const RawConnection connection(cluster_.member(1).raft_address);
   connection.send(TlsSession(own, Side::dialing).output());
   (void)connection.receive();  // This returns when the coordinator closes the connection.
@@ -229,8 +230,7 @@ TEST_F(Tls, AnUnfinishedHandshakeIsClosedInTime) {
 
 // Each KeyUpdate of the client asks for a KeyUpdate from the server (RFC 8446, section 4.6.3).
 TEST_F(Tls, AClientThatOnlyAsksForAnswersIsRejected) {
-  const auto own = unchecked(cluster_.certificates().issue({kCoordinator, "coordinator-7"}),
-                             cluster_.certificates().folder());
+  const auto own = valid_peer();
   TlsSession server(cluster_.options(1).certificates->current(), Side::accepting);
   const std::unique_ptr<SSL, decltype(&SSL_free)> client(SSL_new(own->tls.get()), SSL_free);
   BIO* const input = BIO_new(BIO_s_mem());
@@ -312,13 +312,10 @@ TEST_F(TlsCluster, AMemberWithoutCertificatesStaysOutside) {
 // new one, and then they trust only the new one. Each step only changes files.
 TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
   TestCluster cluster(3, Encryption::tls);
-  const auto all_have = [&](const std::string& worker) {
-    return cluster.eventually_agree(
-        [&](const Agreement& agreement) { return agreement.workers.contains(worker); });
-  };
   cluster.start_all();
   cluster.put("first", kDraining);
-  ASSERT_TRUE(all_have("first"));  // Now all nodes have used their first certificates.
+  ASSERT_TRUE(
+      cluster.eventually_all_have("first"));  // Now all nodes have used their first certificates.
   std::atomic<bool> stop = false;
   std::atomic<int> written = 0;
   std::thread traffic([&] {
@@ -359,7 +356,7 @@ TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
       certificates::CredentialsFolder::open(folder(restarted), kCoordinator).value();
   cluster.put("last", kDraining);
   ASSERT_TRUE(cluster.start(restarted).ok());
-  EXPECT_TRUE(all_have("last")) << log_.text();
+  EXPECT_TRUE(cluster.eventually_all_have("last")) << log_.text();
 }
 
 }  // namespace

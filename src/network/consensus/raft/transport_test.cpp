@@ -111,8 +111,7 @@ TEST_P(Connections, SilentClientsAreEvictedForCoordinators) {
   EXPECT_TRUE(crowd.front().receive().empty());
   cluster.start_all();
   cluster.put("worker-1", kDraining);
-  EXPECT_TRUE(cluster.eventually_agree(
-      [](const Agreement& agreement) { return agreement.workers.contains("worker-1"); }));
+  EXPECT_TRUE(cluster.eventually_all_have("worker-1"));
 }
 
 TEST_P(Connections, KeepsClustersApart) {
@@ -178,8 +177,7 @@ void expect_agreement_of(const std::string& first, const std::string& second) {
   for (const int node : {1, 2}) cluster.options(node).bootstrap_members = members;
   ASSERT_NO_FATAL_FAILURE(cluster.start_all());
   cluster.put("worker-1", kDraining);
-  EXPECT_TRUE(cluster.eventually_agree(
-      [](const Agreement& agreement) { return agreement.workers.contains("worker-1"); }));
+  EXPECT_TRUE(cluster.eventually_all_have("worker-1"));
 }
 
 TEST(Transport, ReachesMembersByName) {

@@ -101,11 +101,7 @@ void Solo::propose(Command command, Done done) {
     return done(Error{ErrorCode::failed_precondition, "this coordinator is not running"});
   }
   Agreement next = *agreement_;
-  if (command.record) {
-    next.workers[command.worker_id] = *std::move(command.record);
-  } else {
-    next.workers.erase(command.worker_id);
-  }
+  apply_command(command, next.workers);
   agreement_ = std::make_shared<const Agreement>(std::move(next));
   state_.commit_index = ++state_.applied_index;
 }
