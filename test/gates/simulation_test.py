@@ -9,10 +9,10 @@ RESERVE = "workers_.reserve(need, reserved, lease_now_);"
 FAIL_LARGE_TASKS = """
   if (std::ranges::none_of(workers_.all(), [&](auto& w) { return w.second.memory_bytes >= need.memory_bytes; }))
     emit(Fail{latest_attempt(first.task), {task::FailureCode::out_of_memory, "no worker is large enough"}}), queue->head.pop_front();"""
-FAIR_ORDER = "const std::vector<ProjectId> order = shares_.order();"
-ONE_QUEUE = """auto order = shares_.order();
-  std::erase_if(order, [&](auto& p) { return queues_.of(p).empty(); });
-  std::ranges::sort(order, {}, [&](auto& p) { return place_of(queues_.of(p)[0]->head[0].task); });"""
+FAIR_ORDER = "const std::vector<ProjectId> order = fair_queuing_.order();"
+ONE_QUEUE = """auto order = fair_queuing_.order();
+  std::erase_if(order, [&](auto& p) { return queues_.sorted_queues(p).empty(); });
+  std::ranges::sort(order, {}, [&](auto& p) { return place_of(queues_.sorted_queues(p)[0]->head[0].task); });"""
 FAULTS = {
     "a task fails while no worker is large enough": (RESERVE, RESERVE + FAIL_LARGE_TASKS, "no worker is large enough"),
     "small tasks wait behind a large one": (RESERVE, "return nullptr;", "idles beside"),
