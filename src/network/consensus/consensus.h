@@ -11,8 +11,7 @@
 #include "base/result.h"
 
 // The interface to what the coordinators agree on: the leader, which workers are draining or
-// quarantined, and the members of the cluster. It is implemented by Raft, and by Solo for a single
-// node.
+// quarantined, and the members of the cluster. Raft implements it, and Solo does for one node.
 namespace zkp::network::consensus {
 
 enum class Role { follower, candidate, leader };
@@ -105,13 +104,11 @@ class Consensus {
   // Succeeds only on the leader. Commands take effect in the order of the calls.
   virtual void propose(Command command, Done done) = 0;
   // Adds the member as a standby. If `member.voter` is set, it becomes a voter once it has caught
-  // up. Call this again if leadership was lost meanwhile: it continues from the member's current
-  // state.
+  // up. Call this again if leadership was lost meanwhile: it resumes from the member's state.
   virtual void add_member(Member member, Done done) = 0;
   // Removes a member, if it exists. A leader that removes itself steps down.
   virtual void remove_member(std::string id, Done done) = 0;
-  // Transfers leadership to this member, or to any suitable one if `id` is empty. Succeeds once
-  // that member leads.
+  // Makes this member the leader, or any suitable one if `id` is empty. Succeeds once it leads.
   virtual void transfer(std::string id, Done done) = 0;
 };
 

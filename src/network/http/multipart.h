@@ -38,8 +38,7 @@ class MultipartParser {
   // Takes the boundary from a Content-Type header, which must be multipart/form-data.
   static base::Result<MultipartParser> from_content_type(std::string_view content_type);
 
-  // REQUIRES: next() has returned NeedMore for the last piece. `piece` must last until it does
-  // again.
+  // REQUIRES: next() has consumed the last piece. `piece` must stay valid until the next NeedMore.
   void feed(std::string_view piece);
   base::Result<Event> next();
   // Call this at the end of the body. Returns an error if the last boundary is missing.

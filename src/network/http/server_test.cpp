@@ -103,8 +103,7 @@ class ServerTest : public testing::Test {
   }
   TestClient client() { return TestClient(server_->address()); }
   // Waits until the stopping server accepts no more connections. Each attempt waits for the server
-  // to close it. Otherwise the attempts could fill the kernel's queue, and connect() would take
-  // seconds.
+  // to close it. Otherwise the attempts could fill the kernel's queue, and slow down connect().
   void wait_until_refused() {
     asio::io_context io;
     const std::string address = server_->address();

@@ -23,8 +23,7 @@ class KeptChannels {
       : open_(std::move(open)), min_grace_(min_grace) {}
 
   // Returns a channel that is connected, or one whose calls fail at once and say why. Returns null
-  // if the coordinator has not answered within a second. The handshake then goes on, for a later
-  // call.
+  // if the coordinator has not answered within a second. The handshake goes on for a later call.
   std::shared_ptr<grpc::Channel> connect(const std::string& address);
   // Begins to connect to the addresses that have no connection.
   void preconnect(const std::vector<std::string>& addresses);

@@ -7,8 +7,7 @@
 #include "zkp/v1/worker.pb.h"
 
 // The version of the workers' protocol (api/zkp/v1/worker.proto). It changes only if a message
-// changes its meaning, as Assign did in protocol 2. Releases 1 and 2 do not say which one they
-// speak.
+// changes its meaning, as Assign did in protocol 2. Releases 1 and 2 do not announce their version.
 namespace zkp::network::rpc {
 
 inline constexpr std::uint32_t kProtocol = 2;

@@ -14,12 +14,12 @@ namespace zkp::network::scheduler {
 
 // --- on the store ---------------------------------------------------------------------------
 
-struct ReadQueues {  // QueuesRead answers it with the first `limit` tasks of each queue.
+struct ReadQueues {  // Reads the first `limit` tasks of each queue. QueuesRead answers.
   std::size_t limit = 0;
   task::Abilities abilities = {};
 };
-struct ListInFlight {};  // InFlightListed or ListFailed answers it.
-struct Claim {           // Claimed answers it. A claim begins an attempt.
+struct ListInFlight {};  // Lists the tasks in flight. InFlightListed or ListFailed answers.
+struct Claim {           // Begins an attempt by giving the task to a worker. Claimed answers.
   AttemptRef ref;
   WorkerId worker;
   statement::ProjectId project;
@@ -27,45 +27,45 @@ struct Claim {           // Claimed answers it. A claim begins an attempt.
   base::Time due_since{};
   std::uint64_t input_bytes = 0;
 };
-struct RecordStart {  // It has no answer.
+struct RecordStart {  // Marks the attempt as running. There is no answer.
   AttemptRef ref;
 };
-struct ReportProgress {  // It has no answer, and may be skipped.
+struct ReportProgress {  // This effect has no answer, and may be skipped.
   std::vector<Progress> progress;
 };
-struct Verify {  // ProofVerified answers it, after a valid proof has completed the task.
+struct Verify {  // Completes the task if the proof is valid. ProofVerified then answers.
   WorkerId worker;
   AttemptRef ref;
   task::Proof proof;
 };
-struct Release {  // AttemptEnded answers it. The task becomes pending again.
+struct Release {  // Makes the task pending again. AttemptEnded answers.
   AttemptRef ref;
   base::Time not_before{};
   std::optional<task::Failure> failure;  // See task::Release for this and the next fields.
   std::uint64_t memory_floor_bytes = 0;
   bool is_loss = false;
 };
-struct Fail {  // AttemptEnded answers it. The task fails for good.
+struct Fail {  // Fails the task for good. AttemptEnded answers.
   AttemptRef ref;
   task::Failure failure;
 };
-struct Survey {  // Surveyed answers it with the next due time and the circuits that need a key.
+struct Survey {  // Finds the next due time and the circuits that need a key. Surveyed answers.
   base::Time due_after{};  // Tasks that were due earlier have already been read.
   bool count_pending = false;
 };
-struct FailOverdue {  // OverdueFailed answers it. It fails tasks that are past their deadline.
+struct FailOverdue {  // Fails tasks that are past their deadline. OverdueFailed answers.
   std::size_t limit = 0;
 };
-struct PublishSetup {  // SetupChecked answers it. It checks the files and makes them the circuit's.
+struct PublishSetup {  // Checks the files and makes them the circuit's. SetupChecked answers.
   CircuitId circuit;
   WorkerId worker;
   std::string r1cs_digest, zkey_digest;
 };
-struct FailCircuit {  // CircuitFailed answers it.
+struct FailCircuit {  // Gives up making a key for the circuit. CircuitFailed answers.
   CircuitId circuit;
   task::Failure failure;
 };
-struct RemoveFinished {  // FinishedRemoved answers it.
+struct RemoveFinished {  // Deletes old finished tasks. FinishedRemoved answers.
   base::Time before{};
   std::size_t limit = 0;
 };

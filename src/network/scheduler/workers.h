@@ -99,8 +99,7 @@ class Workers {
   void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                const Reserved& spared = {}) const;
   // Records that `need.previous_worker` has declined a task. If another worker can run such tasks,
-  // this one gets none for a while. A worker that declines is always free, so it would get them
-  // all.
+  // this one gets none for a while. A declining worker is always free, and would get them all.
   void avoid(const Need& need, LeaseTime lease_now);
   // Returns the best worker for a key setup that is not in `busy`, or null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,

@@ -26,8 +26,7 @@
 //     removed, when it is cancelled
 //
 // A result is sent only after it has been written to disk (or the write has failed), and again
-// after each Welcomed, until the leader acknowledges it. A new process starts with the results on
-// disk.
+// after each Welcomed, until the leader acknowledges it. A new process loads the results from disk.
 namespace zkp::network::worker {
 
 using scheduler::AttemptRef;

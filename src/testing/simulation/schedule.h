@@ -17,8 +17,7 @@ using namespace std::chrono_literals;  // NOLINT: durations are written 500ms th
 using std::chrono::microseconds;
 
 // Runs the tasks (callbacks) of a simulation in virtual time. They run on one thread, and time
-// passes only between them. All random decisions come from one seed, so the same seed gives the
-// same run.
+// passes only between them. All random decisions come from one seed, so runs are repeatable.
 class Schedule {
  public:
   using Task = std::function<void()>;

@@ -12,8 +12,7 @@ namespace zkp::network::consensus::raft {
 // goal does not move, so a follower under load stays caught up.
 //
 // Replies and votes leave by another connection than the one by which the leader's messages arrive,
-// so this also notes whether the last reply was sent. No timer is involved, so a slow disk changes
-// nothing.
+// so this also notes whether the last reply was sent. It uses no timer, so a slow disk is harmless.
 class CatchUp {
  public:
   // Call this with each message, before C-Raft gets it.

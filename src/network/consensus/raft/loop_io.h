@@ -15,8 +15,7 @@ namespace zkp::network::consensus::raft {
 class Node;
 
 // The raft_io of production: the data folder, connections to the other members, the loop's clock
-// and the system's randomness. It is C-Raft's own implementation for libuv, with workarounds for
-// its defects.
+// and the system's randomness. It is C-Raft's own libuv backend, with workarounds for its defects.
 //
 // C-Raft 0.22.1 does not report that a write of the log failed. It leaves a message in `errmsg`,
 // waits, and crashes when it retries, because its timer passes the wrong object. If the write fails

@@ -28,8 +28,7 @@ class Membership {
   void remove(const std::string& id, Done done);
   void transfer(const std::string& id, Done done);
   // Returns false if this reply shows that a member has lost entries that it acknowledged to this
-  // leader. C-Raft must not get such a reply: it would send no more entries, or abort if it has
-  // assertions.
+  // leader. C-Raft must not get such a reply: it would stop sending entries, or fail an assertion.
   bool check_log(raft_id member, const raft_append_entries_result& reply);
   // Rejects new requests. raft_close() ends those in progress.
   void close() { closed_ = true; }

@@ -13,8 +13,7 @@ namespace zkp::network::consensus::raft {
 using WorkerRecords = std::map<std::string, WorkerRecord>;
 
 // An entry or snapshot consists of the payload's size (32 bits), the first 64 bits of its SHA-256,
-// the payload (a message of cluster.proto), and zeros up to a multiple of 8 bytes, as C-Raft
-// requires.
+// the payload (a message of cluster.proto), and zeros up to a multiple of 8 bytes for C-Raft.
 base::Bytes encode_command(const Command& command);
 base::Bytes encode_snapshot(const WorkerRecords& workers);
 
