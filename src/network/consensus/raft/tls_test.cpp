@@ -314,8 +314,8 @@ TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
   TestCluster cluster(3, Encryption::tls);
   cluster.start_all();
   cluster.put("first", kDraining);
-  ASSERT_TRUE(
-      cluster.eventually_all_have("first"));  // Now all nodes have used their first certificates.
+  // After this, all nodes have used their first certificates.
+  ASSERT_TRUE(cluster.eventually_all_have("first"));
   std::atomic<bool> stop = false;
   std::atomic<int> written = 0;
   std::thread traffic([&] {
