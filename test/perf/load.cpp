@@ -1,12 +1,12 @@
 #include "test/perf/load.h"
 
-#include <array>
-#include <charconv>
 #include <csignal>
 #include <memory>
 
 #include <boost/asio.hpp>
 #include <nlohmann/json.hpp>
+
+#include "base/time.h"
 
 namespace zkp::test::perf {
 namespace {
@@ -17,7 +17,7 @@ using std::chrono::milliseconds;
 using Steady = std::chrono::steady_clock;
 
 constexpr auto kAnyError = asio::as_tuple(asio::use_awaitable);
-constexpr milliseconds kPollAgain{100};  // after a poll that was not answered
+constexpr milliseconds kPollAgain{100};  // This pause follows a poll that failed.
 
 double ms_of(Steady::duration duration) {
   return std::chrono::duration<double, std::milli>(duration).count();
@@ -62,7 +62,7 @@ class Load {
  private:
   using ClientPtr = std::unique_ptr<Client>;
 
-  // When request `number` is due; none: no more are.
+  // Returns the time at which request `number` is due, or nothing if there are no more requests.
   std::optional<Steady::time_point> due(std::uint64_t number) const {
     if (number >= options_.max_requests) return std::nullopt;
     const Steady::time_point at =
@@ -96,7 +96,7 @@ class Load {
     }
   }
 
-  // The one that was used last, so that as few as will do are kept alive.
+  // Returns the most recently used client, so that as few connections as possible are kept alive.
   ClientPtr take_client() {
     ++busy_;
     if (idle_.empty()) return std::make_unique<Client>(io_.get_executor(), address_, endpoint_);
@@ -131,8 +131,7 @@ class Load {
     }
   }
 
-  // Until the task is over or the limit is reached. An answer that does not come is asked for
-  // again, for only the task's end counts.
+  // Polls until the task ends or the limit is reached, and retries polls that fail.
   asio::awaitable<void> poll(Client& client, const std::string& id, Steady::time_point due_at,
                              Sample& sample) {
     const Steady::time_point until = Steady::now() + options_.task_limit;
@@ -151,8 +150,8 @@ class Load {
       sample.finished_ms = ms_of(Steady::now() - due_at);
       sample.queue_ms = number_of(task, "queue_ms");
       sample.prove_ms = number_of(task, "prove_ms");
-      if (const auto started = parse_rfc3339_ms(text_of(task, "started_at"))) {
-        sample.started_ms = static_cast<double>(*started) - wall_ms(due_at);
+      if (const auto started = base::parse_rfc3339(text_of(task, "started_at"))) {
+        sample.started_ms = static_cast<double>(base::to_unix_ms(*started)) - wall_ms(due_at);
       }
       co_return;
     }
@@ -176,7 +175,7 @@ class Load {
   asio::io_context io_;
   std::vector<ClientPtr> idle_;
   asio::signal_set signals_{io_, SIGINT, SIGTERM};
-  asio::steady_timer room_{io_};  // of dispatch(): a request is due, or a connection is free
+  asio::steady_timer room_{io_};  // It wakes dispatch() when a request is due or a client is free.
 };
 
 }  // namespace
@@ -187,30 +186,6 @@ base::Result<LoadResult> run_load(const LoadOptions& options, const Address& add
   ZKP_TRY(const auto endpoint, resolve(address));
   Load load(options, address, endpoint, bodies);
   return load.run();
-}
-
-std::optional<std::int64_t> parse_rfc3339_ms(std::string_view text) {
-  constexpr std::string_view kForm = "0000-00-00T00:00:00.000Z";
-  if (text.size() != kForm.size()) return std::nullopt;
-  std::array<int, 7> parts{};
-  std::size_t part = 0;
-  for (std::size_t i = 0; i < kForm.size(); ++i) {
-    if (kForm[i] != '0') {
-      if (text[i] != kForm[i]) return std::nullopt;
-      ++part;
-    } else if (text[i] < '0' || text[i] > '9') {
-      return std::nullopt;
-    } else {
-      parts.at(part) = 10 * parts.at(part) + (text[i] - '0');
-    }
-  }
-  using namespace std::chrono;  // NOLINT: units and fields of dates
-  const year_month_day date{year(parts[0]), month(static_cast<unsigned>(parts[1])),
-                            day(static_cast<unsigned>(parts[2]))};
-  if (!date.ok()) return std::nullopt;
-  return duration_cast<milliseconds>(sys_days(date).time_since_epoch() + hours(parts[3]) +
-                                     minutes(parts[4]) + seconds(parts[5]) + milliseconds(parts[6]))
-      .count();
 }
 
 }  // namespace zkp::test::perf

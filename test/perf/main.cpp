@@ -1,4 +1,4 @@
-// zkp-load: sends proof requests to a gateway and says how long they took.
+// The program zkp-load sends proof requests to a gateway, and reports how long they took.
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
@@ -74,7 +74,7 @@ base::Result<bool> run(Settings& settings) {
 }  // namespace
 }  // namespace zkp::test::perf
 
-// Status 0: all was accepted, and completed; 1: something was not; 2: the flags are wrong.
+// Exits with 0 if all was accepted and completed, with 1 if not, and with 2 for wrong flags.
 int main(int argc, char** argv) {
   using namespace zkp::test::perf;  // NOLINT: this is its program
   Settings settings;
@@ -85,8 +85,8 @@ int main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : kUsage;
   }
-  const auto well = run(settings);
-  if (well.ok()) return *well ? 0 : kFailed;
-  fmt::print(stderr, "zkp-load: {}\n", well.error().message);
-  return well.error().code == zkp::base::ErrorCode::invalid_argument ? kUsage : kFailed;
+  const auto outcome = run(settings);
+  if (outcome.ok()) return *outcome ? 0 : kFailed;
+  fmt::print(stderr, "zkp-load: {}\n", outcome.error().message);
+  return outcome.error().code == zkp::base::ErrorCode::invalid_argument ? kUsage : kFailed;
 }

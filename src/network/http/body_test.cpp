@@ -16,7 +16,7 @@
 #include "network/http/server.h"
 #include "network/http/test_client.h"
 
-// Request bodies that are streamed to their handler.
+// Tests request bodies that are streamed to their handler.
 namespace zkp::network::http {
 namespace {
 
@@ -106,20 +106,20 @@ class BodyTest : public testing::Test {
   static Task<base::Result<Response>> list_parts(const Request& request, BodySource& body) {
     auto reader = MultipartReader::open(request, body);
     if (!reader.ok()) co_return reader.error();
-    std::string story;
+    std::string transcript;
     while (true) {
       const auto event = co_await reader->next();
       if (!event.ok()) co_return event.error();
       if (std::holds_alternative<MultipartReader::End>(*event)) break;
       if (const auto* part = std::get_if<MultipartParser::PartBegin>(&*event)) {
-        story += part->name + "=";
+        transcript += part->name + "=";
       } else if (const auto* data = std::get_if<MultipartParser::Data>(&*event)) {
-        story += data->bytes;
+        transcript += data->bytes;
       } else {
-        story += ";";
+        transcript += ";";
       }
     }
-    co_return Response{.body = story};
+    co_return Response{.body = transcript};
   }
 
   void start() {
@@ -134,7 +134,7 @@ class BodyTest : public testing::Test {
   Router router_;
   std::atomic<int> calls_ = 0;
   std::chrono::milliseconds pause_{0};
-  bool has_begun_ = false;  // one connection at a time uses it
+  bool has_begun_ = false;  // One connection at a time uses it.
   std::promise<void> begun_;
   std::promise<base::ErrorCode> failed_;
   std::unique_ptr<Server> server_;
@@ -147,7 +147,7 @@ long peak_kilobytes() {
 }
 
 TEST_F(BodyTest, StreamsALargeBodyInBoundedMemory) {
-  constexpr std::size_t kPieces = 1600;  // 100 MiB
+  constexpr std::size_t kPieces = 1600;  // They make 100 MiB.
   start();
   auto client = this->client();
   const std::string piece(kPiece + 3, 'x');
@@ -205,7 +205,7 @@ TEST_F(BodyTest, HasALimitForEachRoute) {
   EXPECT_TRUE(chunked.closed());
 }
 
-// Everybody may send such requests, so they must not use much memory.
+// Anybody may send such requests, so they must not use much memory.
 TEST_F(BodyTest, TakesNoLargeBodyThatNobodyReads) {
   options_.max_body_bytes = kPiece;
   start();
@@ -272,28 +272,28 @@ TEST_F(BodyTest, GivesMoreTimeForMoreBytes) {
   EXPECT_EQ(client.read().body, std::to_string(4 * kPiece));
 }
 
-TEST_F(BodyTest, CutsOffAClientThatIsSlowForEver) {
+TEST_F(BodyTest, DisconnectsAClientBelowTheMinimumRate) {
   options_.body_timeout = 200ms;
   options_.min_bytes_per_second = 64 * kPiece;
   start();
   auto client = this->client();
   client.send(put("/count", sized(kMaxBody)));
   auto failed = failed_.get_future();
-  const std::string piece(kPiece, 'x');  // extends the time limit by 16 ms
+  const std::string piece(kPiece, 'x');  // Each piece extends the time limit by 16 ms.
   int pieces = 0;
   while (failed.wait_for(40ms) == std::future_status::timeout && pieces < 100) {
     ++pieces;
     try {
       client.send(piece);
     } catch (const boost::system::system_error&) {
-      break;  // the server has disconnected
+      break;  // The server has disconnected.
     }
   }
   EXPECT_LT(pieces, 100);
   EXPECT_EQ(failed.get(), base::ErrorCode::deadline_exceeded);
 }
 
-TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
+TEST_F(BodyTest, RespectsTheMemoryLimit) {
   options_.max_body_bytes = 2 * kPiece;
   options_.max_memory_bytes = 3 * kPiece;
   std::promise<void> is_held;
@@ -335,7 +335,7 @@ TEST_F(BodyTest, KeepsNoMoreInMemoryThanItMay) {
 
 TEST(Budget, KeepsTheLastEighthForOtherOwners) {
   Budget budget(80);
-  Budget::Share first(budget), second(budget), other(budget);
+  Budget::Reservation first(budget), second(budget), other(budget);
   first.set_owner("a");
   second.set_owner("a");
   other.set_owner("b");
@@ -369,7 +369,7 @@ TEST_F(BodyTest, CutsOffAClientThatIsTooSlow) {
   EXPECT_EQ(failed_.get_future().get(), base::ErrorCode::deadline_exceeded);
 }
 
-TEST_F(BodyTest, TellsTheHandlerThatTheClientBrokeOff) {
+TEST_F(BodyTest, TellsTheHandlerThatTheClientDisconnected) {
   start();
   {
     auto client = this->client();
@@ -410,7 +410,7 @@ TEST_F(BodyTest, FinishesAStreamedRequestWhenItStops) {
   stopped.get();
 }
 
-TEST_F(BodyTest, IsTakenApartWhileItComesIn) {
+TEST_F(BodyTest, ParsesMultipartWhileItArrives) {
   start();
   auto client = this->client();
   const std::string type = "Content-Type: multipart/form-data; boundary=B\r\n";

@@ -23,15 +23,15 @@ namespace {
 using Stub = v1::Coordinator::Stub;
 using Clock = std::chrono::steady_clock;
 
-// One Work stream.
+// The worker's end of one Work stream.
 class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::Instruction> {
  public:
-  // Called for each instruction. Returns false to end the stream.
+  // This callback gets each instruction, and returns false to end the stream.
   using OnInstruction = std::function<bool(v1::Instruction)>;
   explicit ClientStream(OnInstruction on_instruction)
       : on_instruction_(std::move(on_instruction)) {}
 
-  // Opens the stream. `hello` is sent first, also before events that are already queued.
+  // Opens the stream. `hello` is sent first, even before events that are already queued.
   void start(Stub& stub, v1::Hello hello) {
     const v1::WorkerEvent* first = nullptr;
     {
@@ -40,7 +40,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
       *queue_.front().mutable_hello() = std::move(hello);
     }
     stub.async()->Work(&context_, this);
-    AddHold();  // because send() starts writes outside of gRPC's callbacks
+    AddHold();  // send() starts writes outside of gRPC's callbacks.
     StartWrite(first);
     StartRead(&instruction_);
     StartCall();
@@ -66,8 +66,8 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
     return changed_.wait_for(lock, time, [&] { return done_; });
   }
 
-  // Blocks until the stream has ended and no callback is running. Returns why it has failed, if it
-  // has.
+  // Blocks until the stream has ended and no callback is running. Returns the reason of a failure,
+  // or an empty string.
   std::string wait() {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [&] { return done_; });
@@ -81,7 +81,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
       StartRead(&instruction_);
       return;
     }
-    if (ok) context_.TryCancel();  // else the stream has ended, and has a status
+    if (ok) context_.TryCancel();  // Otherwise the stream has already ended with a status.
     end();
   }
 
@@ -115,7 +115,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
     {
       const std::lock_guard lock(mutex_);
       ended_ = true;
-      if (writing_) return;  // OnWriteDone releases the hold
+      if (writing_) return;  // OnWriteDone releases the hold.
     }
     RemoveHold();
   }
@@ -126,14 +126,15 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<v1::WorkerEvent> queue_;  // if writing_, the first element is being written
-  bool writing_ = true;                // initially true, because start() writes
-  bool ended_ = false;                 // accepts no more events
+  std::deque<v1::WorkerEvent> queue_;  // While writing_, the first element is being written.
+  bool writing_ = true;                // It is initially true, because start() writes.
+  bool ended_ = false;                 // The stream accepts no more events.
   bool done_ = false;
   grpc::Status status_;
 };
 
-// If the coordinator does not answer, its stream fails, too, and with a better reason.
+// Checks the coordinator's protocol. No answer counts as success, because the stream will then fail
+// with a better reason.
 base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
   grpc::ClientContext context;
   context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(1));
@@ -142,7 +143,7 @@ base::Status ask_for_protocol(const std::shared_ptr<grpc::Channel>& channel) {
   return answers ? check_protocol(description) : base::Status();
 }
 
-std::chrono::milliseconds up_to(std::chrono::milliseconds max) {
+std::chrono::milliseconds random_up_to(std::chrono::milliseconds max) {
   std::random_device random;
   return max * std::uniform_int_distribution(0, 1000)(random) / 1000;
 }
@@ -171,29 +172,29 @@ class GrpcLink final : public CoordinatorLink {
     ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
-    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.stream_ended.get_token(), [&] { context.TryCancel(); });
     v1::FetchRequest request;
     request.set_digest(digest);
     request.set_offset(offset);
     if (options_.storage) request.set_storage_url(options_.storage->address().url());
     const auto reader = files.stub->Fetch(&context, request);
     v1::Chunk chunk;
-    base::Status sunk;
+    base::Status sink_status;
     std::optional<v1::Chunk> linked;
-    while (sunk.ok() && reader->Read(&chunk)) {
+    while (sink_status.ok() && reader->Read(&chunk)) {
       if (chunk.has_link()) {
         linked = chunk;
       } else {
-        sunk = sink(base::as_bytes(chunk.data()));
+        sink_status = sink(base::as_bytes(chunk.data()));
       }
     }
-    if (!sunk.ok()) context.TryCancel();
+    if (!sink_status.ok()) context.TryCancel();
     const grpc::Status status = reader->Finish();
-    if (!sunk.ok()) return sunk;
+    if (!sink_status.ok()) return sink_status;
     if (!status.ok()) return files.error_of(status);
     base::Status fetched;
-    if (linked && options_.storage) fetched = follow(*linked, offset, sink, stop);
-    report(digest, fetched);
+    if (linked && options_.storage) fetched = download_link(*linked, offset, sink, stop);
+    report_storage_status(digest, fetched);
     return fetched;
   }
 
@@ -201,7 +202,7 @@ class GrpcLink final : public CoordinatorLink {
     ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
-    const std::stop_callback leave(files.left.get_token(), [&] { context.TryCancel(); });
+    const std::stop_callback leave(files.stream_ended.get_token(), [&] { context.TryCancel(); });
     v1::PublishReply reply;
     const auto writer = files.stub->Publish(&context, &reply);
     v1::Chunk chunk;
@@ -219,13 +220,13 @@ class GrpcLink final : public CoordinatorLink {
   }
 
  private:
-  // Transfers go to the coordinator of the current stream, and end with that.
+  // The stub for file transfers, which go to the coordinator of the current stream and end with it.
   struct Files {
     std::shared_ptr<Stub> stub;
-    std::stop_source left;
+    std::stop_source stream_ended;
 
     [[nodiscard]] base::Error error_of(const grpc::Status& status) const {
-      if (!left.stop_requested()) return from_grpc(status);
+      if (!stream_ended.stop_requested()) return from_grpc(status);
       return {base::ErrorCode::unavailable, "the connection to the coordinator has ended"};
     }
   };
@@ -237,9 +238,9 @@ class GrpcLink final : public CoordinatorLink {
     return files_;
   }
 
-  // This goes on if the leader changes.
-  [[nodiscard]] base::Status follow(const v1::Chunk& chunk, std::uint64_t offset, const Sink& sink,
-                                    const std::stop_token& stop) const {
+  // Downloads from the object storage link in `chunk`. A change of leader does not interrupt this.
+  [[nodiscard]] base::Status download_link(const v1::Chunk& chunk, std::uint64_t offset,
+                                           const Sink& sink, const std::stop_token& stop) const {
     const v1::ObjectLink& link = chunk.link();
     return s3::download(
         *options_.storage,
@@ -253,7 +254,7 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   // Tells the leader if object storage has failed for this file, and when it works again.
-  void report(const std::string& name, const base::Status& fetched) {
+  void report_storage_status(const std::string& name, const base::Status& fetched) {
     if (!fetched.ok() && !s3::is_storage_error(fetched.error())) return;
     v1::FetchRequest request;
     {
@@ -268,15 +269,15 @@ class GrpcLink final : public CoordinatorLink {
     if (!files.ok()) return;
     grpc::ClientContext context;
     context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(2));
-    // A leader of release 2 takes the report for a download.
+    // A leader of release 2 treats the report as a download, which this offset makes empty.
     request.set_offset(std::numeric_limits<std::uint64_t>::max());
     files->stub->Fetch(&context, request)->Finish();
   }
 
   void run(const std::stop_token& stop) {
-    auto left_at = Clock::now();  // when the connection to the last leader ended
+    auto left_at = Clock::now();  // This is when the connection to the last leader ended.
     std::size_t next = 0;
-    int refusals = 0;  // consecutive ones
+    int refusals = 0;  // It counts consecutive refusals.
     while (!stop.stop_requested()) {
       std::string address;
       {
@@ -291,14 +292,14 @@ class GrpcLink final : public CoordinatorLink {
       std::unique_lock lock(mutex_);
       if (welcomed_) left_at = Clock::now();
       if (std::exchange(refused_, false)) {
-        changed_.wait_for(lock, stop, options_.refused_back_off(++refusals), [] { return false; });
+        changed_.wait_for(lock, stop, options_.refused_backoff(++refusals), [] { return false; });
         continue;
       }
       if (welcomed_) refusals = 0;
-      if (!redirect_.empty() && !redirected) continue;  // follow the first redirect without a pause
+      if (!redirect_.empty() && !redirected) continue;  // The first redirect needs no pause.
       const auto without_leader =
           std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - left_at);
-      changed_.wait_for(lock, stop, options_.back_off(without_leader), [] { return false; });
+      changed_.wait_for(lock, stop, options_.backoff(without_leader), [] { return false; });
     }
   }
 
@@ -307,9 +308,9 @@ class GrpcLink final : public CoordinatorLink {
     const auto channel =
         options_.prepare_within ? channels_.connect(address) : options_.make_channel(address);
     if (channel == nullptr) return handler_.on_disconnected(address + " has not answered yet");
-    if (options_.asks_for_protocol && !understands(ask_for_protocol(channel))) return;
+    if (options_.asks_for_protocol && !accept_protocol(ask_for_protocol(channel))) return;
     const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(channel);
-    Files files{.stub = stub, .left = {}};
+    Files files{.stub = stub, .stream_ended = {}};
     if (options_.make_file_channel) {
       files.stub = v1::Coordinator::NewStub(options_.make_file_channel(address));
     }
@@ -329,8 +330,9 @@ class GrpcLink final : public CoordinatorLink {
     std::string reason;
     {
       const std::stop_callback cancel(stop, [&] { stream.cancel(); });
-      while (options_.prepare_within && !stream.ends_within(up_to(*options_.prepare_within))) {
-        channels_.prepare(options_.coordinators);
+      while (options_.prepare_within &&
+             !stream.ends_within(random_up_to(*options_.prepare_within))) {
+        channels_.preconnect(options_.coordinators);
       }
       reason = stream.wait();
     }
@@ -341,12 +343,12 @@ class GrpcLink final : public CoordinatorLink {
       stream_ = nullptr;
       files_ = {};
     }
-    files.left.request_stop();
+    files.stream_ended.request_stop();
     handler_.on_disconnected(reason);
   }
 
-  // Another protocol counts as a refusal.
-  bool understands(const base::Status& protocol) {
+  // Returns whether the protocol check passed. A mismatch is handled like a refusal.
+  bool accept_protocol(const base::Status& protocol) {
     if (protocol.ok()) return true;
     v1::Instruction refusal;
     refusal.mutable_refused()->set_reason(protocol.error().message);
@@ -357,7 +359,7 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   bool on_instruction(v1::Instruction instruction) {
-    if (instruction.has_welcome() && !understands(check_protocol(instruction.welcome()))) {
+    if (instruction.has_welcome() && !accept_protocol(check_protocol(instruction.welcome()))) {
       return false;
     }
     {
@@ -375,27 +377,27 @@ class GrpcLink final : public CoordinatorLink {
 
   const Options options_;
   LinkHandler& handler_;
-  KeptChannels channels_{options_.make_channel};  // only for the link's thread
+  KeptChannels channels_{options_.make_channel};  // Only the link's thread uses it.
 
   std::mutex mutex_;
   std::condition_variable_any changed_;
   ClientStream* stream_ = nullptr;
   Files files_;
   std::string worker_id_, redirect_;
-  std::set<std::string> reported_;  // files with a problem of object storage
+  std::set<std::string> reported_;  // A storage problem was reported for these files.
   bool welcomed_ = false, refused_ = false;
   std::jthread thread_;
 };
 
 }  // namespace
 
-std::chrono::milliseconds CoordinatorLink::Options::back_off(
+std::chrono::milliseconds CoordinatorLink::Options::backoff(
     std::chrono::milliseconds without_leader) const {
-  return std::clamp(without_leader / 8, min_back_off, max_back_off);
+  return std::clamp(without_leader / 8, min_backoff, max_backoff);
 }
 
-std::chrono::milliseconds CoordinatorLink::Options::refused_back_off(int refusals) const {
-  return std::min(min_back_off * (1 << std::min(refusals, 20)), max_refused_back_off);
+std::chrono::milliseconds CoordinatorLink::Options::refused_backoff(int refusals) const {
+  return std::min(min_backoff * (1 << std::min(refusals, 20)), max_refused_backoff);
 }
 
 std::unique_ptr<CoordinatorLink> CoordinatorLink::start(Options options, LinkHandler& handler) {

@@ -7,11 +7,12 @@
 #include "testing/simulation/schedule.h"
 #include "testing/store/faulty_store.h"
 
+// The store's clock, and the faulty connections of simulated coordinators to the store.
 namespace zkp::services::simulation {
 
 namespace store = network::store;
 
-// The time of the store's machine.
+// The clock of the store's machine, which can differ from the simulation's.
 class StoreTime final : public base::Clock {
  public:
   explicit StoreTime(const Schedule& schedule) : schedule_(schedule) {}
@@ -28,14 +29,14 @@ class StoreTime final : public base::Clock {
 // One coordinator's connection to the store. Its notifications are late, and sometimes lost.
 class Connection final : public store::FaultyStore {
  public:
-  // REQUIRES: all of them outlive this.
+  // REQUIRES: all arguments outlive the connection.
   Connection(Store& store, Schedule& schedule, const Faults& faults)
       : FaultyStore(store), store_(store), schedule_(schedule), faults_(faults) {
     set([this](std::string_view call) { return draw_fault(call); });
   }
 
-  // Whether the coordinator reaches the store, and whether its answers come back.
-  bool connected = true, hears = true;
+  // These say whether the coordinator reaches the store, and whether the answers come back.
+  bool connected = true, gets_answers = true;
 
   base::Result<std::optional<base::Bytes>> claim(store::Term term, const store::TaskId& id,
                                                  store::Attempt attempt,
@@ -60,7 +61,7 @@ class Connection final : public store::FaultyStore {
     subscription->listener = std::make_shared<Listener>(std::move(listener));
     subscription->inner = store_.subscribe([this, weak = std::weak_ptr(subscription->listener)](
                                                const store::Notification& notification) {
-      if (!connected || !hears || schedule_.chance(faults_.notification_lost)) return;
+      if (!connected || !gets_answers || schedule_.chance(faults_.notification_lost)) return;
       schedule_.after(schedule_.draw(0us, 5ms), [weak, notification] {
         if (const auto listener = weak.lock()) (*listener)(notification);
       });
@@ -73,7 +74,7 @@ class Connection final : public store::FaultyStore {
     Fault fault = Fault::none;
     if (!connected || schedule_.chance(faults_.call_not_sent)) {
       fault = Fault::not_sent;
-    } else if (!hears || schedule_.chance(faults_.answer_lost)) {
+    } else if (!gets_answers || schedule_.chance(faults_.answer_lost)) {
       fault = Fault::answer_lost;
     }
     if (fault != Fault::none) {

@@ -14,6 +14,7 @@
 #include "testing/simulation/link.h"
 #include "testing/simulation/squares.h"
 
+// The workers of the simulation.
 namespace zkp::services::simulation {
 
 namespace task = network::task;
@@ -23,32 +24,32 @@ using services::worker::write_hello;
 using services::worker::write_message;
 using worker::AttemptRef;
 
-// What a worker sees of the world.
-struct Surroundings {
+// The parts of the simulation that a worker uses.
+struct Environment {
   Schedule& schedule;
   const Faults& faults;
   network::store::ArtifactStore& artifacts;
   const InputKeys& inputs;
-  std::vector<std::string> coordinators;  // their addresses
-  // Null if no process takes streams there.
+  std::vector<std::string> coordinators;  // These are their addresses.
+  // It returns null if no process accepts streams at the address.
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
-  std::function<void(const AttemptRef&)> on_start;  // of an attempt
-  std::function<void(const std::string&)> violate;
+  std::function<void(const AttemptRef&)> on_start;  // It is called when an attempt starts.
+  std::function<void(const std::string&)> report_violation;
 };
 
-// A machine with a worker: the state machine of the real one, with a simulated connection, disk and
-// prover. The disk survives the process.
+// A machine with a worker: the state machine of a real worker, with a simulated connection, disk
+// and prover. The disk survives the process.
 class SimulatedWorker {
  public:
   static constexpr std::size_t kSlots = 2;
   struct Traits {
     std::uint64_t memory_bytes;
-    std::size_t bytes_per_ms;  // of its link
+    std::size_t bytes_per_ms;  // This is the bandwidth of its link.
     bool honest;
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
-  // REQUIRES: the surroundings outlive this.
-  SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
+  // REQUIRES: the environment outlives the worker.
+  SimulatedWorker(const Environment& world, std::string name, const Traits& traits)
       : world_(world), schedule_(world.schedule), name_(std::move(name)), traits_(traits) {}
 
   [[nodiscard]] const std::string& name() const { return name_; }
@@ -75,7 +76,7 @@ class SimulatedWorker {
     if (link_) std::exchange(link_, nullptr)->leave();
   }
   void lose_connection() {
-    if (link_) link_->break_off();
+    if (link_) link_->break_connection();
   }
   void block_one_way(microseconds duration) {
     schedule_.note("{} is cut off in one direction", name_);
@@ -83,9 +84,9 @@ class SimulatedWorker {
   }
   [[nodiscard]] bool is_receiving() const { return link_ && link_->is_delivering(); }
   void lose_connection_to(const std::shared_ptr<Port>& port) {
-    if (link_ && link_->goes_to(port)) link_->break_off();
+    if (link_ && link_->goes_to(port)) link_->break_connection();
   }
-  // Whether the process has this attempt, or its result.
+  // Returns whether the process has this attempt, or its result.
   [[nodiscard]] bool has(const AttemptRef& ref) const {
     if (!machine_) return false;
     const auto hello = machine_->hello({});
@@ -93,7 +94,7 @@ class SimulatedWorker {
   }
 
  private:
-  // Runs the task later, unless the process ends before.
+  // Runs the task later, unless the process ends first.
   void later(microseconds delay, Schedule::Task task) {
     schedule_.after(delay, [process = std::weak_ptr(process_), task = std::move(task)] {
       if (!process.expired()) task();
@@ -120,7 +121,7 @@ class SimulatedWorker {
     v1::WorkerEvent event;
     *event.mutable_hello() = write_hello(machine_->hello({}));
     event.mutable_hello()->set_process_id(fmt::format("{} {}", name_, *process_));
-    link_->say(std::move(event));
+    link_->send_event(std::move(event));
   }
   void on_closed() {
     link_.reset();
@@ -151,7 +152,7 @@ class SimulatedWorker {
   }
 
   void carry_out(worker::Send& e) {
-    if (link_) link_->say(write_message(e.message));
+    if (link_) link_->send_event(write_message(e.message));
   }
   void carry_out(worker::StartAttempt& e) {
     schedule_.note("{} starts {}#{}", name_, e.ref.task.to_string(), e.ref.attempt.value);
@@ -165,7 +166,7 @@ class SimulatedWorker {
   }
   void end(const AttemptRef& ref, bool has_failed) {
     const auto found = assignments_.extract(ref);
-    if (!found) return;  // it was stopped, and has ended before
+    if (!found) return;  // The attempt was stopped, and has already ended.
     if (has_failed) {
       feed(worker::AttemptEnded{ref, task::Failure{task::FailureCode::internal, "it was stopped"}});
       return;
@@ -180,7 +181,8 @@ class SimulatedWorker {
     const auto inputs = world_.inputs.open(
         {ref.task, {assign.project()}, circuit, assign.zkey_digest(), assign.program_digest()},
         base::as_bytes(assign.inputs()));
-    if (!inputs.ok()) return world_.violate("a task came with the files of another circuit");
+    if (!inputs.ok())
+      return world_.report_violation("a task came with the files of another circuit");
     task::Proof proof = prove_square(base::as_text(inputs->reveal())).value();
     if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
@@ -209,13 +211,13 @@ class SimulatedWorker {
     return upload->finish().value();
   }
   void carry_out(worker::StopSetup& /*e*/) {}
-  // The disk carries out its effects in order.
+  // Returns the delay of the next effect on the disk, which carries out its effects in order.
   microseconds disk_delay() {
     disk_free_at_ = std::max(disk_free_at_, schedule_.now()) + schedule_.draw(100us, 20ms);
     return std::chrono::duration_cast<microseconds>(disk_free_at_ - schedule_.now());
   }
 
-  const Surroundings& world_;
+  const Environment& world_;
   Schedule& schedule_;
   const std::string name_;
   const Traits traits_;
@@ -223,11 +225,11 @@ class SimulatedWorker {
   Schedule::Moment disk_free_at_{};
   std::uint64_t processes_ = 0;
 
-  // Of the process.
-  std::shared_ptr<std::uint64_t> process_;  // its number
+  // These members belong to the current process.
+  std::shared_ptr<std::uint64_t> process_;  // It holds the process's number.
   std::optional<worker::StateMachine> machine_;
   std::shared_ptr<Link> link_;
-  std::string leader_;  // where the last coordinator has sent us
+  std::string leader_;  // This is the target of the last redirect.
   std::map<AttemptRef, v1::Assign> assignments_;
   std::optional<Schedule::Moment> tick_at_;
 };

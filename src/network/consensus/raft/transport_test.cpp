@@ -22,7 +22,7 @@ TEST(Transport, AnswersAGoodHello) {
   TestCluster cluster(1);
   cluster.start_all();
   const RawConnection connection(cluster.member(1).raft_address);
-  // One byte at a time, as a slow network could deliver it.
+  // The Hello is sent one byte at a time, as a slow network could deliver it.
   for (const std::uint8_t& byte : encode_hello(good_hello("coordinator-1"))) {
     connection.send({&byte, 1});
   }
@@ -36,7 +36,7 @@ TEST(Transport, AnswersAGoodHello) {
   }
   const auto hello = decode_hello(base::ByteView(answer).subspan(kHelloHeaderBytes));
   ASSERT_TRUE(hello.ok());
-  EXPECT_EQ(hello->speaker, cluster.member(1, false));
+  EXPECT_EQ(hello->sender, cluster.member(1, false));
   EXPECT_EQ(hello->cluster_id, "zkp");
 }
 
@@ -47,7 +47,7 @@ TEST(Transport, RejectsWrongHellos) {
   other_cluster.cluster_id = "another";
   const Hello to_another = good_hello("coordinator-2");
   Hello namesake = good_hello("coordinator-1");
-  namesake.speaker.id = "coordinator-1";
+  namesake.sender.id = "coordinator-1";
   for (const Hello& hello : {other_cluster, to_another, namesake}) {
     const RawConnection connection(cluster.member(1).raft_address);
     connection.send(encode_hello(hello));
@@ -102,7 +102,7 @@ TEST_P(Connections, ClosesConnectionsThatStaySilent) {
   EXPECT_TRUE(connection.receive().empty());
 }
 
-TEST_P(Connections, SilentOnesMakeRoomForCoordinators) {
+TEST_P(Connections, SilentClientsAreEvictedForCoordinators) {
   TestCluster cluster(3, GetParam());
   cluster.options(3).handshake = 2 * base::kTestTimeout;
   ASSERT_TRUE(cluster.start(3).ok());
@@ -111,8 +111,7 @@ TEST_P(Connections, SilentOnesMakeRoomForCoordinators) {
   EXPECT_TRUE(crowd.front().receive().empty());
   cluster.start_all();
   cluster.put("worker-1", kDraining);
-  EXPECT_TRUE(cluster.eventually_agree(
-      [](const Agreement& agreement) { return agreement.workers.contains("worker-1"); }));
+  EXPECT_TRUE(cluster.eventually_all_have("worker-1"));
 }
 
 TEST_P(Connections, KeepsClustersApart) {
@@ -139,7 +138,7 @@ TEST(Transport, RefusesAPortThatIsTaken) {
   cluster.put("worker-1", kDraining);
 }
 
-// A port of the loopback address that the kernel gives to no other socket while this lives.
+// A port of the loopback address that the kernel gives to no other socket while this object exists.
 // A node can still listen there, since both sockets have SO_REUSEADDR.
 class ReservedPort {
  public:
@@ -158,7 +157,7 @@ class ReservedPort {
       number_ = ntohs(reinterpret_cast<sockaddr_in*>(&address)->sin_port);
     }
   }
-  // False if the machine does not support the family.
+  // Returns false if the machine does not support the family.
   explicit operator bool() const { return number_ != 0; }
   [[nodiscard]] std::string at(const std::string& host) const {
     return host + ":" + std::to_string(number_);
@@ -178,8 +177,7 @@ void expect_agreement_of(const std::string& first, const std::string& second) {
   for (const int node : {1, 2}) cluster.options(node).bootstrap_members = members;
   ASSERT_NO_FATAL_FAILURE(cluster.start_all());
   cluster.put("worker-1", kDraining);
-  EXPECT_TRUE(cluster.eventually_agree(
-      [](const Agreement& agreement) { return agreement.workers.contains("worker-1"); }));
+  EXPECT_TRUE(cluster.eventually_all_have("worker-1"));
 }
 
 TEST(Transport, ReachesMembersByName) {
@@ -214,8 +212,8 @@ TEST_P(Connections, GoToTheAddressesOfPeers) {
   }));
 }
 
-// The kernel drops each SYN for a listener whose queue is full. Without a limit for the connection, the
-// attempt would last as long as the whole handshake may.
+// The kernel drops each SYN for a listener whose queue is full. Without a limit for the connection,
+// the attempt would last as long as the whole handshake may.
 TEST(Transport, GivesUpAConnectionThatIsNeverAnswered) {
   const base::Descriptor listener(::socket(AF_INET, SOCK_STREAM, 0));
   sockaddr_in place{.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
