@@ -11,21 +11,21 @@
 
 namespace zkp::services::coordinator {
 
-// A circuit that has a key.
+// A circuit that has a proving key, together with the verifier for its proofs.
 struct ReadyCircuit {
   network::store::Circuit circuit;
   std::shared_ptr<const prover::Verifier> verifier;
 };
 
-// Reads the store's ready circuits, and keeps their verifiers. It keeps nothing by a circuit's id: after the
-// store has gone back to a backup, another circuit can get the same id. Any thread.
+// Looks up circuits in the store, and caches their verifiers by the digest of the key. Circuit ids
+// are not cached, because a restored backup can give an id to another circuit. Thread-safe.
 class CircuitBook {
  public:
-  // REQUIRES: both outlive this.
+  // REQUIRES: the arguments outlive this object.
   CircuitBook(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
-  // For each circuit: not_found if it has no key yet, and data_loss if its record is damaged.
+  // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
   using Found = std::map<statement::CircuitId, base::Result<ReadyCircuit>>;
   // Fails if the store does not answer.
   base::Result<Found> find_all(const std::set<statement::CircuitId>& ids);
@@ -36,7 +36,8 @@ class CircuitBook {
   network::store::Store& store_;
   const prover::Checker& proofs_;
   std::mutex mutex_;
-  std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;  // by key_digest
+  // The key of this map is the digest of the proving key.
+  std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;
 };
 
 }  // namespace zkp::services::coordinator

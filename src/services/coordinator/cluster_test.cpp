@@ -15,6 +15,8 @@
 namespace zkp::services::coordinator {
 namespace {
 
+// Implements the test fixture that test_cluster.h declares.
+
 namespace circuit = prover::circuit;
 namespace formats = prover::formats;
 namespace groth16 = prover::groth16;
@@ -107,7 +109,7 @@ std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, Coordinat
   return coordinator;
 }
 
-// The first poll is part of taking over.
+// The first poll of the store is part of taking over.
 void CoordinatorTest::wait_until_leading(Coordinator& coordinator) {
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (coordinator.cluster().scheduler.poll_cycles == 0) {

@@ -29,7 +29,7 @@ using network::task::Term;
 using network::task::WorkerId;
 
 constexpr std::size_t kMaxQueuedEvents = 100'000;
-constexpr std::size_t kMaxProposals = 256;  // at a time
+constexpr std::size_t kMaxProposals = 256;  // This many may be in flight at a time.
 
 template <class... Lambdas>
 struct Overloaded : Lambdas... {
@@ -91,13 +91,13 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   }
 
  private:
-  // A worker that waits until a leader is known.
+  // A worker whose connection is held open until a leader is known.
   struct Parked {
     std::shared_ptr<rpc::Session> session;
     v1::Hello hello;
   };
 
-  // --- from other threads ---------------------------------------------------------------------
+  // --- Calls from other threads -----------------------------------------------------------------
 
   void on_event(const std::shared_ptr<rpc::Session>& session, v1::WorkerEvent event) override {
     if (queued_events_.fetch_add(1) >= kMaxQueuedEvents) {
@@ -158,7 +158,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     });
   }
 
-  // --- leadership -----------------------------------------------------------------------------
+  // --- Leadership -------------------------------------------------------------------------------
 
   void on_consensus(const consensus::State& state) {
     if (!state.leader_id.empty() &&
@@ -230,7 +230,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     step_down();
   }
 
-  // --- events ---------------------------------------------------------------------------------
+  // --- Events for the scheduler -----------------------------------------------------------------
 
   static bool concerns_leader(const store::Notification& notification) {
     return notification.kind != store::Notification::Kind::task_changed ||
@@ -263,7 +263,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       } else {
         reject(session, read.error());
       }
-    }  // else: it is parked, or its connection was closed
+    }  // Otherwise the worker is parked, or its connection was closed.
   }
 
   void on_hello(const std::shared_ptr<rpc::Session>& session, const v1::Hello& hello) {
@@ -299,10 +299,10 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     if (!ports_.consensus.agreement()->workers.contains(hello.worker_id())) keep_records();
   }
 
-  // --- what the next leader must know about workers --------------------------------------------
+  // --- Replication of the workers' records ------------------------------------------------------
 
-  // Proposes the differences between the scheduler's records and the agreement. Each tick calls this
-  // again, so lost proposals are repeated.
+  // Proposes the differences between the scheduler's records and the replicated state. Every tick
+  // calls this again, so lost proposals are retried.
   void keep_records() {
     if (!scheduler_ || proposals_ > 0 || changes_ > 0) return;
     auto changes = changes_of(*ports_.consensus.agreement(), scheduler_->worker_records());
@@ -318,8 +318,8 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     }
   }
 
-  // Carries out an operator's request: first the coordinators agree on the worker's new record,
-  // then the scheduler gets `event`. So the request survives a change of leader.
+  // Carries out an operator's request. Raft replicates the worker's new record before the scheduler
+  // gets `event`, so that the request survives a change of leader.
   void change_worker(const WorkerId& worker,
                      const std::function<void(scheduler::WorkerRecord&)>& change,
                      const scheduler::Event& event, const Done& done) {
@@ -351,8 +351,8 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     session->close();
   }
 
-  // Lets the worker wait until a leader is known. After a while it is sent away, because other
-  // coordinators may know more.
+  // Holds the worker's connection until a leader is known. After a timeout the worker is redirected
+  // without an address, because another coordinator may know the leader.
   void park(Parked parked) {
     loop_->after(options_.wait_for_leader, [this, session = std::weak_ptr(parked.session)] {
       const auto waits = [&](const Parked& other) { return other.session == session.lock(); };
@@ -368,8 +368,8 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     for (const Parked& parked : std::exchange(parked_, {})) on_hello(parked.session, parked.hello);
   }
 
-  // The address without the port, which is another one at each attempt. RejectionLog keeps equal reasons
-  // once.
+  // Returns the peer's address without the port. The port changes with every connection, and would
+  // keep RejectionLog from merging equal reasons.
   static std::string host_of(const rpc::Session& session) {
     const std::string peer = session.peer();
     return peer.substr(0, peer.rfind(':'));
@@ -391,6 +391,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     session->close();
   }
 
+  // Passes the event to the scheduler, and executes the resulting effects.
   void feed(scheduler::Event event) {
     scheduler::Effects effects;
     {
@@ -401,7 +402,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     set_timer();
   }
 
-  // An earlier timer is kept: its tick sets the next one.
+  // Schedules the next tick. If an earlier timer is pending, its tick will schedule the next one.
   void set_timer() {
     const base::Duration left = std::max(scheduler_->next_tick() - clock_.now(), base::Duration(1));
     const EventLoop::Moment at = loop_->now() + left;
@@ -415,7 +416,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     });
   }
 
-  // --- effects --------------------------------------------------------------------------------
+  // --- Effects of the scheduler -----------------------------------------------------------------
 
   void execute(scheduler::Effect effect) {
     std::visit(
@@ -484,27 +485,28 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   LeadershipWatch watch_;
   MembershipWatch membership_;
 
-  // Used on the loop only, except under mutex_.
-  Term term_;    // in which this node leads or takes over; 0: none
-  Term fenced_;  // the last term that the store refused
+  // Only the event loop uses the following members, unless mutex_ is held.
+  Term term_;    // This node leads or is taking over in this term. It is 0 otherwise.
+  Term fenced_;  // This is the last term that the store refused because of a newer leader.
   std::optional<EventLoop::Moment> tick_at_;
   consensus::State announced_;
-  bool failed_ = false;         // on_failure was called
-  std::string leader_address_;  // where workers are sent
-  std::size_t proposals_ = 0;   // of keep_records(), which wait for the consensus
-  // Requests of operators that wait for the consensus. Until they are done, the agreement may be
-  // newer than the scheduler's records.
+  bool failed_ = false;         // on_failure has been called.
+  std::string leader_address_;  // Workers are redirected to this address.
+  std::size_t proposals_ = 0;   // This many proposals of keep_records() are in flight.
+  // The number of operators' requests that wait for the consensus. Until they are done, the
+  // replicated state may be newer than the scheduler's records.
   std::size_t changes_ = 0;
   std::vector<Parked> parked_;
   WorkerSessions sessions_;
   mutable std::mutex mutex_;
-  std::unique_ptr<scheduler::Scheduler> scheduler_;  // while this node leads
+  std::unique_ptr<scheduler::Scheduler> scheduler_;  // It exists while this node leads.
 
   network::certificates::RejectionLog rejections_;
   std::atomic<std::size_t> queued_events_ = 0;
-  std::atomic<std::uint64_t> retries_ = 0;                    // of calls of the store
-  std::unique_ptr<store::Store::Subscription> subscription_;  // during term_, on the loop
-  std::unique_ptr<TermWork> term_work_;                       // the same
+  std::atomic<std::uint64_t> retries_ = 0;  // It counts retried calls of the store.
+  // These two exist during term_, and only the event loop uses them.
+  std::unique_ptr<store::Store::Subscription> subscription_;
+  std::unique_ptr<TermWork> term_work_;
   bool stopped_ = false;
 };
 

@@ -18,22 +18,22 @@
 #include "services/coordinator/leadership_watch.h"
 #include "services/status/metrics.h"
 
-// A coordinator. While it leads, it passes the events of the store, the workers and the consensus
-// to the scheduler, and carries out the scheduler's effects. Otherwise it sends workers to the
-// leader.
+// A coordinator is one member of a Raft cluster. While it is the leader, it passes events from the
+// store, the workers and Raft to the scheduler, and carries out the effects that the scheduler
+// returns. Otherwise it redirects workers to the leader.
 namespace zkp::services::coordinator {
 
 struct CoordinatorOptions {
-  network::scheduler::Options scheduler;  // the seed is replaced in each term
-  // How long a worker that connects while no leader is known waits here for one.
+  network::scheduler::Options scheduler;  // Each term replaces the seed.
+  // If no leader is known, a worker that connects waits this long for an election.
   base::Duration wait_for_leader = std::chrono::seconds(2);
   LeadershipWatch::Options watch = {};
-  // Called at most once, on the event loop, if the consensus has failed for good: the process
-  // should end. May be empty.
+  // This optional callback runs at most once, on the event loop, if the consensus has failed
+  // permanently. The process should then exit.
   std::function<void(const std::string& why)> on_failure;
 };
 
-// REQUIRES: all of them outlive the coordinator.
+// REQUIRES: all of these objects outlive the coordinator.
 struct CoordinatorPorts {
   network::store::Store& store;
   network::store::ArtifactStore& artifacts;
@@ -42,11 +42,11 @@ struct CoordinatorPorts {
   base::Random& random;
 };
 
-// What this coordinator knows about the cluster. Only the leader knows capacity, counters and the
-// state of workers. Other coordinators know of the workers what `agreement` says.
+// What this coordinator knows about the cluster. Only the leader knows the capacity, the counters
+// and the health of workers. Followers only know the records that Raft replicates (`agreement`).
 struct ClusterState {
   network::consensus::State raft;
-  // Why this coordinator is not able to act as the leader; empty if it is.
+  // The reason why this coordinator cannot act as the leader, or an empty string if it can.
   std::string problem;
   bool problem_is_of_raft = false;  // The problem is about Raft, and not about the store.
   std::shared_ptr<const network::consensus::Agreement> agreement;
@@ -54,32 +54,32 @@ struct ClusterState {
     std::size_t total = 0, active = 0, suspect = 0, draining = 0, quarantined = 0, dead = 0;
   } worker_counts;
   struct Capacity {
-    std::size_t total = 0, used = 0, available = 0;  // slots of workers that are not dead
+    std::size_t total = 0, used = 0, available = 0;  // These count the slots of live workers.
   } capacity;
   network::scheduler::Counters scheduler;
   prover::Checker::Counts proofs;
-  std::uint64_t store_retries = 0;  // since this process started
-  // Latencies of the store and of the stages of tasks, and how tasks ended, since this process started.
+  std::uint64_t store_retries = 0;  // It counts from the start of the process.
+  // The latencies of the store and of task stages, and the outcomes of tasks, in this process.
   status::Metrics::Families measured;
-  std::vector<network::scheduler::WorkerView> workers;  // if this coordinator leads
+  std::vector<network::scheduler::WorkerView> workers;  // Only the leader fills this list.
 };
 
 class Coordinator {
  public:
-  // Also starts the consensus. stop() stops it.
+  // Starts the coordinator and its consensus. stop() and the destructor stop both.
   static base::Result<std::unique_ptr<Coordinator>> start(
       const CoordinatorOptions& options, CoordinatorPorts ports,
       std::unique_ptr<EventLoop> loop = start_threads());
-  virtual ~Coordinator() = default;  // stops
+  virtual ~Coordinator() = default;
 
-  // Both are for the server that workers, gateways and operators connect to. Stop the server before
-  // the coordinator is destroyed.
+  // These return the handlers for the gRPC server to which workers, gateways and operators connect.
+  // Stop that server before destroying the coordinator.
   virtual network::rpc::SessionHandler& sessions() = 0;
   virtual network::rpc::AdministrationHandler& administration() = 0;
-  // Any thread. Does not wait for the store.
+  // Returns the current state without waiting for the store. Thread-safe.
   [[nodiscard]] virtual ClusterState cluster() const = 0;
-  // Ends the event loop. Calls of the store that wait are dropped; the next leader finds their
-  // tasks in the store. Safe to call twice.
+  // Stops the event loop. Store calls that are still queued are dropped; the next leader finds
+  // their tasks in the store. It is safe to call this twice.
   virtual void stop() = 0;
 };
 

@@ -7,7 +7,7 @@
 #include "services/coordinator/setup_check.h"
 #include "services/coordinator/test_cluster.h"
 
-// The coordinator with a real store, real keys and proofs, and workers that the test plays.
+// Tests the coordinator with a memory store, real keys and proofs, and fake workers.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -253,7 +253,7 @@ TEST_F(CoordinatorTest, ALostWorkersTaskIsTakenOverByAnother) {
 TEST_F(CoordinatorTest, CancelReachesTheWorkerAtOnce) {
   publish_key();
   CoordinatorOptions options;
-  options.scheduler.poll = std::chrono::hours(1);  // so that only a notification can tell it
+  options.scheduler.poll = std::chrono::hours(1);  // Only a notification can then be in time.
   const auto coordinator = lead(1, options);
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   const auto id = submit();
@@ -391,7 +391,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   const auto newer = lead(2);
   const std::string sealed = base::to_string(*store_->sealed_inputs(id));
   succeed(*older, worker, ref, prove(inputs_of("7")));
-  worker->next(v1::Instruction::kRedirect);  // it steps down when the store refuses it
+  worker->next(v1::Instruction::kRedirect);  // It steps down when the store refuses it.
   worker->wait_until_closed();
   EXPECT_EQ(find(id).status, Status::running);
   EXPECT_EQ(base::to_string(*store_->sealed_inputs(id)), sealed);

@@ -10,15 +10,15 @@
 
 namespace zkp::services::coordinator {
 
-// Logs and counts how tasks end. Any thread.
+// Logs and counts the outcomes of tasks. Thread-safe.
 class EndedTasks {
  public:
   EndedTasks();
 
-  // `task`: the fields of the log.
+  // `task` holds the log fields that identify the task.
   void completed(const base::LogFields& task, const network::task::WorkerId& worker);
   void failed(const base::LogFields& task, const network::task::Failure& failure);
-  // For tasks that the store has failed together. Reads the rest about them from the store.
+  // Records tasks that the store has failed in one call. Reads their failures from the store.
   void failed(const std::vector<network::task::TaskId>& ids, network::store::Store& store);
 
   [[nodiscard]] std::vector<prometheus::MetricFamily> collect() const { return counts_.Collect(); }

@@ -6,9 +6,9 @@
 
 namespace zkp::services::coordinator {
 
-// Runs tasks and tells the time. All state of a coordinator belongs to one thread, the loop. Calls
-// that block run elsewhere, and post their results to the loop. Simulations have an event loop of
-// their own, with virtual time and a seeded order. Any thread may call it.
+// Runs callbacks and provides the time. All state of a coordinator belongs to one thread, the loop.
+// Blocking calls run on other threads, and post their results to the loop. Simulations have their
+// own implementation, with virtual time and a seeded order. Thread-safe.
 class EventLoop {
  public:
   using Task = std::function<void()>;
@@ -19,23 +19,23 @@ class EventLoop {
   virtual void post(Task task) = 0;
   // Runs the task on the loop once the delay has passed.
   virtual void after(std::chrono::milliseconds delay, Task task) = 0;
-  // Runs the call where it may block. Each lane has threads of its own, so calls of `watch` start
-  // even if all calls of `work` wait for the store.
+  // A lane is a thread pool for one kind of blocking call. Calls in `watch` therefore start even if
+  // all calls in `work` are waiting for the store.
   enum class Lane {
-    work,    // calls of the store
-    proofs,  // verification. Proofs that are verified at the same time share most of the work
-    files,   // the removal of files, one call at a time
-    watch,
+    work,    // This lane calls the store.
+    proofs,  // This lane verifies proofs. Concurrent verifications are batched.
+    files,   // This lane removes files, one call at a time.
+    watch,   // This lane runs LeadershipWatch and MembershipWatch.
   };
   virtual void run_blocking(Lane lane, Task call) = 0;
-  // Never goes back.
+  // Returns the time of a monotonic clock.
   [[nodiscard]] virtual Moment now() const = 0;
-  // Runs what was posted so far, and nothing else. Then waits for blocking calls that have started.
-  // Safe to call twice.
+  // Runs the tasks that have been posted so far, and then waits for the blocking calls that have
+  // already started. It is safe to call this twice.
   virtual void stop() = 0;
 };
 
-// One thread for the loop, and a pool for each lane.
+// Starts an event loop with one thread for the loop and a thread pool for each lane.
 [[nodiscard]] std::unique_ptr<EventLoop> start_threads();
 
 }  // namespace zkp::services::coordinator

@@ -5,7 +5,7 @@
 #include "services/coordinator/test_cluster.h"
 #include "testing/store/random_faults.h"
 
-// Leaders that stop at the worst moment, workers that misbehave, and lost answers of the store.
+// Tests leaders that stop at the worst moment, workers that misbehave, and lost store answers.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -29,7 +29,7 @@ class FaultsTest : public CoordinatorTest {
     event.mutable_heartbeat();
     say(coordinator, worker, std::move(event));
   }
-  // "worker-1 completed; worker-2 superseded": who made which attempt, and how it ended.
+  // Returns the worker and the outcome of each attempt: "worker-1 completed; worker-2 superseded".
   std::string history(const network::task::TaskId& id) {
     std::string text;
     const auto records = store_->attempts_of(id);
@@ -44,11 +44,11 @@ class FaultsTest : public CoordinatorTest {
   void complete_tasks(std::size_t count, network::store::FaultRates rates,
                       const CoordinatorOptions& options);
 
-  CoordinatorOptions quick_;                                  // leases end soon
-  const network::task::Proof proof_ = prove(inputs_of("7"));  // made before a lease begins
+  CoordinatorOptions quick_;  // With these options, leases expire soon.
+  const network::task::Proof proof_ = prove(inputs_of("7"));  // It is made before any lease begins.
 };
 
-// --- a leader that ends between a worker's Succeeded and its Ack --------------------------------
+// --- A leader that stops between a worker's Succeeded and its own Ack ---------------------------
 
 TEST_F(FaultsTest, AProofThatNoLeaderStoredIsNotMadeAgain) {
   auto first = lead(1);
@@ -57,7 +57,7 @@ TEST_F(FaultsTest, AProofThatNoLeaderStoredIsNotMadeAgain) {
   const v1::AttemptRef ref = next_assignment(before);
   start(*first, before, ref);
   wait_for(id, Status::running);
-  first->stop();  // so the proof reaches no leader
+  first->stop();  // The proof therefore reaches no leader.
 
   const auto second = lead(2);
   const WorkerPtr idle = join(*second, hello("worker-2"));
@@ -78,7 +78,7 @@ TEST_F(FaultsTest, AProofThatItsLeaderStoredAndDidNotAcknowledgeIsNotMadeAgain) 
   const v1::AttemptRef ref = next_assignment(before);
   succeed(*first, before, ref, proof_);
   const std::string stored = wait_for(id, Status::completed).proof->proof_json;
-  first->stop();  // the Ack is lost
+  first->stop();  // The Ack is lost.
 
   const auto second = lead(2);
   const WorkerPtr after = join(*second, hello_with_finished("worker-1", ref));
@@ -88,7 +88,7 @@ TEST_F(FaultsTest, AProofThatItsLeaderStoredAndDidNotAcknowledgeIsNotMadeAgain) 
   EXPECT_EQ(history(id), "worker-1 completed");
 }
 
-// --- workers ------------------------------------------------------------------------------------
+// --- Misbehaving workers ------------------------------------------------------------------------
 
 TEST_F(FaultsTest, AProofOfAWorkerThatWasGivenUpCompletesItsTask) {
   const auto coordinator = lead(1, quick_);
@@ -96,7 +96,7 @@ TEST_F(FaultsTest, AProofOfAWorkerThatWasGivenUpCompletesItsTask) {
   const auto id = submit("7");
   const v1::AttemptRef ref = next_assignment(silent);
   start(*coordinator, silent, ref);
-  silent->wait_until_closed();  // because it sent no heartbeat
+  silent->wait_until_closed();  // It has sent no heartbeat.
 
   const WorkerPtr other = join(*coordinator, hello("other"));
   const v1::AttemptRef again = next_assignment(other);
@@ -117,7 +117,7 @@ TEST_F(FaultsTest, AnAttemptThatNoHeartbeatNamesGoesElsewhere) {
   start(*coordinator, forgetful, next_assignment(forgetful));
   wait_for(id, Status::running);
   const WorkerPtr other = join(*coordinator, hello("other"));
-  // It sends heartbeats without the attempt.
+  // The first worker's heartbeats do not mention its attempt.
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (find(id).status == Status::running && std::chrono::steady_clock::now() < until) {
     beat(*coordinator, forgetful);
@@ -136,7 +136,7 @@ TEST_F(FaultsTest, AWorkerThatAnswersGarbageIsCutOff) {
   no_attempt.mutable_failed()->mutable_ref()->set_task_id("01932c07-21e8-7cc3-98c4-dc0c0c07398f");
   no_circuit.mutable_setup_succeeded()->set_circuit_id("../../etc/passwd\n");
   CoordinatorOptions patient;
-  patient.scheduler.heartbeat = std::chrono::hours(1);  // so that silence closes no connection
+  patient.scheduler.heartbeat = std::chrono::hours(1);  // Silence then closes no connection.
   const auto coordinator = lead(1, patient);
   for (const v1::WorkerEvent& garbage : {no_id, no_attempt, no_circuit, nothing}) {
     const WorkerPtr mad = join(*coordinator, hello("mad"));
@@ -173,13 +173,13 @@ TEST_F(FaultsTest, AnotherTasksProofQuarantinesItsWorkerAndBothTasksGoElsewhere)
   EXPECT_EQ(wait_for(second, Status::completed).worker.value, "honest");
   EXPECT_EQ(find(second).failures, 0) << "it only had the wrong neighbour";
 
-  // After it has connected again, it is still quarantined and gets no task.
+  // After the liar has reconnected, it is still quarantined and gets no task.
   const WorkerPtr again = join(*coordinator, hello("liar", 2));
   const auto third = submit("9");
   EXPECT_EQ(next_assignment(honest).task_id(), third.to_string());
 }
 
-// --- answers of the store that are lost ---------------------------------------------------------
+// --- Lost answers of the store ------------------------------------------------------------------
 
 TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorker) {
   using Fault = network::store::FaultyStore::Fault;
@@ -194,7 +194,7 @@ TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorke
   EXPECT_EQ(ref.attempt(), 1U);
 }
 
-// Answers each assignment at once, with the same proof.
+// A fake worker that answers each assignment at once, always with the same proof.
 class QuickWorker final : public network::rpc::Session,
                           public std::enable_shared_from_this<QuickWorker> {
  public:
@@ -225,7 +225,7 @@ class QuickWorker final : public network::rpc::Session,
   std::atomic<bool> closed_ = false;
 };
 
-// Every task must be completed once.
+// Runs `count` tasks while the store has faults, and expects each to be completed exactly once.
 void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates rates,
                                 const CoordinatorOptions& options) {
   constexpr std::size_t kAtATime = 500;
@@ -269,8 +269,8 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
 }
 
 TEST_F(FaultsTest, OneLostAnswerInFiftyStrandsNoTask) {
-  // The leader would find a stranded task when a lease ends, when it compares its attempts with the
-  // store's, and after a lost claim. None of these happens here.
+  // The leader would find a stranded task when a lease expires, when it compares its attempts with
+  // the store's, and after a lost claim. This test rules out all three.
   CoordinatorOptions options;
   options.scheduler.heartbeat = std::chrono::hours(1);
   options.scheduler.compare = std::chrono::hours(1);

@@ -21,7 +21,7 @@ using network::task::Term;
 namespace scheduler = network::scheduler;
 namespace store = network::store;
 
-// Far longer than it takes to store the files of a circuit and then the circuit.
+// This is far longer than it takes to store a circuit's files and then the circuit itself.
 constexpr base::Duration kUnusedFilesStay = std::chrono::days(1);
 
 Answers answer(scheduler::Event event) {
@@ -30,7 +30,7 @@ Answers answer(scheduler::Event event) {
   return answers;
 }
 
-// Whether the store refused the call because a newer leader has taken over.
+// Returns whether the store refused the call because a newer leader has taken over.
 bool is_fenced(const base::Error& error) { return error.code == ErrorCode::failed_precondition; }
 
 std::vector<network::task::CircuitId> ids_of(const std::vector<store::Circuit>& circuits) {
@@ -39,7 +39,7 @@ std::vector<network::task::CircuitId> ids_of(const std::vector<store::Circuit>& 
   return ids;
 }
 
-// Passes the inputs on as they are: encrypted.
+// Builds the message that assigns a task to a worker. The inputs stay encrypted.
 std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
                                               const ReadyCircuit& circuit,
                                               base::ByteView sealed_inputs) {
@@ -100,7 +100,7 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
       event = {e.ref, How::unusable, {FailureCode::internal, circuit.error().message}, {}};
     } else if (sealed != inputs.end()) {
       base::log_info(log_fields(e.ref), "Scheduling task");
-      const base::Duration waited = clock_.now() - e.due_since;  // the clocks can differ
+      const base::Duration waited = clock_.now() - e.due_since;  // The clocks can differ.
       stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
       event = {e.ref, How::claimed, {}, write_assign(e, *circuit, sealed->second)};
     }
@@ -197,6 +197,7 @@ void LeaderWork::remove_unused_files() {
   }
 }
 
+// A visitor that carries out one effect on the store.
 struct LeaderWork::Act {
   LeaderWork& work;
   Term term;
@@ -285,7 +286,7 @@ struct LeaderWork::Act {
   }
 
   Result<Answers> operator()(const auto&) const {
-    ZKP_ASSERT(false);  // not an effect on the store
+    ZKP_ASSERT(false);  // This effect does not concern the store.
   }
 };
 

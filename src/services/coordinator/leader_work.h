@@ -14,7 +14,7 @@
 
 namespace zkp::services::coordinator {
 
-// The scheduler's events that answer some effects.
+// The events that tell the scheduler the results of its effects.
 using Answers = std::vector<network::scheduler::Event>;
 
 struct CheckedProof {
@@ -23,11 +23,11 @@ struct CheckedProof {
   ProofOpinion opinion;
 };
 
-// Carries out the scheduler's effects on the store, for the leader of one term, and checks the
-// proofs and keys that workers send. Blocks; any thread.
+// Carries out the scheduler's effects on the store, and checks the proofs and keys that workers
+// send. All calls block. Thread-safe.
 class LeaderWork {
  public:
-  // REQUIRES: all of them outlive this.
+  // REQUIRES: the arguments outlive this object.
   LeaderWork(network::store::Store& store, network::store::ArtifactStore& artifacts,
              const prover::Checker& proofs, const base::Clock& clock)
       : store_(store),
@@ -36,35 +36,35 @@ class LeaderWork {
         clock_(clock),
         book_(store, proofs) {}
 
-  // Takes leadership in the store, which then refuses older leaders. Returns the scheduler's first
-  // event.
+  // Records the new term in the store, which then refuses older leaders. Returns the scheduler's
+  // first event.
   base::Result<network::scheduler::TookOver> take_over(network::task::Term term);
 
-  // The following calls return failed_precondition if a newer leader has taken over. After any other
-  // error, the store may have done any part of them, and they can be repeated.
+  // The following calls return failed_precondition if a newer leader has taken over. After any
+  // other error, the store may have done part of the work, and the call can be retried.
 
-  // REQUIRES: an effect on the store for which there is no call below.
+  // REQUIRES: the effect concerns the store, and none of the functions below handles it.
   base::Result<Answers> carry_out(network::task::Term term,
                                   const network::scheduler::Effect& effect);
 
-  // Effects that each task has are carried out for many tasks at once. REQUIRES: they are different.
+  // These handle the effects that every task has, in batches. REQUIRES: no task occurs twice.
   base::Result<Answers> claim(network::task::Term term,
                               const std::vector<network::scheduler::Claim>& claims);
   base::Result<Answers> record_starts(network::task::Term term,
                                       const std::vector<network::scheduler::RecordStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
-  // The three steps of Verify. Only the first and the last call the store.
+  // These are the three steps of the effect Verify. Only the first and the last call the store.
   base::Result<std::vector<ProofCheck>> prepare(
       const std::vector<network::scheduler::Verify>& proofs);
   CheckedProof check(const ProofCheck& proof);
   base::Result<Answers> settle(network::task::Term term, const std::vector<CheckedProof>& proofs);
 
-  // Removes old files to which no circuit refers. Registrations that were refused leave such files, and
-  // workers that made a key in vain. Logs errors.
+  // Removes old files to which no circuit refers, and logs any error. Such files are left by
+  // rejected registrations, and by workers whose key was not used.
   void remove_unused_files();
 
-  // How long the stages of tasks took here, and how tasks ended.
+  // Returns the metrics for the durations of task stages and for the outcomes of tasks.
   [[nodiscard]] status::Metrics::Families measured() const;
 
  private:

@@ -7,6 +7,8 @@
 namespace zkp::services::coordinator {
 namespace {
 
+// Tests LeaderWork directly, without an event loop.
+
 class ClockOfTomorrow final : public base::Clock {
  public:
   [[nodiscard]] base::Time now() const override {

@@ -6,7 +6,7 @@
 #include "services/coordinator/test_cluster.h"
 #include "services/coordinator/test_consensus.h"
 
-// Changes of the leader: where workers connect, and which records of them survive.
+// Tests changes of the leader: where workers connect, and which of their records survive.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -56,7 +56,7 @@ class LeadershipTest : public CoordinatorTest {
   TestConsensus consensus_{"coordinator-1"};
 };
 
-// Another coordinator, which only describes its state.
+// A fake second coordinator, which only describes its state.
 class TestPeer final : network::rpc::AdministrationHandler, network::rpc::SessionHandler {
  public:
   explicit TestPeer(std::string id)
@@ -111,7 +111,7 @@ class TestPeer final : network::rpc::AdministrationHandler, network::rpc::Sessio
 class HandOverTest : public LeadershipTest {
  protected:
   HandOverTest() {
-    connection_.heal();  // a random fault while a leader takes over is a reason to hand over, too
+    connection_.heal();  // A random fault during the takeover would also cause a transfer.
     options_.watch = {.ask_every = milliseconds(10),
                       .silence = milliseconds(300),
                       .patience = milliseconds(50),

@@ -8,8 +8,8 @@
 namespace zkp::services::coordinator {
 namespace {
 
-// How long a failed attempt to take over counts as a problem. Meanwhile no leader transfers
-// leadership to this coordinator, so it does not go round in circles.
+// A failed attempt to take over counts as a problem for this long. Meanwhile no leader transfers
+// leadership to this coordinator, so that leadership does not bounce back and forth.
 constexpr std::chrono::minutes kRefusalCounts{1};
 
 }  // namespace

@@ -16,20 +16,20 @@
 
 namespace zkp::services::coordinator {
 
-// Finds out whether this coordinator is able to act as the leader: the store must answer, and must
-// let it take over. A leader that is not able to act transfers leadership to a coordinator that is.
-// If there is none, it tries again. Any thread.
+// Monitors whether this coordinator can act as the leader: the store must answer, and must let it
+// take over. A leader that cannot act transfers leadership to a coordinator that can. If there is
+// no such coordinator, it retries later. Thread-safe.
 class LeadershipWatch {
  public:
   using Duration = std::chrono::milliseconds;
   using Descriptions = std::vector<base::Result<v1::ClusterDescription>>;
-  // Asks the coordinators at these addresses for their state. Blocks.
+  // A blocking function that asks the coordinators at these addresses for their state.
   using AskCoordinators = std::function<Descriptions(const std::vector<std::string>& addresses)>;
   struct Options {
-    Duration ask_every{500};    // between questions to the store
-    Duration silence{2'000};    // then the store counts as unreachable
-    Duration patience{1'000};   // how long a leader may be unable to act
-    Duration try_again{2'000};  // between attempts to find another leader
+    Duration ask_every{500};    // The store is polled at this interval.
+    Duration silence{2'000};    // After this time, a silent store counts as unreachable.
+    Duration patience{1'000};   // A leader may be unable to act for this long.
+    Duration try_again{2'000};  // The search for another leader is retried after this time.
     // MembershipWatch lets elections take this long, and uses the next two options for its advice.
     Duration election_patience{5'000};
     std::string own_addresses = "RAFT/WORKER/HTTP";
@@ -38,13 +38,13 @@ class LeadershipWatch {
   };
   static AskCoordinators ask_by_grpc(const network::rpc::Certificates& certificates);
 
-  // REQUIRES: all of them outlive this, and the loop is stopped before this is destroyed.
+  // REQUIRES: the arguments outlive this object, and the loop is stopped before it is destroyed.
   LeadershipWatch(const Options& options, StoreClock& clock,
                   network::consensus::Consensus& consensus, EventLoop& loop);
 
   // Reports the result of an attempt to take over in the store.
   void on_take_over(const base::Status& status);
-  // Why this coordinator is not able to act; empty if it is. Does not block.
+  // Returns why this coordinator cannot act, or an empty string if it can. Does not block.
   [[nodiscard]] std::string problem() const;
 
  private:
@@ -63,10 +63,10 @@ class LeadershipWatch {
   network::consensus::Consensus& consensus_;
   EventLoop& loop_;
   mutable std::mutex mutex_;
-  Moment answered_at_;              // the store's last answer
-  std::string error_;               // of the last question to the store; empty if it was answered
-  std::optional<Problem> refusal_;  // since the first of the failed attempts to take over
-  Moment refused_at_;               // the last failed attempt
+  Moment answered_at_;              // The store last answered at this moment.
+  std::string error_;               // The last poll failed with this error, unless it is empty.
+  std::optional<Problem> refusal_;  // It dates from the first failed attempt to take over.
+  Moment refused_at_;               // The latest such attempt failed at this moment.
 };
 
 }  // namespace zkp::services::coordinator

@@ -100,7 +100,7 @@ std::string MembershipWatch::why_no_vote(const network::consensus::State& state)
   if (state.cannot_reach_leader) return why_no_reply(state.leader_id, members);
   const std::string add = how_to_add(state.node_id, options_.own_addresses);
   if (members.empty() && state.leader_id.empty()) {
-    // With --cluster, it would vote although it has forgotten its votes and its log.
+    // Restarted with --cluster, this node would vote although it has lost its votes and its log.
     if (options_.store_has_had_leader || state.term > 0) {
       return fmt::format(
           "it belongs to no cluster, but this database has had one. Start the other coordinators. "

@@ -7,12 +7,12 @@
 
 namespace zkp::services::coordinator {
 
-// Finds out why this coordinator is no voter that has caught up with a leader, and logs each new reason
-// that lasts. Elections and catching up are no problem until they take longer than `election_patience`.
-// Any thread may call it.
+// Diagnoses why this coordinator is not a voter that has caught up with a leader, and logs each new
+// reason that persists. Elections and catching up only count as a problem once they take longer
+// than `election_patience`. Thread-safe.
 class MembershipWatch {
  public:
-  // REQUIRES: both outlive this, and the loop is stopped before this is destroyed.
+  // REQUIRES: the arguments outlive this object, and the loop is stopped before it is destroyed.
   MembershipWatch(const LeadershipWatch::Options& options,
                   const network::consensus::Consensus& consensus, EventLoop& loop);
 
@@ -21,14 +21,14 @@ class MembershipWatch {
 
  private:
   void watch();
-  [[nodiscard]] std::string explain() const;  // This blocks.
+  [[nodiscard]] std::string explain() const;  // This call blocks.
   void set_lasting(const std::string& problem);
   [[nodiscard]] std::string why_no_vote(const network::consensus::State& state) const;
 
   const LeadershipWatch::Options options_;
   const network::consensus::Consensus& consensus_;
   EventLoop& loop_;
-  // At this moment, the coordinator last was a voter that had caught up. Only the loop uses it.
+  // The last moment at which the coordinator was a caught-up voter. Only the loop uses it.
   EventLoop::Moment well_at_;
   mutable std::mutex mutex_;
   std::string lasting_;  // This problem was logged last. It is empty if the problem is over.

@@ -9,6 +9,8 @@
 namespace zkp::services::coordinator::membership_watch_test {
 namespace {
 
+// Tests the advice that MembershipWatch gives, with a fake consensus and virtual time.
+
 using namespace std::chrono_literals;
 using testing::HasSubstr;
 

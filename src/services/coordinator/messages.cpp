@@ -29,7 +29,7 @@ bool is_name(std::string_view text) {
          std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
 }
 
-// The text, shortened to at most so many bytes, without splitting a UTF-8 character.
+// Truncates the text to at most `max` bytes, without splitting a UTF-8 character.
 std::string cut(std::string text, std::size_t max) {
   if (text.size() <= max) return text;
   while (max > 0 && (static_cast<unsigned char>(text[max]) & 0xc0) == 0x80) --max;
@@ -77,7 +77,8 @@ Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartb
 
 Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed) {
   ZKP_TRY(const auto ref, read_ref(failed.ref()));
-  // By text: a worker of release 2 takes the beginning of a reference to parts (sealed_parts.h) for a key's id.
+  // By text: a worker of release 2 mistakes the beginning of a reference to uploaded parts
+  // (sealed_parts.h) for the id of a key.
   if (failed.message().find("encrypted with the key 7a6b707365616c03") != std::string::npos) {
     return scheduler::Event(scheduler::AttemptFailed{
         worker,

@@ -4,14 +4,14 @@
 #include "network/scheduler/effects.h"
 #include "zkp/v1/worker.pb.h"
 
-// Converts workers' messages to events of the scheduler, and its effects to instructions. Messages
-// are validated here. If one is not valid, the coordinator closes the worker's connection.
+// Converts workers' messages to scheduler events, and the scheduler's effects to instructions.
+// Messages are validated here; the coordinator closes the connection after an invalid one.
 namespace zkp::services::coordinator {
 
-// invalid_argument: an id is malformed, or a number or a list is too large.
+// Fails with invalid_argument if an id is malformed, or if a number or a list is too large.
 base::Result<network::scheduler::WorkerJoined> read_hello(const v1::Hello& hello);
 
-// Every event but Hello.
+// Parses any event except Hello.
 base::Result<network::scheduler::Event> read_event(const network::task::WorkerId& worker,
                                                    v1::WorkerEvent event);
 

@@ -14,8 +14,9 @@ using Verdict = ProofOpinion::Verdict;
 ProofOpinion rejected(std::string reason) { return {Verdict::rejected, std::move(reason), {}}; }
 ProofOpinion unusable(std::string reason) { return {Verdict::unusable, std::move(reason), {}}; }
 
-// Whether the receipt has the form of a JWS, and contains no more than a certificate, the proof and its
-// public signals. Only clients check the signature. A worker without a key for receipts sends none.
+// Returns whether the receipt looks like a JSON Web Signature, and has room for no more than a
+// certificate, the proof and its public signals. Only clients check the signature. A worker without
+// a signing key sends an empty receipt.
 bool has_good_receipt(const statement::Proof& proof) {
   constexpr std::size_t kMaxOtherBytes = 8 << 10;
   const std::string_view text = proof.receipt;
@@ -28,7 +29,7 @@ bool has_good_receipt(const statement::Proof& proof) {
           }));
 }
 
-// Whether it has the form of an answer to a share. Only the client can check the answer itself.
+// Returns whether the result looks like an answer to a secret share. Only the client can verify it.
 bool is_answer(const statement::Proof& proof) {
   const std::string_view text = proof.proof_json;
   return text.size() > 2 && text.starts_with('"') && text.ends_with('"') &&
@@ -53,7 +54,8 @@ base::Result<std::vector<ProofCheck>> prepare_checks(
     checks.push_back({.ref = sent.ref, .worker = sent.worker, .proof = sent.proof});
     const auto found = unfinished.find(sent.ref.task);
     if (found == unfinished.end()) continue;
-    // The signals of a held task are not known yet. It is proved again when it has been resumed.
+    // A held task waits for the conversion from release 1, and its expected signals are not known
+    // yet. It is proved again after it has been resumed.
     if (found->second.task.not_before == network::store::kHeldUntil) continue;
     const auto& circuit = circuits.at(found->second.task.statement.circuit);
     if (circuit.ok()) {
@@ -83,8 +85,8 @@ ProofOpinion check_proof(const ProofCheck& check) {
   if (!has_good_receipt(proof)) return rejected("its receipt is too long, or is no JWS");
   verified->receipt = proof.receipt;
   if (!statement::are_expected(verified->public_signals_json, check.asked->expected)) {
-    // A client's witness program can do anything with the inputs, and then an honest worker gets such
-    // a proof. It must not be quarantined.
+    // A client's witness program can change the inputs in any way, and then even an honest worker
+    // produces such a proof. That worker must not be quarantined.
     const bool runs_program =
         asked.circuit.registered() != nullptr && asked.inputs == statement::InputKind::signals;
     return runs_program

@@ -11,17 +11,19 @@
 
 namespace zkp::services::coordinator {
 
-// The leader's decision about a worker's proof.
+// How the leader checks the proofs that workers send.
+
+// The result of checking a worker's proof.
 struct ProofOpinion {
   enum class Verdict {
-    valid,     // it proves what the task asks for
-    settled,   // the task has ended or was removed: the proof is no longer needed
-    rejected,  // it does not prove what the task asks for: `reason`
-    no_key,    // a restored store has lost the key of its circuit
-    unusable,  // no worker can complete this task: `reason`
+    valid,     // The proof proves what the task asks for.
+    settled,   // The task has ended or was removed, so the proof is no longer needed.
+    rejected,  // The proof does not prove what the task asks for. `reason` says why.
+    no_key,    // The store was restored, and has lost the key of the circuit.
+    unusable,  // No worker can complete this task. `reason` says why.
   } verdict = Verdict::valid;
   std::string reason;
-  statement::Proof proof;  // valid: in its canonical form
+  statement::Proof proof;  // If the proof is valid, this is its canonical form.
 };
 
 // A worker's proof, and what the store knows about its task.
@@ -29,21 +31,21 @@ struct ProofCheck {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
   statement::Proof proof;
-  // Nothing if the proof is no longer needed.
+  // The task and its expected signals, or nullopt if the proof is no longer needed.
   std::optional<network::store::Store::Unfinished> asked;
-  // Errors: see CircuitBook::Found.
+  // The circuit's verifier, or an error that CircuitBook::Found describes.
   base::Result<std::shared_ptr<const prover::Verifier>> verifier = base::Error{};
 };
 
-// Reads what the proofs are checked against. An Error says nothing about them. Blocks; any thread.
-// REQUIRES: they are of different tasks.
+// Reads the tasks and keys against which the proofs are checked. An error does not mean that a
+// proof is wrong. Blocks, and is thread-safe. REQUIRES: the proofs belong to different tasks.
 base::Result<std::vector<ProofCheck>> prepare_checks(
     const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
     CircuitBook& book);
 
 // Verifies the proof with the circuit's key, and compares its public signals with those that the
-// gateway calculated from the inputs. The answer to a share is valid if it has the right form.
-// Blocks; any thread.
+// gateway calculated from the inputs. In private proving, the answer to a secret share counts as
+// valid if it is well-formed. Blocks, and is thread-safe.
 ProofOpinion check_proof(const ProofCheck& check);
 
 }  // namespace zkp::services::coordinator

@@ -9,7 +9,7 @@
 #include "services/coordinator/messages.h"
 #include "services/coordinator/test_cluster.h"
 
-// The leader with real keys and proofs of PLONK and FFLONK.
+// Tests the leader with real keys and proofs of PLONK and FFLONK.
 namespace zkp::services::coordinator::proof_systems_test {
 namespace {
 
@@ -24,7 +24,7 @@ std::string test_file(const std::string& name) {
   return base::read_file(base::source_path("src/prover/testdata/" + name)).value();
 }
 
-// The places of a proof's points and numbers.
+// Returns the JSON pointers to a proof's points and numbers.
 std::vector<json::json_pointer> elements_of(const json& part, const json::json_pointer& place) {
   if (!part.is_object()) return {place};
   std::vector<json::json_pointer> found;
@@ -37,12 +37,12 @@ std::vector<json::json_pointer> elements_of(const json& part, const json::json_p
 
 struct System {
   std::string name;
-  std::size_t element_count;  // of a proof
+  std::size_t element_count;  // A proof has this many points and numbers.
 };
 
 class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterface<System> {
  protected:
-  // Its expected signals are unknown, so only the verification can find a wrong one.
+  // Submits a task without expected signals, so that only verification can detect a wrong signal.
   TaskId submit_product() {
     const auto key = proofs_.check_key({.key = base::as_bytes(zkey_)}, {}).value();
     const network::store::Circuit circuit{.key_digest = "sha256:product",
@@ -114,7 +114,8 @@ TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {
   ASSERT_EQ(elements.size(), GetParam().element_count);
   for (const auto& place : elements) {
     json changed = proof;
-    changed[place] = proof[place].is_array() ? json{"1", "2", "1"} : json("7");  // well-formed
+    // The changed element is still well-formed.
+    changed[place] = proof[place].is_array() ? json{"1", "2", "1"} : json("7");
     EXPECT_EQ(verdict_on({changed.dump(), right.public_signals_json}), Verdict::rejected) << place;
   }
   for (const char* signals : {R"(["179"])", R"(["178", "0"])", "[]"}) {

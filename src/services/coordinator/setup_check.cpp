@@ -13,7 +13,7 @@ using base::Result;
 
 Error unfit(std::string message) { return {ErrorCode::failed_precondition, std::move(message)}; }
 
-// Reads nothing if the file has another size: a worker could publish one that fills the memory.
+// Reads a file only if it has the expected size, because a worker could publish a huge one.
 Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
                               network::store::ArtifactStore& artifacts) {
   ZKP_TRY(const std::uint64_t actual, artifacts.size_bytes(digest));
@@ -45,7 +45,7 @@ Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
       .circuit_digest = files.r1cs_digest,
       .key_digest = files.zkey_digest,
       .verification_key_json = std::move(checked.verification_key_json),
-      .setup_kind = statement::SetupKind::development,  // whatever the file claims
+      .setup_kind = statement::SetupKind::development,  // The file may claim otherwise.
       .constraint_count = checked.constraint_count,
       .memory_bytes = checked.proof_memory_bytes};
 }

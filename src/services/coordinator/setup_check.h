@@ -8,15 +8,14 @@
 
 namespace zkp::services::coordinator {
 
-// The files of a key that a worker made, by their digests.
+// The digests of the files that a worker has made for a built-in circuit.
 struct SetupFiles {
   std::string r1cs_digest, zkey_digest;
 };
 
-// Checks the files, which the worker has published, like those of a registered circuit. Returns the
-// circuit's record.
-// unavailable: a file could not be read now. Any other error says what is wrong with the files.
-// Blocks, and may take seconds; any thread.
+// Validates the files that a worker has published, like those of a registered circuit, and returns
+// the circuit's record. Fails with unavailable if a file cannot be read at present; any other error
+// says what is wrong with the files. Can block for seconds. Thread-safe.
 base::Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
                                                   const SetupFiles& files,
                                                   const prover::Checker& proofs,

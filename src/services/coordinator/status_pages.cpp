@@ -68,7 +68,7 @@ status::Metrics metrics_of(const ClusterState& state) {
   metrics.add("zkp_raft_is_voter", "1 if this coordinator votes, and has caught up with a leader",
               Type::Gauge);
   metrics.value(state.raft.is_caught_up_voter() ? 1 : 0);
-  // Alerts take a 0 for a failure of the database.
+  // Alerts treat the value 0 as a failure of the database, so problems of Raft do not count.
   metrics.add("zkp_able_to_act", "1 if the store lets this coordinator act as the leader",
               Type::Gauge);
   metrics.value(state.problem.empty() || state.problem_is_of_raft ? 1 : 0);

@@ -7,11 +7,11 @@
 #include "services/status/process_metrics.h"
 #include "services/status/status_server.h"
 
-// The coordinator's /health, /ready and /metrics.
+// The coordinator's pages /health, /ready and /metrics.
 namespace zkp::services::coordinator {
 
-// The coordinator is ready if the store answers, and it is a voter that has caught up with a leader.
-// REQUIRES: coordinator and store outlive the pages.
+// The coordinator is ready if the store answers, and if it is a voter that has caught up with a
+// leader. REQUIRES: the coordinator and the store outlive the pages.
 status::Pages status_pages(const Coordinator& coordinator, network::store::Store& store,
                            const status::Process& process);
 

@@ -9,18 +9,19 @@
 
 namespace zkp::services::coordinator {
 
-// The store's time. All coordinators schedule by it, so a machine with a wrong clock does not end
-// tasks too early. Between two readings it advances with the event loop's time. Any thread.
+// A clock that follows the store's time. All coordinators schedule by it, so that a machine with a
+// wrong clock does not end tasks too early. Between readings, it advances with the time of the
+// event loop. Thread-safe.
 class StoreClock final : public base::Clock {
  public:
-  // REQUIRES: both outlive this.
+  // REQUIRES: the arguments outlive this object.
   StoreClock(network::store::Store& store, const EventLoop& loop) : store_(store), loop_(loop) {}
 
   // Asks the store for its time, and blocks until it answers.
   base::Status read();
   // REQUIRES: read() has succeeded once.
   [[nodiscard]] base::Time now() const override;
-  // How long each successful read() took.
+  // Returns a histogram of how long the successful calls of read() took.
   [[nodiscard]] const status::Durations& latency() const { return latency_; }
 
  private:
@@ -30,7 +31,7 @@ class StoreClock final : public base::Clock {
   const EventLoop& loop_;
   status::Durations latency_{"zkp_store_latency_seconds",
                              "Time until the database answers a small query"};
-  std::atomic<base::Time> loop_start_{};  // the store's time when the loop's time was zero
+  std::atomic<base::Time> loop_start_{};  // This was the store's time at loop time zero.
 };
 
 }  // namespace zkp::services::coordinator

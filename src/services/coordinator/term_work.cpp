@@ -19,7 +19,7 @@ constexpr base::Duration kFirstRetry{100}, kMaxRetry{2000};
 constexpr std::size_t kMaxInBatch = 256;
 // Larger inputs and proofs get calls of their own, so that they delay no others.
 constexpr std::uint64_t kMaxBatchedBytes = 64 << 10;
-// Nobody waits for progress, and each heartbeat of each worker reports some.
+// Progress is delayed to form larger batches: it is not urgent, and every heartbeat reports some.
 constexpr base::Duration kProgressWaits{100};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
 
@@ -31,7 +31,7 @@ std::uint64_t bytes_of(const scheduler::Verify& verify) { return bytes_of(verify
 std::uint64_t bytes_of(const CheckedProof& checked) { return bytes_of(checked.opinion.proof); }
 std::uint64_t bytes_of(const auto& /*small*/) { return 0; }
 
-// For the log: the effect that a job belongs to.
+// Returns the effect that a job belongs to, for the log.
 scheduler::Effect effect_of(const scheduler::Progress& job) {
   return scheduler::ReportProgress{{job}};
 }
@@ -40,17 +40,17 @@ scheduler::Effect effect_of(const CheckedProof& job) {
 }
 scheduler::Effect effect_of(const auto& job) { return job; }
 
-// One kind of call of the store. It takes jobs, and returns any number of results.
+// A queue for one kind of store call. The call takes a batch of jobs, and returns any results.
 template <class Job, class Result = scheduler::Event>
 struct Step {
   using Call = std::function<base::Result<std::vector<Result>>(const std::vector<Job>&)>;
 
   Call call;
-  base::Duration waits{0};  // for more jobs, before each batch
+  base::Duration waits{0};  // Each batch waits this long for more jobs.
   std::list<Job> waiting = {};
-  bool is_busy = false;  // a batch is about to begin, or runs
+  bool is_busy = false;  // A batch is running, or is about to begin.
 
-  // A second job of a task waits for the next batch.
+  // Takes at most one job of each task. Further jobs of that task wait for the next batch.
   std::vector<Job> take_batch() {
     std::vector<Job> batch;
     std::set<network::task::TaskId> tasks;
@@ -66,7 +66,7 @@ struct Step {
   }
 };
 
-// What runs in a lane must not use `this`, which may be gone by then.
+// Code that runs in a lane must not use `this`, which may have been destroyed by then.
 class BatchedWork final : public TermWork {
  public:
   BatchedWork(Term term, Ports ports) : term_(term), ports_(std::move(ports)) {
@@ -88,9 +88,9 @@ class BatchedWork final : public TermWork {
   }
 
  private:
-  // --- between the loop and the lanes -----------------------------------------------------------
+  // --- Passing work between the loop and the lanes ----------------------------------------------
 
-  // The task, which does nothing once this term is over.
+  // Wraps the task so that it does nothing once this term is over.
   [[nodiscard]] EventLoop::Task in_term(EventLoop::Task task) const {
     return [lives = std::weak_ptr(life_), task = std::move(task)] {
       if (!lives.expired()) task();
@@ -109,7 +109,7 @@ class BatchedWork final : public TermWork {
     });
   }
 
-  // Calls `again` with the next pause when this one is over, unless a newer leader has taken over.
+  // Calls `again` after `pause`, with the doubled backoff, unless a newer leader has taken over.
   void retry(const base::Error& error, const std::string& what, const base::LogFields& fields,
              base::Duration pause, const std::function<void(base::Duration)>& again) {
     if (error.code == base::ErrorCode::failed_precondition) {
@@ -122,7 +122,7 @@ class BatchedWork final : public TermWork {
     ports_.loop.after(pause, in_term([again, pause] { again(std::min(2 * pause, kMaxRetry)); }));
   }
 
-  // --- steps ------------------------------------------------------------------------------------
+  // --- Batches ----------------------------------------------------------------------------------
 
   template <class Job, class Result>
   void add(Step<Job, Result>& step, std::type_identity_t<Job> job) {
@@ -131,7 +131,7 @@ class BatchedWork final : public TermWork {
     begin_batch(step);
   }
 
-  // The events that are already queued come first, and may add more jobs.
+  // Starts the next batch after the events that are already queued, which may add more jobs.
   template <class Job, class Result>
   void begin_batch(Step<Job, Result>& step) {
     if (step.is_busy || step.waiting.empty()) return;
@@ -153,7 +153,7 @@ class BatchedWork final : public TermWork {
     run_jobs(step, std::move(jobs), pause, [] {});
   }
 
-  // After an error, each job is repeated alone. So one that always fails holds up no other.
+  // After an error, each job is retried alone, so that a job that always fails blocks no other.
   template <class Job, class Result>
   void run_jobs(Step<Job, Result>& step, std::vector<Job> batch, base::Duration pause,
                 const EventLoop::Task& afterwards) {
@@ -182,7 +182,7 @@ class BatchedWork final : public TermWork {
         [this](CheckedProof checked) { add(verdicts_, std::move(checked)); });
   }
 
-  // --- without an effect ------------------------------------------------------------------------
+  // --- Work that no effect asks for -------------------------------------------------------------
 
   void take_over(base::Duration pause) {
     using Taken = base::Result<scheduler::TookOver>;
@@ -207,7 +207,8 @@ class BatchedWork final : public TermWork {
 
   const Term term_;
   const Ports ports_;
-  const std::shared_ptr<const int> life_ = std::make_shared<int>();  // as long as this object
+  // Callbacks hold weak pointers to this token, to find out whether this object still exists.
+  const std::shared_ptr<const int> life_ = std::make_shared<int>();
 
   Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &ports_.work, term_)};
   Step<scheduler::RecordStart> starts_{

@@ -11,23 +11,22 @@
 
 namespace zkp::services::coordinator {
 
-// Decides when and where the LeaderWork of one term runs. Calls block, so they run in the lanes, and their
-// results return to the loop. A call is repeated until it succeeds, or the store refuses it because of a
-// newer term.
+// Schedules the LeaderWork of one Raft term. Its calls block, so they run in the event loop's
+// lanes, and their results are posted back to the loop. A call is retried until it succeeds, or
+// until the store refuses it because of a newer term ("fencing").
 //
-// Effects that each task has are carried out in batches: those that arrive during a call of the store go
-// into the next one. So none of them waits while the leader is idle, and the more tasks there are, the less
-// each one costs.
+// The effects that every task has are batched: those that arrive during one call of the store go
+// into the next call. An idle leader therefore adds no delay, and a busy one pays less per task.
 //
-// Only for the loop. Once it is destroyed, it starts nothing and ignores all results.
+// Only the loop may use this object. After its destruction, no call starts and results are ignored.
 class TermWork {
  public:
   // REQUIRES: the references outlive the loop. Only on_fenced may destroy the TermWork.
   struct Ports {
     LeaderWork& work;
     EventLoop& loop;
-    std::atomic<std::uint64_t>& retries;  // counts repeated calls
-    // Blocks. See LeaderWork::take_over().
+    std::atomic<std::uint64_t>& retries;  // It counts the calls that were retried.
+    // This function blocks. See LeaderWork::take_over().
     std::function<base::Result<network::scheduler::TookOver>()> take_over;
     std::function<void(network::scheduler::TookOver)> on_taken_over;
     std::function<void(network::scheduler::Event)> on_answer;
@@ -37,7 +36,7 @@ class TermWork {
   [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Ports ports);
   virtual ~TermWork() = default;
 
-  // REQUIRES: an effect on the store.
+  // REQUIRES: the effect concerns the store.
   virtual void carry_out(network::scheduler::Effect effect) = 0;
 };
 

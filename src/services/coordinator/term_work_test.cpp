@@ -10,6 +10,8 @@
 namespace zkp::services::coordinator::term_work_test {
 namespace {
 
+// Tests that the leader batches its work, and that one failing or slow job delays no other.
+
 using network::task::Status;
 using network::task::TaskId;
 using Fault = network::store::FaultyStore::Fault;

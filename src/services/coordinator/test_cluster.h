@@ -20,7 +20,9 @@
 
 namespace zkp::services::coordinator {
 
-// The key pair of test/1, made once, and proofs by it.
+// The fixture of the coordinator's tests: a memory store, a real key, and fake workers.
+
+// The files of the circuit test/1, which are made only once. prove() uses this key.
 struct TestKey {
   base::Bytes r1cs, zkey;
   static const TestKey& get();
@@ -28,7 +30,7 @@ struct TestKey {
 network::task::Proof prove(const prover::circuit::Inputs& inputs);
 prover::circuit::Inputs inputs_of(const std::string& number);
 
-// The worker's end of a connection. Records what the coordinator sends.
+// The worker's end of a connection. It records what the coordinator sends.
 class TestWorker final : public network::rpc::Session {
  public:
   void send(v1::Instruction instruction) override;
@@ -52,22 +54,22 @@ class CoordinatorTest : public testing::Test {
 
   CoordinatorTest();
 
-  // Starts a coordinator that leads at once, in this term.
+  // Starts a coordinator, and waits until it is the leader in this term.
   std::unique_ptr<Coordinator> lead(std::uint64_t term = 1, CoordinatorOptions options = {});
   static void wait_until_leading(Coordinator& coordinator);
 
-  // The key of test/1, as if a leader had published it.
+  // Stores the key of test/1, as if a leader had published it.
   void publish_key();
   std::string upload(const base::Bytes& file);
   network::task::TaskId submit(const std::string& number = "7");
-  // The public signals of a proof of prove(inputs_of(number)).
+  // Returns the public signals that prove(inputs_of(number)) has.
   statement::ExpectedSignals expected_of(const std::string& number);
   network::task::Task find(const network::task::TaskId& id);
   // Waits until the store has the task in this state.
   network::task::Task wait_for(const network::task::TaskId& id, network::task::Status status);
 
   static v1::Hello hello(const std::string& worker, std::uint32_t slots = 1);
-  // Connects, and waits for the welcome.
+  // Connects a worker, and waits for the leader's Welcome message.
   WorkerPtr join(Coordinator& coordinator, const v1::Hello& hello);
   static void say(Coordinator& coordinator, const WorkerPtr& worker, v1::WorkerEvent event);
   static void start(Coordinator& coordinator, const WorkerPtr& worker, const v1::AttemptRef& ref);
@@ -82,8 +84,8 @@ class CoordinatorTest : public testing::Test {
   const prover::CircomChecker proofs_{
       {.kernels = prover::backend::portable_kernels(), .random = random_}};
   std::unique_ptr<network::store::Store> store_;
-  // For the coordinators that lead() starts. Some calls fail, but no claims: after a lost claim, a
-  // task's next attempt would have another number than the tests expect.
+  // The store as the coordinators of lead() see it. Random calls fail, except for claims: after a
+  // lost claim, a task's next attempt would have another number than the tests expect.
   network::store::FaultyStore connection_{*store_};
   std::unique_ptr<network::store::ArtifactStore> artifacts_;
   std::unique_ptr<network::store::Store::Subscription> subscription_;

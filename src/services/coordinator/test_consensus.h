@@ -6,7 +6,7 @@
 
 namespace zkp::services::coordinator {
 
-// A consensus that the test controls: who leads, and whether proposals succeed.
+// A fake consensus. The test decides which node leads, and whether proposals succeed.
 class TestConsensus final : public network::consensus::Consensus {
  public:
   using State = network::consensus::State;
@@ -50,12 +50,12 @@ class TestConsensus final : public network::consensus::Consensus {
     next.members = std::move(members);
     agreement_ = std::make_shared<const Agreement>(std::move(next));
   }
-  // The result of all further proposals.
+  // Sets the result of all further proposals.
   void set_outcome(base::Status outcome) {
     const std::lock_guard lock(mutex_);
     outcome_ = std::move(outcome);
   }
-  // Proposals take effect, but are answered only after release().
+  // From now on, proposals take effect, but their callbacks only run after release().
   void hold() {
     const std::lock_guard lock(mutex_);
     holding_ = true;

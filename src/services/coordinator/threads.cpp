@@ -12,9 +12,11 @@
 namespace zkp::services::coordinator {
 namespace {
 
+// Implements EventLoop (event_loop.h) with the threads and timers of Boost.Asio.
+
 namespace asio = boost::asio;
 
-// The threads for proofs limit the size of the verifier's batches.
+// The number of threads for proofs limits the size of the verifier's batches.
 constexpr std::size_t kWorkThreads = 16, kProofThreads = 128, kWatchThreads = 2;
 
 class Threads final : public EventLoop {

@@ -10,22 +10,22 @@
 
 namespace zkp::services::coordinator {
 
-// The connections of the workers. Single-threaded.
+// Maps workers to their connections, and connections to their workers. It is not thread-safe.
 class WorkerSessions {
  public:
   using SessionPtr = std::shared_ptr<network::rpc::Session>;
   struct Connection {
     SessionPtr session;
-    std::string process_id;  // from its Hello
+    std::string process_id;  // The worker has sent it in its Hello.
   };
 
-  // Closes an older connection of this worker.
+  // Adds the connection, and closes any older connection of the same worker.
   void add(const network::task::WorkerId& worker, const Connection& connection);
-  // Null if the worker has none.
+  // Returns null if the worker has no connection.
   const Connection* find(const network::task::WorkerId& worker) const;
   // Removes a closed connection. Returns its worker, if it still had one.
   std::optional<network::task::WorkerId> remove(const SessionPtr& session);
-  // Null if the connection has no worker.
+  // Returns null if the connection belongs to no worker.
   const network::task::WorkerId* worker_of(const SessionPtr& session) const;
   // Does nothing if the worker has no connection.
   void send(const network::task::WorkerId& worker, v1::Instruction instruction);

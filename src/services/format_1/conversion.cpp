@@ -20,7 +20,7 @@ base::Status find_inputs(const statement::CircuitId& id, const Ports& ports) {
   return ports.store.set_inputs(id, inputs);
 }
 
-// data_loss if the key does not open the inputs.
+// Re-encrypts the task's inputs, and resumes it. Fails with data_loss if the key is the wrong one.
 base::Status resume(const TaskId& id, const SharedKey& key, const Ports& ports) {
   ZKP_TRY(const auto sealed, ports.unconverted->sealed_inputs(id));
   if (!sealed) return {};

@@ -8,7 +8,8 @@
 #include "services/input_seal/input_seal.h"
 #include "services/input_seal/shared_key.h"
 
-// The second step of the conversion in network/store/format_1.h: what SQL cannot do.
+// Finishes the conversion of a database of release 1, whose format is "format 1". The first step is
+// in network/store/format_1.h. This second step does what SQL cannot do.
 namespace zkp::services::format_1 {
 
 struct Ports {
@@ -21,10 +22,11 @@ struct Ports {
   base::Random& random;
 };
 
-// Reads the inputs of circuits from their witness programs, encrypts the inputs of held tasks for the
-// workers, and resumes the tasks. It can be interrupted and repeated, also by several processes at
-// once. A task whose inputs the key does not open stays held, and the log says so.
-// failed_precondition if tasks are held and there is no key.
+// Reads the input signals of circuits from their witness programs. Then re-encrypts the inputs of
+// the held (not yet converted) tasks for the workers, and resumes these tasks. The call can be
+// interrupted and repeated, even by several processes at once. If the key does not decrypt a task's
+// inputs, the task stays held and the log says so. Fails with failed_precondition if tasks are held
+// and there is no key.
 base::Status finish_conversion(const Ports& ports, const std::stop_token& stop);
 
 }  // namespace zkp::services::format_1

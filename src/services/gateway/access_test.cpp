@@ -14,6 +14,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests who may do what: API keys, roles, rate limits, visitors' tokens and dashboard sessions.
+
 using namespace std::chrono_literals;
 using network::http::TestReply;
 using Headers = network::http::TestClient::Headers;
@@ -22,16 +24,16 @@ using network::store::Role;
 using nlohmann::json;
 using testing::HasSubstr;
 
-// What an operation needs.
+// The credentials that an operation needs.
 struct Need {
-  std::string role;  // empty: everybody may use it
+  std::string role;  // It is empty if everybody may use the operation.
   bool takes_tokens = false;
   friend bool operator==(const Need&, const Need&) = default;
   friend void PrintTo(const Need& need, std::ostream* out) {
     *out << need.role << (need.takes_tokens ? " or a token" : "");
   }
 };
-using Needs = std::map<std::string, Need>;  // of "GET /path"
+using Needs = std::map<std::string, Need>;  // The key has the form "GET /path".
 
 // Reads api/openapi.yaml: the lines "  /path:", "    method:" and "      security: [...]".
 Needs described_needs() {
@@ -65,7 +67,7 @@ class AccessTest : public GatewayTest {
     options_.cors_origins = {kShop};
   }
 
-  // The text of a new key.
+  // Creates an API key, and returns its text.
   std::string issue(const std::string& project, Role role, ApiKey key = {}) {
     key.project = {project};
     key.role = role;
@@ -80,19 +82,19 @@ class AccessTest : public GatewayTest {
     if (!body.empty()) headers.emplace_back("Content-Type", "application/json");
     return client().request(method, path, body, headers);
   }
-  // A task of the key's project.
+  // Submits a task for the key's project, and returns its id.
   std::string submit_with(const std::string& key) {
     const auto reply = send(key, "POST", "/api/v1/proof", kAddition);
     EXPECT_EQ(reply.status, 202U) << reply.body;
     return reply.json()["task_id"];
   }
-  // A circuit with the key of proved_addition(), which is proven.
+  // Registers the circuit "vote" with the key of proved_addition().
   void register_vote(const std::string& project) {
     network::store::Circuit circuit = proved_addition().circuit;
     circuit.program_digest = "sha256:" + std::string(64, 'd');
     EXPECT_TRUE(store_->register_circuit({{project}, "vote"}, circuit, {}).ok());
   }
-  // A token for pages of kShop, and for the circuit "addition".
+  // Returns a token for pages of kShop and for the circuit "addition".
   std::string issue_token(const std::string& key, json more = json::object()) {
     more.update({{"circuits", {"addition"}}, {"origin", kShop}});
     const auto reply = send(key, "POST", "/api/v1/tokens", more.dump());
@@ -119,8 +121,8 @@ TEST_F(AccessTest, OperationsAndRolesMatchTheOpenApiFile) {
   EXPECT_EQ(needs, described_needs());
 }
 
-// Sends a request for each operation from each kind of client, prints the table of the results, and
-// compares it with what api/openapi.yaml says.
+// Sends a request for each operation from each kind of client, prints a table of the results, and
+// compares them with api/openapi.yaml.
 TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
   struct Sender {
     const char* name;
@@ -136,8 +138,8 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
       {"register", issue("shop", Role::register_circuits), Role::register_circuits},
       {"admin", admin, Role::admin},
       {"stranger", issue("mint", Role::admin), Role::admin}};
-  // What the requests are about: a task, a circuit and a key of the project "shop", and a built-in
-  // circuit, which all projects share.
+  // The requests refer to a task, a circuit and a key of the project "shop", and to a built-in
+  // circuit, which all projects can use.
   register_vote("shop");
   network::store::Circuit built_in = proved_addition().circuit;
   // This task keeps the circuit from being deleted.
@@ -162,7 +164,7 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
                                       .expires_at = base::Time::max()};
   const auto target = [&](std::string path) {
     const bool is_upload = path.starts_with("/api/v1/uploads");
-    EXPECT_TRUE(store_->uploads().add(upload).ok());  // again, if it was deleted
+    EXPECT_TRUE(store_->uploads().add(upload).ok());  // An earlier request may have deleted it.
     const bool is_built_in = path.find("{sizes}") != std::string::npos;
     for (const auto& [parameter, value] :
          std::map<std::string, std::string>{{"{id}", is_upload ? upload.id.to_string() : task},
@@ -178,10 +180,10 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
     }
     return path;
   };
-  // Whether the request is about something that belongs to "shop".
+  // This returns whether the request refers to something that belongs to "shop".
   const auto is_private = [](const std::string& operation) {
     if (operation == "POST /api/v1/verify") return true;
-    if (operation == "PUT /api/v1/circuits/{type}") return false;  // registers the sender's circuit
+    if (operation == "PUT /api/v1/circuits/{type}") return false;  // It registers the sender's own.
     return operation.find("{sizes}") == std::string::npos &&
            (operation.find("{id}") != std::string::npos ||
             operation.find("{key_id}") != std::string::npos ||
@@ -260,7 +262,8 @@ TEST_F(AccessTest, RejectsWrongKeys) {
   const auto missing = client().get("/api/v1/proof");
   EXPECT_EQ(missing.status, 401U);
   EXPECT_EQ(missing.header("WWW-Authenticate"), "Bearer");
-  const std::string mixed = key.substr(0, 21) + other.substr(21);  // one id, another secret
+  // The id and the secret do not match.
+  const std::string mixed = key.substr(0, 21) + other.substr(21);
   const std::string unknown = "zkp_" + std::string(16, '0') + other.substr(20);
   for (const std::string& wrong : {mixed, unknown, key.substr(0, 30), std::string("x")}) {
     const auto reply = send(wrong, "GET", "/api/v1/proof");
@@ -478,7 +481,7 @@ TEST_F(AccessTest, WithoutApiKeysPagesOfOtherWebsitesNeedAToken) {
   EXPECT_EQ(send("", "GET", "/api/v1/proof").status, 200U);
 }
 
-// While it does not answer, a key can have been revoked.
+// While the database does not answer, the gateway cannot know whether a key has been revoked.
 TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
   const std::string key = issue("shop", Role::read);
   const auto store = std::exchange(store_, std::make_unique<network::store::FaultyStore>(*store_));
@@ -500,7 +503,7 @@ TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
   while (send(key, "GET", "/api/v1/circuits").status != 200) {
     ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
   }
-  gateway_.reset();  // before the stores
+  gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
 TEST_F(AccessTest, ATokenEndsAndCannotBeForged) {
@@ -549,8 +552,7 @@ TEST_F(AccessTest, ATokenNamesKnownOriginsAndCircuits) {
 
 class UploadTest : public AccessTest {
  protected:
-  // Begins to register a circuit. Returns when the gateway has responded: it waits for the body, or
-  // refuses the request.
+  // Begins to register a circuit. Returns when the gateway asks for the body or refuses it.
   static std::string begin(network::http::TestClient& client, const std::string& key) {
     client.send(
         fmt::format("PUT /api/v1/circuits/vote HTTP/1.1\r\nHost: localhost\r\n"
@@ -569,7 +571,7 @@ TEST_F(UploadTest, NeedsAKeyAlsoAtItsEnd) {
   EXPECT_THAT(begin(valid, key), HasSubstr("100 Continue"));
   EXPECT_THAT(begin(late, key), HasSubstr("100 Continue"));
   valid.send(kEmptyForm);
-  EXPECT_EQ(valid.read().status, 422U);  // there are no files
+  EXPECT_EQ(valid.read().status, 422U);  // The form has no files.
   ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
   const auto give_up_at = std::chrono::steady_clock::now() + 20s;
   while (send(key, "GET", "/api/v1/proof").status == 200) {
@@ -614,7 +616,7 @@ class SessionTest : public AccessTest {
                        const std::string& path = "/api/v1/proof") {
     return client().request(method, path, "", {{"Cookie", cookie}}).status;
   }
-  std::string cookie_;  // with its attributes
+  std::string cookie_;  // It includes the cookie's attributes.
 };
 
 TEST_F(SessionTest, ReplacesTheApiKeyInBrowsers) {
@@ -625,7 +627,7 @@ TEST_F(SessionTest, ReplacesTheApiKeyInBrowsers) {
   EXPECT_EQ(status_with(session), 200U);
   EXPECT_EQ(status_with("a=1; " + session + "; b=2"), 200U);
   EXPECT_EQ(status_with(session, "GET", "/api/v1/cluster"), 403U);
-  EXPECT_EQ(status_with(session, "POST", "/api/v1/session"), 403U);  // it cannot be prolonged
+  EXPECT_EQ(status_with(session, "POST", "/api/v1/session"), 403U);  // It cannot renew itself.
   const std::string secure = log_in(key, "https://localhost");
   EXPECT_THAT(cookie_, testing::AllOf(testing::StartsWith("__Host-zkp_session="),
                                       HasSubstr("; Path=/;"), HasSubstr("; Secure")));
@@ -689,7 +691,7 @@ TEST(RateLimit, AllowsTheRequestsOfOneSecondAtOnce) {
   EXPECT_FALSE(limit.allows(now + 499ms));
   EXPECT_TRUE(limit.allows(now + 501ms));
   EXPECT_FALSE(limit.allows(now + 501ms));
-  EXPECT_FALSE(limit.allows(now));  // a thread that read the clock earlier
+  EXPECT_FALSE(limit.allows(now));  // Another thread may have read the clock earlier.
   now += 1h;
   EXPECT_TRUE(limit.allows(now));
   EXPECT_TRUE(limit.allows(now));

@@ -1,4 +1,4 @@
-// Batches, deletion of circuits, and usage.
+// Tests batches of tasks, the deletion of circuits, and usage reports.
 #include <map>
 #include <mutex>
 #include <thread>
@@ -29,7 +29,7 @@ class AccountsTest : public GatewayTest {
     if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
     return client().post("/api/v1/proofs", json{{"tasks", tasks}}.dump(), headers);
   }
-  // Of the problems, and 202 for each task.
+  // Returns the status of each result of a batch, with 202 for an accepted task.
   static std::vector<int> statuses_of(const network::http::TestReply& reply) {
     EXPECT_EQ(reply.status, 200U) << reply.body;
     std::vector<int> statuses;
@@ -42,7 +42,7 @@ class AccountsTest : public GatewayTest {
   }
   std::size_t pending() { return store_->counts().value().pending; }
 
-  // Lets the gateway use the store through a rule.
+  // Restarts the gateway with a store that injects faults according to the rule.
   void start_with(FaultyStore::Rule rule) {
     gateway_.reset();
     real_ = std::move(store_);
@@ -57,14 +57,15 @@ class AccountsTest : public GatewayTest {
     EXPECT_TRUE(upload->append(base::as_bytes(content)).ok());
     return upload->finish().value();
   }
-  // The next version of a circuit with one input, x. Its program has 4 bytes.
+  // Registers the next version of a circuit with one input, x. Its program has 4 bytes.
   network::store::Circuit add(const std::string& name, const std::string& key,
                               const std::string& project = "default") {
     network::store::Circuit circuit = proved_addition().circuit;
     circuit.circuit_digest = "";
     circuit.program_digest = store_file("wasm");
     circuit.key_digest = store_file(key);
-    circuit.inputs = {{.name_hash = 0xaf63f54c86021707, .value_count = 1}};  // FNV-1a of "x"
+    // The hash is the FNV-1a of "x".
+    circuit.inputs = {{.name_hash = 0xaf63f54c86021707, .value_count = 1}};
     circuit.created_at = clock_.now();
     return store_->register_circuit({{project}, name}, circuit, {}).value();
   }
@@ -212,7 +213,7 @@ TEST_F(AccountsTest, TheTasksOfADeletedCircuitKeepTheirProofsAndKeys) {
 }
 
 TEST_F(AccountsTest, UsageHasTheDaysOfTasksAndOfFiles) {
-  add("vote", "key");  // on 2023-11-14
+  add("vote", "key");  // The date is 2023-11-14.
   add("foreign", "key", "other");
   clock_.advance(days(1));
   submit(kVote);

@@ -1,6 +1,6 @@
 #include "services/gateway/test_gateway.h"
 
-// Administrators manage the API keys of their project, and read its audit log.
+// Tests how administrators manage the API keys of their project, and read its audit log.
 namespace zkp::services::gateway {
 namespace {
 
@@ -19,7 +19,7 @@ class ApiKeyTest : public GatewayTest {
     options_.cors_origins = {"https://shop.example"};
   }
 
-  // A key that the operator makes.
+  // Creates a key as the operator would, and returns its text.
   std::string issue(const std::string& project, ApiKey key = {.role = Role::admin}) {
     key.project = {project};
     key.created_at = clock_.now();
@@ -101,10 +101,10 @@ TEST_F(ApiKeyTest, AProjectKeepsAnAdministrator) {
   EXPECT_EQ(revoke(next, id_of(admin)).status, 200U);
 }
 
-// A thief cannot keep his access by creating another key.
+// A thief must not be able to keep access by creating another key.
 TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
   const std::string admin = issue("shop"), other = issue("shop");
-  // So the gateway does not notice the revocation.
+  // With these times, the gateway's cache does not notice the revocation.
   options_.access.reread_keys = options_.access.trust_keys = 1h;
   start();
   ASSERT_EQ(send(admin, "GET", kKeys).status, 200U);
@@ -161,8 +161,8 @@ TEST_F(ApiKeyTest, OtherWebsitesCannotUseTheSessionOfAnAdministrator) {
         .status;
   };
   EXPECT_EQ(create_from("https://evil.example"), 403U);
-  EXPECT_EQ(create_from("https://shop.example"),
-            401U);  // may send requests, but with its own token
+  // This origin may send requests, but only with its own token.
+  EXPECT_EQ(create_from("https://shop.example"), 401U);
   EXPECT_EQ(create_from("http://localhost"), 201U);
 }
 

@@ -45,7 +45,7 @@ class CircuitNameTest : public GatewayTest {
   }
   json show(const std::string& name) { return client().get("/api/v1/circuits/" + name).json(); }
 
-  // Another circuit with as many public signals as `addition`.
+  // Returns another circuit with as many public signals as `addition`.
   static const ProvedCircuit& proved_square() {
     static const ProvedCircuit made = prove_circuit("test", {.public_inputs = {"5"}});
     return made;

@@ -3,6 +3,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests the routes that describe built-in circuits, return their keys, and verify proofs.
+
 using nlohmann::json;
 
 class CircuitTest : public GatewayTest {

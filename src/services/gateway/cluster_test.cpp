@@ -8,10 +8,11 @@ using testing::Contains;
 using testing::HasSubstr;
 using testing::Not;
 
-// GET /api/v1/cluster with problems. service_test.cpp tests the rest, and problems_test.cpp each problem.
+// Tests GET /api/v1/cluster for a network with problems. service_test.cpp tests the rest of the
+// route, and problems_test.cpp tests each problem.
 class ClusterTest : public GatewayTest {
  protected:
-  // "CODE: MESSAGE"
+  // Returns the problems in the form "CODE: MESSAGE".
   std::vector<std::string> problems() {
     std::vector<std::string> found;
     const auto cluster = client().get("/api/v1/cluster").json();
@@ -92,7 +93,7 @@ TEST_F(ClusterTest, PoolsNeedAWorkerOnlyWhileThereAreTasks) {
                                HasSubstr("zkp_pool_tasks{pool=\"large\"} 0")));
 }
 
-// The test's clock shows another time than the store's.
+// The test's clock differs from the store's.
 TEST_F(ClusterTest, ComparesItsClockWithTheDatabase) {
   EXPECT_THAT(problems(), Contains(HasSubstr("clock_differs: The clock of the database")));
   gateway_.reset();

@@ -7,20 +7,21 @@
 
 namespace zkp::services::gateway {
 
-// A file that is part of the program.
+// A static file that is compiled into the program, and that the gateway serves to browsers.
 struct EmbeddedFile {
   std::string_view name, content;
 };
 
-// The files of web/, and Chart.js. cmake/embed.cmake writes this function.
+// Returns the files of web/, and Chart.js. cmake/embed.cmake generates this function.
 std::span<const EmbeddedFile> dashboard_files();
-// The documentation's site, which docs/site/build has written.
+// Returns the documentation's site, which docs/site/build has generated.
 std::span<const EmbeddedFile> documentation_files();
 
-// What the Content-Security-Policy lets a page or worker run, from our own origin.
+// The kinds of code from our own origin that the Content-Security-Policy allows a page to run.
 enum class Scripts { javascript, with_webassembly };
 
-// Responds with the file of this name, or with status 304 if the client has it. not_found if there is none.
+// Responds with the named file, or with status 304 if the client has cached it. Fails with
+// not_found if there is no such file.
 base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile> files,
                                                     std::string_view name,
                                                     const network::http::Request& request,

@@ -65,7 +65,8 @@ base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options)
       std::max(options.max_body_bytes * kMemoryPerJsonByte,
                std::min<std::uint64_t>(options.max_witness_bytes, kMaxHeldWitnessBytes) *
                    kMemoryPerWitnessByte);
-  const std::uint64_t min_mib = (largest / 7 * 8 >> 20) + 1;  // see http::Budget
+  // http::Budget gives one request at most 7/8 of the memory.
+  const std::uint64_t min_mib = (largest / 7 * 8 >> 20) + 1;
   if (options.max_memory_bytes == 0) return std::max(kUsualMib, min_mib) << 20;
   if (options.max_memory_bytes / 8 * 7 >= largest) return options.max_memory_bytes;
   return Error{ErrorCode::invalid_argument,
@@ -184,7 +185,8 @@ class HttpGateway final : public Gateway {
     co_return co_await lanes_.run(lane, request.owner, [&] { return call(request); });
   }
 
-  // A POST with JSON, which can be compressed. The call blocks, and is heavy.
+  // The handler of a POST with JSON, which can be compressed. It blocks, and runs in the heavy
+  // lane.
   using JsonCall = std::function<Reply(const Request&, std::string_view, http::BodySource&)>;
   void add_json(http::Router& router, const char* pattern, JsonCall call) {
     router.add_streamed(
@@ -330,7 +332,7 @@ class HttpGateway final : public Gateway {
         {{"status", "healthy"}, {"service", "zkp-api-gateway"}, {"version", options_.version}});
   }
 
-  // Everybody may ask, so many questions cost no more than one.
+  // /ready needs no API key, so its result is cached, and many requests cost no more than one.
   Reply ready(const Request& request) {
     const std::lock_guard lock(ready_mutex_);
     const auto now = std::chrono::steady_clock::now();
@@ -371,7 +373,7 @@ class HttpGateway final : public Gateway {
         200, {{"status", "ready"}, {"store", "reachable"}, {"leader_id", state.leader_id}});
   }
 
-  // After an error there are no values, so that autoscalers do not take the pools for idle.
+  // Adds no values after an error, so that autoscalers do not mistake the pools for idle.
   void add_pools(status::Metrics& metrics) const {
     if (options_.pools.empty()) return;
     const auto backlog = ports_.store.backlog();
@@ -383,7 +385,7 @@ class HttpGateway final : public Gateway {
     metrics.add("zkp_gateway_open", "1 if other machines can use this gateway without an API key",
                 status::Metrics::Type::Gauge);
     metrics.value(options_.is_open ? 1 : 0);
-    // Without the store, the other metrics are needed all the more.
+    // If the store does not answer, the remaining metrics are still returned.
     if (const auto counts = ports_.store.counts(); counts.ok()) {
       add_counts(*counts, metrics);
       (void)usage_.add_metrics(std::nullopt, metrics);

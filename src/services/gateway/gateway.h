@@ -30,49 +30,54 @@ namespace zkp::services::gateway {
 class Gateway {
  public:
   struct Options {
-    std::string listen = "127.0.0.1:8080";  // HOST:PORT, with an IPv6 host in brackets; port 0: any
-    std::optional<int> listen_socket;       // replaces `listen`; see network::http::Server
-    std::optional<network::http::CertificateFiles> certificate;  // for HTTPS; else HTTP without TLS
+    // The address is HOST:PORT, with an IPv6 host in brackets. Port 0 selects any free port.
+    std::string listen = "127.0.0.1:8080";
+    std::optional<int> listen_socket;  // It replaces `listen`. See network::http::Server.
+    std::optional<network::http::CertificateFiles> certificate;  // Without it, there is no TLS.
     // Load balancers keep connections for up to 600 s.
     std::chrono::milliseconds idle_timeout{620'000};
-    // During stop(), idle connections stay open for this time, because a request can be on its way.
+    // During stop(), idle connections stay open this long, because a request can be on its way.
     std::chrono::milliseconds idle_grace{0};
-    // The gateway's URLs for clients. Not needed for IP addresses and localhost. See
-    // network::http::Sites.
+    // The URLs under which clients reach the gateway (network::http::Sites). IP addresses and
+    // localhost need not be listed.
     std::vector<std::string> public_urls;
     // Other websites whose pages may use the API with a token, such as https://shop.example.
     std::vector<std::string> cors_origins;
     std::string version;
     Compatibility compatibility = Compatibility::release_2;
-    std::size_t max_pending = 10'000;  // pending tasks; further submissions get status 429
+    // Beyond this many pending tasks, submissions get status 429.
+    std::size_t max_pending = 10'000;
     std::uint64_t max_body_bytes = 5 << 20;
-    std::uint64_t max_witness_bytes = 513 << 20;  // of a .wtns file: enough for 2^24 wires
-    // A larger witness is stored in parts. 0: 1 MiB with object storage, and else 32 MiB, which workers of
-    // release 2 can read.
+    std::uint64_t max_witness_bytes = 513 << 20;  // This is enough for a .wtns file of 2^24 wires.
+    // A larger witness is stored in parts. The value 0 means 1 MiB with object storage, and
+    // otherwise 32 MiB, which workers of release 2 can read.
     std::size_t max_small_witness_bytes = 0;
     std::size_t upload_part_bytes = 4 << 20;
-    std::chrono::milliseconds sweep{5'000};  // how often uploads that have ended are deleted
-    // For all concurrent requests. 0: 384 MiB, or what the largest request needs if that is more.
+    std::chrono::milliseconds sweep{5'000};  // Ended uploads are deleted at this interval.
+    // The memory for all concurrent requests. The value 0 means 384 MiB, or what the largest
+    // request needs if that is more.
     std::uint64_t max_memory_bytes = 0;
-    std::uint64_t max_circuit_bytes = std::uint64_t{16} << 30;   // of all files of a registration
-    std::uint64_t max_project_bytes = std::uint64_t{256} << 30;  // of all files of a project
-    std::uint64_t max_project_versions = 20'000;                 // of all circuits of a project
-    // After so much processor time, the remaining tasks of a batch get status 429.
+    // These limit the files of one registration, and the files and circuit versions of one project.
+    std::uint64_t max_circuit_bytes = std::uint64_t{16} << 30;
+    std::uint64_t max_project_bytes = std::uint64_t{256} << 30;
+    std::uint64_t max_project_versions = 20'000;
+    // After this much processor time, the remaining tasks of a batch get status 429.
     std::chrono::milliseconds max_batch_time{5'000};
-    std::filesystem::path upload_folder = "/tmp";  // for the files of a registration
-    std::size_t store_threads = 16;                // for a project's quick calls
+    std::filesystem::path upload_folder = "/tmp";  // Registrations keep their files here.
+    std::size_t store_threads = 16;  // A project may run this many quick calls at a time.
     // Requests that wait for a task read it at least this often, because notifications can be lost.
     std::chrono::milliseconds reread{2'000};
-    std::chrono::milliseconds heartbeat{15'000};  // the interval of comments in idle event streams
-    // After this, an event stream ends. Clients connect again, and then their tokens are checked.
+    std::chrono::milliseconds heartbeat{15'000};  // Idle event streams get a comment this often.
+    // An event stream ends after this time. The client reconnects, and its token is checked again.
     std::chrono::milliseconds longest_stream{300'000};
-    std::chrono::milliseconds reuse_ready{1'000};  // how long a response to /ready is used again
-    std::chrono::milliseconds reuse_statistics{2'000};  // the same for /api/v1/statistics
+    // The responses to /ready and to /api/v1/statistics are cached for these times.
+    std::chrono::milliseconds reuse_ready{1'000};
+    std::chrono::milliseconds reuse_statistics{2'000};
     Access::Options access;
-    // Other machines can reach the gateway although it needs no API keys. It then warns about that.
+    // This is true if other machines can reach the gateway without an API key. It causes a warning.
     bool is_open = false;
     Pools pools;
-    // What else /metrics returns: metrics of this process and of other services in it. May be empty.
+    // This optional callback adds the metrics of the process and of its other services to /metrics.
     std::function<status::Metrics()> more_metrics;
   };
   // REQUIRES: all of these objects outlive the gateway.
@@ -88,9 +93,9 @@ class Gateway {
   };
 
   static base::Result<std::unique_ptr<Gateway>> start(const Options& options, const Ports& ports);
-  virtual ~Gateway() = default;  // calls stop()
+  virtual ~Gateway() = default;  // The destructor calls stop().
 
-  // HOST:PORT, with the actual port.
+  // Returns HOST:PORT, with the port that is actually in use.
   [[nodiscard]] virtual std::string address() const = 0;
   // Responds to waiting requests, and stops. After this returns, the gateway does not use the
   // objects in Ports.

@@ -11,6 +11,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests the registration of circuits, and tasks for registered circuits.
+
 using network::task::Status;
 using nlohmann::json;
 
@@ -20,7 +22,7 @@ class RegistrationTest : public GatewayTest {
     return client().request("PUT", target, multipart(parts),
                             {{"Content-Type", "multipart/form-data; boundary=limit"}});
   }
-  // The files of the circuit. The content of the part `changed` is replaced.
+  // Returns the circuit's files, with `content` as the content of the part `changed`.
   std::vector<Part> files(const std::string& changed = "", const std::string& content = "") {
     std::vector<Part> parts{{"r1cs", r1cs_}, {"wasm", wasm_}, {"zkey", zkey_}};
     for (Part& part : parts) {
@@ -38,7 +40,7 @@ class RegistrationTest : public GatewayTest {
     EXPECT_EQ(store_->registered_circuits({statement::kDefaultProject, ""}, 10).value().size(), 0U);
     return errors[0]["detail"];
   }
-  // The key with another point in its header, at this offset.
+  // Returns the key with the point at this offset of its header replaced.
   std::string with_header_point(std::size_t place, base::ByteView point) {
     const auto layout = prover::groth16::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
     std::string changed = zkey_;
@@ -67,7 +69,7 @@ TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   options_.max_project_bytes = r1cs_.size() + zkey_.size() + wasm_.size() + other_wasm.size() - 1;
   start();
   EXPECT_EQ(put("/api/v1/circuits/product", files()).status, 201U);
-  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // needs no more storage
+  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // It needs no more storage.
   const auto refused = put("/api/v1/circuits/product", files("wasm", other_wasm));
   EXPECT_EQ(refused.status, 429U);
   EXPECT_NE(refused.body.find("may have"), std::string::npos) << refused.body;
@@ -251,7 +253,7 @@ TEST_F(RegistrationTest, RejectsDamagedFiles) {
   off_curve[static_cast<std::size_t>(layout.b2.data() - base::as_bytes(zkey_).data())] ^= 1;
   EXPECT_EQ(refusal(files("zkey", off_curve), "zkey"), "zkey: B2[0] is not on its curve");
 
-  std::string huge = zkey_;  // 2^32 - 1 wires
+  std::string huge = zkey_;  // Its header will claim 2^32 - 1 wires.
   const auto from =
       static_cast<std::size_t>(layout.header_points.data() - base::as_bytes(zkey_).data()) - 12;
   std::fill_n(huge.begin() + static_cast<std::ptrdiff_t>(from), 4, '\xff');
@@ -301,7 +303,7 @@ class InputNamesTest : public RegistrationTest {
   std::vector<Part> weigh() {
     const std::string r1cs = test_file("witness/testdata/weigh.r1cs");
     const auto system = prover::formats::read_r1cs(base::as_bytes(r1cs)).value();
-    base::SeededRandom random{5};  // the same key each time
+    base::SeededRandom random{5};  // The key is the same each time.
     auto key = prover::groth16::setup(
                    system, {.kernels = prover::backend::portable_kernels(), .random = random})
                    .value();
@@ -313,7 +315,7 @@ class InputNamesTest : public RegistrationTest {
   network::http::TestReply post(const std::string& inputs) {
     return client().post("/api/v1/proof", R"({"circuit_type": "weigh", "inputs": )" + inputs + "}");
   }
-  // The errors of a submission, as "POINTER: DETAIL".
+  // Returns the errors of a submission in the form "POINTER: DETAIL".
   std::vector<std::string> errors_of(const std::string& inputs) {
     const auto reply = post(inputs);
     EXPECT_EQ(reply.status, 422U) << reply.body;
@@ -325,7 +327,7 @@ class InputNamesTest : public RegistrationTest {
     }
     return errors;
   }
-  // The names of a registration. Those of a task have only a description.
+  // Expects the full schema from a registration. Names from a task would have only a description.
   void expect_known_names() {
     const json shown = schema();
     EXPECT_EQ(shown["required"], json({"b", "a"}));
@@ -534,7 +536,7 @@ TEST_F(RegistrationTest, AcceptsSharesWithoutReadingThem) {
   EXPECT_EQ(inputs_of(running), "encrypted");
 }
 
-// Of a proof system whose keys have no ceremony of their own.
+// Tests keys of the proof systems that need no ceremony for each circuit.
 class UniversalKeyTest : public RegistrationTest, public testing::WithParamInterface<std::string> {
  protected:
   const std::string key_ = test_file("testdata/product_" + GetParam() + ".zkey");

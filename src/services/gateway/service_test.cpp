@@ -5,6 +5,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests the gateway's probes, metrics, dashboard and documentation.
+
 using testing::HasSubstr;
 using testing::Not;
 using ServiceTest = GatewayTest;
@@ -118,7 +120,7 @@ TEST_F(ServiceTest, HasMetricsOfRequestsWhileTheStoreIsUnreachable) {
   EXPECT_EQ(reply.status, 200U);
   EXPECT_THAT(reply.body, HasSubstr("zkp_http_requests_total"));
   EXPECT_THAT(reply.body, Not(HasSubstr("zkp_tasks{")));
-  gateway_.reset();  // before the stores
+  gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
 TEST_F(ServiceTest, ReturnsTheDashboardOnlyToBrowsers) {
@@ -165,14 +167,15 @@ TEST_F(ServiceTest, ReturnsTheDocumentation) {
   const auto front = client.get("/docs/");
   EXPECT_EQ(front.status, 200U);
   EXPECT_EQ(front.header("Content-Type"), "text/html; charset=utf-8");
-  // Its example proves in the browser. The dashboard, which has API keys, runs no WebAssembly.
+  // The documentation's example proves in the browser. The dashboard, which handles API keys, may
+  // not run WebAssembly.
   EXPECT_THAT(front.header("Content-Security-Policy"),
               HasSubstr("script-src 'self' 'wasm-unsafe-eval';"));
   for (const EmbeddedFile& file : documentation_files()) {
     const auto page = client.get("/docs/" + std::string(file.name));
     EXPECT_EQ(page.status, 200U) << file.name;
     if (!file.name.ends_with(".html")) continue;
-    // The content security policy forbids them.
+    // The content security policy forbids inline scripts, inline styles and other hosts.
     for (const char* refused : {"<script>", "<style", "style=", "src=\"http"}) {
       EXPECT_THAT(page.body, Not(HasSubstr(refused))) << file.name;
     }

@@ -5,6 +5,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests GET /api/v1/statistics, and the History behind it.
+
 using namespace std::chrono_literals;
 using nlohmann::json;
 using testing::SizeIs;
@@ -34,7 +36,7 @@ class StatisticsTest : public GatewayTest {
 };
 
 TEST_F(StatisticsTest, ShowsOneValueForEachStep) {
-  clock_.advance(5s);  // 1,700,000,005 is in the step from 1,700,000,000 + 5 s on
+  clock_.advance(5s);
   prove();
   clock_.advance(15s);
   prove();
@@ -67,8 +69,8 @@ TEST_F(StatisticsTest, ShowsOneValueForEachStep) {
   EXPECT_GT(from + 60 * 15s, to);
 }
 
-// The gateway keeps what it has read, and reads the rest. The results are the same as those of a gateway
-// that has just started.
+// The gateway caches what it has read, and reads only the rest. Its results must equal those of a
+// gateway that has just started.
 TEST_F(StatisticsTest, AnEarlierAnswerChangesNothing) {
   for (int i = 0; i < 40; ++i) {
     prove();

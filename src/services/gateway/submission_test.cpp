@@ -4,6 +4,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests POST /api/v1/proof with JSON bodies.
+
 using SubmissionTest = GatewayTest;
 
 constexpr const char* kPath = "/api/v1/proof";
@@ -32,7 +34,7 @@ TEST_F(SubmissionTest, AcceptsNamedAndPositionalInputs) {
     EXPECT_EQ(read["waiting"]["code"], "no_worker");
     read.erase("waiting");
     EXPECT_EQ(read, task);
-    clock_.advance(base::Duration(1));  // ids sort by time
+    clock_.advance(base::Duration(1));  // Ids are sorted by time.
   }
   const auto tasks = store_->list({}).value();
   EXPECT_EQ(tasks[0].statement.circuit, "range_proof");
@@ -51,7 +53,7 @@ TEST_F(SubmissionTest, EncryptsTheInputsForTheirTask) {
   EXPECT_THAT((*inputs).private_inputs, testing::ElementsAre("hidden", "4"));
 }
 
-// The leader compares the proof with them.
+// The leader compares the proof's public signals with the expected ones.
 TEST_F(SubmissionTest, CalculatesThePublicSignals) {
   const auto expected = [&](const std::string& body) {
     return store_->expected_signals(submit(body)).value().json;
@@ -65,7 +67,7 @@ struct BadBody {
   const char* name;
   std::string body;
   unsigned status;
-  std::string pointer;  // of the first error; "-" if the response has no list of errors
+  std::string pointer;  // It belongs to the first error, or is "-" if there is no list of errors.
 };
 
 const std::string kModulus =

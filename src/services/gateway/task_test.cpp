@@ -10,6 +10,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests the routes that read, wait for, follow, cancel and list tasks.
+
 using namespace std::chrono_literals;
 using testing::HasSubstr;
 
@@ -148,7 +150,7 @@ TEST_F(TaskTest, WaitsForTheRequestedTime) {
 
 TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   const auto store = std::exchange(store_, std::make_unique<network::store::FaultyStore>(*store_));
-  options_.reread = 1h;  // so that only a notification can wake them before their time is over
+  options_.reread = 1h;  // Only a notification can then wake the requests before their timeout.
   start();
   publish(proved_addition());
   const auto id = submit(kAddition);
@@ -168,7 +170,7 @@ TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   complete(run_next(), proved_addition().proof);
   for (auto& waiter : waiters) EXPECT_EQ(waiter.get(), "completed");
   EXPECT_LT(std::chrono::steady_clock::now() - began, 50s);
-  gateway_.reset();  // before the stores
+  gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
 TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
@@ -186,7 +188,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1ms", kAddition).status, 202U);
 }
 
-// Reads tasks so often that the tests do not need notifications.
+// This gateway polls tasks so often that the tests do not need notifications.
 class RereadTest : public TaskTest {
  protected:
   void SetUp() override {
@@ -268,7 +270,7 @@ TEST_F(TaskTest, ListsNewestFirstPageByPage) {
     for (const auto& task : page["tasks"]) seen.push_back(task["task_id"]);
     cursor = page.value("next_cursor", "");
     clock_.advance(1ms);
-    submit(kAddition);  // a new task does not change the next pages
+    submit(kAddition);  // A new task does not change the following pages.
     ++pages;
   } while (!cursor.empty());
   EXPECT_EQ(pages, 3);

@@ -7,14 +7,14 @@
 #include "base/test_source_path.h"
 #include "prover/witness/circom/test_module.h"
 
-// The files of circuits, as the gateway's tests send them.
+// The circuit files and multipart bodies that the gateway's tests send.
 namespace zkp::services::gateway {
 
 inline std::string test_file(const std::string& path) {
   return base::read_file(base::source_path("src/prover/" + path)).value();
 }
 
-// A witness program for this number of wires.
+// Returns a witness program that claims to have this number of wires.
 inline std::string program_of_wires(std::uint32_t count) {
   prover::witness::TestModule module;
   auto& code = module.function("getWitnessSize").code;

@@ -82,7 +82,7 @@ inline ProvedCircuit prove_circuit(const char* type, const prover::circuit::Inpu
   return made;
 }
 
-// 3 + 4 = 7.
+// Returns the circuit `addition` with a proof of 3 + 4 = 7.
 inline const ProvedCircuit& proved_addition() {
   static const ProvedCircuit made = prove_circuit("addition", {.private_inputs = {"3", "4"}});
   return made;
@@ -135,7 +135,7 @@ class GatewayTest : public testing::Test {
     EXPECT_TRUE(store_->start(kTerm, task.id, task.attempt, clock_.now()).ok());
     return task;
   }
-  // The inputs that a worker gets.
+  // Returns the task's inputs as a worker would decrypt them.
   std::string inputs_of(const network::task::Task& task) {
     const auto circuit = store_->find_circuit(task.statement.circuit).value();
     const InputOwner owner{task.id, task.project, circuit.id, circuit.key_digest,

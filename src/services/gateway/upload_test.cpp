@@ -11,6 +11,8 @@
 namespace zkp::services::gateway {
 namespace {
 
+// Tests uploads: witnesses, shares and circuit files that arrive in parts.
+
 using network::http::TestReply;
 using network::store::Role;
 using nlohmann::json;
@@ -85,7 +87,7 @@ class PartsTest : public GatewayTest {
     return send("POST", "/api/v1/proof", json{{"circuit_type", circuit}, {"upload_id", id}}.dump());
   }
 
-  // What a worker gets for the next task. The stored parts must not show the secret.
+  // Returns the next task's decrypted inputs. Expects that the stored parts do not reveal them.
   std::string next_inputs() {
     const auto task = run_next();
     const auto circuit = store_->find_circuit(task.statement.circuit).value();
@@ -107,7 +109,7 @@ class PartsTest : public GatewayTest {
     }
     return true;
   }
-  // Readers ignore what follows the last section.
+  // Returns a padded witness. Readers ignore what follows the last section.
   static std::string witness_of(std::size_t size_bytes) {
     std::string witness = test_file("testdata/product.wtns");
     witness.resize(size_bytes, 's');
@@ -133,7 +135,7 @@ TEST_F(PartsTest, ContinuesOnAnotherGatewayAndEndsWithItsTask) {
   EXPECT_EQ(again.status, 200U);
   EXPECT_EQ(again.json()["missing_parts"], json({1, 2}));
   EXPECT_EQ(upload("witness", witness_), id);
-  EXPECT_EQ(put_part(id, 1, std::string(700, 'x')).status, 200U);  // the first one stays
+  EXPECT_EQ(put_part(id, 1, std::string(700, 'x')).status, 200U);  // The stored part stays.
   EXPECT_EQ(submit_upload(id, "test/1").status, 409U);
   EXPECT_EQ(submit_upload(id).json()["task_id"], id);
   EXPECT_EQ(submit_upload(id).json()["task_id"], id);
@@ -163,7 +165,7 @@ TEST_F(PartsTest, TheSameIdempotencyKeyFindsTheTaskOfAnEarlierUpload) {
   EXPECT_THAT(submit_upload(id).body, HasSubstr("another request has used this upload"));
 }
 
-// Else the leader would expect other signals than the worker proves, and blame the worker.
+// Otherwise the leader would expect other signals than the worker proves, and blame the worker.
 TEST_F(PartsTest, TheFirstPartCannotChangeItsPublicSignals) {
   const std::string id = upload("witness", witness_);
   std::string other = witness_;
@@ -260,7 +262,7 @@ TEST_F(PartsTest, ALargeWitnessInOneRequestBecomesAnUpload) {
 
 TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   std::string cut = witness_;
-  cut[61] = 1;  // 256 more values
+  cut[61] = 1;  // The header now claims 256 more values.
   cut[69] = 32;
   EXPECT_THAT(post_parts({task_, {"witness", cut}}).body,
               HasSubstr("has 261 values, the circuit 5 wires"));

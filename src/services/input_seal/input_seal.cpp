@@ -20,13 +20,13 @@ using base::ErrorCode;
 using base::SecretBytes;
 using std::filesystem::path;
 
-// The beginning of the public key's SHA-256.
+// A key's id is the beginning of the public key's SHA-256.
 base::Bytes id_of(const base::HpkePublicKey& key) {
   const base::Sha256Digest digest = base::sha256(key);
   return {digest.begin(), digest.begin() + kKeyIdBytes};
 }
 
-// It is unambiguous, because each part has its length in front.
+// Serializes the owner as associated data. Length prefixes make the encoding unambiguous.
 std::string describe(const InputOwner& owner) {
   std::vector<std::string> parts{owner.task.to_string(), owner.project.value,
                                  owner.circuit.to_string()};

@@ -10,28 +10,28 @@
 #include "network/task/ids.h"
 #include "statement/statement.h"
 
-// The encryption of private inputs. Gateways have a public key and encrypt the inputs of each task;
-// workers have the private key and decrypt them right before they calculate the witness. Nobody else
-// can read them: not the database, and not the coordinators. All workers of a cluster have the same
-// keys, because the worker of a task is chosen later, and can change.
+// The encryption ("sealing") of private inputs. Gateways have a public key, and encrypt the inputs
+// of each task. Workers have the private key, and decrypt them right before they calculate the
+// witness. Neither the database nor the coordinators can read them. All workers of a cluster have
+// the same keys, because a task's worker is chosen later, and can change.
 //
-// Encrypted inputs begin with the id of their key, so that keys can be replaced while tasks wait
-// (docs/decisions/0019). This is format 2. In place of the id, later formats have "zkpseal" and a byte
-// with their number. Format 1: shared_key.h. Format 3: sealed_parts.h.
+// Encrypted inputs begin with the id of their key, so that keys can be rotated while tasks wait
+// (docs/decisions/0019). This is format 2. Instead of the id, later formats begin with "zkpseal"
+// and a byte with their number. shared_key.h describes format 1, and sealed_parts.h format 3.
 namespace zkp::services {
 
 inline constexpr std::size_t kKeyIdBytes = 8;
 
-// What the inputs belong to. It is authenticated: a worker does not use inputs that somebody has moved
-// to another task, project or circuit, which could reveal them.
+// The task that inputs belong to. This data is authenticated, so a worker rejects inputs that an
+// attacker has moved to another task, project or circuit in order to reveal them.
 struct InputOwner {
   network::task::TaskId task;
   statement::ProjectId project;
   statement::CircuitId circuit;
-  // The files of a registered circuit. With others, a proof could show the inputs. Ignored for a
-  // built-in circuit, because its key may not exist yet.
+  // The digests of a registered circuit's files. With other files, a proof could reveal the inputs.
+  // They are ignored for a built-in circuit, because its key may not exist yet.
   std::string key_digest = {}, program_digest = {};
-  // If the inputs are cut into parts (sealed_parts.h).
+  // The position of one part, if the inputs are split into parts (sealed_parts.h).
   struct Part {
     std::size_t number;
     bool is_last;
@@ -39,43 +39,43 @@ struct InputOwner {
   std::optional<Part> part = {};
 };
 
-// In private proving, the client itself encrypts a share for the workers of one operator
-// (docs/PRIVATE_PROVING.md). This is in clear text in front of it, and authenticated.
+// In private proving, the client itself encrypts a secret share of the witness for the workers of
+// one operator (docs/PRIVATE_PROVING.md). This authenticated header precedes it in clear text.
 struct ShareHeader {
-  std::array<std::uint8_t, 16> attempt{};  // random bytes that name it
-  std::uint64_t expires_s = 0;             // seconds since 1970
+  std::array<std::uint8_t, 16> attempt{};  // These random bytes identify the attempt.
+  std::uint64_t expires_s = 0;             // This is a Unix time.
   friend bool operator==(const ShareHeader&, const ShareHeader&) = default;
 };
-// data_loss if the bytes are too short.
+// Parses the header of an encrypted share. Fails with data_loss if the bytes are too short.
 base::Result<ShareHeader> share_header_of(base::ByteView sealed);
 
 struct SealedShare {
   base::Bytes bytes;
-  base::HpkeReplyKey answer_key;  // opens the answers to this share only
+  base::HpkeReplyKey answer_key;  // It decrypts only the answers to this share.
 };
 struct OpenedShare {
   base::SecretBytes share;
-  base::HpkeReplyKey answer_key;  // encrypts the answers
+  base::HpkeReplyKey answer_key;  // It encrypts the answers.
 };
 
-// The public key. Immutable; any thread.
+// The workers' public key, which encrypts inputs and shares. It is immutable and thread-safe.
 class InputSeal {
  public:
   explicit InputSeal(const base::HpkePublicKey& key);
-  // From a PEM file. data_loss if it does not contain an X25519 public key.
+  // Reads a PEM file. Fails with data_loss if it does not contain an X25519 public key.
   static base::Result<InputSeal> read_file(const std::filesystem::path& file);
   [[nodiscard]] base::Status write_file(const std::filesystem::path& file) const;
 
-  // Encrypts inputs. invalid_argument: see base::hpke_seal().
+  // Encrypts inputs. Fails with invalid_argument as base::hpke_seal() does.
   [[nodiscard]] base::Result<base::Bytes> close(const InputOwner& owner, base::ByteView inputs,
                                                 base::Random& random) const;
-  // Encrypts a share. Only workers that prove with the .zkey of this digest open it. Otherwise, whoever
-  // exchanges the key of all operators could learn values of the witness.
+  // Encrypts a share so that only workers with the .zkey of this digest can decrypt it. Otherwise
+  // an attacker who replaces the key of all operators could learn values of the witness.
   [[nodiscard]] base::Result<SealedShare> close_share(const ShareHeader& header,
                                                       const base::Sha256Digest& zkey,
                                                       base::ByteView share,
                                                       base::Random& random) const;
-  // 16 hexadecimal digits, for logs.
+  // Returns the key's id as 16 hexadecimal digits, for logs.
   [[nodiscard]] std::string key_id() const;
 
  private:
@@ -83,28 +83,29 @@ class InputSeal {
   base::Bytes key_id_;
 };
 
-// The private keys. Any thread may call the const functions.
+// The workers' private keys, which decrypt inputs and shares. The const functions are thread-safe.
 class InputKeys {
  public:
   // REQUIRES: there is at least one key, and each has base::kHpkeKeyBytes bytes.
   explicit InputKeys(std::vector<base::SecretBytes> private_keys);
-  // From a PEM file. failed_precondition if other users have access to the file, data_loss if it
-  // does not contain X25519 private keys.
+  // Reads a PEM file. Fails with failed_precondition if other users have access to the file, and
+  // with data_loss if it does not contain X25519 private keys.
   static base::Result<InputKeys> read_file(const std::filesystem::path& file);
-  // The same, but creates a missing file with a new key and mode 0600.
+  // Works like read_file(), but creates a missing file with a new key and mode 0600.
   static base::Result<InputKeys> from_file(const std::filesystem::path& file, base::Random& random);
   void add(InputKeys more);
 
-  // The ids of all keys, for logs: see InputSeal::key_id().
+  // Returns the ids of all keys, in the form of InputSeal::key_id().
   [[nodiscard]] std::vector<std::string> key_ids() const;
-  // The public key of the first private key.
+  // Returns the public key of the first private key.
   [[nodiscard]] InputSeal seal() const;
-  // Decrypts inputs. not_found if they were encrypted with another key; data_loss if they were
-  // changed, or encrypted for another owner; failed_precondition if they have a later format.
+  // Decrypts inputs. Fails with not_found if they were encrypted with another key, with data_loss
+  // if they were changed or belong to another owner, and with failed_precondition if they have a
+  // later format.
   [[nodiscard]] base::Result<base::SecretBytes> open(const InputOwner& owner,
                                                      base::ByteView sealed) const;
-  // Decrypts a share. `zkey` is the digest of the file that the worker proves with. Errors: as open();
-  // deadline_exceeded if it has expired.
+  // Decrypts a share. `zkey` is the digest of the file that the worker proves with. Fails as open()
+  // does, and with deadline_exceeded if the share has expired.
   [[nodiscard]] base::Result<OpenedShare> open_share(const base::Sha256Digest& zkey,
                                                      base::ByteView sealed, base::Time now) const;
 
@@ -113,7 +114,7 @@ class InputKeys {
     base::Bytes id;
     base::SecretBytes secret;
   };
-  // The key whose id is at the beginning.
+  // Returns the key whose id is at the beginning of `sealed`.
   [[nodiscard]] base::Result<const base::SecretBytes*> key_for(base::ByteView sealed) const;
 
   std::vector<Key> keys_;

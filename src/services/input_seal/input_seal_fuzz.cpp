@@ -2,8 +2,8 @@
 #include "services/input_seal/sealed_parts.h"
 #include "services/input_seal/test_keys.h"
 
-// The first byte is the place of a change to encrypted inputs and to an encrypted share, and the rest
-// replaces what follows it. Only the unchanged ones can be decrypted.
+// Checks that only unchanged inputs and shares can be decrypted. The first byte of the data is a
+// position in the ciphertext, and the rest of the data replaces what follows that position.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static const services::InputKeys keys = services::test_input_keys();

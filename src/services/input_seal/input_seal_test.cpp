@@ -13,7 +13,7 @@ namespace {
 using base::ErrorCode;
 using network::task::TaskId;
 
-// Made by `openssl genpkey -algorithm X25519`, and by `openssl pkey -pubout` from that.
+// These keys were made with `openssl genpkey -algorithm X25519` and `openssl pkey -pubout`.
 const std::string kPrivatePem =
     "-----BEGIN PRIVATE KEY-----\n"
     "MC4CAQAwBQYDK2VuBCIEIAA/R0o8RAKalp6N1e/Ih12L9qI+6rmD6BRRxRoEvmN7\n"
@@ -22,7 +22,7 @@ const std::string kPublicPem =
     "-----BEGIN PUBLIC KEY-----\n"
     "MCowBQYDK2VuAyEA8uXBoclPvtEUG9NinH+7QrQ3gpwKBM4v0eCmiHU+bng=\n"
     "-----END PUBLIC KEY-----\n";
-// A key for signatures.
+// This is an Ed25519 key, which is for signatures.
 const std::string kOtherKindPem =
     "-----BEGIN PRIVATE KEY-----\n"
     "MC4CAQAwBQYDK2VwBCIEIC0rQ5P/psHBoZr4Uz5zsgJmpXxLsUectA3lAb8MNBcn\n"
@@ -80,7 +80,7 @@ TEST_F(InputSealTest, RejectsAnotherOwner) {
   }
 }
 
-// Somebody who can write to the store or talk to workers could exchange them.
+// An attacker who can write to the store or talk to workers could replace the files.
 TEST_F(InputSealTest, RejectsOtherFilesOfARegisteredCircuit) {
   const InputKeys keys = new_key();
   InputOwner owner = owner_;
@@ -116,7 +116,7 @@ TEST_F(InputSealTest, RejectsChangedBytes) {
   }
 }
 
-// A rotation: the workers have both keys while tasks with the old one wait.
+// During a rotation, the workers have both keys while tasks with the old key wait.
 TEST_F(InputSealTest, WorkersAcceptSeveralKeys) {
   const base::Bytes old = new_key().seal().close(owner_, inputs_, random_).value();
   const std::string old_pem = base::read_file(file()).value();

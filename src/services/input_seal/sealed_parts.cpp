@@ -9,7 +9,8 @@ namespace {
 
 constexpr std::string_view kPartsFormat = "zkpseal\3";
 constexpr std::size_t kReferenceBytes = kPartsFormat.size() + 16;
-constexpr std::uint64_t kMaxPartedBytes = std::uint64_t{8} << 30;  // twice the largest witness
+// This is twice the size of the largest witness.
+constexpr std::uint64_t kMaxPartedBytes = std::uint64_t{8} << 30;
 
 }  // namespace
 

@@ -1,6 +1,7 @@
-// Attacks on careless clients and operators of private proving (docs/PRIVATE_PROVING.md) that concern
-// encryption and keys. Each test first has success against somebody who leaves out one measure, and then
-// fails against this code. Attacks on the mathematics are in prover/systems/groth16/private_proving/attacks_test.cpp.
+// Tests attacks on the encryption and the keys of private proving (docs/PRIVATE_PROVING.md). Each
+// attack first succeeds against a careless client or operator that omits one defence, and then
+// fails against this code. Attacks on the mathematics are in
+// prover/systems/groth16/private_proving/attacks_test.cpp.
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
@@ -50,14 +51,14 @@ class ShareAttacks : public testing::Test {
     return {close_one(0), close_one(1), close_one(2)};
   }
 
-  // The encrypted answer of an honest operator that has this key.
+  // Returns the encrypted answer of an honest operator that has this key.
   base::Result<Bytes> answer(std::size_t i, const SealedShare& sealed, const ProvingKey& key) {
     ZKP_TRY(const OpenedShare opened, operators_[i].open_share(digest_of(key), sealed.bytes, kNow));
     const Share share = proving::read_share(opened.share.reveal()).value();
     return base::hpke_seal_reply(opened.answer_key, proving::answer_to(key, share), random_);
   }
 
-  // Opens each answer with the key of its operator only.
+  // Returns whether the client accepts the answers. It opens each only with its operator's key.
   bool accepts(const Attempt& attempt, const std::array<SealedShare, kOperators>& sealed,
                const Answers& answers) {
     Answers plain;
@@ -69,7 +70,7 @@ class ShareAttacks : public testing::Test {
     return proving::combine(key_, attempt, plain).ok();
   }
 
-  // The same, but any key of the attempt opens any answer.
+  // Works like accepts(), but lets any key of the attempt open any answer.
   bool careless_accepts(const Attempt& attempt, const std::array<SealedShare, kOperators>& sealed,
                         const Answers& answers) {
     Answers plain;
@@ -97,8 +98,8 @@ TEST_F(ShareAttacks, HonestOperatorsAreAccepted) {
   EXPECT_TRUE(accepts(attempt_, sealed_, answers));
 }
 
-// Operator 1 and whoever transports the messages replace the answer of operator 2 by one that they derive
-// from a guess of the witness. The client accepts it exactly if the guess is right.
+// Operator 1 and an attacker on the network replace the answer of operator 2 with one that they
+// derive from a guess of the witness. A careless client accepts it exactly if the guess is right.
 TEST_F(ShareAttacks, ForgedAnswerOfAnotherOperator) {
   const OpenedShare own = operators_[0].open_share(digest_of(key_), sealed_[0].bytes, kNow).value();
   const auto attacked = [&](const Instance& guess) {
@@ -115,8 +116,8 @@ TEST_F(ShareAttacks, ForgedAnswerOfAnotherOperator) {
   EXPECT_FALSE(accepts(attempt_, sealed_, attacked(wrong_guess_)));
 }
 
-// The same attackers send a published proof as all three answers. The client accepts it exactly if it
-// proves the same statement, although its public signals are unknown to them.
+// The same attackers send a published proof as all three answers. A careless client accepts it
+// exactly if it proves the same statement, which reveals the client's public signals.
 TEST_F(ShareAttacks, PublishedProofAsAllAnswers) {
   const OpenedShare own = operators_[0].open_share(digest_of(key_), sealed_[0].bytes, kNow).value();
   const auto attacked = [&](const Instance& published) {
@@ -134,8 +135,8 @@ TEST_F(ShareAttacks, PublishedProofAsAllAnswers) {
   EXPECT_FALSE(accepts(attempt_, sealed_, attacked(other)));
 }
 
-// Answers depend on nothing but the share. If operator 2 shows a digest of its answer, for example in a
-// receipt or a log, operator 1 can compare it with that of a guess.
+// An answer depends only on the share. If operator 2 shows a digest of its answer, for example in a
+// receipt or a log, operator 1 can compare it with the digest for a guessed witness.
 TEST_F(ShareAttacks, DigestsOfAnswersInClearText) {
   const auto recognises = [&](const base::Sha256Digest& shown, const Instance& guess) {
     const Share v_2 = proving::guessed_share(attempt_.shares[0], guess.witness, 2);
@@ -145,16 +146,16 @@ TEST_F(ShareAttacks, DigestsOfAnswersInClearText) {
   EXPECT_TRUE(recognises(careless, truth_));
   EXPECT_FALSE(recognises(careless, wrong_guess_));
 
-  // Only encrypted answers leave an operator. Those to the same share differ.
+  // Only encrypted answers leave an operator, and two answers to the same share differ.
   const Bytes first = answer(1, sealed_[1], key_).value();
   EXPECT_FALSE(recognises(base::sha256(first), truth_));
   EXPECT_NE(first, answer(1, sealed_[1], key_).value());
 }
 
-// The operators are honest, but somebody has given all of them a key with one changed point. Proofs fail
-// exactly if the value of its wire is not 0.
+// The operators are honest, but an attacker has given all of them a key with one changed point.
+// Proofs then fail exactly if the wire of that point has a value other than 0.
 TEST_F(ShareAttacks, ModifiedProvingKey) {
-  constexpr std::size_t kWire = 2;  // x in x * y = 0
+  constexpr std::size_t kWire = 2;  // This is x in x * y = 0.
   ProvingKey modified = key_;
   modified.a[kWire] =
       (prover::curve::G1::from_affine(key_.a[kWire]) + prover::curve::g1_generator()).to_affine();
@@ -184,8 +185,8 @@ class Zeros final : public base::Random {
   void fill(std::span<std::uint8_t> out) override { std::ranges::fill(out, std::uint8_t{0}); }
 };
 
-// After a retry, an operator answers the same message twice. If key and nonce repeat, the difference of
-// the ciphertexts is that of the answers, whose receipts differ.
+// After a retry, an operator answers the same message twice. If the key and the nonce repeat, the
+// XOR of the ciphertexts equals the XOR of the answers, whose receipts differ.
 TEST_F(ShareAttacks, TheSameAnswerKeyAndNonceTwice) {
   const OpenedShare opened =
       operators_[0].open_share(digest_of(key_), sealed_[0].bytes, kNow).value();
@@ -208,8 +209,8 @@ TEST_F(ShareAttacks, TheSameAnswerKeyAndNonceTwice) {
   EXPECT_FALSE(leaks(random_));
 }
 
-// Two shares of one attempt reveal the witness: w = 2 v_1 - v_2. A careless client sends v_1 to operator 2
-// when operator 1 does not answer, or to show that it has cheated.
+// Two shares of one attempt reveal the witness: w = 2 v_1 - v_2. A careless client sends v_1 to
+// operator 2 when operator 1 does not answer, or to show that operator 1 has cheated.
 TEST_F(ShareAttacks, AShareForASecondOperator) {
   const auto reveal_witness = [&](const Share& v_1, const Share& v_2) {
     for (std::size_t wire = 0; wire < v_1.size(); ++wire) {
@@ -227,8 +228,8 @@ TEST_F(ShareAttacks, AShareForASecondOperator) {
   EXPECT_FALSE(reveal_witness(repeated.shares[0], attempt_.shares[1]));
 }
 
-// Somebody records the shares, and later steals all keys that the operators still have. A careless
-// operator only adds a new key; ours also destroys the old one after some days.
+// An attacker records the shares, and later steals all keys that the operators still have. A
+// careless operator only adds a new key, while a careful one also destroys the old key.
 TEST_F(ShareAttacks, RecordedSharesAndKeysThatAreStolenLater) {
   const auto opens = [&](std::vector<std::uint8_t> stolen) {
     std::vector<base::SecretBytes> keys;

@@ -4,8 +4,9 @@
 
 #include "services/input_seal/input_seal.h"
 
-// An encrypted share: the key's id (8 bytes), the header (attempt, then expiry in big-endian), and the
-// result of hpke_seal(). The header and the key's digest are authenticated.
+// Implements the functions of input_seal.h for secret shares. An encrypted share consists of the
+// key's id (8 bytes), the header (the attempt, then the expiry in big-endian order), and the result
+// of hpke_seal(). The header and the digest of the .zkey are authenticated.
 namespace zkp::services {
 namespace {
 

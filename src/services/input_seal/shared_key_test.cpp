@@ -5,7 +5,7 @@
 #include "base/hex.h"
 #include "services/input_seal/test_keys.h"
 
-// The values are from Node's crypto module. test/releases has data that release 1 itself has written.
+// The values come from Node's crypto module. test/releases has data that release 1 itself wrote.
 namespace zkp::services {
 namespace {
 

@@ -5,7 +5,7 @@
 
 namespace zkp::services {
 
-// For tests: always the same private key.
+// Fixed private keys for tests.
 inline InputKeys test_input_keys() {
   std::vector<base::SecretBytes> keys;
   keys.emplace_back(base::Bytes(base::kHpkeKeyBytes, 7));

@@ -25,7 +25,7 @@ using nlohmann::ordered_json;
 using Digest = std::unique_ptr<EVP_MD_CTX, certificates::Free<EVP_MD_CTX_free>>;
 
 constexpr const char* kAlgorithm = "EdDSA";
-constexpr std::size_t kSignatureBytes = 64;  // of Ed25519
+constexpr std::size_t kSignatureBytes = 64;  // This is the size of an Ed25519 signature.
 
 std::string encode(const ordered_json& value) {
   return base::to_base64url(base::as_bytes(value.dump()));
@@ -40,8 +40,8 @@ Error no_receipt(const std::string& why) {
   return {ErrorCode::invalid_argument, "this is no receipt: " + why};
 }
 
-// The certificate in the header {"alg": "EdDSA", "x5c": [BASE64]}. Formats after 2, which is the
-// first, have their number in the member "format".
+// Returns the certificate in the header {"alg": "EdDSA", "x5c": [BASE64]}. This is format 2, the
+// first format of receipts. Later formats have their number in the member "format".
 base::Result<certificates::Certificate> read_header(const json& header) {
   if (header.contains("format") && header["format"].is_number_unsigned() && header["format"] > 2) {
     return base::unknown_format("the receipt", header["format"].get<std::uint64_t>(), 2);

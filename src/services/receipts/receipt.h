@@ -13,40 +13,41 @@
 #include "base/time.h"
 #include "network/certificates/x509.h"
 
-// Receipts: what a worker states about an attempt, signed with its own key. Anybody who has the CA's
-// certificate can check them without the network.
+// A receipt is a worker's signed statement about one attempt at a task. Anybody who has the CA's
+// certificate can verify it without the network.
 //
-// A receipt is a JSON Web Signature in compact form (RFC 7515) with EdDSA (RFC 8037). Its header has the
-// certificate of the worker's key (x5c), and its payload is a Receipt.
+// A receipt is a JSON Web Signature in compact form (RFC 7515) with EdDSA (RFC 8037). Its header
+// has the certificate of the worker's key (x5c), and its payload is a Receipt.
 namespace zkp::services {
 
 struct Receipt {
   std::string task;
-  std::string circuit;  // "vote@2", "merkle_tree/3,2"
-  std::string key;      // digest of the .zkey: "sha256:..."
+  std::string circuit;  // Examples are "vote@2" and "merkle_tree/3,2".
+  std::string key;      // This is the digest of the .zkey, "sha256:...".
   std::string worker;
   std::uint64_t attempt = 0;
-  base::Time started_at{}, finished_at{};  // by the worker's clock
-  // What it has computed: {"proof": ..., "public_signals": [...]}, or for a share of a witness
-  // {"share": "sha256:...", "answer": BASE64}. Other members would take the place of those above.
+  base::Time started_at{}, finished_at{};  // These times come from the worker's clock.
+  // The result is {"proof": ..., "public_signals": [...]}, or for a secret share {"share":
+  // "sha256:...", "answer": BASE64}. Its members are merged into the payload, so they must not have
+  // the names of the fields above.
   nlohmann::json result = {};
 };
 
-// Signs the receipts of one worker. Any thread.
+// Signs the receipts of one worker. Thread-safe.
 class ReceiptSigner {
  public:
-  // With receipt.crt and receipt.key from `zkp certs`. Uses changed files without a restart.
-  // not_found: the folder has no receipt.key; invalid_argument: the files do not belong together, or the
-  // certificate is for another worker.
+  // Loads receipt.crt and receipt.key, which `zkp certs` makes, and reloads them when they change.
+  // Fails with not_found if the folder has no receipt.key, and with invalid_argument if the files
+  // do not belong together, or if the certificate is for another worker.
   static base::Result<std::unique_ptr<ReceiptSigner>> open(const std::filesystem::path& folder,
                                                            const std::string& worker);
 
-  // The length depends only on that of the receipt's values.
+  // Returns the JWS. Its length depends only on the lengths of the receipt's values.
   std::string sign(const Receipt& receipt);
 
  private:
   struct Key {
-    std::string header;  // of the JWS, in base64url
+    std::string header;  // This is the header of the JWS, in base64url.
     network::certificates::PrivateKey key;
   };
   using Files = std::unique_ptr<base::Reloaded<Key>>;
@@ -56,11 +57,11 @@ class ReceiptSigner {
   const Files key_;
 };
 
-// Reads a receipt, after checking that
-//   - the certificate in it was signed by a CA in `ca_pem`, and was valid when the receipt was signed
-//   - the certificate is for the worker that the receipt names
-//   - the signature is right
-// permission_denied: one of these is not so; invalid_argument: it has not the form of a receipt.
+// Parses and verifies a receipt. Fails with invalid_argument if it is malformed, and with
+// permission_denied unless all of the following holds:
+//   - A CA in `ca_pem` has signed its certificate, which was valid when the receipt was signed.
+//   - The certificate is for the worker that the receipt names.
+//   - The signature is valid.
 base::Result<Receipt> verify_receipt(std::string_view receipt, std::string_view ca_pem);
 
 }  // namespace zkp::services

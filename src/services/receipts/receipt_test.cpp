@@ -18,7 +18,7 @@ namespace certificates = network::certificates;
 
 class ReceiptTest : public testing::Test {
  protected:
-  // The folder of a worker with a receipt key.
+  // Returns the folder of a worker that has a key for receipts.
   std::filesystem::path worker(const certificates::Identity& identity = kWorker,
                                const certificates::Validity& validity =
                                    certificates::valid_for(certificates::kNodeLifetime)) {
@@ -96,7 +96,7 @@ TEST_F(ReceiptTest, StaysValidWhenTheCertificateHasExpired) {
       worker(kWorker, {.begin = now_ - std::chrono::days(9), .end = now_ - std::chrono::days(2)});
   const auto signer = open(folder);
   EXPECT_THAT(message_of(verify(signer->sign(receipt_))), HasSubstr("has expired"));
-  // The CA is not older than an hour, and is checked for the same time.
+  // The CA's certificate is checked for the same time, and became valid only an hour ago.
   const auto current = open(worker(
       kWorker, {.begin = now_ - std::chrono::minutes(30), .end = now_ - std::chrono::minutes(10)}));
   Receipt earlier = receipt_;
@@ -130,7 +130,7 @@ TEST_F(ReceiptTest, ARenewedCertificateIsForTheSameKey) {
                   .ok());
   EXPECT_EQ(base::read_file(folder / certificates::kReceiptKeyFile).value(), key);
   const std::string after = signer->sign(receipt_);
-  EXPECT_NE(after, before);  // it has the new certificate
+  EXPECT_NE(after, before);  // It contains the new certificate.
   EXPECT_TRUE(verify(after).ok());
   EXPECT_TRUE(verify(before).ok());
 }

@@ -7,7 +7,7 @@
 
 namespace zkp::services::status {
 
-// A histogram of durations, from 1 ms to half an hour. Any thread.
+// A Prometheus histogram of durations from 1 ms to half an hour. Thread-safe.
 class Durations {
  public:
   // The name ends in _seconds.
@@ -33,12 +33,12 @@ class Durations {
   prometheus::Family<prometheus::Histogram> family_;
 };
 
-// The stages of a task, in order. Each program measures its own:
-//   waiting        coordinator  from submission, or the end of a pause, until the leader claims it
-//   key, program   worker       the circuit's files are fetched or loaded
-//   witness, proof worker
-//   verification   coordinator
-//   storing        coordinator  the proof is written to the database
+// Returns the histogram for the stages of a task. Each program measures its own stages:
+//   waiting         coordinator  from submission, or the end of a backoff, until the claim
+//   key, program    worker       fetching or loading the circuit's files
+//   witness, proof  worker       calculating the witness and the proof
+//   verification    coordinator  verifying the proof
+//   storing         coordinator  writing the proof to the database
 inline Durations stage_durations() {
   return {"zkp_task_stage_duration_seconds", "Time that tasks spend in each stage"};
 }

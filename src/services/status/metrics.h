@@ -8,8 +8,8 @@
 
 namespace zkp::services::status {
 
-// The values of metrics at one moment, for Prometheus. Names end in the base unit (_seconds, _bytes), and
-// those of counters in _total.
+// A snapshot of metrics for Prometheus. Names end in the base unit (_seconds, _bytes), and the
+// names of counters end in _total.
 class Metrics {
  public:
   using Type = prometheus::MetricType;
@@ -23,11 +23,11 @@ class Metrics {
   void value(Number value, Labels labels = {}) {
     add_value(static_cast<double>(value), std::move(labels));
   }
-  // Adds the values of others. Metrics with the same name become one.
+  // Adds metrics that were collected elsewhere. Metrics with the same name are merged.
   void add(Families families);
 
   [[nodiscard]] const Families& families() const { return families_; }
-  // In Prometheus' text format.
+  // Returns the metrics in Prometheus' text format.
   [[nodiscard]] std::string text() const;
 
  private:

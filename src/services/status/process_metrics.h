@@ -8,11 +8,11 @@
 
 namespace zkp::services::status {
 
-// What every program says about itself.
+// The facts about a process from which every program derives some of its metrics.
 struct Process {
   std::string version;
-  std::filesystem::path data_folder;                // its disk can become full
-  std::vector<std::filesystem::path> certificates;  // PEM files, which can expire
+  std::filesystem::path data_folder;                // The free space of its disk is reported.
+  std::vector<std::filesystem::path> certificates;  // The expiry of these PEM files is reported.
 };
 
 // Reads the files and the state of the disk. Leaves out what cannot be read.

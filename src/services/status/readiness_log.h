@@ -12,7 +12,7 @@ namespace zkp::services::status {
 class ReadinessLog {
  public:
   // Returns the response to a probe with this result. `details` of an error are for the log only.
-  // An error with details or a Reason is a warning. Others, as during an election, are information.
+  // An error with details or a Reason is logged as a warning, and any other as information.
   network::http::Response answer(base::Result<network::http::Response> result,
                                  const network::http::Request& request,
                                  const std::string& details = "");

@@ -11,25 +11,26 @@
 // such as Kubernetes, and /metrics for Prometheus.
 namespace zkp::services::status {
 
-// The content of the pages. Called from the server's threads.
+// The callbacks that produce the pages. They run on the server's threads.
 struct Pages {
-  std::function<std::string()> health;  // JSON, for as long as the process runs
-  std::function<base::Result<std::string>()>
-      ready;  // JSON, or why the service cannot work. May block
+  // `health` returns JSON for as long as the process runs. `ready` may block, and returns JSON or
+  // the reason why the service cannot work.
+  std::function<std::string()> health;
+  std::function<base::Result<std::string>()> ready;
   std::function<std::string()> metrics;
 };
 
 class StatusServer {
  public:
   struct Options {
-    std::string listen;  // HOST:PORT. Port 0: any free port
+    std::string listen;  // This is HOST:PORT. Port 0 selects any free port.
   };
   // REQUIRES: `random` and everything that `pages` use outlive the server.
   static base::Result<std::unique_ptr<StatusServer>> start(const Options& options, Pages pages,
                                                            base::Random& random);
-  virtual ~StatusServer() = default;  // stops
+  virtual ~StatusServer() = default;  // The destructor stops the server.
 
-  // HOST:PORT, with the port that is in use.
+  // Returns HOST:PORT, with the port that is actually in use.
   [[nodiscard]] virtual std::string address() const = 0;
 };
 

@@ -26,7 +26,7 @@ constexpr const char* kPart = ".part";
 constexpr std::chrono::seconds kLongestPause{60};
 constexpr std::size_t kPieceBytes = 4 << 20;
 
-// The digits of the digest name the file, so they are checked.
+// Validates the digest, because its digits become the name of a file.
 base::Result<std::string> file_name_of(const std::string& digest) {
   const std::string_view digits =
       std::string_view(digest).substr(std::min(kPrefix.size(), digest.size()));
@@ -46,7 +46,7 @@ base::Result<T> on_disk(base::Result<T> result) {
 
 Error cancelled() { return {ErrorCode::cancelled, "the file is no longer needed"}; }
 
-// Files are read once before they are mapped, because a bad sector of a mapped file ends the process.
+// Files are read once before they are mapped, because a bad sector in a mapping kills the process.
 base::Status read_pieces(const base::File& file, const base::Append& use) {
   base::Bytes piece(std::min<std::uint64_t>(file.size_bytes(), kPieceBytes));
   for (std::uint64_t offset = 0; offset < file.size_bytes(); offset += piece.size()) {
@@ -56,7 +56,7 @@ base::Status read_pieces(const base::File& file, const base::Append& use) {
   return {};
 }
 
-// True if the file can be read and has this digest. Hashing takes seconds for a large file.
+// Returns whether the file can be read and has this digest. This takes seconds for a large file.
 base::Result<bool> is_whole(const path& place, const std::string& digest,
                             const std::stop_token& stop) {
   ZKP_TRY(const base::File file, on_disk(base::File::open(place)));
@@ -168,7 +168,7 @@ base::Status ArtifactFiles::fetch_to(const path& file, const std::string& digest
   return fetched;
 }
 
-// Continues where an earlier transfer ended.
+// Downloads the file, and resumes where an earlier transfer ended.
 base::Status ArtifactFiles::fetch_rest(const path& file, const std::string& digest,
                                        const std::stop_token& stop) {
   const path part = file.string() + kPart;
@@ -189,8 +189,8 @@ base::Status ArtifactFiles::fetch_rest(const path& file, const std::string& dige
   return Error{ErrorCode::data_loss, fmt::format("the received file does not match {}", digest)};
 }
 
-// Removes the least recently used files, also unfinished ones of earlier processes. REQUIRES: the
-// caller holds mutex_.
+// Evicts the least recently used files, including partial downloads of earlier processes.
+// REQUIRES: the caller holds mutex_.
 void ArtifactFiles::trim() {
   struct File {
     path place;

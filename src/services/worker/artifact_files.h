@@ -18,9 +18,8 @@
 namespace zkp::services::worker {
 
 // A cache of circuit files on this worker's disk, named by their digests. When the folder exceeds
-// its limit, the least recently used files are removed. A mapping stays valid if its file is
-// removed, and keeps the disk space until it ends. The limit does not include that space.
-// Any thread.
+// its limit, the least recently used files are evicted. The mapping of an evicted file stays valid,
+// and occupies disk space that the limit does not include. Thread-safe.
 class ArtifactFiles {
  public:
   using Sink = worker::Sink;
@@ -29,25 +28,27 @@ class ArtifactFiles {
     std::filesystem::path folder;
     std::uint64_t max_bytes;
   };
-  // Makes the folder.
+  // Creates the folder if it is missing.
   static base::Result<std::unique_ptr<ArtifactFiles>> open(Options options, Fetch fetch);
 
-  // Maps the file, and fetches it first if it is missing. An interrupted transfer is continued.
-  // Errors: cancelled, not_found, data_loss (the content does not match the digest, or the disk
-  // cannot read it), and those for which a worker declines().
+  // Maps the file, and fetches it first if it is missing. An interrupted transfer is resumed. Fails
+  // with cancelled, with not_found, with data_loss if the content is unreadable or does not match
+  // the digest, or with an error for which declines() is true.
   base::Result<base::MappedFile> get(const std::string& digest, std::stop_token stop);
-  // After object storage has failed for a file, this returns that error: for twice the time that the
-  // failure took, and then while one caller tries again. So few slots wait for it, and not for long.
+  // Returns the error of a recent failure of object storage for this file. The error is cached for
+  // twice the time that the failure took, and then while one caller retries. This keeps slots from
+  // waiting long for a storage that is down.
   base::Status check_storage(const std::string& digest);
 
-  // For files that the worker has made of another. The name is a digest that get() has accepted,
-  // and a suffix. The content is not checked. Errors: not_found, cancelled, and those of the disk.
+  // These handle files that the worker has derived from a fetched file. The name is a digest that
+  // get() has accepted, plus a suffix. The content is not validated. They can fail with not_found,
+  // with cancelled, or with an error of the disk.
   base::Result<base::MappedFile> keep_own(const std::string& name, base::ByteView content,
                                           const std::stop_token& stop);
   [[nodiscard]] base::Result<base::MappedFile> find_own(const std::string& name) const;
   void remove_own(const std::string& name) const;
 
-  // Says that somebody uses a mapping of this file. REQUIRES: it is a name of the above.
+  // Marks a file as recently used. REQUIRES: one of the functions above has accepted the name.
   void mark_used(const std::string& name) const;
 
  private:
@@ -67,13 +68,13 @@ class ArtifactFiles {
   const Options options_;
   const Fetch fetch_;
   std::mutex mutex_;
-  std::condition_variable_any changed_;     // in_get_
-  std::set<std::filesystem::path> in_get_;  // trim() keeps them and their parts
+  std::condition_variable_any changed_;     // It signals changes of in_get_.
+  std::set<std::filesystem::path> in_get_;  // trim() keeps these files and their partial downloads.
   struct StorageFailure {
     base::Error error;
     std::chrono::steady_clock::time_point until;
   };
-  std::map<std::string, StorageFailure> failures_;  // by digest
+  std::map<std::string, StorageFailure> failures_;  // The key is the digest.
 };
 
 }  // namespace zkp::services::worker

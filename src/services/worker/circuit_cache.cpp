@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint64_t kMaxProgramBytes = 256 << 20;
 
-// A key in memory is a mapped file. It keeps its disk space, even if ArtifactFiles removes the file.
+// A key in memory is a mapped file, which keeps its disk space even if ArtifactFiles evicts it.
 std::uint64_t key_bytes(const CircuitCache::Options& options) {
   return std::min(options.max_key_memory_bytes, options.max_disk_bytes / 2);
 }

@@ -12,13 +12,13 @@
 
 namespace zkp::services::worker {
 
-// The circuits' files on this worker: fetched once, kept on disk, and loaded once for all slots.
-// Any thread.
+// Provides the keys and witness programs of circuits. Each file is fetched once, cached on disk,
+// and loaded into memory once for all slots. Thread-safe.
 class CircuitCache {
  public:
   struct Options {
     std::filesystem::path folder;
-    // Keys in memory need disk space too, and get at most half of it.
+    // Keys in memory are mapped files, so they also get at most half of max_disk_bytes.
     std::uint64_t max_disk_bytes, max_key_memory_bytes;
     KeyPreparer::Options preparing = {};
   };
@@ -27,18 +27,19 @@ class CircuitCache {
                                                           const prover::Prover& prover,
                                                           ArtifactFiles::Fetch fetch);
 
-  // A key uses the cache of `constraints`. Errors: those of ArtifactFiles::get and Prover::load.
+  // Returns the loaded file. A prepared key uses the cache that was made for `constraints`. Fails
+  // as ArtifactFiles::get() and Prover::load() do.
   base::Result<prover::LoadedFileRef> get(prover::FileKind kind, const std::string& digest,
                                           std::stop_token stop,
                                           const KeyPreparer::Constraints& constraints = {});
 
-  // Knows the keys in memory. Their caches count towards both limits.
+  // Returns the preparer of the keys in memory. Their caches count towards both limits.
   KeyPreparer& preparer() { return preparer_; }
 
-  // The digests of the keys in memory.
+  // Returns the digests of the keys in memory.
   [[nodiscard]] std::vector<std::string> loaded_keys() const;
 
-  // How many keys and programs have been loaded so far.
+  // These return how many keys and programs have been loaded so far.
   [[nodiscard]] std::size_t key_loads() const { return keys_.loads(); }
   [[nodiscard]] std::size_t program_loads() const { return programs_.loads(); }
 
@@ -52,7 +53,7 @@ class CircuitCache {
   const prover::Prover& prover_;
   std::unique_ptr<ArtifactFiles> files_;
   FileCache keys_, programs_;
-  KeyPreparer preparer_;  // last: its thread uses everything above
+  KeyPreparer preparer_;  // It comes last, because its thread uses all other members.
 };
 
 }  // namespace zkp::services::worker

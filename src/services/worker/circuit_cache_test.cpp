@@ -82,7 +82,7 @@ TEST_F(CircuitCacheTest, ResumesABrokenTransfer) {
   EXPECT_GT(fetches, 2);
 }
 
-// As if the process had been killed in the middle.
+// The partial file is what a process leaves if it is killed during a transfer.
 TEST_F(CircuitCacheTest, GoesOnWithWhatAnEarlierProcessHasFetched) {
   const std::string part = folder.path() / (digests[0].substr(7) + ".part");
   base::Bytes beginning = artifacts->read(digests[0], 0, 700).value();

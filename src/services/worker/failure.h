@@ -7,11 +7,11 @@
 
 namespace zkp::services::worker {
 
-// Why the task's attempt failed, from the prover's error and the stage in which it occurred.
+// Classifies the failure of an attempt by the prover's error and the stage in which it occurred.
 // REQUIRES: the error is not `cancelled`.
 network::task::Failure failure_of(const base::Error& error, prover::Stage stage);
 
-// Calls `work`, which returns a Result. A lack of memory becomes an error.
+// Calls `work`, which returns a Result, and converts std::bad_alloc to resource_exhausted.
 template <class Work>
 auto catch_bad_alloc(const Work& work) -> decltype(work()) {
   try {

@@ -12,27 +12,27 @@ namespace zkp::network::rpc {
 class CoordinatorLink;
 }
 
-// How long a worker tries to get a file or a part, and who is to blame if it cannot.
+// The worker's policy for retrying downloads, and for deciding who is to blame if they fail.
 namespace zkp::services::worker {
 
-// As CoordinatorLink::fetch().
+// `Fetch` has the contract of CoordinatorLink::fetch().
 using Sink = std::function<base::Status(base::ByteView piece)>;
 using Fetch = std::function<base::Status(const std::string& name, std::uint64_t offset,
                                          const Sink& sink, std::stop_token stop)>;
 
-// Continues an interrupted transfer. It waits for a leader and its database until `stop`. It gives
-// up on object storage after three failures in a row, or 15 seconds, that bring no byte.
+// Fetches a file, and resumes interrupted transfers. Waits for a leader and its database until
+// `stop`. Gives up on object storage after three failures in a row, or 15 seconds, without a byte.
 base::Status fetch_patiently(const Fetch& fetch, const std::string& name, std::uint64_t offset,
                              const Sink& sink, const std::stop_token& stop);
-// The same into memory.
+// Works like fetch_patiently(), and returns the content in memory.
 base::Result<base::Bytes> fetch_whole(network::rpc::CoordinatorLink& link, const std::string& name,
                                       const std::stop_token& stop);
 
-// Whether an attempt with this error is declined, so that it counts against neither the task nor the
-// worker: object storage has failed, or this worker's disk.
+// Returns whether the error comes from object storage or from this worker's disk. The attempt is
+// then "declined", and counts against neither the task nor the worker.
 bool declines(const base::Error& error);
-// Such an error. It is `internal`: `unavailable` would be retried, and `resource_exhausted` would mean
-// that memory is short.
+// Wraps an error of this worker's disk. The code is `internal`, because `unavailable` would be
+// retried, and `resource_exhausted` would mean that memory is short.
 base::Error disk_error(const base::Error& cause);
 
 }  // namespace zkp::services::worker

@@ -14,29 +14,29 @@
 
 namespace zkp::services::worker {
 
-// A cache in memory of files that the prover has loaded, each with an id. A file is loaded once,
-// however many slots ask for it. The cache is bounded: it drops the least recently used files, but
-// never the last one that was asked for. A file lives on while somebody holds it. Any thread.
+// An in-memory cache of the files that the prover has loaded. A file is loaded once, however many
+// slots ask for it. The cache evicts the least recently used files, but never the most recent one.
+// An evicted file stays alive while a caller holds it. Thread-safe.
 class FileCache {
  public:
   using Load = std::function<base::Result<prover::LoadedFileRef>(const std::string& id,
                                                                  std::stop_token stop)>;
 
-  // Is told of each file that the cache drops. Must not call the cache.
+  // This callback runs for each evicted file. It must not call the cache.
   using OnDrop = std::function<void(const std::string& id)>;
 
   FileCache(std::uint64_t max_bytes, Load load, OnDrop on_drop = {})
       : max_bytes_(max_bytes), load_(std::move(load)), on_drop_(std::move(on_drop)) {}
 
-  // Blocks while the file is being loaded. Errors: cancelled, and those of Load.
+  // Blocks while the file is being loaded. Fails with cancelled, or with the error of `load`.
   base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop);
 
-  // Call this when a file has grown.
+  // Evicts files beyond the limit. Call this when a file has grown.
   void trim();
 
-  // How many files have been loaded so far.
+  // Returns how many files have been loaded so far.
   [[nodiscard]] std::size_t loads() const;
-  // Of the files in the cache.
+  // Returns the ids of the files in the cache.
   [[nodiscard]] std::vector<std::string> ids() const;
 
  private:
@@ -52,7 +52,7 @@ class FileCache {
   const OnDrop on_drop_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
-  std::list<Entry> entries_;  // the most recently used one first
+  std::list<Entry> entries_;  // The most recently used entry comes first.
   std::set<std::string> loading_;
   std::size_t loads_ = 0;
 };

@@ -11,7 +11,7 @@
 namespace zkp::services::worker {
 
 base::Status FirstKeys::check(const statement::Shape& circuit, const std::string& key_digest) {
-  std::string name = circuit.id();  // such as merkle_tree/3,2
+  std::string name = circuit.id();  // An example is merkle_tree/3,2.
   std::ranges::replace(name, '/', ':');
   const std::filesystem::path file = folder_ / name;
   const std::lock_guard lock(mutex_);

@@ -9,18 +9,18 @@
 
 namespace zkp::services::worker {
 
-// Remembers the first key of each built-in circuit. Such a circuit keeps its key for ever, and the
-// worker uses no other. Otherwise a coordinator could find out private inputs: with a key that it
-// made for this purpose, whether there is a proof tells one bit of them. Any thread.
+// Pins the first key that this worker sees for each built-in circuit. Such a circuit never changes
+// its key, so the worker refuses any other. Otherwise a coordinator could learn private inputs:
+// with a crafted key, whether a proof succeeds reveals one bit of them. Thread-safe.
 class FirstKeys {
  public:
   explicit FirstKeys(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
-  // conflict if the circuit had another key before. Other errors are those of base/os/file.h.
+  // Fails with conflict if the circuit had another key before, or with an error of base/os/file.h.
   base::Status check(const statement::Shape& circuit, const std::string& key_digest);
 
  private:
-  const std::filesystem::path folder_;  // a file for each circuit
+  const std::filesystem::path folder_;  // It has one file for each circuit.
   std::mutex mutex_;
 };
 

@@ -13,8 +13,8 @@ namespace zkp::services::worker {
 struct KeyPreparer::Key {
   const std::string id, digest;
   const prover::LoadedFileRef file;
-  Basis best;            // that has not failed
-  unsigned proofs_left;  // until it is prepared
+  Basis best;            // This is the best basis that has not failed.
+  unsigned proofs_left;  // The key is prepared after this many further proofs.
   Basis in_use = Basis::none;
   bool is_preparing = false, was_refuted = false;
 };
@@ -94,7 +94,8 @@ void KeyPreparer::count_proof(const std::string& digest, const Constraints& cons
   });
 }
 
-// The constraints are the likely cause. REQUIRES: the caller holds mutex_.
+// Discards a cache that gave an invalid proof. The constraints are the likely cause, so the next
+// cache is made without them. REQUIRES: the caller holds mutex_.
 void KeyPreparer::discard_refuted(Key& key) {
   base::log_warning(
       "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
@@ -163,7 +164,7 @@ base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints
   return store_and_use(key, basis, std::move(cache), stop);
 }
 
-// Uses the file, because the kernel can free its pages.
+// Prefers the mapped file to the copy in memory, because the kernel can free the pages of a file.
 base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                                         const std::stop_token& stop) {
   auto stored = ports_.files.keep_own(name_of(key, basis), cache.bytes, stop);

@@ -15,46 +15,49 @@
 
 namespace zkp::services::worker {
 
-// Prepares the keys that are used often (docs/PREPARED_KEYS.md): one at a time, on one thread with
-// the lowest priority. Their caches are kept on disk beside them. Any thread.
+// Prepares frequently used proving keys: it precomputes a cache that makes their proofs faster
+// (docs/PREPARED_KEYS.md). It prepares one key at a time, on a thread with the lowest priority, and
+// stores the caches on disk beside the keys. Thread-safe.
 class KeyPreparer {
  public:
   struct Options {
-    unsigned after_proofs = 0;  // 0: no cache is made or used
-    // So many computations at once leave no core free, and then it pauses. A low priority is not
-    // enough, because all threads of a container share its quota.
+    unsigned after_proofs = 0;  // A key is prepared after this many proofs. 0 disables caches.
+    // The preparation pauses while this many computations run, because they leave no core free. A
+    // low priority is not enough, because all threads of a container have one CPU quota.
     unsigned pausing_computations = 1;
-    std::uint64_t memory_bytes = 0;  // for all computations and a preparation
+    std::uint64_t memory_bytes = 0;  // It limits all computations and the preparation together.
   };
   struct Ports {
     const prover::Prover& prover;
     ArtifactFiles& files;
     std::function<void()> on_key_grown;
   };
-  // A key may have `max_key_bytes` together with its cache, or with its preparation.
-  // REQUIRES: what the ports refer to outlives this.
+  // A key may use `max_key_bytes` together with its cache, or with its preparation.
+  // REQUIRES: the objects in `ports` outlive this object.
   KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Ports ports)
       : options_(options), max_key_bytes_(max_key_bytes), ports_(std::move(ports)) {}
 
-  // Where the constraints of a task's circuit are. Both can be missing.
+  // The source of the constraints of a task's circuit. Both members can be empty.
   struct Constraints {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
   };
-  // A key is loaded once for each of its ids, so tasks use only a cache of their own constraints.
-  // Nothing shows that all constraints belong to a key, and a cache of forged ones fails for some
-  // witnesses: that would tell one project about the inputs of another. REQUIRES: `digest` is one.
+  // Returns the id under which a key is loaded for these constraints. Each id has its own cache, so
+  // a task only uses a cache that was made from its own constraints. Nothing proves that
+  // constraints belong to a key, and a cache from forged constraints fails for some witnesses,
+  // which would tell one project about the inputs of another. REQUIRES: `digest` is a valid SHA-256
+  // digest.
   [[nodiscard]] std::string id_of(const std::string& digest, const Constraints& constraints) const;
   static std::string digest_of(const std::string& id) { return id.substr(0, id.find('.')); }
 
-  // A key was loaded. If the disk has its cache, the key uses it when this returns.
+  // Registers a key that has been loaded. If its cache is on disk, the key uses it from now on.
   void add(const std::string& id, prover::LoadedFileRef file);
-  // The key leaves the memory. Stops its preparation.
+  // Unregisters a key that is evicted from memory, and stops its preparation.
   void drop(const std::string& id);
   // Call this after each proof. It does not wait for a preparation.
   void count_proof(const std::string& digest, const Constraints& constraints);
 
-  // Exists during a proof or a set-up. A preparation is stopped if this needs its memory.
+  // Marks a running proof or setup for its lifetime. It stops a preparation whose memory it needs.
   class Computation {
    public:
     Computation(KeyPreparer& preparer, std::uint64_t memory_bytes);
@@ -68,13 +71,14 @@ class KeyPreparer {
   };
 
   struct Counts {
-    std::size_t prepared = 0, preparing = 0;  // keys in memory; the latter also wait or pause
-    std::size_t discarded = 0;                // caches so far: damaged, foreign or refuted
+    // These count keys in memory. `preparing` includes keys that are queued or paused.
+    std::size_t prepared = 0, preparing = 0;
+    std::size_t discarded = 0;  // This many caches were damaged, foreign, or gave an invalid proof.
   };
   [[nodiscard]] Counts counts() const;
 
  private:
-  // What a cache is made from. Later ones are better.
+  // What a cache is made from. Later values give better caches.
   enum class Basis : std::uint8_t { none, key, constraints };
   struct Key;
   struct Running {
@@ -90,7 +94,7 @@ class KeyPreparer {
   base::Status prepare(const Key& key, const Constraints& constraints, const Running& running);
   base::Status store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                              const std::stop_token& stop);
-  // False if it was stopped.
+  // Waits until a core is free. Returns false if `stop` is requested.
   bool wait_for_idle_time(const std::stop_token& stop);
   void stop_if_memory_is_short();
 
@@ -100,12 +104,12 @@ class KeyPreparer {
 
   mutable std::mutex mutex_;
   std::condition_variable_any idle_;
-  std::map<std::string, std::shared_ptr<Key>> keys_;  // by id
+  std::map<std::string, std::shared_ptr<Key>> keys_;  // The map's key is the result of id_of().
   unsigned computations_ = 0;
   std::uint64_t computing_bytes_ = 0;
   std::optional<Running> running_;
   std::size_t discarded_ = 0;
-  base::BackgroundThread background_;  // last: uses everything above
+  base::BackgroundThread background_;  // It comes last, because it uses all other members.
 };
 
 }  // namespace zkp::services::worker

@@ -29,7 +29,7 @@ bool happens(const Condition& condition) {
   return condition();
 }
 
-// A key is a text. Its cache is that text, and the constraints that it was made from.
+// A fake prover whose keys are strings. A key's cache is that string, followed by its constraints.
 class TextProver final : public prover::Prover {
  public:
   struct Key final : prover::LoadedFile {
@@ -85,7 +85,7 @@ class TextProver final : public prover::Prover {
     return {};
   }
 
-  std::atomic<bool> goes_on = false;  // make_cache() does not end
+  std::atomic<bool> goes_on = false;  // While it is true, make_cache() does not return.
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
 };
@@ -201,7 +201,7 @@ TEST_F(KeyPreparerTest, CanBeTurnedOff) {
   EXPECT_EQ(prover.begun, 1U);
 }
 
-// As in an upgrade: older coordinators do not name the .r1cs.
+// This happens during an upgrade, because older coordinators do not name the .r1cs.
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
   prove("a", kProofs);
   finish();

@@ -2,8 +2,8 @@
 #include "network/rpc/statement_message.h"
 #include "services/worker/messages.h"
 
-// The first byte says what the rest is: an instruction of a coordinator, or a result that was kept on
-// disk. A result that is accepted can be written and read again.
+// The first byte says whether the rest is a coordinator's instruction or a result from the disk.
+// Checks that a result that is accepted can be written and read again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   if (size == 0) return 0;

@@ -8,17 +8,17 @@
 
 namespace zkp::services::worker {
 
-// The results that the leader has not acknowledged, one file each, so that finished work survives
-// the worker's process. One thread at a time.
+// Stores the results that the leader has not acknowledged, one per file, so that finished work
+// survives a restart of the worker. This class is not thread-safe.
 class Outbox {
  public:
-  // Makes the folder.
+  // Creates the folder if it is missing.
   static base::Result<Outbox> open(const std::filesystem::path& folder);
 
-  // What earlier processes left. A file that cannot be read stays, with a warning.
+  // Returns the results that earlier processes left. An unreadable file is kept, with a warning.
   [[nodiscard]] std::map<AttemptRef, AttemptResult> read() const;
 
-  // The result is on disk when it returns without an error.
+  // After this call has succeeded, the result is durable.
   [[nodiscard]] base::Status write(const AttemptRef& ref, const AttemptResult& result) const;
   void remove(const AttemptRef& ref) const;
 

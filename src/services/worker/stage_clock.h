@@ -7,20 +7,20 @@
 
 namespace zkp::services::worker {
 
-// Measures the stages of one proof. Single-threaded.
+// Measures the duration of each stage of one proof. This class is not thread-safe.
 class StageClock {
  public:
-  // REQUIRES: `durations` outlives this.
+  // REQUIRES: `durations` outlives this object.
   explicit StageClock(status::Durations& durations) : durations_(durations) {}
 
-  // The proof is in this stage. Observes how long the previous one took.
+  // Notes that the proof is in this stage. If the stage is new, records the previous one's time.
   void enter(prover::Stage stage) {
     if (stage == stage_) return;
     end();
     stage_ = stage;
     began_ = Clock::now();
   }
-  // The proof is finished. A stage that fails is not observed.
+  // Records the time of the current stage. It is not called for a stage that fails.
   void end() {
     if (stage_ == prover::Stage::queued) return;
     durations_.observe(Clock::now() - began_, {{"stage", name_of(stage_)}});

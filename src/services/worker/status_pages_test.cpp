@@ -11,7 +11,7 @@ namespace {
 
 using network::http::TestClient;
 
-// A worker whose state is set by the test.
+// A fake worker whose state the test sets.
 class StatedWorker final : public Worker {
  public:
   bool drain(std::chrono::milliseconds /*grace*/) override { return true; }

@@ -19,6 +19,8 @@
 
 namespace zkp::services::worker {
 
+// Test support for the worker: a prover, encrypted assignments, and a fake leader.
+
 inline const prover::Prover& test_prover() {
   static base::SystemRandom random;
   static const prover::CircomProver prover(
@@ -31,7 +33,7 @@ inline const InputKeys& test_inputs() {
   return keys;
 }
 
-// A task for a circuit that comes with the network. `inputs` are encrypted for test_inputs().
+// Returns the assignment of a task for a built-in circuit, encrypted for test_inputs().
 inline v1::Instruction assignment(const v1::AttemptRef& ref, const std::string& circuit,
                                   const std::string& zkey_digest, const std::string& inputs) {
   static base::SystemRandom random;
@@ -63,7 +65,7 @@ class NoAdministration final : public network::rpc::AdministrationHandler {
   void release_worker(const std::string& /*id*/, Done done) override { done({}); }
 };
 
-// A leader of one worker. Welcomes the worker, and records its events.
+// A fake leader for one worker. It welcomes the worker, and records its events.
 class TestLeader final : public network::rpc::SessionHandler {
  public:
   void on_event(const std::shared_ptr<network::rpc::Session>& session,
@@ -108,7 +110,7 @@ class TestLeader final : public network::rpc::SessionHandler {
     const std::lock_guard lock(mutex_);
     session_->close();
   }
-  // Ends the connection, and welcomes nobody afterwards.
+  // Closes the connection, and welcomes no worker afterwards.
   void resign() {
     const std::lock_guard lock(mutex_);
     resigned_ = true;

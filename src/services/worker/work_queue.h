@@ -9,7 +9,7 @@
 
 namespace zkp::services::worker {
 
-// Hands work to the threads that do it, in order. Any thread.
+// A blocking first-in, first-out queue that hands work to threads. Thread-safe.
 template <class Work>
 class WorkQueue {
  public:

@@ -31,7 +31,7 @@ using network::rpc::CoordinatorLink;
 using statement::CircuitId;
 namespace machine = network::worker;
 
-// A gateway of release 3 accepts a witness of any size. Up to this size, it does no harm.
+// A gateway of release 3 accepts a witness of any size, so the worker checks sizes above this one.
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishAgain{200}, kPublishToStorageAgain{3000};
 
@@ -93,7 +93,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                                  return link_->fetch(digest, offset, sink, std::move(stop));
                                }));
     {
-      const std::lock_guard lock(mutex_);  // the link's thread waits in hello() until link_ is set
+      // The link's thread waits in hello() until link_ is set.
+      const std::lock_guard lock(mutex_);
       link_ = CoordinatorLink::start(options_.coordinators, *this);
     }
     for (unsigned i = 0; i < options_.slots; ++i) {
@@ -115,8 +116,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       setup_.stop.request_stop();
     }
     threads_.clear();
-    circuits_.reset();  // a preparation may use link_
-    disk_thread_ = {};  // ends when all results are written
+    circuits_.reset();  // A preparation may use link_.
+    disk_thread_ = {};  // This waits until all results are written.
   }
 
   bool drain(std::chrono::milliseconds grace) override {
@@ -152,7 +153,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   }
 
  private:
-  // --- the state machine. REQUIRES, for all of these: mutex_ is held. None of them blocks ------
+  // --- The state machine. These functions never block. REQUIRES: mutex_ is held -----------------
 
   void feed(machine::Event event) {
     const bool is_awaited = !std::holds_alternative<machine::Progress>(event);
@@ -175,7 +176,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   }
   void carry_out(const machine::StopSetup& /*effect*/) { setup_.stop.request_stop(); }
 
-  // --- the link's thread -----------------------------------------------------------------------
+  // --- The thread of the connection to the leader -----------------------------------------------
 
   v1::Hello hello() override {
     std::vector<std::string> loaded_keys = circuits_->loaded_keys();
@@ -228,7 +229,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
   }
 
-  // --- a thread for each slot ------------------------------------------------------------------
+  // --- One thread for each slot -----------------------------------------------------------------
 
   void run_slot(const std::stop_token& stop) {
     while (const auto next = slots_.pop(stop)) {
@@ -236,7 +237,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       base::log_info(log_fields(job.ref), "Executing task");
       AttemptResult result = run_attempt(job);
       if (const auto* failure = std::get_if<network::task::Failure>(&result)) {
-        if (stop.stop_requested()) return;  // the attempt was given up
+        // The worker is shutting down, and abandons the attempt.
+        if (stop.stop_requested()) return;
         if (!job.stop.stop_requested()) {
           base::log_warning(log_fields(job.ref), "The attempt failed: {}", failure->message);
         }
@@ -253,8 +255,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const v1::Assign& assign = job.assignment.assign();
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Constraints constraints{.r1cs_digest = assign.r1cs_digest()};
-    std::atomic<bool> declines = false;  // the error is due to this worker
-    bool is_upload_wrong = false;        // so no other worker would do better
+    std::atomic<bool> declines = false;  // The error is this worker's fault.
+    bool is_upload_wrong = false;        // No other worker would do better with this upload.
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
       auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
@@ -312,7 +314,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     return *proof;
   }
 
-  // An error with the subject `wtns` means that the task's upload is of no use.
+  // An error with the subject `wtns` means that the task's upload is unusable.
   base::Result<base::SecretBytes> decrypt_inputs(const Job& job, const CircuitId& circuit) {
     const v1::Assign& assign = job.assignment.assign();
     const InputOwner owner{
@@ -334,15 +336,16 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     });
   }
 
-  // Empty if this worker signs no receipts.
+  // Returns the signed receipt, or an empty string if this worker signs no receipts.
   std::string sign(Receipt receipt) {
     if (receipts_ == nullptr) return "";
     receipt.finished_at = base::SystemClock().now();
     return receipts_->sign(receipt);
   }
 
-  // Opens what the client has encrypted inside of the inputs, and encrypts the answer for the client. The
-  // receipt is inside, too: whoever reads it could test guesses of the witness.
+  // Decrypts the secret share that the client has encrypted inside the inputs, and encrypts the
+  // answer for the client. The receipt is encrypted too, because it would let a reader test guesses
+  // of the witness.
   base::Result<statement::Proof> answer_share(
       const std::function<base::Result<base::SecretBytes>()>& open_inputs, Receipt receipt,
       const prover::GetFile& get_file, const prover::ProveOptions& options) {
@@ -367,7 +370,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                             .public_signals_json = "[]"};
   }
 
-  // --- the disk's thread -----------------------------------------------------------------------
+  // --- The thread that writes results to disk ---------------------------------------------------
 
   void run_disk(const std::stop_token& stop) {
     while (const auto next = disk_.pop(stop)) {
@@ -385,7 +388,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
   }
 
-  // --- the set-ups' thread: one at a time, beside the slots ------------------------------------
+  // --- The thread that makes keys, one at a time, besides the slots -----------------------------
 
   void run_setups(const std::stop_token& stop) {
     while (const auto next = setups_.pop(stop)) {
@@ -418,7 +421,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     });
   }
 
-  // Tries again while the leader, its database or its object storage is unreachable.
+  // Uploads a file. Retries while the leader, its database or its object storage is unreachable.
   base::Result<std::string> publish(base::ByteView file, const std::stop_token& stop) {
     while (true) {
       auto digest = link_->publish(file, stop);
@@ -430,9 +433,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
   }
 
-  // --- the heartbeats' thread ------------------------------------------------------------------
+  // --- The thread for heartbeats ----------------------------------------------------------------
 
-  // A thread of its own keeps heartbeats in time while proofs use all cores.
+  // A separate thread keeps heartbeats on time while proofs use all cores.
   void run_timer(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     while (!stop.stop_requested()) {
@@ -446,21 +449,21 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   const prover::Prover& prover_;
   const InputKeys& inputs_;
   base::Random& random_;
-  ReceiptSigner* const receipts_;  // null: signs none
+  ReceiptSigner* const receipts_;  // If it is null, no receipts are signed.
   const std::string process_id_;
-  const Outbox outbox_;  // for the disk's thread
+  const Outbox outbox_;  // Only the disk's thread writes to it.
   FirstKeys first_keys_;
   status::Durations stages_ = status::stage_durations();
   std::unique_ptr<CircuitCache> circuits_;
-  std::atomic<bool> ending_ = false;  // The worker itself ends the link.
+  std::atomic<bool> ending_ = false;  // The worker itself is closing the link.
   std::unique_ptr<CoordinatorLink> link_;
 
-  // Guards machine_, jobs_ and setup_. Nobody holds it during I/O.
+  // This mutex guards machine_, jobs_ and setup_. It is never held during I/O.
   mutable std::mutex mutex_;
-  std::condition_variable_any changed_;  // machine_
+  std::condition_variable_any changed_;  // It signals changes of machine_.
   machine::StateMachine machine_;
-  std::map<AttemptRef, std::shared_ptr<Job>> jobs_;  // of the attempts that have not ended
-  Setup setup_;                                      // the one that was started last
+  std::map<AttemptRef, std::shared_ptr<Job>> jobs_;  // These attempts have not ended.
+  Setup setup_;                                      // This setup was started last.
 
   WorkQueue<std::shared_ptr<Job>> slots_;
   WorkQueue<Setup> setups_;

@@ -23,43 +23,44 @@ namespace zkp::services::worker {
 struct WorkerOptions {
   network::task::WorkerId id;
   std::string version;
-  unsigned slots = 1;              // attempts at a time
-  unsigned threads = 1;            // for each proof. The slots share the machine's cores
-  unsigned cores = 1;              // of the machine
-  std::filesystem::path data_dir;  // for circuit files, and results until they are acknowledged
-  std::uint64_t memory_bytes = 0;  // the leader gives larger proofs to other workers
-  // Limits of the caches: keys in memory, and circuit files on disk.
+  unsigned slots = 1;              // This many attempts run at a time.
+  unsigned threads = 1;            // Each proof uses this many threads.
+  unsigned cores = 1;              // The machine has this many cores for all slots.
+  std::filesystem::path data_dir;  // It holds circuit files and unacknowledged results.
+  std::uint64_t memory_bytes = 0;  // The leader gives larger proofs to other workers.
+  // The limits of the caches for keys in memory and for circuit files on disk.
   std::uint64_t key_memory_bytes = 0, key_disk_bytes = 0;
-  unsigned prepare_after_proofs = 0;  // with one key; 0: no key is prepared
+  unsigned prepare_after_proofs = 0;  // A key is prepared after this many proofs, or never if 0.
   network::rpc::CoordinatorLink::Options coordinators;
-  // Called when the leader asks this worker to finish its attempts and to leave, from any thread
-  // and possibly more than once. Must not block. May be empty.
+  // This optional callback runs when the leader asks the worker to finish its attempts and exit. It
+  // can run on any thread and more than once, and must not block.
   std::function<void()> on_drain;
 };
 
-// REQUIRES: all of them outlive the worker.
+// REQUIRES: all of these objects outlive the worker.
 struct WorkerPorts {
   const prover::Prover& prover;
-  const InputKeys& inputs;  // decrypt the inputs of tasks
+  const InputKeys& inputs;  // These keys decrypt the inputs of tasks.
   base::Random& random;
-  ReceiptSigner* receipts = nullptr;  // null: the worker signs no receipts
+  ReceiptSigner* receipts = nullptr;  // If it is null, the worker signs no receipts.
 };
 
-// What a worker does at the moment.
+// A snapshot of a worker's activity, for its status pages.
 struct WorkerState {
   network::task::WorkerId id;
   std::string version, kernels;
-  bool welcomed = false;   // by the leader that this worker is connected to
-  std::uint64_t term = 0;  // of the last leader that welcomed this worker
+  bool welcomed = false;   // A leader has accepted the current connection.
+  std::uint64_t term = 0;  // This is the term of the last leader that welcomed the worker.
   bool draining = false;
   std::size_t slots = 0, slots_used = 0;
-  std::size_t unacknowledged = 0;  // results
+  std::size_t unacknowledged = 0;  // This many results wait for the leader's acknowledgement.
   std::size_t keys_in_memory = 0;
-  std::size_t prepared_keys = 0, keys_being_prepared = 0;  // of those
-  std::size_t discarded_caches = 0;                        // since it started
-  std::size_t key_loads = 0, program_loads = 0;            // since it started
-  std::size_t succeeded = 0, failed = 0, cancelled = 0;    // attempts, since it started
-  status::Metrics::Families measured;                      // how long the stages of proofs took
+  std::size_t prepared_keys = 0, keys_being_prepared = 0;  // Both count keys in memory.
+  // The remaining members count from the start of the process.
+  std::size_t discarded_caches = 0;
+  std::size_t key_loads = 0, program_loads = 0;
+  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // These count attempts.
+  status::Metrics::Families measured;  // It has the durations of the stages of proofs.
 };
 
 class Worker {
@@ -74,7 +75,7 @@ class Worker {
   // false if that takes longer than `grace`.
   virtual bool drain(std::chrono::milliseconds grace) = 0;
 
-  // Any thread.
+  // This call is thread-safe.
   [[nodiscard]] virtual WorkerState state() const = 0;
 };
 

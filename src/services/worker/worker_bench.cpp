@@ -9,7 +9,7 @@
 #include "services/worker/worker.h"
 #include "testing/memory_store/memory_artifacts.h"
 
-// A whole worker over gRPC's in-process channel.
+// Measures how fast a worker frees a slot after a Cancel, over gRPC's in-process channel.
 namespace zkp::services::worker {
 namespace {
 
@@ -57,7 +57,7 @@ class Bench {
     *instruction.mutable_cancel()->mutable_ref() = ref_of(attempt);
     leader_.send(std::move(instruction));
   }
-  // Returns false if the attempt does not start within 30 s.
+  // Returns false if the attempt does not start within base::kTestTimeout.
   bool wait_until_started(std::uint64_t attempt) {
     return leader_
         .find([attempt](const auto& event) {
@@ -97,11 +97,12 @@ class Bench {
   std::unique_ptr<Worker> worker_;
 };
 
-// The time from a Cancel until the slot has started its next attempt. Each iteration waits 23 ms
-// longer than the one before until it cancels. Argument 0: leaves of the tree. Counters, in seconds:
-//   loading   the first iteration, which cancels while the key is loaded
-//   worst     the slowest of the others
-//   worst_at  when that one was cancelled, from the start of its attempt
+// Measures the time from a Cancel until the slot has started its next attempt. Each iteration
+// cancels 23 ms later than the one before. The argument is the number of leaves of the tree. The
+// counters are in seconds:
+//   loading   the first iteration, which cancels while the key is being loaded
+//   worst     the slowest of the other iterations
+//   worst_at  the time from the start of that attempt until it was cancelled
 void bench_cancel_frees_the_slot(benchmark::State& state) {
   Bench bench(static_cast<int>(state.range(0)));
   if (!bench.has_key()) {
@@ -118,7 +119,7 @@ void bench_cancel_frees_the_slot(benchmark::State& state) {
       return;
     }
     bench.assign(attempt + 1);
-    std::this_thread::sleep_for(delay);  // the moment to cancel at
+    std::this_thread::sleep_for(delay);  // This chooses the moment of the Cancel.
     const Clock::time_point asked = Clock::now();
     bench.cancel(attempt);
     bench.wait_until_started(++attempt);

@@ -27,11 +27,13 @@
 namespace zkp::services::worker {
 namespace {
 
+// Tests a complete worker against a fake leader, over gRPC's in-process channel.
+
 using namespace std::chrono_literals;
 
 constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
 
-// Artifacts whose first uploads fail, as if the database were unreachable.
+// An artifact store whose first uploads fail, as if the database were unreachable.
 class UnreachableArtifacts final : public network::store::ArtifactStore {
  public:
   UnreachableArtifacts(network::store::ArtifactStore& files, int failures)
@@ -108,7 +110,7 @@ class StuckDisk {
   static inline std::atomic<bool> is_stuck_ = false, is_used_ = false;
 };
 
-// Fails the test if an expected event does not come.
+// Wraps TestLeader, and fails the test if an expected event does not come.
 class Leader {
  public:
   TestLeader& sessions() { return sessions_; }
@@ -201,7 +203,7 @@ class WorkerTest : public testing::Test {
     ref.set_attempt(attempt);
     leader.send(assignment(ref, circuit, zkey, inputs));
   }
-  // Starts attempt 1, which takes some time: a tree of 64 leaves.
+  // Starts attempt 1, which takes some time because it proves a tree of 64 leaves.
   void start_long_attempt() {
     const v1::SetupSucceeded key = make_key("merkle_tree/64,0");
     std::string leaves = "\"1\"";
@@ -223,7 +225,7 @@ class WorkerTest : public testing::Test {
     leader.send(std::move(ack));
   }
 
-  // The files of a worker with a key for receipts.
+  // Creates the files of a worker with a key for receipts, and returns their folder.
   std::filesystem::path make_certificates() {
     using namespace network::certificates;
     const Cluster cluster(folder.path() / "certificates");
@@ -378,7 +380,7 @@ TEST_F(WorkerTest, TheReceiptOfAnAnswerIsForTheClientOnly) {
     EXPECT_EQ(receipt.result, nlohmann::json({{"share", base::digest_name(base::sha256(share))},
                                               {"answer", base::to_base64(answer)}}));
   }
-  EXPECT_EQ(lengths.size(), 1U);  // or operators and the network would learn something
+  EXPECT_EQ(lengths.size(), 1U);  // Different lengths would reveal something about the answers.
 }
 
 TEST_F(WorkerTest, WorksWithoutAKeyForReceipts) {
@@ -478,7 +480,7 @@ TEST_F(WorkerTest, HeartbeatsComeWhileAResultIsWrittenToASlowDisk) {
   const v1::SetupSucceeded key = make_key("test/1");
   const std::string inputs = R"({"public_inputs":["3"],"private_inputs":[]})";
   assign(1, "test/1", key.zkey_digest(), inputs);
-  leader.wait_for(is_succeeded);  // so the key is loaded
+  leader.wait_for(is_succeeded);  // The key is now loaded.
   acknowledge(1);
 
   const std::size_t from = leader.event_count();
@@ -493,7 +495,7 @@ TEST_F(WorkerTest, HeartbeatsComeWhileAResultIsWrittenToASlowDisk) {
     seen = leader.event_count();
   }
   EXPECT_EQ(worker->state().unacknowledged, 1U);
-  EXPECT_FALSE(leader.has(is_succeeded, from));  // it is not on disk
+  EXPECT_FALSE(leader.has(is_succeeded, from));  // The result is not on disk yet.
   disk.release();
   EXPECT_EQ(leader.wait_for(is_succeeded, from).succeeded().ref().attempt(), 2U);
 }
@@ -503,7 +505,7 @@ TEST_F(WorkerTest, SendsNoResultOfACancelledAttempt) {
   const std::size_t from = leader.event_count();
   cancel(1);
   leader.wait_for(is_idle, from);
-  acknowledge(1);  // in case the cancel came too late
+  acknowledge(1);  // The Cancel may have come too late.
   EXPECT_TRUE(worker->drain(base::kTestTimeout));
   EXPECT_EQ(worker->state().cancelled + worker->state().succeeded, 1U);
 }
@@ -544,11 +546,11 @@ TEST_F(WorkerTest, AnAttemptThatIsUnderWayTakesASlotAndEndsWithTheWorker) {
   const WorkerState state = worker->state();
   EXPECT_EQ(state.slots_used + state.succeeded, 1U);
 
-  // The leader gives the attempt to another worker. A failure would cost the task one of its tries.
+  // The leader will reassign the attempt. A reported failure would count against the task.
   worker.reset();
   const std::size_t from = leader.event_count();
   start_worker();
-  leader.wait_for(is_idle, from);  // results come before it
+  leader.wait_for(is_idle, from);  // Any stored result is sent before this heartbeat.
   EXPECT_FALSE(leader.has(is_failed, from));
 }
 
@@ -558,7 +560,7 @@ TEST_F(WorkerTest, KeepsAResultThatIsCancelledTooLate) {
   const auto first = leader.wait_for(is_succeeded).succeeded();
   cancel(1);
   assign(2, "test/1", key.zkey_digest(), "{}");
-  leader.wait_for(is_failed);  // so the worker has received the cancel, too
+  leader.wait_for(is_failed);  // So the worker has received the Cancel, too.
   acknowledge(2);
   const std::size_t from = leader.event_count();
   leader.close();

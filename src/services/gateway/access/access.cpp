@@ -11,7 +11,7 @@ namespace {
 namespace http = network::http;
 using network::store::Role;
 
-// VALUE in "a=1; NAME=VALUE; b=2". Empty if it is missing.
+// Returns VALUE from the header "a=1; NAME=VALUE; b=2", or an empty string if NAME is missing.
 std::string_view cookie_of(std::string_view cookies, const char* cookie_name) {
   const std::string begin = std::string(cookie_name) + "=";
   while (!cookies.empty()) {
@@ -38,7 +38,7 @@ const char* what_is_missing(const http::Request& request, bool has_credentials, 
   return "this operation needs an API key, in the header `Authorization: Bearer zkp_...`";
 }
 
-// RFC 6750, section 3.
+// Builds the response with status 401, as in RFC 6750, section 3.
 http::Response unauthenticated(const http::Request& request, bool has_credentials, bool has_keys) {
   const char* const detail = what_is_missing(request, has_credentials, has_keys);
   auto response = http::problem(401, "unauthenticated", detail, request.request_id);
@@ -55,7 +55,7 @@ const Caller& caller_of(const http::Request& request) {
   return *caller;
 }
 
-// With open metrics, nobody is asked for a key.
+// With open metrics, the request is not authenticated, and therefore has no sender.
 bool sees_all_metrics(const http::Request& request) {
   return !request.sender.has_value() || caller_of(request).sees_all_metrics;
 }
@@ -74,21 +74,21 @@ Access::Access(const Options& options, const Ports& ports)
 }
 
 struct Access::Credentials {
-  bool are_sent = false;  // also if they are malformed
-  // At most one of these is set.
+  bool are_sent = false;  // This is true even if they are malformed.
+  // At most one of `key` and `grant` is set.
   std::optional<network::store::SentApiKey> key;
   std::optional<Grant> grant;
-  std::string token;  // of the grant
+  std::string token;  // The grant was read from this token.
 
-  // Nothing if there are no valid credentials. Empty for a token that was issued without a key.
+  // Returns nullopt without valid credentials, and "" for a token that was issued without a key.
   [[nodiscard]] std::optional<std::string> key_id() const {
     if (key) return key->id;
     return grant ? std::optional(grant->key_id) : std::nullopt;
   }
 };
 
-// Reads the credentials, and wipes them from the request. A cookie counts only if there are no other
-// credentials, and only for the dashboard's own pages.
+// Reads the credentials, and wipes them from the request. A cookie counts only if there are no
+// other credentials, and only for the dashboard's own pages.
 Access::Credentials Access::take_credentials(http::Request& request) const {
   constexpr std::string_view kScheme = "Bearer ";
   bool are_sent = false;
@@ -173,7 +173,8 @@ http::Task<base::Status> Access::check_again(const Caller& caller) {
   co_return base::Error{base::ErrorCode::permission_denied, "the API key was revoked"};
 }
 
-// Requests with a token also count for the rate limit of its API key.
+// Returns the error response if the request is not allowed. A request with a token also counts
+// towards the rate limit of the API key that issued the token.
 std::optional<http::Response> Access::refusal(const http::Request& request,
                                               const Operation& operation,
                                               const Credentials& credentials, KnownKeys::Key& key) {

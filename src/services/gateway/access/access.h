@@ -13,19 +13,20 @@
 
 namespace zkp::services::gateway {
 
-// Who sent a request.
+// The authenticated sender of a request, with its permissions and limits.
 struct Caller {
   statement::ProjectId project;
   network::store::Role role = network::store::Role::read;
-  std::uint64_t max_pending_tasks = 0;  // of the project; 0: no quota
-  std::string key_id;                   // empty: the gateway needs no API keys
-  bool has_session = false;             // the request has a session's token instead of a key
+  std::uint64_t max_pending_tasks = 0;  // This is the project's quota, or 0 for none.
+  std::string key_id;                   // It is empty if the gateway needs no API keys.
+  bool has_session = false;             // The request has a session token instead of a key.
   bool sees_all_metrics = false;
-  // The id of a visitor (tokens.h). Empty for everybody else.
+  // A visitor is an application's end user, whose browser has a token (tokens.h). The id is empty
+  // for all other callers.
   std::string visitor;
-  std::vector<std::string> circuits;  // the only ones that a visitor may use
-  std::size_t max_request_bytes = 0;  // of a visitor
-  // Of the key and of the token. Each has counted this request.
+  std::vector<std::string> circuits;  // A visitor may use only these circuits.
+  std::size_t max_request_bytes = 0;  // This limit applies only to visitors.
+  // The rate limits of the key and of the token. Each has already counted this request.
   std::vector<std::shared_ptr<RateLimit>> rates = {};
 
   [[nodiscard]] bool is_visitor() const { return !visitor.empty(); }
@@ -33,13 +34,14 @@ struct Caller {
   [[nodiscard]] bool may_use(std::string_view circuit) const {
     return !is_visitor() || std::ranges::find(circuits, circuit) != circuits.end();
   }
-  // The largest body or file that the caller may send. Visitors may usually send little, because
-  // everybody can get a token, and each slow request keeps its body in memory.
+  // Returns the size of the largest body or file that the caller may send. Visitors usually have a
+  // low limit, because anybody can get a token, and each slow request keeps its body in memory.
   [[nodiscard]] std::size_t max_bytes(std::size_t usual) const {
     return is_visitor() ? std::min(usual, max_request_bytes) : usual;
   }
 
-  // Together, visitors get half of what their project may hold, because everybody can become one.
+  // Returns how much of a project's quota the caller may use. All visitors together get half of it,
+  // because anybody can become a visitor.
   [[nodiscard]] std::uint64_t part_of(std::uint64_t of_project) const {
     return is_visitor() ? of_project / 2 : of_project;
   }
@@ -51,33 +53,33 @@ struct Caller {
 
 // REQUIRES: Access has admitted the request, for an operation with a role.
 const Caller& caller_of(const network::http::Request& request);
-// Whether the sender of an admitted request for /metrics gets those of the network and of all projects.
+// Returns whether the sender of an admitted request for /metrics may see all projects' metrics.
 bool sees_all_metrics(const network::http::Request& request);
-// The project of the request's tasks and circuits.
+// Returns the project to which the request's tasks and circuits belong.
 const statement::ProjectId& project_of(const network::http::Request& request);
 
-// The cookie with the dashboard's token. Browsers accept the first name only over HTTPS and only from
-// this host, so no other page can set this cookie.
+// The names of the cookie with the dashboard's token. Browsers accept the first name only over
+// HTTPS and only from this host, so no other page can set that cookie.
 inline constexpr const char* kSecureSessionCookie = "__Host-zkp_session";
 inline constexpr const char* kSessionCookie = "zkp_session";
 
-// Admits requests by their API key: "Authorization: Bearer zkp_ID_SECRET". Browsers have a token
-// instead (tokens.h): visitors of an application in the same header, the dashboard in a cookie.
-// Thread-safe.
+// Authenticates and authorizes requests by their API key: "Authorization: Bearer zkp_ID_SECRET".
+// Browsers send a token instead (tokens.h). An application's visitors send it in the same header,
+// and the dashboard sends it in a cookie. Thread-safe.
 class Access {
  public:
   struct Options {
-    // False: everybody is an admin of the default project, except pages of other websites. These
-    // need a token.
+    // If this is false, every caller is an administrator of the default project. Pages of other
+    // websites still need a token.
     bool needs_api_keys = true;
-    // Everybody may read /metrics.
+    // If this is true, everybody may read /metrics.
     bool open_metrics = false;
-    // How long a revoked key can still work, if the database answers.
+    // The keys are reloaded at this interval, so a revoked key can still work for this long.
     std::chrono::milliseconds reread_keys{1'000};
-    // How long the known keys work if it does not answer.
+    // If the database does not answer, the cached keys keep working for this long.
     std::chrono::milliseconds trust_keys{30'000};
   };
-  // REQUIRES: all of them outlive this object. The store is not used after stop().
+  // REQUIRES: all of these objects outlive this one. The store is not used after stop().
   struct Ports {
     network::store::Store& store;
     const Fingerprints& fingerprints;
@@ -95,7 +97,7 @@ class Access {
   network::http::Task<std::optional<network::http::Response>> admit(network::http::Request& request,
                                                                     const Operation& operation);
 
-  // Whether the caller's key still exists, after a long request. permission_denied if not.
+  // Fails with permission_denied if the caller's key was revoked during a long request.
   network::http::Task<base::Status> check_again(const Caller& caller);
 
   [[nodiscard]] const Tokens& tokens() const { return tokens_; }
@@ -107,7 +109,7 @@ class Access {
   struct Credentials;
   [[nodiscard]] Credentials take_credentials(network::http::Request& request) const;
 
-  // Null if there is no such key.
+  // Returns null if there is no such key.
   network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> find_key(
       const std::string& id);
   [[nodiscard]] std::optional<network::http::Response> refusal(
@@ -118,7 +120,7 @@ class Access {
   const base::Clock& clock_;
   const Tokens tokens_;
   TokenRates token_rates_;
-  std::unique_ptr<KnownKeys> keys_;  // null if everybody is admitted
+  std::unique_ptr<KnownKeys> keys_;  // It is null if the gateway needs no API keys.
 };
 
 }  // namespace zkp::services::gateway

@@ -17,11 +17,11 @@ using base::ErrorCode;
 using network::store::ApiKey;
 using nlohmann::ordered_json;
 
-// Each gateway reads all keys every second. `zkp keys create` has no such limit.
+// Keys are limited because each gateway reads all of them every second. `zkp keys create` is not.
 constexpr std::size_t kMaxKeys = 1'000;
 constexpr std::uint64_t kHighestLimit = 1'000'000;
 
-// Reads an optional limit. `creators`: that of the creating key; 0: none.
+// Reads an optional limit. `creators` is the default and the maximum, or 0 for no limit.
 std::uint64_t read_limit(const nlohmann::json& body, const char* member, std::uint64_t creators,
                          BodyReader& reader) {
   const auto max = static_cast<std::int64_t>(creators > 0 ? creators : kHighestLimit);
@@ -29,7 +29,7 @@ std::uint64_t read_limit(const nlohmann::json& body, const char* member, std::ui
   return limit ? static_cast<std::uint64_t>(*limit) : creators;
 }
 
-// Empty if there is no text.
+// Returns an empty string if the member is missing or is not a string.
 std::string text_at(const nlohmann::json& body, const char* member) {
   const auto found = body.find(member);
   return found != body.end() && found->is_string() ? found->get<std::string>() : "";

@@ -8,13 +8,13 @@
 
 namespace zkp::services::gateway {
 
-// The key without its secret, and without its project.
+// Returns the JSON of a key, without its secret and its project.
 nlohmann::ordered_json api_key_json(const network::store::ApiKey& key);
 
 // Lets administrators manage the API keys of their own project. Calls block. Thread-safe.
 //
-// Nobody gets more than he has: a new key has no higher limits than the key that creates it. A key
-// cannot revoke itself, so each project that has an administrator keeps one.
+// Privileges cannot be escalated: a new key has no higher limits than the key that creates it. A
+// key cannot revoke itself, so a project that has an administrator always keeps one.
 class ApiKeyHandler {
  public:
   // REQUIRES: the references outlive the handler.
@@ -28,9 +28,9 @@ class ApiKeyHandler {
   Reply revoke(const Request& request) const;
 
  private:
-  // The keys of the caller's project, before he changes them. conflict if the gateway needs no keys.
-  // permission_denied if his own key was revoked: unlike Access, this does not rely on keys in memory,
-  // so a revoked key cannot create another one.
+  // Returns the keys of the caller's project before a change. Fails with conflict if the gateway
+  // needs no keys, and with permission_denied if the caller's key was revoked. Unlike Access, this
+  // reads the store and not a cache, so that a revoked key cannot create another one.
   [[nodiscard]] base::Result<std::vector<network::store::ApiKey>> keys_to_change(
       const Caller& caller) const;
 

@@ -5,7 +5,7 @@
 
 namespace zkp::services::gateway {
 
-// GET /api/v1/audit-log: the changes to the keys and circuits of the sender's project. Blocks.
+// Serves GET /api/v1/audit-log, the changes to the keys and circuits of a project. Blocks.
 base::Result<network::http::Response> show_audit_log(const network::http::Request& request,
                                                      network::store::Store& store);
 

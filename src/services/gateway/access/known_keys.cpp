@@ -62,7 +62,7 @@ void KnownKeys::keep_reading(const std::stop_token& stop) {
   }
 }
 
-// Keeps the objects of known keys, because they count requests.
+// Keeps the objects of keys that are already known, because they hold the state of rate limits.
 void KnownKeys::replace(std::vector<network::store::ApiKey> keys) {
   std::map<std::string, std::shared_ptr<Key>> current;
   for (auto& key : keys) {

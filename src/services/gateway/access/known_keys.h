@@ -13,9 +13,9 @@
 
 namespace zkp::services::gateway {
 
-// The API keys of the store that are not revoked, in memory. A thread reads them at each interval.
-// So requests do not wait for the database, and a revoked key soon stops working. If the store does
-// not answer for some time, no key works, because it may have been revoked. Thread-safe.
+// A cache of the API keys that are not revoked. A thread reloads it periodically, so requests do
+// not wait for the database, and a revoked key soon stops working. If the store does not answer for
+// some time, no key works, because any key may have been revoked. Thread-safe.
 class KnownKeys {
  public:
   struct Key {
@@ -25,16 +25,15 @@ class KnownKeys {
     RateLimit rate;
   };
 
-  // `longest_trust`: how old the last reading may be.
+  // The keys are reloaded every `interval`, and are trusted until they are `longest_trust` old.
   struct Times {
     std::chrono::milliseconds interval, longest_trust;
   };
   // REQUIRES: the store outlives this object.
   KnownKeys(network::store::Store& store, const Times& times);
 
-  // Returns null if there is no such key. A key that was created a moment ago is not in memory yet,
-  // so this waits for the next reading before it returns null. unavailable if the store has
-  // not answered for too long.
+  // Returns null if there is no such key. A new key may not be cached yet, so this waits for the
+  // next reload before it returns null. Fails with unavailable if the cache is too old.
   network::http::Task<base::Result<std::shared_ptr<Key>>> find(const std::string& id);
 
  private:
@@ -45,12 +44,12 @@ class KnownKeys {
 
   network::store::Store& store_;
   const Times times_;
-  std::mutex mutex_;  // protects the members below
+  std::mutex mutex_;  // It guards the members below.
   std::condition_variable_any stopped_;
-  std::map<std::string, std::shared_ptr<Key>> keys_;  // by id
-  Clock::time_point as_of_{};                         // the start of the last successful reading
+  std::map<std::string, std::shared_ptr<Key>> keys_;  // The map's key is the id.
+  Clock::time_point as_of_{};  // The last successful reload began at this time.
   Clock::time_point next_reading_{};
-  std::jthread thread_;  // last: uses everything above
+  std::jthread thread_;  // It comes last, because it uses all other members.
 };
 
 }  // namespace zkp::services::gateway

@@ -46,8 +46,8 @@ nlohmann::ordered_json session_json(const Caller& caller, bool has_session) {
   return json;
 }
 
-// Pages of other websites get no cookie with their requests, and no script can read it. Only a page
-// that was loaded over HTTPS can have a cookie that is never sent unencrypted.
+// Returns the value of the header Set-Cookie. Requests from other websites do not carry the cookie,
+// and no script can read it. It can only be marked Secure if the page was loaded over HTTPS.
 std::string set_cookie(const http::Request& request, std::string_view value,
                        std::chrono::seconds age) {
   const bool is_secure = request.header("Origin").value_or("").starts_with("https://");

@@ -11,18 +11,18 @@ class TokenHandler {
  public:
   static constexpr std::chrono::hours kSessionDuration{12};
 
-  // `cors_origins`: see Gateway::Options. REQUIRES: the references outlive the handler.
+  // Gateway::Options describes `cors_origins`. REQUIRES: the references outlive the handler.
   TokenHandler(const Tokens& tokens, const base::Clock& clock, base::Random& random,
                std::vector<std::string> cors_origins)
       : tokens_(tokens), clock_(clock), random_(random), cors_origins_(std::move(cors_origins)) {}
 
   using Reply = base::Result<network::http::Response>;
-  // POST /api/v1/tokens: a token for a visitor of an application.
+  // Serves POST /api/v1/tokens, which issues a token for a visitor of an application.
   Reply issue(const network::http::Request& request) const;
-  // GET /api/v1/session: who the sender is.
+  // Serves GET /api/v1/session, which describes the sender.
   static Reply show_session(const network::http::Request& request);
-  // POST and DELETE /api/v1/session: the dashboard's token is in a cookie, because EventSource cannot
-  // send other headers, and because scripts cannot read this cookie.
+  // These serve POST and DELETE /api/v1/session. The dashboard's token is in a cookie, because
+  // EventSource cannot send other headers, and because scripts cannot read this cookie.
   Reply log_in(const network::http::Request& request) const;
   static Reply log_out(const network::http::Request& request);
 

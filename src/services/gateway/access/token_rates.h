@@ -10,10 +10,10 @@
 
 namespace zkp::services::gateway {
 
-// Counts the requests with each token at this gateway. Thread-safe.
+// Holds the rate limit of each token that is in use at this gateway. Thread-safe.
 class TokenRates {
  public:
-  // REQUIRES: `grant` is that of the token. It has limits, and has not ended at `now`.
+  // REQUIRES: `grant` belongs to the token, has limits, and has not expired at `now`.
   std::shared_ptr<RateLimit> of(const std::string& token, const Grant& grant, base::Time now) {
     const std::lock_guard lock(mutex_);
     const auto clock_now = RateLimit::Clock::now();
@@ -34,7 +34,7 @@ class TokenRates {
     std::shared_ptr<RateLimit> rate;
   };
 
-  // Runs rarely enough to cost little for each new token.
+  // Runs only when the map has doubled, so that the amortized cost of a new token is constant.
   void remove_ended(base::Time now) {
     std::erase_if(used_, [&](const auto& entry) { return entry.second.end <= now; });
     remove_at_ = 2 * used_.size() + kFewTokens;

@@ -39,7 +39,7 @@ std::optional<Grant> Tokens::read(std::string_view token) const {
   if (!base::equal_constant_time(base::as_bytes(signature), base::as_bytes(sign(text)))) {
     return std::nullopt;
   }
-  // It is signed, so it has the form that issue() writes.
+  // The claim is signed, so it has the form that issue() writes.
   const auto claim = nlohmann::json::parse(base::as_text(base::from_hex(text).value()));
   Grant grant{.key_id = claim.at("key"), .end = base::from_unix_ms(claim.at("end_ms"))};
   if (const auto limits = claim.find("limits"); limits != claim.end()) {
@@ -53,7 +53,7 @@ std::optional<Grant> Tokens::read(std::string_view token) const {
   return grant;
 }
 
-// No request begins like this, so the fingerprint of a request is never a signature.
+// No request begins with "token ", so the fingerprint of a request is never a valid signature.
 std::string Tokens::sign(std::string_view claim) const {
   return fingerprints_.of(base::as_bytes(fmt::format("token {}", claim)));
 }

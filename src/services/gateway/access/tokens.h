@@ -10,36 +10,36 @@
 
 namespace zkp::services::gateway {
 
-// What the token of an application's visitor is for: to submit tasks for these circuits, and to follow
-// them.
+// The limits of a token for a visitor, an application's end user. The visitor may submit tasks for
+// these circuits, and follow them.
 struct VisitorLimits {
-  std::string visitor;                // the application's id for him, or a random one
-  std::vector<std::string> circuits;  // names without sizes and versions
-  std::string origin;                 // of the pages that may use the token
+  std::string visitor;                // The application chooses this id, or it is random.
+  std::vector<std::string> circuits;  // These names have no sizes and no versions.
+  std::string origin;                 // Only pages of this origin may use the token.
   std::uint64_t max_requests_per_second = 0;
   std::size_t max_request_bytes = 0;
   friend bool operator==(const VisitorLimits&, const VisitorLimits&) = default;
 };
 
-// What a token allows.
+// The permissions that a token carries.
 struct Grant {
-  std::string key_id;  // the API key that issued the token; if it is revoked, the token ends, too
+  std::string key_id;  // This API key issued the token. Revoking it invalidates the token.
   base::Time end{};
-  // nullopt for a session of the dashboard, which may do what its API key may do.
+  // This is nullopt for a session of the dashboard, which has all permissions of its API key.
   std::optional<VisitorLimits> limits;
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
 // Tokens replace API keys in browsers, which cannot keep a key secret. They are signed, so all
-// gateways of a cluster accept them, and none stores them. Immutable; any thread.
+// gateways of a cluster accept them, and none stores them. This class is thread-safe.
 class Tokens {
  public:
-  // REQUIRES: both outlive this object.
+  // REQUIRES: the arguments outlive this object.
   Tokens(const Fingerprints& fingerprints, const base::Clock& clock)
       : fingerprints_(fingerprints), clock_(clock) {}
 
   [[nodiscard]] std::string issue(const Grant& grant) const;
-  // nullopt if the token is not valid any more, or was not made by issue().
+  // Returns nullopt if the token has expired, or was not made by issue().
   [[nodiscard]] std::optional<Grant> read(std::string_view token) const;
 
  private:

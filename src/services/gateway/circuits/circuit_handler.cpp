@@ -16,10 +16,10 @@ namespace http = network::http;
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMaxVersions = 100;  // of a name, and keys of a family
+constexpr std::size_t kMaxVersions = 100;  // It also limits the listed sizes of a family.
 constexpr std::size_t kWholeList = std::numeric_limits<std::int32_t>::max();
 
-// The name of the family or circuit in the request.
+// Returns the name of the family or circuit that the request asks for.
 std::string name_of(const http::Request& request) {
   std::string name = request.parameter("type");
   if (request.parameters.contains("sizes")) name += "/" + request.parameter("sizes");
@@ -38,7 +38,7 @@ ordered_json field_json(const statement::InputField& field) {
           {"description", field.description}};
 }
 
-// A family without its circuits.
+// Returns the JSON of a family, without its circuits.
 ordered_json family_json(const prover::Family& family) {
   const statement::CatalogueEntry& entry = family.entry;
   ordered_json json{{"circuit_type", entry.name}, {"statement", entry.statement}};
@@ -130,7 +130,7 @@ CircuitHandler::Reply CircuitHandler::get(const Request& request) {
   return json_reply(200, circuit_json(circuit, compatibility_));
 }
 
-// Returns one version, and the names of the latest ones.
+// Describes one version of a registered circuit, and lists the names of the latest versions.
 CircuitHandler::Reply CircuitHandler::registered(const Request& request, const std::string& name) {
   ZKP_TRY(const auto circuit, directory_.find_registered(project_of(request), name));
   ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
@@ -155,7 +155,7 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) 
   return solidity_of(circuit.verification_key_json, circuit.setup_kind);
 }
 
-// Finished tasks link to their key, so that of a deleted circuit is found too.
+// Also finds deleted circuits, because finished tasks still link to their keys.
 base::Result<Circuit> CircuitHandler::find_by_digest(const Request& request) {
   const std::string& digest = request.parameter("digest");
   auto live = store_.find_circuit_by_key(project_of(request), digest);

@@ -8,8 +8,8 @@
 
 namespace zkp::services::gateway {
 
-// Handles the requests for circuits, verification keys and Solidity verifiers. Calls block.
-// Thread-safe.
+// Serves the routes that read circuits, verification keys and Solidity verifiers. A family is a
+// built-in circuit that exists in several sizes. Calls block. Thread-safe.
 class CircuitHandler {
  public:
   // REQUIRES: the arguments outlive the handler.
@@ -20,19 +20,19 @@ class CircuitHandler {
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
   Reply list(const Request& request);
-  // Returns a family or a circuit. Path parameters: type and, optionally, sizes. The type can also
-  // contain the sizes or a version ("merkle_tree/3,2", "vote@2").
+  // Returns a family or a circuit. The path parameters are `type` and, optionally, `sizes`. The
+  // type can also contain the sizes or a version ("merkle_tree/3,2", "vote@2").
   Reply get(const Request& request);
-  // These have the same parameters. The sizes can also be in the query: ?shape=3,2.
+  // These have the same parameters as get(). The sizes can also be in the query: ?shape=3,2.
   Reply verification_key(const Request& request);
   Reply solidity_verifier(const Request& request);
-  // These have the path parameter `digest`, the digest of a key. Its circuit may be deleted.
+  // These find the key by the path parameter `digest`, even if its circuit has been deleted.
   Reply verification_key_of_digest(const Request& request);
   Reply solidity_verifier_of_digest(const Request& request);
 
  private:
   base::Result<network::store::Circuit> find_by_digest(const Request& request);
-  // The latest versions of a name, or keys of a family.
+  // Returns the latest versions of a registered circuit, or the known sizes of a family.
   base::Result<std::vector<network::store::Circuit>> circuits_of(
       const statement::CircuitName& name);
   base::Result<nlohmann::ordered_json> family_with_circuits(const prover::Family& family);

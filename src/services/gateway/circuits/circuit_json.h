@@ -7,7 +7,7 @@
 
 namespace zkp::services::gateway {
 
-// The JSON of a circuit in the API.
+// Returns the JSON that represents a circuit in the API.
 nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
                                     Compatibility compatibility);
 

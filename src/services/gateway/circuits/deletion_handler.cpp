@@ -11,7 +11,7 @@ namespace zkp::services::gateway {
 
 base::Result<network::http::Response> DeletionHandler::remove(
     const network::http::Request& request) const {
-  // Whoever writes ?version=2 or ?dry_run=true must not lose all versions.
+  // A client that sends ?version=2 or ?dry_run=true must not lose all versions by mistake.
   if (!request.query.empty()) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "want no query; for one version, write NAME@VERSION in the path"};
@@ -48,7 +48,7 @@ base::Result<network::http::Response> DeletionHandler::remove(const Caller& call
   ZKP_TRY(const base::Time now, ports_.store.now());
   network::store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
   nlohmann::ordered_json reply;
-  std::multiset<std::string> uses;  // of files, by these versions
+  std::multiset<std::string> uses;  // It has each file's digest once per version that uses it.
   for (const network::store::Circuit& circuit : versions) {
     const std::set<std::string> files = files_of(circuit);
     uses.insert(files.begin(), files.end());
@@ -80,14 +80,14 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
                         "because other projects may use it",
                         family->entry.name)};
   }
-  const auto found = ports_.directory.find_registered(project, name);  // it suggests a name
+  const auto found = ports_.directory.find_registered(project, name);  // Its error suggests a name.
   if (!found.ok()) return found.error();
   return {base::ErrorCode::not_found,
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
 }
 
-// The order of the steps matters. A registration that has not pinned a file yet touches it after `now`, or
-// finds that it is gone. One that no longer pins it is in the inventory.
+// The order of the steps matters. A registration that has not pinned a file yet will touch it after
+// `now`, or find that it is gone. A registration that has released its pin is in the inventory.
 base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& project,
                                                const std::set<std::string>& digests) const {
   ZKP_TRY(const base::Time now, ports_.store.now());

@@ -12,7 +12,7 @@
 
 namespace zkp::services::gateway {
 
-// Handles DELETE /api/v1/circuits/{type}, for a version ("vote@2") or all versions of a name. Thread-safe.
+// Serves DELETE /api/v1/circuits/{type}, for one version ("vote@2") or all versions. Thread-safe.
 class DeletionHandler {
  public:
   // REQUIRES: all of these objects outlive the handler.
@@ -25,7 +25,7 @@ class DeletionHandler {
   };
   explicit DeletionHandler(const Ports& ports) : ports_(ports) {}
 
-  // Blocks.
+  // This call blocks.
   [[nodiscard]] base::Result<network::http::Response> remove(
       const network::http::Request& request) const;
 

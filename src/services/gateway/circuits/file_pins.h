@@ -6,11 +6,12 @@
 
 namespace zkp::services::gateway {
 
-// The files of the registrations that run in this gateway. A deletion leaves them alone, because no circuit
-// refers to them yet. Between gateways, the database sees to that. Thread-safe.
+// Tracks the files of the registrations that are running in this gateway. A deletion keeps these
+// files, although no circuit refers to them yet. The database protects the registrations of other
+// gateways. Thread-safe.
 class FilePins {
  public:
-  // Pins the files while it exists. REQUIRES: `pins` outlives it.
+  // Pins the files for its lifetime. REQUIRES: `pins` outlives this object.
   class Pin {
    public:
     Pin(FilePins& pins, std::set<std::string> digests) : pins_(pins), digests_(std::move(digests)) {

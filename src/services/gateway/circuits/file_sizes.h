@@ -9,7 +9,7 @@
 
 namespace zkp::services::gateway {
 
-// The sizes of circuits' files. A digest names its content, so each is read only once. Thread-safe.
+// A cache of the sizes of circuits' files. The content of a digest never changes. Thread-safe.
 class FileSizes {
  public:
   // REQUIRES: the store outlives this object.

@@ -53,7 +53,7 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
   return files;
 }
 
-// The checks that the proof system does not make.
+// Makes the checks of a key that are specific to the network, and not to the proof system.
 base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
   const bool is_unsafe = !key.forgeable.empty() && !allow_insecure;
@@ -85,7 +85,7 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),
                   .program_digest = upload.wasm->digest()};
-  // The check of a large key takes minutes, so a client may have given up, and repeats its request.
+  // Checking a large key takes minutes, so this may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions, ports_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
@@ -120,7 +120,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   ZKP_TRY(registration.key_warnings, ports_.proofs.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, store(upload, circuit, terms, stop));
   registration.is_new = registration.circuit.created_at == circuit.created_at;
-  // The same files now come with the names of the inputs. The circuit may just have been deleted.
+  // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
     const base::Status named = ports_.store.set_inputs(registration.circuit.id, circuit.inputs);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
@@ -164,7 +164,8 @@ base::Status Registry::check_file_size(const statement::ProjectId& project,
   return network::store::VersionTerms{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
 }
 
-// The store checks the quota again. Without a new file, this may be a version that exists.
+// Checks the quota early; the store checks it again. A request without any new file is allowed
+// beyond the quota if it repeats an existing version.
 base::Result<network::store::VersionTerms> Registry::check_quota(
     const CircuitUpload& upload) const {
   ZKP_CHECK(files_of(upload));
@@ -190,7 +191,7 @@ base::Result<network::store::VersionTerms> Registry::check_quota(
   return terms;
 }
 
-// Another gateway may delete a circuit with the same files meanwhile, and these with it.
+// Retries, because another gateway may concurrently delete a circuit that has the same files.
 base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit& circuit,
                                       const network::store::VersionTerms& terms,
                                       const std::stop_token& stop) {

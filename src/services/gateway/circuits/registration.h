@@ -16,15 +16,15 @@
 
 namespace zkp::services::gateway {
 
-// The files and options of a registration. Missing files are nullopt; r1cs and sym may be missing.
+// The files and options of a request to register a circuit. Only `wasm` and `zkey` are required.
 struct CircuitUpload {
   Caller caller;
-  base::Trace trace;  // of the client's HTTP request
+  base::Trace trace;
   std::string name;
   std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
-  std::optional<base::GrowingSecret<std::uint8_t>> example;  // circom's input.json
-  std::vector<network::store::Upload> uploads;  // of files that were sent before this request
-  // Accepts a key with which anybody can forge proofs. The circuit then has the set-up `insecure`.
+  std::optional<base::GrowingSecret<std::uint8_t>> example;  // This is circom's input.json.
+  std::vector<network::store::Upload> uploads;  // These files were sent before this request.
+  // If this is true, a key with which anybody can forge proofs is accepted, as `insecure`.
   bool allow_insecure_setup = false;
   // The client knows that the powers of tau are unsafe, so the set-up is `development` at best.
   bool has_unsafe_powers = false;
@@ -32,9 +32,9 @@ struct CircuitUpload {
 
 struct Registration {
   network::store::Circuit circuit;
-  bool is_new = false;  // false if a version with the same files exists
+  bool is_new = false;  // It is false if a version with the same files already existed.
   std::vector<std::string> key_warnings;
-  // If there is an example: the task that proves it, or the error of its submission. The
+  // If there is an example, this is the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.
   std::optional<base::Result<network::task::Task>> trial;
 };
@@ -51,30 +51,31 @@ class Registry {
     Submissions& submissions;
     FilePins& pins;
   };
-  // What the circuits of each project may have.
+  // The limits for all circuits of one project together.
   struct Quota {
     std::uint64_t max_versions, max_bytes;
   };
   Registry(const Ports& ports, const Quota& quota) : ports_(ports), quota_(quota) {}
 
-  // resource_exhausted if a file of this size can never fit into the project's quota. It is cheap enough
-  // for each piece of a file that arrives or is unpacked.
+  // Fails with resource_exhausted if a file of this size can never fit into the project's quota.
+  // The check is cheap enough to run for each piece of a file that arrives or is unpacked.
   [[nodiscard]] base::Status check_file_size(const statement::ProjectId& project,
                                              std::uint64_t size_bytes) const;
-  // What an earlier add() of these files has returned. not_found if the circuit has others, or is gone.
+  // Returns the result of an earlier add() of these files again. Fails with not_found if the
+  // circuit has other files, or has been deleted.
   [[nodiscard]] base::Result<Registration> repeat(const CircuitUpload& upload,
                                                   const statement::CircuitId& circuit) const;
 
-  // Stores the files as artifacts, and registers the next version of the circuit. The version
-  // becomes available when a proof for the example, or for another task, has been verified.
+  // Stores the files as artifacts, and registers the next version of the circuit. The version is
+  // "on trial" until a proof for the example, or for another task, has been verified.
   //
-  // Blocks. Needs memory for the witness program and a few MiB more, whatever the size of the key.
-  // invalid_argument with a pointer to the wrong part, resource_exhausted beyond the quota, cancelled after a stop request, and the errors
-  // of the store.
+  // The call blocks. It needs memory for the witness program and a few MiB more, regardless of the
+  // key's size. It fails with invalid_argument and a pointer to the wrong part, with
+  // resource_exhausted beyond the quota, with cancelled after a stop request, or as the store does.
   base::Result<Registration> add(const CircuitUpload& upload, std::stop_token stop);
 
  private:
-  // Returns the circuit that the files make, without an id.
+  // Validates the files, and returns the record of their circuit, still without an id.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
                                               const std::stop_token& stop) const;
   base::Result<network::store::VersionTerms> check_quota(const CircuitUpload& upload) const;

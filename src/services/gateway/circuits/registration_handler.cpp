@@ -58,7 +58,7 @@ std::uint64_t bytes_of_files(const CircuitUpload& upload) {
 constexpr std::string_view kUploadSuffix = "_upload";
 constexpr std::size_t kMaxIdBytes = 64;
 
-// "zkey" for the part zkey_upload.
+// Returns the kind of file in a part's name, such as "zkey" for zkey_upload.
 std::string kind_in(const std::string& name) {
   return name.substr(0, name.size() - kUploadSuffix.size());
 }
@@ -74,7 +74,7 @@ base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::str
   return {};
 }
 
-// Names the part, unless the fault is the gateway's.
+// Adds the part's name to an error, unless the gateway itself is at fault.
 base::Status in_part(std::string_view name, base::Status status) {
   if (status.ok() || status.error().code == ErrorCode::unavailable) return status;
   Error error = below(base::pointer_to("", name), std::move(status).error());
@@ -82,7 +82,7 @@ base::Status in_part(std::string_view name, base::Status status) {
   return error;
 }
 
-// Clients cannot repair the gateway's disk, and do not learn the name of its folder.
+// Hides the details of a disk error: clients cannot repair it, and should not see local paths.
 Error not_stored(const Error& error) {
   return {.code = ErrorCode::unavailable,
           .message = error.message,
@@ -132,9 +132,9 @@ base::Result<Registration> RegistrationHandler::register_files(const UploadIds& 
   }
   ZKP_CHECK(unpack(upload, body));
   ZKP_TRY(Registration registration, ports_.registry.add(upload, stop_.get_token()));
-  // After a refusal they stay, so that the client sends only the wrong file again.
+  // Uploads are kept after a rejection, so that the client only has to resend the wrong file.
   for (const Uploads::Upload& used : upload.uploads) {
-    (void)ports_.uploads.mark_used(used, registration.circuit.id);  // or it expires
+    (void)ports_.uploads.mark_used(used, registration.circuit.id);  // On failure, it expires.
   }
   return registration;
 }
@@ -144,7 +144,7 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
   std::set<std::optional<statement::CircuitId>> circuits;
   for (const auto& [kind, id] : ids) {
     circuits.insert(ports_.uploads.used_for(upload.caller, id));
-    file_of(upload, kind)->reset();  // what was collected of it
+    file_of(upload, kind)->reset();  // This drops what collect() has assembled.
   }
   if (circuits.size() != 1 || !*circuits.begin()) {
     return Error{ErrorCode::not_found, "no registration has used these uploads"};
@@ -153,11 +153,11 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
   return ports_.registry.repeat(upload, **circuits.begin());
 }
 
-// Writes the files on the threads of the pool, because the disk can be slow.
+// Receives the parts. Files are written in the transfer lane, because the disk can be slow.
 http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
                                                       CircuitUpload& upload, UploadIds& ids) {
   using Parser = http::MultipartParser;
-  std::string name;  // of the current part
+  std::string name;  // This is the name of the current part.
   while (true) {
     auto event = co_await parts.next();
     if (!event.ok()) co_return event.error();
@@ -227,7 +227,7 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
   return {};
 }
 
-// The names in a .sym are read, but the file is not stored, so it needs no room.
+// A .sym file is only read for its names and is not stored, so it does not count for the quota.
 base::Status RegistrationHandler::append(const CircuitUpload& upload, files::Kind kind,
                                          TemporaryFile& file, std::string_view piece) const {
   if (stop_.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
@@ -239,8 +239,9 @@ base::Status RegistrationHandler::append(const CircuitUpload& upload, files::Kin
   return written.ok() ? written : not_stored(written.error());
 }
 
-// A decoder of xz or zstd keeps what it has unpacked last, up to the window that the file asks for. One
-// decoder runs at a time, so a request reserves the memory of the largest.
+// Reserves memory for decompression. An xz or zstd decoder keeps its latest output, up to the
+// window size that the file asks for. Only one decoder runs at a time, so a request reserves the
+// size of the largest window.
 class RegistrationHandler::WindowMemory {
  public:
   explicit WindowMemory(http::BodySource& body) : body_(body) {}

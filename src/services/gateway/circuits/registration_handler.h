@@ -16,9 +16,10 @@
 
 namespace zkp::services::gateway {
 
-// PUT /api/v1/circuits/{name}: registers a circuit. The body is multipart/form-data with the files
-// wasm and zkey, and optionally r1cs, sym and an example, `input`. The files are written to disk while
-// they arrive. In place of a file, a part such as zkey_upload can name an upload. Thread-safe.
+// Serves PUT /api/v1/circuits/{name}, which registers a circuit. The body is multipart/form-data
+// with the files wasm and zkey, and optionally r1cs, sym and an example, `input`. The files are
+// written to disk as they arrive. Instead of a file, a part such as zkey_upload can name an earlier
+// upload. Thread-safe.
 class RegistrationHandler {
  public:
   static constexpr std::size_t kMaxUploads = 8;
@@ -26,7 +27,7 @@ class RegistrationHandler {
   struct Options {
     std::filesystem::path upload_folder;
     std::size_t max_example_bytes;
-    std::uint64_t max_circuit_bytes;  // of all files together, unpacked
+    std::uint64_t max_circuit_bytes;  // It limits the unpacked size of all files together.
     Compatibility compatibility;
   };
   // REQUIRES: all of these objects outlive the handler.
@@ -49,28 +50,28 @@ class RegistrationHandler {
 
  private:
   class WindowMemory;
-  using UploadIds = std::map<std::string, std::string>;  // by the kind of the file
+  using UploadIds = std::map<std::string, std::string>;  // The key is the kind of file.
   network::http::Task<base::Status> receive(network::http::MultipartReader& parts,
                                             CircuitUpload& upload, UploadIds& ids);
   base::Status begin_file(const std::string& name, CircuitUpload& upload) const;
-  // Puts the parts of these uploads together.
+  // Assembles the parts of these uploads into the files of `upload`.
   base::Status collect(const UploadIds& ids, CircuitUpload& upload) const;
   base::Status append(const CircuitUpload& upload, files::Kind kind, TemporaryFile& file,
                       std::string_view piece) const;
-  // Replaces packed files by their content, so that a circuit is the same however it was sent.
+  // Decompresses the files, so that a circuit has the same digests however it was sent.
   base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
   base::Status unpack_file(const CircuitUpload& upload, std::optional<TemporaryFile>& file,
                            const files::Wanted& wanted, WindowMemory& window) const;
   base::Result<Registration> register_files(const UploadIds& ids, CircuitUpload& upload,
                                             network::http::BodySource& body);
-  // The answer to a request whose uploads an earlier one has registered. not_found if it is none.
+  // Answers the retry of a request whose uploads are already registered, or fails with not_found.
   base::Result<Registration> repeat(const UploadIds& ids, CircuitUpload& upload,
                                     network::http::BodySource& body) const;
   [[nodiscard]] network::http::Response reply_to(const Registration& registration) const;
 
   const Options options_;
   const Ports ports_;
-  Permits uploads_{{.all = kMaxUploads, .of_owner = 2}};  // of each project
+  Permits uploads_{{.all = kMaxUploads, .of_owner = 2}};  // Each project is an owner.
   std::stop_source stop_;
 };
 

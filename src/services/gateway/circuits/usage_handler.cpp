@@ -26,7 +26,7 @@ using nlohmann::ordered_json;
 using std::chrono::days;
 
 constexpr days kUsualPeriod{30}, kLongestPeriod{366};
-constexpr std::size_t kMaxSeries = 500;  // of each metric, and of each status
+constexpr std::size_t kMaxSeries = 500;  // This applies to each metric and each status.
 constexpr std::size_t kDateLength = 10;
 
 std::string date_text(Day day) { return base::to_rfc3339(day).substr(0, kDateLength); }
@@ -72,19 +72,19 @@ base::Result<UsageFilter> usage_filter_of(const http::Request& request, Day toda
     return Error{ErrorCode::invalid_argument, "by: want day or circuit"};
   }
   ZKP_TRY(filter.after, parse_usage_cursor(cursor_of(request)));
-  if (!filter.by_day) filter.after.day = filter.first;  // which moves at midnight
+  if (!filter.by_day) filter.after.day = filter.first;  // The default first day moves at midnight.
   ZKP_TRY(filter.limit, limit_of(request));
   return filter;
 }
 
-// The tasks of a circuit, and its files if the network had them at that time.
+// The usage of one circuit, and its files (a "holding") if they were stored at that time.
 struct UsageRow {
   Usage usage;
   const Holding* holding = nullptr;
 };
 using UsageRows = std::map<UsageKey, UsageRow>;
 
-// Adds the days on which the circuit was stored. Keeps the first filter.limit rows.
+// Adds a row for each day on which the circuit was stored. Keeps the first filter.limit rows.
 void add_holding(const Holding& holding, const UsageFilter& filter, Day today, UsageRows& rows) {
   const Day created = day_of(holding.created_at);
   const Day gone = holding.deleted_at ? day_of(*holding.deleted_at) : today;
@@ -151,7 +151,7 @@ void add_totals(const std::vector<network::store::UsageTotal>& totals, status::M
 base::Result<http::Response> UsageHandler::get(const http::Request& request) const {
   const Day today = day_of(ports_.clock.now());
   ZKP_TRY(UsageFilter filter, usage_filter_of(request, today));
-  const std::size_t limit = filter.limit++;  // one more shows whether there is another page
+  const std::size_t limit = filter.limit++;  // An extra row shows that another page follows.
   ZKP_TRY(const auto page, ports_.store.usage(filter));
   ZKP_TRY(const auto circuits,
           ports_.store.usage({filter.project, filter.first, filter.last, false}));
@@ -190,7 +190,7 @@ base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>
   add_totals(totals, metrics);
 
   ZKP_TRY(const auto holdings, ports_.store.holdings(only, base::Time::max()));
-  std::map<std::string, std::set<std::string>> files;  // by project
+  std::map<std::string, std::set<std::string>> files;  // The key is the project.
   for (const Holding& holding : holdings) {
     files[holding.circuit.name.project.value].insert(holding.files.begin(), holding.files.end());
   }

@@ -7,7 +7,7 @@
 
 namespace zkp::services::gateway {
 
-// Shows what projects have used. Calls block. Thread-safe.
+// Reports the tasks, worker time and storage that projects have used. Calls block. Thread-safe.
 class UsageHandler {
  public:
   // REQUIRES: all of these objects outlive the handler.
@@ -19,10 +19,10 @@ class UsageHandler {
   UsageHandler(const Ports& ports, std::uint64_t max_project_bytes)
       : ports_(ports), max_project_bytes_(max_project_bytes) {}
 
-  // GET /api/v1/usage, for the caller's project.
+  // Serves GET /api/v1/usage, for the caller's project.
   [[nodiscard]] base::Result<network::http::Response> get(
       const network::http::Request& request) const;
-  // Adds those of one project or, without one, of all. After an error, some metrics are missing.
+  // Adds the metrics of the project `only`, or of all projects. After an error, some are missing.
   base::Status add_metrics(const std::optional<statement::ProjectId>& only,
                            status::Metrics& metrics) const;
 

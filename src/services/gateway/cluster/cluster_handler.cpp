@@ -48,8 +48,8 @@ ordered_json problems_json(const NetworkState& state) {
   return json;
 }
 
-// How far a clock is ahead that showed `time` at some moment between `before` and `after`. 0 if it may
-// be right.
+// Returns how far ahead a clock is that showed `time` at some moment between `before` and `after`.
+// Returns 0 if the clock may be right.
 base::Duration ahead(base::Time time, base::Time before, base::Time after) {
   return time < before ? time - before : std::max(time - after, base::Duration(0));
 }
@@ -57,7 +57,7 @@ base::Duration ahead(base::Time time, base::Time before, base::Time after) {
 std::optional<ClusterState::Certificate> read_certificate(const std::filesystem::path& file) {
   if (file.empty()) return std::nullopt;
   const auto expires = network::certificates::expiry_of(file);
-  if (!expires.ok()) return std::nullopt;  // the server has logged it
+  if (!expires.ok()) return std::nullopt;  // The server has logged the error.
   return ClusterState::Certificate{"this gateway for HTTPS", *expires};
 }
 
@@ -130,11 +130,11 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
     wanted = std::max(
         wanted, network::task::min_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
-  // This may write, so it can fail while the rest can be read.
+  // This call may write, so it can fail even though the database can be read.
   const auto restored_at = ports_.store.restored_at();
   if (restored_at.ok()) state.restored_at = *restored_at;
   if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
-  // A version that was replaced is no problem.
+  // Only one version of each name is checked, because a replaced version is not a problem.
   ZKP_TRY(state.failed_circuits,
           ports_.store.registered_circuits({.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits,

@@ -20,19 +20,19 @@ namespace zkp::services::gateway {
 
 nlohmann::ordered_json workers_json(const ClusterState& cluster);
 
-// Serves GET /api/v1/cluster. Requests that wait at the same time get the same response, so many viewers
-// cost little more than one. Calls block. Each project may have one call at a time.
+// Serves GET /api/v1/cluster. Concurrent requests get the same response, so many viewers cost
+// little more than one. Calls block. REQUIRES: each project has at most one call at a time.
 class ClusterHandler {
  public:
   using Reply = base::Result<network::http::Response>;
   struct Options {
     std::size_t max_pending;
     std::string version;
-    std::filesystem::path https_certificate;  // empty if there is none
+    std::filesystem::path https_certificate;  // It is empty without HTTPS.
     bool has_pools;
-    bool is_open;  // see NetworkState
+    bool is_open;  // See NetworkState::is_open.
   };
-  // REQUIRES: all of them outlive this object.
+  // REQUIRES: all of these objects outlive the handler.
   struct Ports {
     network::store::Store& store;
     const ClusterView& cluster;
@@ -42,7 +42,7 @@ class ClusterHandler {
   ClusterHandler(Options options, const Ports& ports)
       : options_(std::move(options)), ports_(ports) {}
 
-  // The state at some time since the request arrived.
+  // Returns a state that was read after the request had arrived.
   Reply get(const network::http::Request& request, std::chrono::steady_clock::time_point arrived);
 
  private:
@@ -55,7 +55,7 @@ class ClusterHandler {
 
   const Options options_;
   const Ports ports_;
-  std::mutex mutex_;  // guards the map, but not its entries
+  std::mutex mutex_;  // It guards the map, but not its entries.
   std::map<statement::ProjectId, Answer> answers_;
 };
 

@@ -11,10 +11,10 @@ using network::store::Activity;
 using network::store::Durations;
 using nlohmann::ordered_json;
 
-// The end of a task can reach the database late, because the leader repeats writes that failed.
+// The end of a task can reach the database this late, because the leader retries failed writes.
 constexpr base::Duration kUnsettled = 30s;
-// The length of the intervals that the store reads depends on how long its last call took. The maximum
-// keeps a call from taking too long when a busy time follows a quiet one.
+// The length of the intervals that the store reads adapts to how long its last call took. The
+// maximum keeps a call from taking too long when a busy time follows a quiet one.
 constexpr auto kQuick = 100ms, kSlow = 300ms;
 constexpr base::Duration kMinRead = 1s, kMaxRead = 5min;
 
@@ -43,13 +43,13 @@ base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) 
   const auto give_up_at = std::chrono::steady_clock::now() + budget;
   const base::Time first = start_of(step_of(now) - kSteps + 1);
   const base::Time settled = now - kUnsettled;
-  if (settled_ <= first || settled_ > now) {  // too old, or the clock was set back
+  if (settled_ <= first || settled_ > now) {  // The data is too old, or the clock was set back.
     past_.clear();
     from_ = settled_ = settled;
   }
   now_ = now;
   while (settled_ < settled) {
-    if (std::chrono::steady_clock::now() >= give_up_at) {  // too much to catch up with
+    if (std::chrono::steady_clock::now() >= give_up_at) {  // There is too much to catch up with.
       past_.clear();
       from_ = settled_ = settled;
       break;
@@ -82,7 +82,7 @@ base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) 
 
 ordered_json History::json() const {
   const std::int64_t last = step_of(now_);
-  // The first step that was read completely, or the last one.
+  // The series begins with the first step that was read completely, or else with the last step.
   const std::int64_t first = std::min(step_of(from_ + step_ - base::Duration(1)), last);
   Steps steps = past_;
   for (const auto& [step, activity] : latest_) steps[step].add(activity);
@@ -90,9 +90,10 @@ ordered_json History::json() const {
   Activity whole;
   for (std::int64_t step = first; step <= last; ++step) whole.add(steps[step]);
   std::vector<std::uint64_t> pending(static_cast<std::size_t>(last - first + 1));
-  std::uint64_t waiting = whole.waiting;  // at the end of the step, from now backwards
+  // The queue's length at the end of each step is reconstructed backwards from its present length.
+  std::uint64_t waiting = whole.waiting;
   for (auto later = whole.left_queue.upper_bound(last); later != whole.left_queue.end(); ++later) {
-    whole.left_queue[last] += later->second;  // the database's clock is ahead
+    whole.left_queue[last] += later->second;  // The database's clock is ahead.
   }
   for (std::int64_t step = last; step >= first; --step) {
     pending[static_cast<std::size_t>(step - first)] = waiting;
@@ -103,7 +104,7 @@ ordered_json History::json() const {
   ordered_json json{{"from", base::to_rfc3339(start_of(first))},
                     {"to", base::to_rfc3339(now_)},
                     {"step_s", std::chrono::duration_cast<std::chrono::seconds>(step_).count()}};
-  // One value for each step.
+  // This returns an array with one value for each step.
   const auto series = [&](auto value_of) {
     ordered_json values = ordered_json::array();
     for (std::int64_t step = first; step <= last; ++step) values.push_back(value_of(steps[step]));

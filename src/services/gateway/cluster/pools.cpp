@@ -10,11 +10,11 @@ namespace {
 
 constexpr std::size_t kMaxPools = 32, kLongestPoolName = 63;
 constexpr std::uint64_t kMaxPoolMib = 1 << 30;
-// To make the key of the largest built-in circuit.
+// A worker needs this much memory to make the key of the largest built-in circuit.
 constexpr std::uint64_t kSetupBytes = 512 << 20;
-// Workers cannot share a task. So a long one asks for one slot, and not for one for each of its minutes.
+// A task cannot be split among workers, so a long task demands one slot, not one for each minute.
 constexpr double kMaxSecondsOfTask = 60;
-// Autoscalers round, and then the shortest tasks would wake no pool.
+// Autoscalers round, so without a minimum the shortest tasks would start no worker.
 constexpr double kMinDemandSeconds = 1;
 
 struct PoolWork {
@@ -22,7 +22,7 @@ struct PoolWork {
   double seconds = 0, demand_seconds = 0;
 };
 
-// As the value of a label in Kubernetes, by which an autoscaler selects the pool.
+// Returns whether the name is a valid Kubernetes label value. Autoscalers select pools by label.
 bool is_pool_name(std::string_view name) {
   return !name.empty() && name.size() <= kLongestPoolName && name.front() != '-' &&
          name.back() != '-' &&

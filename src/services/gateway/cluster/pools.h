@@ -12,11 +12,12 @@
 
 namespace zkp::services::gateway {
 
-// Pools of workers with the same memory, and the metrics by which autoscalers size them. They exist only
-// for these metrics: the leader gives a task to any worker that can run it. Immutable.
+// Pools of workers with the same memory, and the metrics by which autoscalers size them. Pools
+// exist only for these metrics: the leader gives a task to any worker that can run it. Instances
+// are immutable.
 class Pools {
  public:
-  // `text`: NAME=MIB,NAME=MIB,... in any order, or empty.
+  // Parses a list of the form NAME=MIB,NAME=MIB,... It can be in any order, or empty.
   static base::Result<Pools> parse(std::string_view text);
 
   [[nodiscard]] bool empty() const { return pools_.empty(); }
@@ -27,13 +28,13 @@ class Pools {
  private:
   struct Pool {
     std::string name;
-    std::uint64_t memory_bytes = 0;  // of each worker
+    std::uint64_t memory_bytes = 0;  // Each worker has this much memory.
   };
   static base::Result<Pool> parse_pool(std::string_view text);
-  // The number of pools if none has so much memory.
+  // Returns the index of the smallest pool with this much memory, or pools_.size() if none has it.
   [[nodiscard]] std::size_t index_for(std::uint64_t memory_bytes) const;
 
-  std::vector<Pool> pools_;  // the smallest first; names and sizes are unique
+  std::vector<Pool> pools_;  // They are sorted by size. Names and sizes are unique.
 };
 
 }  // namespace zkp::services::gateway

@@ -3,7 +3,7 @@
 #include "base/bytes.h"
 #include "services/gateway/cluster/pools.h"
 
-// Any setting is refused, or its pools count a task exactly once.
+// Checks that any setting is either rejected, or gives pools that count a task exactly once.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   const auto pools = services::gateway::Pools::parse(base::as_text({data, size}));

@@ -20,7 +20,7 @@ using testing::Pair;
 constexpr std::uint64_t kMebibyte = 1 << 20;
 constexpr const char* kTwoPools = "large=32768,small=4096";
 
-// By pool, or with an empty name.
+// Returns the values of a metric by pool. A metric without labels has the empty name.
 std::map<std::string, double> values_of(std::string_view name, std::string_view pools,
                                         const std::vector<Backlog>& backlog) {
   status::Metrics metrics;
@@ -35,7 +35,7 @@ std::map<std::string, double> values_of(std::string_view name, std::string_view 
   return values;
 }
 
-// The one pool that a task wakes, or "none".
+// Returns the one pool that has demand for a task of this size, or "none".
 std::string woken_by(std::uint64_t memory_bytes, std::string_view pools = kTwoPools) {
   std::string woken;
   for (const auto& [pool, seconds] :

@@ -17,8 +17,8 @@ struct Period {
   base::Duration step;
 };
 constexpr Period kPeriods[] = {{"15m", 15s}, {"1h", 1min}, {"6h", 6min}, {"24h", 24min}};
-constexpr std::chrono::milliseconds kBudget = 500ms;  // of one refresh
-constexpr auto kForgetAfter = 10min;                  // without requests
+constexpr std::chrono::milliseconds kBudget = 500ms;  // One refresh may take this long.
+constexpr auto kForgetAfter = 10min;  // A view without requests is evicted after this time.
 
 }  // namespace
 

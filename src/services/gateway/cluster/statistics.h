@@ -13,13 +13,13 @@
 
 namespace zkp::services::gateway {
 
-// Serves GET /api/v1/statistics. Many viewers cause only one query, because responses are used again for
-// a short time. Each project may have one call at a time.
+// Serves GET /api/v1/statistics. Responses are cached briefly, so that many viewers cause only one
+// query. REQUIRES: each project has at most one call at a time.
 class Statistics {
  public:
   using Reply = base::Result<network::http::Response>;
 
-  // `reuse`: how long a response is used again. REQUIRES: `store` and `clock` outlive this object.
+  // Responses are cached for the time `reuse`. REQUIRES: `store` and `clock` outlive this object.
   Statistics(std::chrono::milliseconds reuse, network::store::Store& store,
              const base::Clock& clock)
       : reuse_(reuse), store_(store), clock_(clock) {}
@@ -38,7 +38,7 @@ class Statistics {
   const std::chrono::milliseconds reuse_;
   network::store::Store& store_;
   const base::Clock& clock_;
-  std::mutex mutex_;  // guards the map, and View::used_at
+  std::mutex mutex_;  // It guards the map and View::used_at.
   // The key is the project and the period.
   std::map<std::pair<statement::ProjectId, std::string>, std::shared_ptr<View>> views_;
 };

@@ -80,7 +80,7 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
   ZKP_TRY(const auto versions, store_.circuits_of(reference->name, 1));
   if (versions.empty()) return no_such_circuit();
   if (versions.back().setup_kind != statement::SetupKind::insecure) {
-    // It has just been registered.
+    // The circuit has been registered between the two queries.
     current = store_.current_circuit(reference->name);
     if (current.ok() || current.error().code != ErrorCode::not_found) return current;
     if (versions.back().failure.empty()) return no_such_circuit();

@@ -15,24 +15,24 @@ namespace zkp::services::gateway {
 // Thread-safe.
 class CircuitDirectory {
  public:
-  // REQUIRES: both outlive this object.
+  // REQUIRES: the arguments outlive this object.
   CircuitDirectory(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
-  // Returns the family, for the name of a family or of one of its circuits. Null if there is none.
+  // Returns the family for its own name or the name of one of its circuits, or null.
   [[nodiscard]] const prover::Family* find_family(std::string_view name) const;
-  // Finds a built-in circuit. not_found if it does not exist, invalid_argument if the name is that
-  // of a family with several circuits.
+  // Finds a built-in circuit. Fails with not_found if it does not exist, and with invalid_argument
+  // if the name lacks the sizes that its family needs.
   [[nodiscard]] base::Result<statement::Shape> find_shape(std::string_view name) const;
-  // Finds a registered circuit. not_found if the circuit or its version does not exist. conflict if
-  // the name has no current version, because all keys are insecure.
+  // Finds a registered circuit. Fails with not_found if the circuit or its version does not exist,
+  // and with conflict if the name has no current version because all its keys are insecure.
   [[nodiscard]] base::Result<network::store::Circuit> find_registered(
       const statement::ProjectId& project, std::string_view name) const;
-  // Finds a built-in or registered circuit with its key. Also not_found if the key is not made yet.
+  // Finds a built-in or registered circuit. Also fails with not_found if it has no key yet.
   [[nodiscard]] base::Result<network::store::Circuit> find_ready(
       const statement::ProjectId& project, std::string_view name) const;
-  // The same, and also a deleted version, by its number or by the digest of its key. That has only what
-  // verifies its proofs.
+  // Works like find_ready(), but also finds a deleted version by its number or its key's digest.
+  // The record of a deleted version has only what is needed to verify its proofs.
   [[nodiscard]] base::Result<network::store::Circuit> find_for_proofs(
       const statement::ProjectId& project, std::string_view name) const;
 
@@ -41,7 +41,7 @@ class CircuitDirectory {
   [[nodiscard]] base::Status check_new_name(std::string_view name) const;
 
  private:
-  // The circuit of the project that somebody probably meant. Empty if none is similar.
+  // Returns the name that the client probably meant, or an empty string if none is similar.
   [[nodiscard]] std::string similar_name(const statement::ProjectId& project,
                                          std::string_view name) const;
 
@@ -49,14 +49,14 @@ class CircuitDirectory {
   const prover::Checker& proofs_;
 };
 
-// not_found. The name could be a private input in the wrong place, so the message does not quote it.
+// Returns a not_found error. It does not quote the name, which could be a misplaced private input.
 base::Error unknown_circuit();
 
-// conflict, with the reason, if the circuit's trial has failed. Such a circuit accepts no tasks.
+// Fails with conflict if the circuit's trial (its first proof) has failed, and gives the reason.
 base::Status check_takes_tasks(const network::store::Circuit& circuit);
 
-// "available" if a proof with its key was verified, "rejected" if a task failed after several
-// attempts, "trial" otherwise.
+// Returns "available" if a proof with the circuit's key has been verified, "rejected" if a task has
+// failed after several attempts, and "trial" otherwise.
 const char* status_of(const network::store::Circuit& circuit);
 
 }  // namespace zkp::services::gateway

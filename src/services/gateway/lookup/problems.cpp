@@ -24,14 +24,15 @@ bool may_take_tasks(const Worker& worker) {
   return worker.state == "active" || worker.state == "suspect";
 }
 
-// Whether the worker should be connected. A dead worker that was drained has left for good. A new leader
-// knows the version of a worker only once it has connected; until then, it has a little time.
+// Returns whether the worker should be connected, but is not. A dead worker that was drained has
+// left for good. A suspect worker without a version has not connected to a new leader yet, and
+// still has some time to do so.
 bool is_lost(const Worker& worker) {
   return worker.state == "suspect" ? !worker.version.empty()
                                    : worker.state == "dead" && !worker.draining;
 }
 
-// --- coordinators -----------------------------------------------------------------------------
+// --- Coordinators -------------------------------------------------------------------------------
 
 Problem no_leader(const ClusterState& cluster) {
   const auto silent =
@@ -55,7 +56,7 @@ Problem no_leader(const ClusterState& cluster) {
           "of them says, and their logs say why they do not elect a leader."};
 }
 
-// Without a leader, no_leader() has the reasons.
+// If there is no leader, no_leader() reports these reasons instead.
 void check_votes(const ClusterState& cluster, Problems& problems) {
   if (cluster.leader_id.empty()) return;
   for (const auto& [id, reason] : cluster.without_vote) {
@@ -108,7 +109,7 @@ void check_coordinators(const ClusterState& cluster, Problems& problems) {
   }
 }
 
-// --- workers ----------------------------------------------------------------------------------
+// --- Workers ------------------------------------------------------------------------------------
 
 // Without a leader, the states of workers are unknown.
 void check_workers(const NetworkState& state, Problems& problems) {
@@ -151,9 +152,9 @@ void check_workers(const NetworkState& state, Problems& problems) {
   }
 }
 
-// --- tasks ------------------------------------------------------------------------------------
+// --- Tasks --------------------------------------------------------------------------------------
 
-// The store can be read, else nobody would see this. So its disk is usually full.
+// The store can be read, or this code would not run. The usual cause is therefore a full disk.
 void check_store(const NetworkState& state, Problems& problems) {
   if (state.store_problem.empty()) return;
   problems.push_back(
@@ -163,7 +164,7 @@ void check_store(const NetworkState& state, Problems& problems) {
        "and of the database say more."});
 }
 
-// One problem for each cause, because a thousand workers can have the same.
+// Reports one problem for each cause, because a thousand workers can have the same cause.
 void check_storage(const ClusterState& cluster, Problems& problems) {
   constexpr std::size_t kMaxNamed = 5;
   std::vector<std::string> causes;
@@ -239,12 +240,12 @@ void check_circuits(const NetworkState& state, Problems& problems) {
   }
 }
 
-// --- machines ---------------------------------------------------------------------------------
+// --- Machines -----------------------------------------------------------------------------------
 
 struct Release {
   int major = 0, minor = 0;
 };
-// "0.2.1" is release 0.2.
+// Parses a version. For example, "0.2.1" belongs to release 0.2.
 std::optional<Release> parse_release(const std::string& version) {
   const char* const end = version.data() + version.size();
   Release release;
@@ -254,7 +255,7 @@ std::optional<Release> parse_release(const std::string& version) {
   return minor.ec == std::errc() ? std::optional(release) : std::nullopt;
 }
 
-// Whether there was certainly a release between them.
+// Returns whether there was certainly a release between the two versions.
 bool are_apart(const std::string& a, const std::string& b) {
   const auto first = parse_release(a), second = parse_release(b);
   if (!first || !second) return false;
@@ -289,7 +290,7 @@ void check_versions(const NetworkState& state, Problems& problems) {
        "workers, then coordinators, then gateways."});
 }
 
-// Whether all others agree that this gateway's clock is wrong.
+// Returns whether all other clocks agree that this gateway's clock is wrong.
 bool is_own_clock_wrong(const std::vector<NetworkState::OtherClock>& clocks) {
   const auto is_ahead = [](const auto& clock) { return clock.ahead > kMaxClockDifference; };
   const auto is_behind = [](const auto& clock) { return clock.ahead < -kMaxClockDifference; };
@@ -414,7 +415,7 @@ std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base:
 
 Problems find_problems(const NetworkState& state) {
   Problems problems;
-  check_certificates(state, problems);  // first, because an expired one causes other problems
+  check_certificates(state, problems);  // An expired certificate causes other problems.
   check_leader(state.cluster, problems);
   check_workers(state, problems);
   check_store(state, problems);

@@ -9,63 +9,66 @@
 #include "network/store/store.h"
 #include "services/gateway/lookup/cluster_view.h"
 
-// What is wrong with the network, and what to do about it. Pure functions.
+// Diagnoses what is wrong with the network, and what to do about it. All functions here are pure.
 namespace zkp::services::gateway {
 
 struct Problem {
-  // error: the network makes no proofs, or some tasks cannot succeed. warning: it works, but somebody
-  // should look at it.
+  // With an error, the network makes no proofs, or some tasks cannot succeed. With a warning, it
+  // works, but needs attention.
   enum class Severity { error, warning };
   // A stable name. docs/guides/troubleshooting.md has a section for each code.
   const char* code;
   Severity severity;
-  std::string message;  // what is wrong, with names and numbers
-  std::string advice;   // what to do, with the command
+  std::string message;  // It says what is wrong, with names and numbers.
+  std::string advice;   // It says what to do, with the command.
 };
 const char* name_of(Problem::Severity severity);
 
+// Everything that find_problems() examines.
 struct NetworkState {
   ClusterState cluster;
   network::store::Counts tasks;
-  std::size_t max_pending = 0;  // the limit of the queue
-  bool has_pools = false;       // workers start when there are tasks
-  bool is_open = false;         // other machines can use this gateway without an API key
-  std::string store_problem;    // why the last task could not be stored; empty if it could
-  // For each proof system with pending tasks: what the largest of them needs.
+  std::size_t max_pending = 0;  // At most this many tasks may wait.
+  bool has_pools = false;       // An autoscaler starts workers when there are tasks.
+  bool is_open = false;         // Other machines can use this gateway without an API key.
+  std::string store_problem;  // This is why the last task could not be stored, unless it is empty.
+  // The memory that the largest pending task needs, for each proof system with pending tasks.
   std::map<std::string, std::uint64_t> wanted_memory_bytes;
-  std::optional<base::Time> restored_at;                 // see Store
-  std::vector<network::store::Circuit> failed_circuits;  // registered ones of the project
+  std::optional<base::Time> restored_at;                 // See Store::restored_at().
+  std::vector<network::store::Circuit> failed_circuits;  // They belong to the caller's project.
   base::Time now;
-  // How far other clocks are ahead of this gateway's, without the time of the question.
+  // The offset of another clock from this gateway's, not counting the latency of the query.
   struct OtherClock {
-    std::string owner;  // such as "coordinator-1"
+    std::string owner;  // An example is "coordinator-1".
     base::Duration ahead;
   };
   std::vector<OtherClock> clocks;
-  std::string version;                                         // of this gateway
-  std::optional<ClusterState::Certificate> https_certificate;  // of this gateway, for its clients
+  // This gateway's version, and the certificate that it shows to its clients.
+  std::string version;
+  std::optional<ClusterState::Certificate> https_certificate;
 };
 
-// Whether any worker can get tasks.
+// Returns whether any worker can get tasks.
 bool has_worker(const ClusterState& cluster);
-// The one with the most memory of those that can get tasks of this proof system. Null if there is none.
+// Returns the worker with the most memory that can get tasks of this proof system, or null.
 const ClusterState::Worker* largest_worker(const ClusterState& cluster,
                                            std::string_view proof_system);
 
-// The last problem with object storage that can keep this task waiting, with who had it. Empty if there is none.
+// Describes the latest problem with object storage that can keep this task waiting, and names the
+// program that had it. Returns an empty string if there is none.
 std::string storage_problem_of(const ClusterState& cluster, const network::task::Task& task,
                                const network::store::Circuit& circuit);
 
-// Such as "40 MiB" or "1.5 GiB".
+// Formats a size, such as "40 MiB" or "1.5 GiB".
 std::string size_text(std::uint64_t bytes);
 
-// The warning for NetworkState::is_open.
+// Returns the warning for NetworkState::is_open.
 Problem open_gateway();
 
-// A warning for one day after the database was restored.
+// Returns a warning during the first day after the database was restored from a dump.
 std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now);
 
-// The most important problems first.
+// Returns all problems, with the most important ones first.
 std::vector<Problem> find_problems(const NetworkState& state);
 
 }  // namespace zkp::services::gateway

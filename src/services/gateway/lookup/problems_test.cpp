@@ -15,7 +15,7 @@ constexpr std::uint64_t kGib = std::uint64_t{1} << 30;
 
 class ProblemsTest : public testing::Test {
  protected:
-  // A network without problems.
+  // The initial state is a network without problems.
   ProblemsTest() {
     state_.cluster.leader_id = "coordinator-1";
     for (const char* id : {"coordinator-1", "coordinator-2", "coordinator-3"}) {
@@ -34,7 +34,7 @@ class ProblemsTest : public testing::Test {
     state_.now = kNow;
     state_.version = "0.2.0";
   }
-  // "error no_worker: MESSAGE ADVICE"
+  // Returns the problems in the form "error no_worker: MESSAGE ADVICE".
   std::vector<std::string> problems() {
     std::vector<std::string> found;
     for (const Problem& problem : find_problems(state_)) {
@@ -50,7 +50,7 @@ class ProblemsTest : public testing::Test {
     return state_.cluster.coordinators.at(index);
   }
 
-  static constexpr base::Time kNow{1'800'000'000s};  // 2027-01-15
+  static constexpr base::Time kNow{1'800'000'000s};  // The date is 2027-01-15.
   NetworkState state_;
 };
 
@@ -126,7 +126,7 @@ TEST_F(ProblemsTest, NoWorker) {
 TEST_F(ProblemsTest, NoActiveWorker) {
   worker(0).state = "draining";
   worker(1).state = "dead";
-  worker(1).draining = true;  // it was stopped, which is no problem of its own
+  worker(1).draining = true;  // It was stopped on purpose, which is not a problem in itself.
   state_.tasks.pending = 1;
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error no_worker: "),
                                             HasSubstr("(1 draining). 1 task is waiting"))));

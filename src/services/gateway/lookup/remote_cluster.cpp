@@ -8,7 +8,8 @@ namespace {
 // The key is the id of the coordinator that has replied.
 using Replies = std::map<std::string, const zkp::v1::ClusterDescription*>;
 
-// A coordinator's own reason comes first. Those of release 3 have none, so the leader's list counts too.
+// A coordinator's own reason takes precedence. Coordinators of release 3 report no reason, so the
+// leader's list of members is used too.
 std::vector<ClusterState::WithoutVote> find_without_vote(
     const Replies& replies, const zkp::v1::ClusterDescription* leader) {
   std::map<std::string, std::string> reasons;
@@ -85,7 +86,7 @@ ClusterState merge_descriptions(
     }
   }
   for (const auto& worker : best->workers()) {
-    const bool is_known = !worker.version().empty();  // it has connected to this leader
+    const bool is_known = !worker.version().empty();  // The worker has connected to this leader.
     state.workers.push_back(
         {.id = worker.id(),
          .version = worker.version(),

@@ -5,11 +5,11 @@
 
 namespace zkp::services::gateway {
 
-// Queries all coordinators at each call.
+// A ClusterView that queries all coordinators over gRPC at each call.
 class RemoteCluster final : public ClusterView {
  public:
-  // `own`: the certificate of this gateway, if connections are encrypted.
-  // `artifacts`, if set, knows the problems with object storage. REQUIRES: it outlives this object.
+  // `own` is this gateway's certificate, if connections are encrypted. The optional `artifacts`
+  // reports problems with object storage. REQUIRES: `artifacts` outlives this object.
   explicit RemoteCluster(const network::rpc::AdministrationClient::Options& options,
                          network::rpc::Certificates own = nullptr,
                          network::store::ArtifactStore* artifacts = nullptr)

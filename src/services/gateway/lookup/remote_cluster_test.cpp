@@ -18,7 +18,7 @@ Description description(const std::string& id, const std::string& role, std::uin
 
 TEST(RemoteCluster, ALeaderOfRelease2HasWorkersForGroth16) {
   Description leader = description("a", "leader", 1);
-  leader.add_workers();  // has not connected yet
+  leader.add_workers();  // This worker has not connected yet.
   leader.add_workers()->set_version("0.1.0");
   *leader.add_workers() = leader.workers(1);
   leader.mutable_workers(2)->add_proof_systems("plonk");

@@ -23,7 +23,7 @@ bool BodyReader::is_object(const json& value, const std::string& pointer,
 }
 
 std::string BodyReader::name(const json& object, const char* member) {
-  constexpr std::size_t kMaxCharacters = 71;  // of a key's digest
+  constexpr std::size_t kMaxCharacters = 71;  // A key's digest has this length.
   const std::string pointer = std::string("/") + member;
   const auto found = object.find(member);
   if (found == object.end()) {
@@ -44,7 +44,7 @@ std::optional<std::int64_t> BodyReader::number(const json& object, const std::st
                                                std::int64_t max) {
   const auto found = object.find(member);
   if (found == object.end()) return std::nullopt;
-  // parse_json() returns whole numbers beyond 64 bits as `binary`, so they are rejected here.
+  // parse_json() returns integers beyond 64 bits as `binary`, so they are rejected here.
   const bool fits = found->is_number_unsigned()
                         ? found->get<std::uint64_t>() <= static_cast<std::uint64_t>(max)
                         : found->is_number_integer() && found->get<std::int64_t>() <= max;

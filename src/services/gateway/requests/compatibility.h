@@ -4,7 +4,7 @@
 
 namespace zkp::services::gateway {
 
-// The release that the API follows where releases conflict: docs/guides/upgrade.md.
+// The release whose behaviour the API follows where releases conflict (docs/guides/upgrade.md).
 enum class Compatibility : std::uint8_t { release_1, release_2 };
 
 }  // namespace zkp::services::gateway

@@ -12,28 +12,29 @@
 
 namespace zkp::services::gateway {
 
-// Keyed hashes of requests (HMAC-SHA256). The store keeps them to compare requests with the same
-// idempotency key. Without the key, which all gateways of a cluster share, nobody can find a short
-// request by trying all possibilities. Any thread may call the const functions.
+// Computes keyed hashes of requests (HMAC-SHA256). The store keeps them to compare requests that
+// have the same idempotency key. Without the key, which all gateways of a cluster have, nobody can
+// recover a short request by brute force. The const functions are thread-safe.
 class Fingerprints {
  public:
   static constexpr std::size_t kKeyBytes = 32;
 
   // REQUIRES: key.size() == kKeyBytes.
   explicit Fingerprints(base::SecretBytes key);
-  // Reads the key from a file. failed_precondition if other users have access to the file,
-  // data_loss if it has another size.
+  // Reads the key from a file. Fails with failed_precondition if other users have access to the
+  // file, and with data_loss if it has the wrong size.
   static base::Result<Fingerprints> read_file(const std::filesystem::path& file);
-  // The same, but creates a missing file with a new key and mode 0600.
+  // Works like read_file(), but creates a missing file with a new key and mode 0600.
   static base::Result<Fingerprints> from_file(const std::filesystem::path& file,
                                               base::Random& random);
 
-  // 64 hexadecimal digits.
+  // Returns the fingerprint as 64 hexadecimal digits.
   [[nodiscard]] std::string of(base::ByteView request) const;
 
   // Tasks of release 1 have fingerprints that were made with this key.
   void also_recognise(std::optional<SharedKey> format_1) { format_1_ = std::move(format_1); }
-  // The fingerprint of a request with these parts, and then the one that it has in format 1.
+  // Returns the fingerprint of a request that consists of these parts. If there is a key of release
+  // 1, a second element has the fingerprint that the request had in that release.
   [[nodiscard]] std::vector<std::string> of_parts(
       std::initializer_list<base::ByteView> parts) const;
 

@@ -21,7 +21,7 @@ TEST(Fingerprints, DependOnTheRequestAndTheKey) {
   EXPECT_NE(fingerprint, other.of(base::as_bytes("body")));
 }
 
-// RFC 4231, section 4.3 uses a key of 4 bytes; HMAC fills it up with zeros.
+// The test vector of RFC 4231, section 4.3 has a key of 4 bytes, which HMAC pads with zeros.
 TEST(Fingerprints, AreHmacSha256) {
   base::Bytes key = base::to_bytes("Jefe");
   key.resize(Fingerprints::kKeyBytes);

@@ -7,26 +7,25 @@
 
 namespace zkp::services::gateway {
 
-// The kinds of work that requests cause. Each has threads of its own.
+// A lane is a kind of blocking work that requests cause. Each lane has its own threads.
 enum class Lane : std::uint8_t {
-  quick,         // a few rows of the database
-  heavy,         // large bodies, batches, and queries whose cost grows with the project
-  transfer,      // parts of files, which can wait for the storage
-  registration,  // checks of circuits, which can take minutes
+  quick,         // These calls access a few rows of the database.
+  heavy,         // These handle large bodies, batches, and queries that grow with the project.
+  transfer,      // These move parts of files, and can wait for the storage.
+  registration,  // These check circuits, which can take minutes.
   statistics,
-  cluster,  // questions to the coordinators, which may not answer
+  cluster,  // These query the coordinators, which may not answer.
 };
 
 // A body up to this size is parsed in the quick lane, unless it is compressed.
 inline constexpr std::size_t kMaxQuickBodyBytes = 16 << 10;
 
-// Runs the blocking calls of requests, and charges them to their projects
-// (docs/decisions/0060-projects-cannot-delay-each-other.md). In the last three lanes, a project has one
-// call at a time. Thread-safe.
+// Runs the blocking calls of requests, with fair queuing among projects (docs/decisions/0060). In
+// the last three lanes, a project has one call at a time. Thread-safe.
 class Lanes {
  public:
   struct Options {
-    std::size_t quick_threads;  // for one project
+    std::size_t quick_threads;  // One project may use this many.
     std::size_t registrations;
     bool has_object_storage;
   };

@@ -15,7 +15,7 @@ constexpr Operation kOperations[] = {
     {"DELETE", "/api/v1/proof/{id}", Role::submit},
     {"GET", "/api/v1/proof/{id}/calldata", Role::read},
     {"GET", "/api/v1/proof/{id}/events", Role::read, true},
-    // Those of circuits' files need more: see Uploads.
+    // Uploading a circuit's files needs a higher role, which Uploads checks.
     {"POST", "/api/v1/uploads", Role::submit, true},
     {"GET", "/api/v1/uploads", Role::submit},
     {"GET", "/api/v1/uploads/{id}", Role::submit, true},
@@ -37,7 +37,7 @@ constexpr Operation kOperations[] = {
     {"GET", "/api/v1/statistics", Role::read},
     {"GET", "/api/v1/usage", Role::read},
     {"GET", "/api/v1/cluster", Role::admin},
-    {"GET", "/metrics", Role::admin},  // or any key that sees all metrics
+    {"GET", "/metrics", Role::admin},  // A key with sees_all_metrics is allowed too.
 
     {"GET", "/api/v1/api-keys", Role::admin},
     {"POST", "/api/v1/api-keys", Role::admin},

@@ -9,11 +9,11 @@
 namespace zkp::services::gateway {
 
 // An operation of the HTTP API, and the role that its callers need. Everybody may use an operation
-// without a role. api/openapi.yaml says the same; a test compares them.
+// without a role. A test checks that api/openapi.yaml agrees with the table of operations.
 struct Operation {
   std::string_view method, pattern;
   std::optional<network::store::Role> role;
-  bool takes_tokens = false;  // also serves browsers with a token (tokens.h)
+  bool takes_tokens = false;  // Browsers with a token (tokens.h) may use it too.
 };
 std::span<const Operation> operations();
 

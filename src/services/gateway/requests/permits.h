@@ -9,8 +9,8 @@
 
 namespace zkp::services::gateway {
 
-// Limits how much happens at the same time: altogether, and for each owner, so that no owner can take
-// everything. Never blocks. Thread-safe.
+// Limits the number of concurrent activities, in total and for each owner, so that no owner can
+// take all permits. It never blocks. Thread-safe.
 class Permits {
  public:
   struct Limits {
@@ -18,7 +18,7 @@ class Permits {
   };
   explicit Permits(const Limits& limits) : limits_(limits) {}
 
-  // Ends with its last copy. REQUIRES: the Permits object outlives it.
+  // A permit is released with its last copy. REQUIRES: the Permits object outlives its permits.
   using Permit = std::shared_ptr<void>;
   // Returns null if a limit is reached.
   Permit try_take(const std::string& owner) {
@@ -43,7 +43,7 @@ class Permits {
   const Limits limits_;
   std::mutex mutex_;
   std::size_t all_ = 0;
-  std::map<std::string, std::size_t> taken_;  // by owner; none is 0
+  std::map<std::string, std::size_t> taken_;  // The key is the owner. No count is 0.
 };
 
 }  // namespace zkp::services::gateway

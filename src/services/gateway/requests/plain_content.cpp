@@ -7,8 +7,8 @@
 namespace zkp::services::gateway {
 namespace {
 
-// A long text is copied a few times on its way to the database. Each value also costs a node in the parsed
-// document, and follows one of a few characters.
+// Estimates the memory for parsing. A long string is copied a few times on its way to the database.
+// Each value also costs a node of the parsed document, and follows one of the characters below.
 std::size_t memory_to_parse(base::ByteView json) {
   constexpr std::size_t kPerByte = 12, kPerValue = 128;
   const auto values = static_cast<std::size_t>(std::ranges::count_if(

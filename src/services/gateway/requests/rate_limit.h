@@ -7,7 +7,8 @@
 
 namespace zkp::services::gateway {
 
-// Allows `per_second` requests in each second, also all at once. 0: no limit. Thread-safe.
+// A token bucket that allows `per_second` requests in each second, even in one burst. The value 0
+// means that there is no limit. Thread-safe.
 class RateLimit {
  public:
   using Clock = std::chrono::steady_clock;
@@ -15,7 +16,7 @@ class RateLimit {
   RateLimit(std::uint64_t per_second, Clock::time_point now)
       : per_second_(static_cast<double>(per_second)), allowed_(per_second_), as_of_(now) {}
 
-  // Counts a request, if it is allowed.
+  // Returns whether a request is allowed now, and counts it if so.
   bool allows(Clock::time_point now) {
     if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
@@ -27,7 +28,7 @@ class RateLimit {
     allowed_ -= 1;
     return true;
   }
-  // Takes back a request that was counted and not made.
+  // Refunds a request that was counted but not made.
   void give_back() {
     const std::lock_guard lock(mutex_);
     allowed_ = std::min(per_second_, allowed_ + 1);
@@ -36,7 +37,7 @@ class RateLimit {
  private:
   const double per_second_;
   std::mutex mutex_;
-  double allowed_;  // requests that may come at once, as of as_of_
+  double allowed_;  // This many requests could come at once at the time as_of_.
   Clock::time_point as_of_;
 };
 

@@ -9,11 +9,13 @@
 
 namespace zkp::services::gateway {
 
+// Responses and checks that all handlers of the gateway use.
+
 network::http::Response json_reply(int status, const nlohmann::ordered_json& body);
 
-// Whether the Content-Type is application/json.
+// Returns whether the Content-Type is application/json.
 bool has_json_body(const network::http::Request& request);
-// The response with status 415.
+// Returns the response with status 415.
 network::http::Response unsupported_media_type(const network::http::Request& request,
                                                std::string_view wanted = "application/json");
 

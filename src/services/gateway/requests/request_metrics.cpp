@@ -3,7 +3,7 @@
 namespace zkp::services::gateway {
 
 void RequestMetrics::count(const network::http::Exchange& exchange) {
-  // Labels never contain text from the client. Requests without a matching route share one label.
+  // Labels never contain text from the client. All requests without a route get the same label.
   const bool matched = !exchange.route.empty();
   const std::string method(matched ? exchange.method : "any");
   const std::string route(matched ? exchange.route : "none");

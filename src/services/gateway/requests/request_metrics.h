@@ -9,7 +9,7 @@
 
 namespace zkp::services::gateway {
 
-// Counts and measures HTTP requests. Any thread.
+// Counts HTTP requests and measures their duration, for Prometheus. Thread-safe.
 class RequestMetrics {
  public:
   void count(const network::http::Exchange& exchange);

@@ -9,11 +9,11 @@
 
 namespace zkp::services::gateway {
 
-// An uploaded file. It has no name, and the system removes it when the upload or the process ends.
-// One thread at a time.
+// Holds a file while it is received, and hashes it. The file has no name, so the system removes it
+// when this object or the process ends. This class is not thread-safe.
 class TemporaryFile {
  public:
-  // Errors: see base/os/file.h.
+  // Returns the errors that base/os/file.h describes.
   static base::Result<TemporaryFile> make(const std::filesystem::path& folder) {
     ZKP_TRY(base::NewFile file, base::NewFile::create_unnamed(folder));
     return TemporaryFile(std::move(file));
@@ -23,7 +23,7 @@ class TemporaryFile {
     stream_.update(base::as_bytes(piece));
     return file_.append(base::as_bytes(piece));
   }
-  // The digest of the whole file. Nothing may be appended afterwards.
+  // Returns the digest of the file. Nothing may be appended afterwards.
   [[nodiscard]] const std::string& digest() const {
     if (digest_.empty()) digest_ = base::digest_name(stream_.finish());
     return digest_;

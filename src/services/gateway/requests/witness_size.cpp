@@ -16,7 +16,7 @@ prover::RegisteredKey key_of(const Circuit& circuit) {
   return {circuit.verification_key_json, circuit.inputs, circuit.wire_count};
 }
 
-// If a circuit's wire count is not known, the memory of its proof is more than its witness.
+// If the wire count is unknown, the memory of a proof serves as an upper bound for the witness.
 base::Status check_witness_size(const Circuit& circuit, std::string_view kind,
                                 std::uint64_t size_bytes) {
   constexpr std::uint64_t kBytesPerWire = 32, kMaxHeaderBytes = 4096;

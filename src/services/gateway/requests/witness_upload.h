@@ -8,28 +8,29 @@
 
 namespace zkp::services::gateway {
 
-// A task with a witness from the client. The parts are not parsed yet.
+// The unparsed parts of a multipart request with a task and the witness that the client calculated.
 struct WitnessUpload {
-  base::GrowingSecret<std::uint8_t> task;     // JSON
-  base::GrowingSecret<std::uint8_t> witness;  // a .wtns file, or a share; without what was drained
+  base::GrowingSecret<std::uint8_t> task;     // This part is JSON.
+  base::GrowingSecret<std::uint8_t> witness;  // This is what is left of the .wtns file or share.
   statement::InputKind kind = statement::InputKind::witness;
 };
 
 struct WitnessUploadLimits {
-  std::size_t task, witness;  // bytes
+  std::size_t task, witness;  // Both limits are in bytes.
 };
 
-// The memory for each byte of a witness: the received bytes, the encrypted copy, and its copies on the way
-// to the database.
+// The memory for each byte of a witness: the received byte, its encrypted copy, and further copies
+// on the way to the database.
 inline constexpr std::size_t kMemoryPerWitnessByte = 5;
-// The most that a gateway holds of one witness.
+// A gateway holds at most this much of one witness in memory.
 inline constexpr std::size_t kMaxHeldWitnessBytes = 32 << 20;
 
-// Is called whenever the witness has grown, and may take its beginning away, but not its last byte.
+// A callback that runs whenever the witness has grown. It may remove bytes from the beginning of
+// the witness, but must leave the last byte.
 using DrainWitness = std::function<network::http::Task<base::Status>(WitnessUpload& upload)>;
 
-// Receives the parts `task` and `witness` or `share` of a request's body. invalid_argument if a part is
-// missing or unknown, too_large if it exceeds its limit, and the errors of `parts` and `drain`.
+// Receives the parts `task` and either `witness` or `share`. Fails with invalid_argument if a part
+// is missing or unknown, with too_large if it exceeds its limit, or as `parts` and `drain` do.
 network::http::Task<base::Result<WitnessUpload>> receive_witness(
     network::http::MultipartReader& parts, WitnessUploadLimits limits, const DrainWitness& drain);
 

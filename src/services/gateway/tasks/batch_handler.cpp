@@ -24,9 +24,9 @@ using base::ErrorCode;
 using network::store::Circuit;
 using nlohmann::json;
 
-// Beside the memory for the body: for a task's rows and its result, which can list 20 errors.
+// A task needs this much memory beyond the body, for its rows and for a result with 20 errors.
 constexpr std::size_t kMemoryPerTask = 8 << 10;
-// The expected signals are in the request, the submission, the row and the message to the database.
+// The expected signals are copied to the request, the submission, the row and the SQL message.
 constexpr std::size_t kCopiesOfExpected = 5;
 
 base::Status check_batch(const json& body) {
@@ -42,7 +42,7 @@ base::Status check_batch(const json& body) {
   return std::move(reader).status();
 }
 
-// Finds each circuit once, so all tasks with the same name get the same version.
+// Looks up each circuit once per batch, so that all tasks with one name get the same version.
 class CircuitsOfBatch {
  public:
   CircuitsOfBatch(const BatchHandler::Ports& ports, const Caller& caller, const json& tasks,
@@ -66,7 +66,7 @@ class CircuitsOfBatch {
   }
 
  private:
-  // The search for a similar name is slow. After so many wrong names, one query checks all others.
+  // Suggesting a similar name is slow. After this many wrong names, one query checks all others.
   static constexpr std::size_t kMaxSuggestions = 3;
 
   static std::string without_version(const std::string& name) {
@@ -96,7 +96,7 @@ class CircuitsOfBatch {
   std::optional<std::set<std::string>> existing_;
 };
 
-// The response, made of the results' texts. They can be set in any order.
+// Builds the response from the results of the tasks, which can be set in any order.
 class BatchReply {
  public:
   BatchReply(std::size_t count, std::string request_id)
@@ -113,11 +113,12 @@ class BatchReply {
     ++accepted_;
   }
   void refuse(std::size_t index, Error error) {
-    // The messages of the server's own errors are not for clients, and neither for a list of errors.
+    // The message of a server error is not for clients, so it must not get into the list of errors.
     if (http::status_of(error) < 500) error = below(place_of(index), std::move(error));
     http::Response problem = http::problem_of(error, request_id_);
     results_[index] = fmt::format(R"({{"problem":{}}})", problem.body);
-    if (!problem.headers.empty()) reply_.headers = std::move(problem.headers);  // Retry-After
+    // The only header of a problem is Retry-After.
+    if (!problem.headers.empty()) reply_.headers = std::move(problem.headers);
     if (!problem.log_error.empty()) reply_.log_error = std::move(problem.log_error);
   }
   http::Response finish() && {
@@ -135,7 +136,8 @@ class BatchReply {
   http::Response reply_;
 };
 
-// Keys of clients have no spaces, so these differ from the keys of single tasks. Without a key, there are none.
+// Derives an idempotency key for each task, unless the batch has no key. Clients' keys contain no
+// spaces, so the derived keys cannot collide with those of single tasks.
 std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count) {
   std::vector<std::string> keys;
   for (std::size_t index = 0; index < count && !key.empty(); ++index) {
@@ -144,7 +146,7 @@ std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count
   return keys;
 }
 
-// Without the database or memory, the other tasks would only get the same error.
+// Returns whether the other tasks would get the same error, for lack of the database or of memory.
 bool ends_batch(const Error& error) {
   return error.code == ErrorCode::unavailable || error.code == ErrorCode::too_large;
 }
@@ -158,7 +160,7 @@ base::Result<ProofRequest> prepare(const json& task, const KnownCircuits& circui
     room.give_back();
     return proof;
   }
-  // If this refuses the task, the work is done nevertheless, so its place stays taken.
+  // Even if the quota refuses the task, the work has been done, so its place stays taken.
   ZKP_CHECK(submissions.charge(circuits.caller, *proof));
   return proof;
 }
@@ -188,7 +190,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
-  std::vector<std::size_t> indexes;  // of the items
+  std::vector<std::size_t> indexes;  // They are the items' positions in the batch.
   for (std::size_t index = 0; index < tasks.size(); ++index) {
     if (!keys.empty() && standing.earlier.contains(keys[index])) {
       const auto task = Submissions::repeat(standing.earlier.at(keys[index]),

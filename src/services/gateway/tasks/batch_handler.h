@@ -11,7 +11,7 @@
 
 namespace zkp::services::gateway {
 
-// Handles POST /api/v1/proofs: many tasks, each with its own result. Thread-safe.
+// Serves POST /api/v1/proofs, which submits many tasks, each with its own result. Thread-safe.
 class BatchHandler {
  public:
   static constexpr std::size_t kMaxTasks = 1000;
@@ -24,11 +24,11 @@ class BatchHandler {
     const Fingerprints& fingerprints;
     Submissions& submissions;
   };
-  // `max_time`: the processor time after which the remaining tasks of a batch are refused.
+  // After `max_time` of processor time, the remaining tasks of a batch are refused.
   BatchHandler(const Ports& ports, std::chrono::milliseconds max_time)
       : ports_(ports), max_time_(max_time) {}
 
-  // Blocks. `text` is the body, and `memory` its source, which reserves what the tasks need.
+  // `text` is the request's body. The memory for its tasks is reserved from `memory`. Blocks.
   base::Result<network::http::Response> accept(const network::http::Request& request,
                                                std::string_view text,
                                                network::http::BodySource& memory) const;

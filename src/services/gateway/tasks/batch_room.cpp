@@ -25,7 +25,7 @@ void BatchRoom::give_back() {
   for (const auto& rate : caller_.rates) rate->give_back();
 }
 
-// The first task is looked at however late it is.
+// The first task is exempt from the time limit.
 base::Status BatchRoom::check() {
   ZKP_CHECK(check_room({pending_.of_all + taken_, pending_.of_project + taken_}, limits_));
   if (std::exchange(is_first_, false)) return {};

@@ -7,16 +7,17 @@
 
 namespace zkp::services::gateway {
 
-// Decides whether the gateway looks at another new task of a batch: by the quota of waiting tasks, by the
-// caller's rate limits, and by the processor time that the batch has taken. For one thread.
+// Decides whether the gateway processes another new task of a batch. It checks the quota of pending
+// tasks, the caller's rate limits, and the processor time of the batch. Only the thread that has
+// created this object may use it.
 class BatchRoom {
  public:
   // REQUIRES: the caller outlives this object.
   BatchRoom(const Caller& caller, const network::store::Pending& pending,
             const network::store::PendingLimits& limits, std::chrono::milliseconds max_time);
 
-  // Takes a place for a task. Each after the first counts as a request. After resource_exhausted, all
-  // further calls return the same error.
+  // Takes a place for a task. Each task after the first counts as a request for the rate limits.
+  // After resource_exhausted, all further calls return the same error.
   base::Status take();
   // Frees the last place, because its task is refused for another reason.
   void give_back();
@@ -28,7 +29,7 @@ class BatchRoom {
   const Caller& caller_;
   const network::store::Pending pending_;
   const network::store::PendingLimits limits_;
-  const std::chrono::nanoseconds end_;  // in the processor time of this thread
+  const std::chrono::nanoseconds end_;  // It is measured in this thread's processor time.
   std::uint64_t taken_ = 0;
   bool is_first_ = true;
   base::Status status_;

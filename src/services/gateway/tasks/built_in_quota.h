@@ -8,16 +8,16 @@
 
 namespace zkp::services::gateway {
 
-// The first task for a size of a built-in circuit makes the network store a key for ever. This counts
-// such keys for the project that causes them. Thread-safe.
+// The first task for a new size of a built-in circuit makes the network store a key permanently.
+// This class charges such a key to the quota of the project that causes it. Thread-safe.
 class BuiltInQuota {
  public:
   // REQUIRES: the store and the checker outlive this object.
   BuiltInQuota(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
-  // resource_exhausted if the circuit needs a new key, and the project has no room for it. It blocks only
-  // for a built-in circuit that this gateway has not seen yet.
+  // Fails with resource_exhausted if the circuit needs a new key that exceeds the project's quota.
+  // Blocks only for a built-in circuit that this gateway has not seen yet.
   base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
                       std::uint64_t max_bytes);
 

@@ -24,7 +24,7 @@ using network::task::TaskId;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-// Reading such a body takes less time than asking the database whether there is room for its task.
+// Parsing a body of this size is cheaper than asking the database first whether the queue has room.
 constexpr std::size_t kMaxCheapBodyBytes = 256;
 
 std::string event(const char* name, const nlohmann::ordered_json& data) {
@@ -115,14 +115,14 @@ ProofHandler::Reply ProofHandler::cancel(const Request& request) {
   ZKP_CHECK(find_task(caller_of(request), id));
   ZKP_TRY(const auto task, ports_.store.cancel(id, ports_.clock.now()));
   base::log_info(log_fields(task), "Task cancelled");
-  // The task is cancelled, also if this call fails.
+  // The task has been cancelled even if this call fails.
   const auto history = ports_.store.attempts_of(id);
   return json_reply(200, history.ok() ? task_json(task, *history) : task_summary_json(task));
 }
 
 ProofHandler::Reply ProofHandler::list(const Request& request) {
   ZKP_TRY(auto filter, filter_of(request));
-  const std::size_t limit = filter.limit++;  // one more shows whether there is another page
+  const std::size_t limit = filter.limit++;  // An extra task shows that another page follows.
   ZKP_TRY(auto tasks, ports_.store.list(filter));
   nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
   if (network::store::end_page(tasks, limit)) body["next_cursor"] = tasks.back().id.to_string();
@@ -130,7 +130,7 @@ ProofHandler::Reply ProofHandler::list(const Request& request) {
   return json_reply(200, body);
 }
 
-// The tasks of other projects do not exist for the client.
+// The tasks of other projects are reported as not found.
 base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
                                                           const TaskId& id) const {
   ZKP_TRY(auto task, ports_.store.find(id));
@@ -182,7 +182,7 @@ http::Task<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& cal
                                                                const TaskId& id,
                                                                milliseconds wait) {
   const auto until = steady_clock::now() + wait;
-  // Created before the first read, so that no notification is missed.
+  // The watcher is created before the first read, so that no notification is missed.
   std::unique_ptr<TaskWatch::Watcher> watcher;
   if (wait.count() > 0) {
     watcher =
@@ -228,13 +228,14 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
     co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
   }
   co_return http::Response{.content_type = "text/event-stream",
-                           .headers = {{"X-Accel-Buffering", "no"}},  // for nginx
+                           // This keeps nginx from buffering.
+                           .headers = {{"X-Accel-Buffering", "no"}},
                            .stream = [this, caller, id = *id, permits](http::StreamWriter& out) {
                              return follow(caller, id, out);
                            }};
 }
 
-// Writes an event for each new state or progress of the task, until the task or the time has ended.
+// Writes a server-sent event for each change of the task, until the task ends or the time is up.
 http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
   const auto watcher =
       ports_.watch.watch(id, TaskWatch::For::any_change, co_await boost::asio::this_coro::executor);
@@ -243,7 +244,7 @@ http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWrit
   const auto end = told_at + options_.longest_stream;
   while (!ports_.watch.closed() && steady_clock::now() < end) {
     const auto task = co_await find(caller, id);
-    if (!task.ok()) co_return;  // the task or the key is gone, or the store is unreachable
+    if (!task.ok()) co_return;  // The task or the key is gone, or the store is unreachable.
     const bool new_state = !told || told->status != task->status || told->attempt != task->attempt;
     std::string text;
     if (new_state) {

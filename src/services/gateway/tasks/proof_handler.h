@@ -18,14 +18,15 @@
 
 namespace zkp::services::gateway {
 
-// Handles the requests for tasks: submit, read, follow, cancel and list. Thread-safe.
+// Serves the routes that submit, read, follow, cancel and list tasks. Thread-safe.
 class ProofHandler {
  public:
   struct Options {
     std::size_t max_body_bytes = 5 << 20;
-    std::chrono::milliseconds reread{2'000};            // see Gateway::Options
-    std::chrono::milliseconds heartbeat{15'000};        // see Gateway::Options
-    std::chrono::milliseconds longest_stream{300'000};  // see Gateway::Options
+    // Gateway::Options describes these three times.
+    std::chrono::milliseconds reread{2'000};
+    std::chrono::milliseconds heartbeat{15'000};
+    std::chrono::milliseconds longest_stream{300'000};
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
@@ -49,10 +50,10 @@ class ProofHandler {
   // Submits a task, and waits for its end if the query says so. The body is JSON, or
   // multipart/form-data with a witness.
   network::http::Task<Reply> accept(const Request& request, network::http::BodySource& body);
-  // These block.
+  // These calls block.
   Reply cancel(const Request& request);
   Reply list(const Request& request);
-  Reply calldata(const Request& request);  // for the circuit's Solidity verifier
+  Reply calldata(const Request& request);  // It returns the arguments for a Solidity verifier.
   // These are coroutines that do not block their thread.
   network::http::Task<Reply> get(const Request& request);
   network::http::Task<Reply> events(const Request& request);
@@ -61,14 +62,14 @@ class ProofHandler {
   using Submitted = base::Result<network::task::Task>;
   struct Accepted {
     network::task::Task task;
-    std::vector<base::ErrorDetail> warnings;  // not stored: they tell something about the inputs
+    std::vector<base::ErrorDetail> warnings;  // They are not stored, because they concern inputs.
   };
 
   network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
                                                           network::http::BodySource& body);
   base::Result<Accepted> submit_text(const Request& request, network::http::WholeBody& text,
                                      network::http::BodySource& body);
-  // Returns the task when it has ended, or when the time is over.
+  // Returns the task when it has ended, or when the timeout has expired.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
                                               std::chrono::milliseconds wait);
   [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
@@ -83,9 +84,9 @@ class ProofHandler {
 
   const Options options_;
   const Ports ports_;
-  // The project's other connections remain for requests.
+  // These limit the open event streams, so that a project keeps connections for other requests.
   Permits project_streams_{{.of_owner = 2048}};
-  Permits caller_streams_{{.of_owner = 256}};  // for each API key and each visitor
+  Permits caller_streams_{{.of_owner = 256}};  // Each API key and each visitor is an owner.
 };
 
 }  // namespace zkp::services::gateway

@@ -37,7 +37,7 @@ network::task::Options read_options(BodyReader& reader, const json& body) {
   return options;
 }
 
-// The circuit of a key's digest is checked when it is known.
+// A key's digest is allowed here. find_for_tasks() checks its circuit after the lookup.
 base::Status check_may_name(const Caller& caller, const std::string& name) {
   if (name.starts_with("sha256:") || caller.may_use(name.substr(0, name.find_first_of("/@"))))
     return {};

@@ -15,67 +15,69 @@
 #include "services/gateway/access/access.h"
 #include "services/gateway/lookup/circuit_directory.h"
 
-// Parses the bodies of POST /api/v1/proof.
+// Parses and validates the bodies of POST /api/v1/proof.
 namespace zkp::services::gateway {
 
 struct ProofRequest {
   statement::Statement statement;
-  // Of a registered circuit.
+  // These digests are set for a registered circuit.
   std::string key_digest, program_digest;
-  base::SecretBytes inputs;  // in the form statement.inputs
+  base::SecretBytes inputs;  // Their form is given by statement.inputs.
   statement::ExpectedSignals expected;
   network::task::Options options = {};
-  // The inputs of the registered circuit, if this request is the first with their names. Without
-  // dimensions, because only the names of a registration are final.
+  // The input signals of a registered circuit, if this request is the first to name them. They have
+  // no dimensions, because only the names from a registration are final.
   statement::InputSignals named_inputs = {};
-  std::vector<base::ErrorDetail> warnings = {};       // with pointers into the body
-  std::optional<network::store::Upload> upload = {};  // has the inputs instead
+  std::vector<base::ErrorDetail> warnings = {};       // They have JSON pointers into the body.
+  std::optional<network::store::Upload> upload = {};  // If it is set, it replaces `inputs`.
 };
 
 // The circuits that a request can name.
 struct KnownCircuits {
   const prover::Checker& proofs;
-  // Finds a registered circuit: see CircuitDirectory. Called only for names that are not families.
+  // This is called only for names that are not built-in families. See CircuitDirectory.
   std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
-  Caller caller = {};  // who sends the request
+  Caller caller = {};  // This caller has sent the request.
 };
 
 // Finds a registered circuit for which the caller may submit tasks.
 base::Result<network::store::Circuit> find_for_tasks(const CircuitDirectory& directory,
                                                      const Caller& caller, const std::string& name);
-// With find_for_tasks(). REQUIRES: the arguments outlive the result.
+// Returns a KnownCircuits that uses find_for_tasks(). REQUIRES: the arguments outlive the result.
 KnownCircuits known_circuits(const prover::Checker& proofs, const CircuitDirectory& directory,
                              const Caller& caller);
 
-// A request with these inputs, which were checked. Calculates the expected signals. A built-in circuit
-// needs no more than its id. Errors: those of Checker::expected_signals.
+// Builds a request from inputs that have been validated, and calculates its expected signals. For a
+// built-in circuit, only the id is used. Fails as Checker::expected_signals() does.
 base::Result<ProofRequest> make_request(const network::store::Circuit& circuit,
                                         statement::InputKind kind, base::SecretBytes inputs,
                                         const prover::Checker& proofs);
 
-// Parses a JSON body, and checks all that can be checked without calculating the witness.
-// invalid_argument with a pointer for each error. not_found for an unknown circuit; the message
-// suggests a similar name. permission_denied if the caller may not use the circuit or the options;
-// this is checked first, so that visitors learn nothing about other circuits. Messages never contain
-// inputs.
+// Parses a JSON body, and validates everything that does not need the witness. Messages never
+// contain inputs. The errors are:
+//   permission_denied  The caller may not use the circuit or the options. This is checked first,
+//                      so that visitors learn nothing about other circuits.
+//   not_found          The circuit is unknown. The message suggests a similar name.
+//   invalid_argument   The body is invalid. There is a JSON pointer for each error.
 base::Result<ProofRequest> parse_proof_request(std::string_view body,
                                                const KnownCircuits& circuits);
 
-// The same for one task of a batch.
+// Works like parse_proof_request(), for JSON that is already parsed.
 base::Result<ProofRequest> read_proof_request(const nlohmann::json& body,
                                               const KnownCircuits& circuits);
 
-// The warnings of read_proof_request() for a task that was accepted before, without its expensive work.
+// Returns the warnings of read_proof_request() for a task that was accepted before. Built-in
+// circuits have no warnings, so their expensive work is skipped.
 std::vector<base::ErrorDetail> repeat_warnings(const nlohmann::json& body,
                                                const KnownCircuits& circuits);
 
-// The circuit for a witness (a .wtns file) that the client has calculated, or for a share of it. The name of a
-// built-in circuit contains its sizes ("merkle_tree/3,2").
+// Finds the circuit for a witness (a .wtns file) from the client, or for a secret share of it. The
+// name of a built-in circuit must contain its sizes ("merkle_tree/3,2").
 base::Result<network::store::Circuit> find_for_witness(const std::string& name,
                                                        statement::InputKind kind,
                                                        const KnownCircuits& circuits);
 
-// A request without its witness or share. Errors of the functions below: see parse_proof_request().
+// A request without its witness or share. The functions below fail as parse_proof_request() does.
 struct WitnessTask {
   network::store::Circuit circuit;
   statement::InputKind kind = statement::InputKind::witness;
@@ -88,7 +90,7 @@ base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::S
 // REQUIRES: the upload is complete, and is for this task.
 ProofRequest request_with_upload(const WitnessTask& task, network::store::Upload upload);
 
-// A body with `upload_id`.
+// A request whose body names an upload with `upload_id`.
 struct UploadTask {
   network::task::TaskId upload;
   std::string circuit_type;
@@ -97,7 +99,7 @@ struct UploadTask {
 base::Result<UploadTask> read_upload_task(const nlohmann::json& body, const Caller& caller);
 base::Error upload_of_other_circuit(const statement::CircuitId& its_circuit,
                                     const std::string& wanted);
-// conflict if the upload is for another circuit. REQUIRES: it is complete.
+// Fails with conflict if the upload is for another circuit. REQUIRES: the upload is complete.
 base::Result<ProofRequest> request_with_upload(const UploadTask& task,
                                                network::store::Upload upload,
                                                const KnownCircuits& circuits);

@@ -9,7 +9,7 @@
 #include "prover/systems/groth16/setup.h"
 #include "services/gateway/tasks/proof_request.h"
 
-// For any body, the parser returns an error or a request whose inputs can be parsed again.
+// Checks that the parser returns an error, or a request whose inputs can be parsed again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static base::SystemRandom random;
@@ -27,7 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     network::store::Circuit circuit;
     circuit.verification_key_json = key;
     circuit.id = statement::RegisteredCircuit{{statement::kDefaultProject, name}, 1};
-    // The hashes of "a" and "b".
+    // These are the hashes of the names "a" and "b".
     circuit.inputs = {{0xaf63dc4c8601ec8c, 2, "", {}}, {0xaf63df4c8601f1a5, 1, "", {}}};
     return base::Result(circuit);
   };

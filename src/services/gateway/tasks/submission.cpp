@@ -69,7 +69,8 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
   return std::move(submitted.task);
 }
 
-// A task with large inputs is a batch of one. So it counts for the quota, and other projects do not wait for it.
+// A task with large inputs is stored as a batch of one, so that it counts towards the quota, and
+// does not delay other projects.
 base::Result<network::store::Submitted> Submissions::store_one(
     const Caller& caller, network::store::Submission submission) {
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
@@ -140,7 +141,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .has_upload = request.upload.has_value()};
 }
 
-// If this fails, the next request names them.
+// If this fails, the next request for the circuit stores the names.
 void Submissions::store_input_names(const ProofRequest& request) {
   if (request.named_inputs.empty()) return;
   const base::Status named =

@@ -16,7 +16,7 @@
 
 namespace zkp::services::gateway {
 
-// Admits tasks, encrypts their inputs and submits them to the store. Calls block. Any thread.
+// Admits tasks, encrypts their inputs and submits them to the store. Calls block. Thread-safe.
 class Submissions {
  public:
   struct Options {
@@ -37,25 +37,25 @@ class Submissions {
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
-  using Fingerprint = std::vector<std::string>;  // see Fingerprints::of_parts
+  using Fingerprint = std::vector<std::string>;  // See Fingerprints::of_parts().
 
   // Finds the task that has the request's Idempotency-Key.
   base::Result<std::optional<Earlier>> find_earlier(const Request& request);
-  // The same, and resource_exhausted if there is neither such a task nor room for a new one. A handler
-  // calls this before it spends time on the request.
+  // Works like find_earlier(), but fails with resource_exhausted if there is neither an earlier
+  // task nor room for a new one. A handler calls this before it spends time on the request.
   base::Result<std::optional<Earlier>> admit(const Request& request);
-  // Answers a request whose Idempotency-Key has a task. conflict if that was another request.
+  // Answers a request whose Idempotency-Key has a task. Fails with conflict if the requests differ.
   static base::Result<network::task::Task> repeat(const Earlier& earlier,
                                                   const Fingerprint& fingerprint);
 
-  // See network::store::Submission. Empty if the client sent no key.
+  // See network::store::Submission. Both strings are empty if the client sent no key.
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Returns the errors of Store::submit and of charge(). `trace`: of the client's HTTP request.
+  // Submits a task with the trace of the client's request. Fails as Store::submit() and charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
-  // The same for the request's sender, with its Idempotency-Key.
+  // Works like submit(), with the sender and the Idempotency-Key of the request.
   base::Result<network::task::Task> submit_once(const Request& request, const ProofRequest& proof,
                                                 const Fingerprint& fingerprints);
 
@@ -63,11 +63,11 @@ class Submissions {
     ProofRequest request;
     Idempotency idempotency;
   };
-  // The same for many tasks, with one commit: see Store::submit_all.
-  // REQUIRES: there is an item, and charge() has accepted each.
+  // Submits many tasks with one commit (Store::submit_all).
+  // REQUIRES: there is at least one item, and charge() has accepted each.
   base::Result<std::vector<base::Result<network::store::Submitted>>> submit_all(
       const Caller& caller, const base::Trace& trace, const std::vector<Item>& items);
-  // See BuiltInQuota.
+  // Charges a new key of a built-in circuit to the caller's project. See BuiltInQuota.
   base::Status charge(const Caller& caller, const ProofRequest& request) {
     return built_in_quota_.charge(caller.project, request.statement.circuit,
                                   caller.part_of(options_.max_project_bytes));
@@ -76,8 +76,8 @@ class Submissions {
     return {options_.max_pending, caller.max_pending_tasks};
   }
 
-  // Why the store could not take the last task, in a text for clients. Empty if it could, or if the
-  // task came more than a minute ago.
+  // Returns why the store could not take the last task, in a message for clients. The string is
+  // empty if it could, or if that was more than a minute ago.
   [[nodiscard]] std::string store_problem() const;
 
  private:
@@ -88,7 +88,7 @@ class Submissions {
   base::Result<network::store::Submitted> store_one(const Caller& caller,
                                                     network::store::Submission submission);
   void store_input_names(const ProofRequest& request);
-  // Notes the result of a call for store_problem(), and returns it.
+  // Records the result of a store call for store_problem(), and returns it.
   template <class T>
   base::Result<T> noted(base::Result<T> result);
 

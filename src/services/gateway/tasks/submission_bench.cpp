@@ -9,8 +9,8 @@
 #include "services/gateway/tasks/proof_request.h"
 #include "services/input_seal/test_keys.h"
 
-// What a gateway calculates for a submission: `parse` is the whole parse_proof_request(), `expect` the
-// part of it that finds the expected signals, and `encrypt` comes after it.
+// Measures a gateway's work for a submission. `parse` is all of parse_proof_request(), `expect` is
+// the part of it that calculates the expected signals, and `encrypt` follows it.
 namespace zkp::services::gateway {
 namespace {
 
@@ -21,7 +21,7 @@ const prover::Checker& proofs() {
   return proofs;
 }
 
-// A registered circuit with one public signal and the input a.
+// Returns a registered circuit with one public signal and the input a.
 network::store::Circuit registered_circuit() {
   base::SystemRandom random;
   const auto system = prover::circuit::build({"test", {1}}).value();
@@ -37,7 +37,7 @@ network::store::Circuit registered_circuit() {
 
 struct Submission {
   std::string body;
-  network::store::Circuit circuit = {};  // if it is registered
+  network::store::Circuit circuit = {};  // It is only set for a registered circuit.
 
   [[nodiscard]] base::Result<ProofRequest> parse() const {
     return parse_proof_request(

@@ -8,8 +8,8 @@ using network::task::FailureCode;
 using network::task::Task;
 using nlohmann::ordered_json;
 
-// The proof from the store, which the coordinator has checked, or the answer to a share, which only the
-// client can check.
+// Returns the proof, which the leader has verified, or the answer to a secret share, which only the
+// client can verify.
 ordered_json result_json(const statement::Proof& proof, statement::InputKind kind) {
   if (kind == statement::InputKind::share) {
     return {{"answer", ordered_json::parse(proof.proof_json, nullptr, false)}, {"verified", false}};
@@ -26,7 +26,7 @@ void add_time(ordered_json& json, const char* name, const std::optional<base::Ti
   if (time) json[name] = base::to_rfc3339(*time);
 }
 
-// What the client can do after a failure.
+// Returns what the client can do after a failure.
 const char* advice_after(FailureCode code) {
   switch (code) {
     case FailureCode::invalid_input:

@@ -24,8 +24,8 @@ class TaskWatch {
   explicit TaskWatch(network::store::Store& store);
   ~TaskWatch();
 
-  // Receives the notifications about one task from its construction on. Used on its executor's
-  // strand. REQUIRES: the watch outlives it.
+  // Receives the notifications about one task during its lifetime. Only its executor's strand may
+  // use it. REQUIRES: the TaskWatch outlives this object.
   class Watcher {
    public:
     Watcher(TaskWatch& watch, const network::task::TaskId& id, std::shared_ptr<Signal> signal);
@@ -45,7 +45,7 @@ class TaskWatch {
   std::unique_ptr<Watcher> watch(const network::task::TaskId& id, For what,
                                  const boost::asio::any_io_executor& executor);
 
-  // Ends all waits, including later ones. Called when the gateway stops.
+  // Ends all waits, including later ones. The gateway calls this when it stops.
   void close();
   [[nodiscard]] bool closed() const { return closed_; }
 
@@ -56,7 +56,8 @@ class TaskWatch {
   std::mutex mutex_;
   std::unordered_multimap<network::task::TaskId, std::shared_ptr<Signal>> signals_;
   std::atomic<bool> closed_ = false;
-  std::unique_ptr<network::store::Store::Subscription> subscription_;  // last: destroyed first
+  // This member comes last, so that notifications stop before the others are destroyed.
+  std::unique_ptr<network::store::Store::Subscription> subscription_;
 };
 
 }  // namespace zkp::services::gateway

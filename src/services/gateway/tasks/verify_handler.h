@@ -5,7 +5,7 @@
 
 namespace zkp::services::gateway {
 
-// POST /api/v1/verify: verifies a proof with the key of a circuit. Blocks. Thread-safe.
+// Serves POST /api/v1/verify, which verifies a proof with a circuit's key. Blocks. Thread-safe.
 base::Result<network::http::Response> verify_proof(const network::http::Request& request,
                                                    std::string_view body,
                                                    const CircuitDirectory& directory,

@@ -12,20 +12,20 @@
 
 namespace zkp::services::gateway {
 
-// Why a pending task has no worker.
+// The reason why a pending task has no worker yet.
 struct WaitReason {
-  const char* code;  // stable: see api/openapi.yaml
+  const char* code;  // The codes are stable, and api/openapi.yaml lists them.
   std::string message;
 };
 
-// Finds it from the state of the cluster, which it reads at most once a second. Thread-safe.
+// Finds such reasons from the state of the cluster, which it caches for a second. Thread-safe.
 class WaitReasons {
  public:
   // REQUIRES: all of these objects outlive this one.
   WaitReasons(network::store::Store& store, const ClusterView& cluster, const base::Clock& clock)
       : store_(store), cluster_(cluster), clock_(clock) {}
 
-  // Nothing if the task is not pending, or if the store does not answer. Blocks.
+  // Returns nullopt if the task is not pending, or if the store does not answer. Blocks.
   std::optional<WaitReason> find(const network::task::Task& task,
                                  const std::vector<network::task::AttemptRecord>& history);
 
@@ -40,7 +40,7 @@ class WaitReasons {
   network::store::Store& store_;
   const ClusterView& cluster_;
   const base::Clock& clock_;
-  std::mutex mutex_;  // protects the members below
+  std::mutex mutex_;  // It guards the members below.
   bool is_reading_ = false;
   std::shared_ptr<const Network> network_;
 };

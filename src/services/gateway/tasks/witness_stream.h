@@ -8,29 +8,30 @@
 
 namespace zkp::services::gateway {
 
-// Makes an upload of a witness or share that arrives in one request, so that the gateway holds little of it.
-// One thread at a time. Calls block.
+// Turns a witness or a secret share that arrives in one request into an upload, part by part, so
+// that the gateway holds little of it in memory. Calls block. This class is not thread-safe.
 class WitnessStream {
  public:
-  // REQUIRES: both outlive this object.
+  // REQUIRES: the arguments outlive this object.
   WitnessStream(Uploads& uploads, const KnownCircuits& circuits)
       : uploads_(uploads), circuits_(circuits) {}
 
   [[nodiscard]] bool has_begun() const { return has_begun_; }
-  // `task`: see parse_witness_task().
+  // Begins the upload. `task` is the JSON for parse_witness_task().
   base::Status begin(std::string_view task, statement::InputKind kind);
-  // Stores nothing, and only calculates the digest. That is enough for a request that is sent again.
+  // Begins to calculate only the digest, and stores nothing. That is enough for a retried request.
   void begin_digest() { has_begun_ = true; }
 
-  // REQUIRES, for all of these: has_begun().
+  // REQUIRES: has_begun() is true for all of the following calls.
+  // Stores the full parts at the beginning of `bytes`, and removes them. Leaves at least one byte.
 
   // Stores the full parts at the beginning of `bytes`, and removes them. Leaves at least one byte.
   base::Status drain(base::GrowingSecret<std::uint8_t>& bytes);
-  // Stores the rest.
+  // Stores the remaining bytes.
   base::Status finish(base::GrowingSecret<std::uint8_t>& bytes);
   // REQUIRES: begin() and finish() have succeeded.
   [[nodiscard]] base::Result<ProofRequest> request() const;
-  // Of the whole file, after finish().
+  // Returns the digest of the entire file. REQUIRES: finish() has succeeded.
   [[nodiscard]] const base::Sha256Digest& digest() const { return digest_; }
   // Deletes the upload, unless a task uses it.
   void discard();

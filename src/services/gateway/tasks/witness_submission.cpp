@@ -13,9 +13,10 @@ using base::Error;
 using base::ErrorCode;
 using statement::InputKind;
 
-constexpr std::size_t kMaxTaskBytes = 64 << 10;  // of a task whose inputs are in a witness
+constexpr std::size_t kMaxTaskBytes = 64 << 10;  // It limits the multipart part `task`.
 
-// A share is encrypted, so it can begin like any file.
+// Returns whether the file is uncompressed. An encrypted share can begin like any file, so it
+// always counts as uncompressed.
 bool is_plain(const WitnessUpload& upload) {
   return upload.kind == InputKind::share ||
          files::kind_of(upload.witness.reveal()) == files::Kind::wtns;
@@ -33,7 +34,7 @@ bool has_options(const network::task::Task& task, const network::task::Options& 
          task.deadline_at == deadline_at;
 }
 
-// After `unavailable`, the task may still appear.
+// After `unavailable`, the store may still have committed the task.
 bool may_have_task(const WitnessSubmissions::Submitted& task) {
   return !task.ok() && task.error().code == ErrorCode::unavailable;
 }
@@ -72,7 +73,8 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
   });
 }
 
-// The parts are encrypted for the circuit, so the task must have come first.
+// Stores what has arrived of a large witness. Its parts are encrypted for the circuit, so this can
+// only begin once the part `task` has arrived.
 http::Task<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUpload& upload) {
   WitnessStream& stream = arrival.stream;
   const std::size_t held_bytes = upload.witness.size();
@@ -171,7 +173,7 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
   }();
 }
 
-// A name without a version may mean another one by now.
+// Returns whether `name` can mean the task's circuit. The current version may have changed since.
 base::Result<bool> WitnessSubmissions::is_named(const network::task::Task& task,
                                                 const std::string& name) const {
   const statement::CircuitId& id = task.statement.circuit;
@@ -192,12 +194,13 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
       const ProofRequest proof,
       request_with_upload(asked, *upload, known_circuits(ports_.proofs, ports_.directory, caller)));
 
-  // Without the upload's id, so that a client that has sent the file again finds its task.
+  // The fingerprint omits the upload's id, so that a client that resends the file finds its task.
   const std::string options = body.value("options", nlohmann::json::object()).dump();
   Submitted task = ports_.submissions.submit_once(
       request, proof,
       ports_.fingerprints.of_parts({base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
-  if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);  // or it expires
+  // The task has an earlier upload, so this one is not needed. If the removal fails, it expires.
+  if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);
   if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
   return below("/upload_id", task.error());
 }

@@ -10,13 +10,13 @@
 
 namespace zkp::services::gateway {
 
-// Submits the tasks whose client has calculated the witness, or a share of it. A small one is stored with
-// its task, and a large one as an upload. Thread-safe.
+// Submits tasks whose client has calculated the witness, or a secret share of it. A small witness
+// is stored with its task, and a large one as an upload. Thread-safe.
 class WitnessSubmissions {
  public:
   struct Options {
     std::size_t max_bytes;
-    std::size_t max_small_bytes;  // at most kMaxHeldWitnessBytes
+    std::size_t max_small_bytes;  // It must not exceed kMaxHeldWitnessBytes.
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {
@@ -33,27 +33,27 @@ class WitnessSubmissions {
 
   using Request = network::http::Request;
   using Submitted = base::Result<network::task::Task>;
-  // For a multipart body with the task and its witness.
+  // Submits a multipart body with the task and its witness.
   network::http::Task<Submitted> receive(const Request& request, network::http::BodySource& body,
                                          network::http::MultipartReader& parts);
-  // For a JSON body with `upload_id`. Blocks.
+  // Submits a JSON body with `upload_id`. Blocks.
   Submitted submit_upload(const Request& request, const nlohmann::json& body);
 
  private:
-  // One multipart request.
+  // The state of one multipart request while it arrives.
   struct Arrival {
     const Request& request;
     network::http::BodySource& body;
     const KnownCircuits& circuits;
     WitnessStream stream;
-    std::optional<Submissions::Earlier> earlier;  // the task that has its Idempotency-Key
+    std::optional<Submissions::Earlier> earlier;  // This task has the same Idempotency-Key.
   };
   network::http::Task<base::Status> drain(Arrival& arrival, WitnessUpload& upload);
   static base::Status begin_stream(Arrival& arrival, const WitnessUpload& upload);
   base::Status unpack(Arrival& arrival, WitnessUpload& upload) const;
   Submitted submit_small(Arrival& arrival, WitnessUpload& upload);
   Submitted submit_large(Arrival& arrival, WitnessUpload& upload);
-  // Answers a request whose upload has a task. Returns nothing if it has none.
+  // Answers a request whose upload already has a task. Returns nullopt if it has none.
   std::optional<Submitted> repeat_upload(const Request& request, const UploadTask& asked);
   Submitted submit_open_upload(const Request& request, const nlohmann::json& body,
                                const UploadTask& asked);

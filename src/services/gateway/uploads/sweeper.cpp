@@ -9,7 +9,7 @@
 namespace zkp::services::gateway {
 namespace {
 
-// The search for orphans reads the names of all parts.
+// The search for orphans runs rarely, because it reads the names of all parts.
 constexpr unsigned kRoundsBetweenSearches = 12;
 
 }  // namespace
@@ -38,7 +38,7 @@ base::Status Sweeper::remove_ended() {
   return {};
 }
 
-// An upload is recorded before its first part. So the parts are listed first.
+// An upload is recorded before its first part, so the parts must be listed before the uploads.
 base::Status Sweeper::remove_orphans() {
   ZKP_TRY(const auto with_parts, artifacts_.uploads_with_parts());
   if (with_parts.empty()) return {};

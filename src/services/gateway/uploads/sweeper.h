@@ -8,11 +8,11 @@
 
 namespace zkp::services::gateway {
 
-// Deletes uploads that have ended, and parts without an upload, on a thread of its own. Each step can be
-// repeated, so all gateways do this, and each finishes what a crash has interrupted.
+// A background thread that deletes ended uploads, and parts that belong to no upload. Each step is
+// idempotent, so all gateways run it, and any of them finishes what a crash has interrupted.
 class Sweeper {
  public:
-  // REQUIRES: both stores outlive it.
+  // REQUIRES: both stores outlive this object.
   Sweeper(network::store::Store& store, network::store::ArtifactStore& artifacts,
           std::chrono::milliseconds period);
 
@@ -23,7 +23,7 @@ class Sweeper {
 
   network::store::Store& store_;
   network::store::ArtifactStore& artifacts_;
-  std::jthread thread_;  // last: uses everything above
+  std::jthread thread_;  // It comes last, because it uses all other members.
 };
 
 }  // namespace zkp::services::gateway

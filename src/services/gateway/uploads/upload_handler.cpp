@@ -16,10 +16,10 @@ namespace http = network::http;
 using base::Error;
 using base::ErrorCode;
 
-// A part is held as it arrives, in a buffer that grows, and encrypted.
+// Memory is needed for the buffer of a part, for its growth, and for the encrypted copy.
 constexpr std::size_t kMemoryPerPartByte = 3;
 
-// Empty after an error.
+// Reads the member `sha256`. Returns an empty string after an error.
 std::string read_digest(const nlohmann::json& body, BodyReader& reader) {
   const nlohmann::json digits = body.value("sha256", nlohmann::json());
   const auto digest =
@@ -117,7 +117,7 @@ http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
     return ports_.uploads.find(caller_of(request), request.parameter("id"));
   });
   if (!upload.ok()) co_return upload.error();
-  // A visitor's part is small, because his file is.
+  // No part is larger than the first. A visitor's parts are small, because the file is limited.
   const std::uint64_t max_bytes = upload->parts.bytes_of(0);
   base::GrowingSecret<std::uint8_t> part;
   while (true) {

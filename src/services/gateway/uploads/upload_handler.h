@@ -7,7 +7,7 @@
 
 namespace zkp::services::gateway {
 
-// The requests below /api/v1/uploads. Thread-safe.
+// Serves the routes under /api/v1/uploads. Thread-safe.
 class UploadHandler {
  public:
   using Request = network::http::Request;
@@ -24,7 +24,7 @@ class UploadHandler {
   };
   explicit UploadHandler(Ports ports) : ports_(std::move(ports)) {}
 
-  // These block.
+  // These four calls block.
   Reply begin(const Request& request);
   Reply list(const Request& request);
   Reply get(const Request& request);

@@ -18,7 +18,8 @@ using network::store::Upload;
 
 constexpr std::size_t kMaxOpenOfProject = 1000, kMaxOpenOfVisitor = 4;
 
-// After the last part. An upload without a fingerprint is one request, and cannot be continued.
+// Returns how long an upload lives after its latest part. An upload without a fingerprint is
+// streamed in one request, and cannot be resumed.
 base::Duration lifetime_of(const Upload& upload) {
   return std::chrono::hours(upload.visitor.empty() && !upload.fingerprint.empty() ? 24 : 1);
 }
@@ -90,12 +91,12 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
       .max_bytes = caller.part_of(options_.max_project_bytes)};
   ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
   if (id == upload.id) return Begun{std::move(upload)};
-  // The client will not send the parts again that seem to exist.
+  // The upload is resumed. Lost parts must count as missing, or the client would not resend them.
   auto earlier = ports_.store.uploads().find(id);
   if (earlier.ok() && is_input(file.kind))
     (void)ports_.artifacts.forget_lost_parts(id, std::nullopt);
   if (!earlier.ok() && earlier.error().code != ErrorCode::not_found) return earlier.error();
-  upload.id = id;  // if it has just ended, the client's next request finds that out
+  upload.id = id;  // If the upload has just ended, the client's next request will report that.
   return Begun{.upload = earlier.ok() ? *std::move(earlier) : std::move(upload), .is_new = false};
 }
 
@@ -132,7 +133,7 @@ base::Result<Upload> Uploads::find_complete(const Caller& caller, std::string_vi
   ZKP_TRY(Upload upload, find(caller, id));
   ZKP_CHECK(prolong(upload));
   ZKP_TRY(const auto missing, missing_parts(upload));
-  // Its first part may have arrived since it was read.
+  // The record is read again, because the first part may have added the expected signals meanwhile.
   if (missing.empty()) return ports_.store.uploads().find(upload.id);
   return Error{ErrorCode::conflict,
                fmt::format("the upload lacks {} of its {} parts, the first is part {}",
@@ -171,7 +172,7 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
   if (circuit.id.registered() != nullptr) {
     auto found = ports_.store.find_circuit(circuit.id);
     if (!found.ok() && found.error().code == ErrorCode::not_found) {
-      return network::store::no_upload(upload.id);  // it has ended with its circuit
+      return network::store::no_upload(upload.id);  // The upload was deleted with its circuit.
     }
     ZKP_TRY(circuit, std::move(found));
   } else if (place.number == 0) {
@@ -202,8 +203,8 @@ Error Uploads::unless_deleted(const Upload& upload, Error error) {
   return is_deleted ? network::store::no_upload(upload.id) : std::move(error);
 }
 
-// Before the part is stored, and only once. If the signals were those of another first part, the leader
-// would quarantine an honest worker.
+// Records the expected public signals once, before the first part is stored. If they came from a
+// different first part than the stored one, the leader would quarantine an honest worker.
 base::Status Uploads::record_signals(Upload& upload, const network::store::Circuit& circuit,
                                      base::ByteView first_part, std::uint64_t file_bytes) {
   ZKP_TRY(const auto kind, statement::parse_input_kind(upload.kind));

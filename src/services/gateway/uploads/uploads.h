@@ -16,17 +16,17 @@
 
 namespace zkp::services::gateway {
 
-// Files that arrive in parts, through any gateway (docs/decisions/0050). The parts of witnesses and shares
-// are encrypted for the workers before they are stored. Thread-safe. All calls block, and return the
-// errors of the stores.
+// Stores files that arrive in parts, through any gateway (docs/decisions/0050). The parts of
+// witnesses and secret shares are encrypted for the workers before they are stored. All calls
+// block, and can return the errors of the stores. Thread-safe.
 class Uploads {
  public:
   using Upload = network::store::Upload;
 
   struct Options {
     std::size_t part_bytes;
-    std::uint64_t max_witness_bytes, max_circuit_bytes;  // of one upload
-    std::uint64_t max_project_bytes;                     // of all uploads of a project
+    std::uint64_t max_witness_bytes, max_circuit_bytes;  // These limit one upload.
+    std::uint64_t max_project_bytes;  // This limits all uploads of a project together.
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {
@@ -39,64 +39,65 @@ class Uploads {
   };
   Uploads(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
 
-  // Whether files of this kind are the inputs of a task. The others belong to circuits.
+  // Returns whether files of this kind are the inputs of a task. Other kinds belong to circuits.
   static bool is_input(std::string_view kind) { return kind == "witness" || kind == "share"; }
   static bool is_kind(std::string_view kind);
   [[nodiscard]] std::size_t part_bytes() const { return options_.part_bytes; }
 
   struct File {
     std::string kind;
-    std::optional<network::store::Circuit> circuit;  // if is_input()
+    std::optional<network::store::Circuit> circuit;  // It is set if is_input(kind).
     std::uint64_t size_bytes = 0;
-    // "sha256:...". Empty if the file is still arriving: see put_streamed().
+    // The digest has the form "sha256:...". It is empty for a file that put_streamed() receives.
     std::string digest;
   };
   struct Begun {
     Upload upload;
-    bool is_new = true;  // false: the caller already had an open upload of this file
+    bool is_new = true;  // It is false if the caller already had an open upload of this file.
   };
-  // permission_denied if the caller may not send such a file, too_large, invalid_argument if it is too
-  // large for its circuit, and resource_exhausted if the project has too many uploads.
+  // Begins or resumes an upload. Fails with permission_denied if the caller may not send this kind
+  // of file, with too_large beyond the size limit, with invalid_argument if the file is too large
+  // for its circuit, and with resource_exhausted if the project has too many uploads.
   base::Result<Begun> begin(const Caller& caller, const File& file);
-  // not_found also if it is not the caller's.
+  // Fails with not_found if the upload does not exist, or if the caller may not use it.
   base::Result<Upload> find(const Caller& caller, std::string_view id);
-  // The same, and keeps it from expiring. conflict if parts are missing.
+  // Works like find(), and extends the upload's lifetime. Fails with conflict if parts are missing.
   base::Result<Upload> find_complete(const Caller& caller, std::string_view id);
   // Returns the project's open uploads that the caller may use, oldest first.
   base::Result<std::vector<Upload>> list(const Caller& caller);
   base::Result<std::vector<std::size_t>> missing_parts(const Upload& upload);
 
-  // A part that exists stays as it is. invalid_argument for a wrong number or size, and if the first part
-  // of a witness is wrong; conflict if it differs from an earlier one.
+  // Stores a part, unless it exists. Fails with invalid_argument for a wrong number or size, or an
+  // invalid first part of a witness, and with conflict if that part differs from an earlier one.
   base::Status put(Upload upload, std::size_t number, base::ByteView part);
-  // Appends to an input whose size was not known at its beginning, and updates `upload`.
-  // resource_exhausted if the project has no room for the part.
-  // REQUIRES: the part is full, or is the last one and not empty.
+  // Appends a part to an input whose size was not known in advance, and updates `upload`. Fails
+  // with resource_exhausted beyond the project's quota.
+  // REQUIRES: the part is full, or it is the last one and not empty.
   base::Status put_streamed(const Caller& caller, Upload& upload, base::ByteView part,
                             bool is_last);
 
-  // Passes a circuit's file to the sink. If it does not have its digest: conflict, and the upload is
-  // removed. conflict also if the storage has lost parts, which are then missing again.
-  // REQUIRES: it is complete.
+  // Passes a circuit's file to the sink. Fails with conflict if the file does not match its digest,
+  // and then removes the upload. Also fails with conflict if the storage has lost parts, which then
+  // count as missing again. REQUIRES: the upload is complete.
   base::Status read(const Upload& upload, const files::Sink& sink);
-  // conflict if a task uses it, and not_found if it has ended.
+  // Fails with conflict if a task uses the upload, and with not_found if the upload has ended.
   base::Status remove(const Upload& upload);
   // Removes the parts of a file that now belongs to this circuit.
   base::Status mark_used(const Upload& upload, const statement::CircuitId& circuit);
-  // Returns the circuit of mark_used(), if the id is that of such an upload of the caller's project.
+  // Returns the circuit that mark_used() has recorded for this upload of the caller's project.
   std::optional<statement::CircuitId> used_for(const Caller& caller, std::string_view id);
 
-  // The same for equal files of one sender.
+  // Returns a keyed hash that is equal for equal files of the same sender.
   [[nodiscard]] std::string fingerprint_of(const Upload& upload, const std::string& digest) const;
 
  private:
   base::Status check_size(const Caller& caller, const File& file) const;
   base::Status prolong(Upload& upload, std::uint64_t max_bytes = network::store::kNoLimit);
-  // A part cannot be read or written while its upload is deleted. That is no fault of the server.
+  // Returns not_found if the upload was deleted meanwhile, which is not a server error, or `error`.
   base::Error unless_deleted(const Upload& upload, base::Error error);
   base::Status write_part(const Upload& upload, std::size_t number, base::ByteView part);
   base::Error explain_failed_read(const Upload& upload, std::size_t number, base::Error error);
-  // `file_bytes`: see Checker::expected_of_beginning().
+  // Checker::expected_of_beginning() describes `file_bytes`.
   base::Status store_part(Upload& upload, const InputOwner::Part& place, base::ByteView part,
                           std::uint64_t file_bytes);
   base::Status record_signals(Upload& upload, const network::store::Circuit& circuit,
