@@ -117,8 +117,8 @@ scheduler::WorkerRecords read_records(const consensus::Agreement& agreement) {
   return records;
 }
 
-std::vector<consensus::Command> changes_of(const consensus::Agreement& agreement,
-                                           const scheduler::WorkerRecords& records) {
+std::vector<consensus::Command> commands_to_sync(const consensus::Agreement& agreement,
+                                                 const scheduler::WorkerRecords& records) {
   std::vector<consensus::Command> changes;
   for (const auto& [id, record] : records) {
     const auto known = agreement.workers.find(id.value);

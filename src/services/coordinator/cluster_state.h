@@ -17,7 +17,7 @@ v1::ClusterDescription write_description(const ClusterState& state);
 network::consensus::WorkerRecord write_record(const network::scheduler::WorkerRecord& record);
 network::scheduler::WorkerRecords read_records(const network::consensus::Agreement& agreement);
 // Returns the commands that bring the replicated state up to date with the scheduler's records.
-std::vector<network::consensus::Command> changes_of(
+std::vector<network::consensus::Command> commands_to_sync(
     const network::consensus::Agreement& agreement,
     const network::scheduler::WorkerRecords& records);
 

@@ -179,13 +179,13 @@ CoordinatorTest::WorkerPtr CoordinatorTest::join(Coordinator& coordinator, const
   auto worker = std::make_shared<TestWorker>();
   v1::WorkerEvent event;
   *event.mutable_hello() = hello;
-  say(coordinator, worker, std::move(event));
+  send_event(coordinator, worker, std::move(event));
   worker->next(v1::Instruction::kWelcome);
   return worker;
 }
 
-void CoordinatorTest::say(Coordinator& coordinator, const WorkerPtr& worker,
-                          v1::WorkerEvent event) {
+void CoordinatorTest::send_event(Coordinator& coordinator, const WorkerPtr& worker,
+                                 v1::WorkerEvent event) {
   coordinator.sessions().on_event(worker, std::move(event));
 }
 
@@ -193,7 +193,7 @@ void CoordinatorTest::start(Coordinator& coordinator, const WorkerPtr& worker,
                             const v1::AttemptRef& ref) {
   v1::WorkerEvent event;
   *event.mutable_started()->mutable_ref() = ref;
-  say(coordinator, worker, std::move(event));
+  send_event(coordinator, worker, std::move(event));
 }
 
 void CoordinatorTest::succeed(Coordinator& coordinator, const WorkerPtr& worker,
@@ -204,7 +204,7 @@ void CoordinatorTest::succeed(Coordinator& coordinator, const WorkerPtr& worker,
   succeeded.set_proof_json(proof.proof_json);
   succeeded.set_public_signals_json(proof.public_signals_json);
   succeeded.set_receipt(proof.receipt);
-  say(coordinator, worker, std::move(event));
+  send_event(coordinator, worker, std::move(event));
 }
 
 v1::AttemptRef CoordinatorTest::next_assignment(const WorkerPtr& worker) {

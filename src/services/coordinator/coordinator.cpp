@@ -296,23 +296,23 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
         joined->worker.value, joined->slots, joined->running.size(), joined->version);
     sessions_.add(joined->worker, {session, hello.process_id()});
     feed(*std::move(joined));
-    if (!ports_.consensus.agreement()->workers.contains(hello.worker_id())) keep_records();
+    if (!ports_.consensus.agreement()->workers.contains(hello.worker_id())) replicate_records();
   }
 
   // --- Replication of the workers' records ------------------------------------------------------
 
   // Proposes the differences between the scheduler's records and the replicated state. Every tick
   // calls this again, so lost proposals are retried.
-  void keep_records() {
+  void replicate_records() {
     if (!scheduler_ || proposals_ > 0 || changes_ > 0) return;
-    auto changes = changes_of(*ports_.consensus.agreement(), scheduler_->worker_records());
+    auto changes = commands_to_sync(*ports_.consensus.agreement(), scheduler_->worker_records());
     changes.resize(std::min(changes.size(), kMaxProposals));
     proposals_ = changes.size();
     for (consensus::Command& change : changes) {
       ports_.consensus.propose(std::move(change), [this](const base::Status& status) {
         loop_->post([this, ok = status.ok()] {
           --proposals_;
-          if (ok) keep_records();
+          if (ok) replicate_records();
         });
       });
     }
@@ -412,7 +412,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       if (tick_at_ != at) return;
       tick_at_.reset();
       feed(scheduler::Tick{});
-      keep_records();
+      replicate_records();
     });
   }
 
@@ -492,7 +492,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   consensus::State announced_;
   bool failed_ = false;         // on_failure has been called.
   std::string leader_address_;  // Workers are redirected to this address.
-  std::size_t proposals_ = 0;   // This many proposals of keep_records() are in flight.
+  std::size_t proposals_ = 0;   // This many proposals of replicate_records() are in flight.
   // The number of operators' requests that wait for the consensus. Until they are done, the
   // replicated state may be newer than the scheduler's records.
   std::size_t changes_ = 0;

@@ -47,7 +47,7 @@ TEST_F(CoordinatorTest, CarriesATaskToItsProofWithoutWaitingForAnyTimer) {
   EXPECT_EQ(cluster.scheduler.tasks_assigned, 1U);
 }
 
-TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
+TEST_F(CoordinatorTest, RefusesASecondProcessWithTheSameId) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = std::chrono::hours(1);
   const auto coordinator = lead(1, options);
@@ -58,7 +58,7 @@ TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
   const auto refused = std::make_shared<TestWorker>();
   v1::WorkerEvent event;
   *event.mutable_hello() = second;
-  say(*coordinator, refused, std::move(event));
+  send_event(*coordinator, refused, std::move(event));
   EXPECT_EQ(refused->next(v1::Instruction::kRefused).refused().reason(),
             "two processes call themselves worker-1: one at test is connected, and one at test is "
             "refused; each needs an id of its own");
@@ -77,7 +77,7 @@ TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
         {0U, "protocol 1, and the coordinator protocol 2. Upgrade the worker"}}) {
     const auto refused = std::make_shared<TestWorker>();
     said.set_protocol(protocol);
-    say(*coordinator, refused, event);
+    send_event(*coordinator, refused, event);
     EXPECT_THAT(refused->next(v1::Instruction::kRefused).refused().reason(),
                 testing::EndsWith(reason));
     refused->wait_until_closed();
@@ -86,7 +86,7 @@ TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
   (void)join(*coordinator, said);
 }
 
-TEST_F(CoordinatorTest, AProcessThatFellSilentGivesWayToAnotherOne) {
+TEST_F(CoordinatorTest, ANewProcessReplacesASilentOne) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);
   options.scheduler.heartbeats_missed = 100'000;
@@ -104,7 +104,7 @@ TEST_F(CoordinatorTest, AProcessThatFellSilentGivesWayToAnotherOne) {
   silent->wait_until_closed();
 }
 
-TEST_F(CoordinatorTest, AProofOfSomethingElseIsNotBelieved) {
+TEST_F(CoordinatorTest, RejectsAProofOfOtherInputs) {
   publish_key();
   const auto coordinator = lead();
   const WorkerPtr liar = join(*coordinator, hello("liar"));
@@ -162,7 +162,7 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   EXPECT_EQ(assign.memory_bytes(), files.memory_bytes);
 }
 
-TEST_F(CoordinatorTest, WhatIsNoProofAtAllIsNotBelieved) {
+TEST_F(CoordinatorTest, RejectsMalformedProofs) {
   publish_key();
   network::task::Proof forged = prove(inputs_of("7"));
   forged.proof_json.replace(forged.proof_json.find("\"1\""), 3, "\"2\"");
@@ -207,7 +207,7 @@ TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 1U);
 }
 
-TEST_F(CoordinatorTest, AReceiptIsStoredIfItHasTheFormOfOne) {
+TEST_F(CoordinatorTest, StoresOnlyWellFormedReceipts) {
   publish_key();
   network::task::Proof proof = prove(inputs_of("7"));
   const std::string large(8192 + 2 * (proof.proof_json.size() + proof.public_signals_json.size()),
@@ -273,7 +273,7 @@ TEST_F(CoordinatorTest, AFailureOfTheInputsEndsTheTask) {
   *event.mutable_failed()->mutable_ref() = next_assignment(worker);
   event.mutable_failed()->set_code("unsatisfied");
   event.mutable_failed()->set_message("the statement is false");
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   worker->next(v1::Instruction::kAck);
   const network::task::Task task = find(id);
   EXPECT_EQ(task.status, Status::failed);
@@ -291,7 +291,7 @@ TEST_F(CoordinatorTest, AWorkerMakesTheKeyThatATaskWaitsFor) {
   made.set_circuit_id("test/1");
   made.set_r1cs_digest(upload(TestKey::get().r1cs));
   made.set_zkey_digest(upload(TestKey::get().zkey));
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   const v1::Assign assign = worker->next(v1::Instruction::kAssign).assign();
   EXPECT_EQ(assign.zkey_digest(), made.zkey_digest());
   EXPECT_EQ(assign.ref().task_id(), id.to_string());
@@ -301,7 +301,7 @@ TEST_F(CoordinatorTest, AWorkerMakesTheKeyThatATaskWaitsFor) {
   EXPECT_GT(circuit->memory_bytes, 0U);
 }
 
-TEST_F(CoordinatorTest, ABadKeyIsRefusedAndGivenUpAfterThree) {
+TEST_F(CoordinatorTest, TheTaskFailsAfterThreeInvalidKeys) {
   const auto coordinator = lead();
   const std::vector<WorkerPtr> workers = {join(*coordinator, hello("worker-1")),
                                           join(*coordinator, hello("worker-2")),
@@ -317,7 +317,7 @@ TEST_F(CoordinatorTest, ABadKeyIsRefusedAndGivenUpAfterThree) {
   for (std::size_t i = 0; i < workers.size(); ++i) {
     workers[i]->next(v1::Instruction::kSetup);
     made.set_zkey_digest(keys[i]);
-    say(*coordinator, workers[i], event);
+    send_event(*coordinator, workers[i], event);
   }
   const network::task::Task task = wait_for(id, Status::failed);
   EXPECT_NE(task.failure->message.find("no key for test/1 could be made"), std::string::npos)
@@ -406,7 +406,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   const WorkerPtr late = std::make_shared<TestWorker>();
   v1::WorkerEvent event;
   *event.mutable_hello() = again;
-  say(*older, late, event);
+  send_event(*older, late, event);
   late->next(v1::Instruction::kRedirect);
   late->wait_until_closed();
 }
@@ -423,20 +423,20 @@ TEST_F(CoordinatorTest, AWorkerIsKnownByItsLatestConnection) {
   EXPECT_EQ(coordinator->cluster().worker_counts.total, 1U);
 }
 
-TEST_F(CoordinatorTest, AMessageOutOfFormEndsTheConnection) {
+TEST_F(CoordinatorTest, AMalformedMessageClosesTheConnection) {
   const auto coordinator = lead();
   for (const auto& [id, slots] : {std::pair("", 1U), std::pair("worker 1", 1U),
                                   std::pair("worker-1", 0U), std::pair("worker-1", 5000U)}) {
     const auto worker = std::make_shared<TestWorker>();
     v1::WorkerEvent event;
     *event.mutable_hello() = hello(id, slots);
-    say(*coordinator, worker, event);
+    send_event(*coordinator, worker, event);
     worker->wait_until_closed();
   }
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   v1::WorkerEvent event;
   event.mutable_started()->mutable_ref()->set_task_id("not an id");
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   worker->wait_until_closed();
 }
 

@@ -24,10 +24,10 @@ class FaultsTest : public CoordinatorTest {
     *again.add_finished() = ref;
     return again;
   }
-  static void beat(Coordinator& coordinator, const WorkerPtr& worker) {
+  static void send_heartbeat(Coordinator& coordinator, const WorkerPtr& worker) {
     v1::WorkerEvent event;
     event.mutable_heartbeat();
-    say(coordinator, worker, std::move(event));
+    send_event(coordinator, worker, std::move(event));
   }
   // Returns the worker and the outcome of each attempt: "worker-1 completed; worker-2 superseded".
   std::string history(const network::task::TaskId& id) {
@@ -90,7 +90,7 @@ TEST_F(FaultsTest, AProofThatItsLeaderStoredAndDidNotAcknowledgeIsNotMadeAgain) 
 
 // --- Misbehaving workers ------------------------------------------------------------------------
 
-TEST_F(FaultsTest, AProofOfAWorkerThatWasGivenUpCompletesItsTask) {
+TEST_F(FaultsTest, AProofFromAWorkerDeclaredDeadCompletesItsTask) {
   const auto coordinator = lead(1, quick_);
   const WorkerPtr silent = join(*coordinator, hello("silent"));
   const auto id = submit("7");
@@ -120,8 +120,8 @@ TEST_F(FaultsTest, AnAttemptThatNoHeartbeatNamesGoesElsewhere) {
   // The first worker's heartbeats do not mention its attempt.
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (find(id).status == Status::running && std::chrono::steady_clock::now() < until) {
-    beat(*coordinator, forgetful);
-    beat(*coordinator, other);
+    send_heartbeat(*coordinator, forgetful);
+    send_heartbeat(*coordinator, other);
     std::unique_lock lock(mutex_);
     store_changed_.wait_for(lock, milliseconds(20));
   }
@@ -139,10 +139,10 @@ TEST_F(FaultsTest, AWorkerThatAnswersGarbageIsCutOff) {
   patient.scheduler.heartbeat = std::chrono::hours(1);  // Silence then closes no connection.
   const auto coordinator = lead(1, patient);
   for (const v1::WorkerEvent& garbage : {no_id, no_attempt, no_circuit, nothing}) {
-    const WorkerPtr mad = join(*coordinator, hello("mad"));
-    say(*coordinator, mad, garbage);
-    mad->wait_until_closed();
-    coordinator->sessions().on_closed(mad);
+    const WorkerPtr faulty = join(*coordinator, hello("mad"));
+    send_event(*coordinator, faulty, garbage);
+    faulty->wait_until_closed();
+    coordinator->sessions().on_closed(faulty);
   }
   const WorkerPtr other = join(*coordinator, hello("other"));
   const auto id = submit("7");
@@ -201,7 +201,7 @@ class QuickWorker final : public network::rpc::Session,
   QuickWorker(Coordinator& coordinator, network::task::Proof proof)
       : coordinator_(coordinator), proof_(std::move(proof)) {}
 
-  void say(v1::WorkerEvent event) {
+  void send_event(v1::WorkerEvent event) {
     coordinator_.sessions().on_event(shared_from_this(), std::move(event));
   }
   void send(v1::Instruction instruction) override {
@@ -212,8 +212,8 @@ class QuickWorker final : public network::rpc::Session,
     *succeeded.mutable_succeeded()->mutable_ref() = ref;
     succeeded.mutable_succeeded()->set_proof_json(proof_.proof_json);
     succeeded.mutable_succeeded()->set_public_signals_json(proof_.public_signals_json);
-    say(std::move(started));
-    say(std::move(succeeded));
+    send_event(std::move(started));
+    send_event(std::move(succeeded));
   }
   void close() override { closed_ = true; }
   [[nodiscard]] std::string peer() const override { return "test"; }
@@ -236,7 +236,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
     workers.push_back(std::make_shared<QuickWorker>(*coordinator, proof_));
     v1::WorkerEvent event;
     *event.mutable_hello() = hello(fmt::format("worker-{}", i), 8);
-    workers.back()->say(std::move(event));
+    workers.back()->send_event(std::move(event));
   }
   using Clock = std::chrono::steady_clock;
   std::vector<network::task::TaskId> ids;
@@ -254,7 +254,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
       ASSERT_FALSE(worker->closed());
       v1::WorkerEvent event;
       event.mutable_heartbeat();
-      worker->say(std::move(event));
+      worker->send_event(std::move(event));
     }
     std::unique_lock lock(mutex_);
     store_changed_.wait_for(lock, milliseconds(100));

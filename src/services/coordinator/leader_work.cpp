@@ -22,7 +22,7 @@ namespace scheduler = network::scheduler;
 namespace store = network::store;
 
 // This is far longer than it takes to store a circuit's files and then the circuit itself.
-constexpr base::Duration kUnusedFilesStay = std::chrono::days(1);
+constexpr base::Duration kUnusedFileRetention = std::chrono::days(1);
 
 Answers answer(scheduler::Event event) {
   Answers answers;
@@ -66,7 +66,7 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   ZKP_TRY(std::vector<network::task::Task> in_flight, store_.in_flight());
   std::set<statement::CircuitId> needed;
   for (const network::task::Task& task : in_flight) needed.insert(task.statement.circuit);
-  ZKP_TRY(const CircuitBook::Found circuits, book_.find_all(needed));
+  ZKP_TRY(const CircuitLookup::Found circuits, lookup_.find_all(needed));
   for (network::task::Task& task : in_flight) {
     const auto& found = circuits.at(task.statement.circuit);
     const store::Circuit circuit = found.ok() ? found->circuit : store::Circuit{};
@@ -79,10 +79,10 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
 }
 
 Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>& claims) {
-  using How = scheduler::Claimed::Result;
+  using ClaimResult = scheduler::Claimed::Result;
   std::set<statement::CircuitId> needed;
   for (const scheduler::Claim& e : claims) needed.insert(e.statement.circuit);
-  ZKP_TRY(const CircuitBook::Found circuits, book_.find_all(needed));
+  ZKP_TRY(const CircuitLookup::Found circuits, lookup_.find_all(needed));
   std::vector<store::Store::Claiming> with_key;
   for (const scheduler::Claim& e : claims) {
     const auto& circuit = circuits.at(e.statement.circuit);
@@ -95,14 +95,14 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
   for (const scheduler::Claim& e : claims) {
     const auto& circuit = circuits.at(e.statement.circuit);
     const auto sealed = inputs.find(e.ref.task);
-    scheduler::Claimed event{e.ref, How::superseded, {}, {}};
+    scheduler::Claimed event{e.ref, ClaimResult::superseded, {}, {}};
     if (sealed != inputs.end() && !circuit.ok()) {
-      event = {e.ref, How::unusable, {FailureCode::internal, circuit.error().message}, {}};
+      event = {e.ref, ClaimResult::unusable, {FailureCode::internal, circuit.error().message}, {}};
     } else if (sealed != inputs.end()) {
       base::log_info(log_fields(e.ref), "Scheduling task");
       const base::Duration waited = clock_.now() - e.due_since;  // The clocks can differ.
       stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
-      event = {e.ref, How::claimed, {}, write_assign(e, *circuit, sealed->second)};
+      event = {e.ref, ClaimResult::claimed, {}, write_assign(e, *circuit, sealed->second)};
     }
     answers.emplace_back(std::move(event));
   }
@@ -126,8 +126,9 @@ Result<Answers> LeaderWork::report_progress(Term term,
   return Answers{};
 }
 
-Result<std::vector<ProofCheck>> LeaderWork::prepare(const std::vector<scheduler::Verify>& proofs) {
-  return prepare_checks(proofs, store_, book_);
+Result<std::vector<ProofCheck>> LeaderWork::begin_checks(
+    const std::vector<scheduler::Verify>& proofs) {
+  return load_checks(proofs, store_, lookup_);
 }
 
 CheckedProof LeaderWork::check(const ProofCheck& proof) {
@@ -135,11 +136,11 @@ CheckedProof LeaderWork::check(const ProofCheck& proof) {
           stages_.measure({{"stage", "verification"}}, [&] { return check_proof(proof); })};
 }
 
-Result<Answers> LeaderWork::settle(Term term, const std::vector<CheckedProof>& proofs) {
+Result<Answers> LeaderWork::store_verdicts(Term term, const std::vector<CheckedProof>& proofs) {
   std::vector<store::Store::Completing> valid;
-  for (const auto& [ref, worker, opinion] : proofs) {
-    if (opinion.verdict != ProofOpinion::Verdict::valid) continue;
-    valid.push_back({ref.task, ref.attempt, opinion.proof});
+  for (const auto& [ref, worker, result] : proofs) {
+    if (result.verdict != ProofCheckResult::Verdict::valid) continue;
+    valid.push_back({ref.task, ref.attempt, result.proof});
   }
   const auto began = std::chrono::steady_clock::now();
   ZKP_TRY(const auto completed, store_.complete_all(term, valid, clock_.now()));
@@ -154,7 +155,7 @@ Result<Answers> LeaderWork::settle(Term term, const std::vector<CheckedProof>& p
   for (const CheckedProof& proof : proofs) {
     ZKP_TRY(const auto verdict, verdict_on(proof, completed.contains(proof.ref.task)));
     answers.emplace_back(
-        scheduler::ProofVerified{proof.worker, proof.ref, verdict, proof.opinion.reason});
+        scheduler::ProofVerified{proof.worker, proof.ref, verdict, proof.result.reason});
   }
   return answers;
 }
@@ -162,25 +163,25 @@ Result<Answers> LeaderWork::settle(Term term, const std::vector<CheckedProof>& p
 Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedProof& proof,
                                                                  bool has_completed) {
   using Verdict = scheduler::ProofVerified::Verdict;
-  using Opinion = ProofOpinion::Verdict;
+  using Checked = ProofCheckResult::Verdict;
   if (has_completed) return Verdict::completed;
-  switch (proof.opinion.verdict) {
-    case Opinion::valid:
-    case Opinion::settled:
+  switch (proof.result.verdict) {
+    case Checked::valid:
+    case Checked::not_needed:
       base::log_info(log_fields(proof.ref), "The task had ended before its proof was stored");
       return Verdict::superseded;
-    case Opinion::rejected: {
+    case Checked::rejected: {
       base::log_warning(log_fields(proof.ref), "The proof of worker {} is rejected: {}",
-                        proof.worker.value, proof.opinion.reason);
+                        proof.worker.value, proof.result.reason);
       ZKP_TRY(const auto attempts, store_.attempts_of(proof.ref.task));
       const bool is_known = std::ranges::any_of(attempts, [&](const auto& known) {
         return known.attempt == proof.ref.attempt && known.worker == proof.worker;
       });
       return is_known ? Verdict::rejected : Verdict::ignored;
     }
-    case Opinion::no_key:
+    case Checked::no_key:
       return Verdict::ignored;
-    case Opinion::unusable:
+    case Checked::unusable:
       return Verdict::unusable;
   }
   ZKP_ASSERT(false);
@@ -189,7 +190,8 @@ Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedPr
 void LeaderWork::remove_unused_files() {
   const auto used = store_.files_of_circuits();
   const Result<std::size_t> removed =
-      used.ok() ? artifacts_.remove_unused(*used, clock_.now() - kUnusedFilesStay) : used.error();
+      used.ok() ? artifacts_.remove_unused(*used, clock_.now() - kUnusedFileRetention)
+                : used.error();
   if (!removed.ok()) {
     base::log_warning("unused files could not be removed: {}", removed.error().message);
   } else if (*removed > 0) {
@@ -198,7 +200,7 @@ void LeaderWork::remove_unused_files() {
 }
 
 // A visitor that carries out one effect on the store.
-struct LeaderWork::Act {
+struct LeaderWork::EffectVisitor {
   LeaderWork& work;
   Term term;
 
@@ -297,7 +299,7 @@ status::Metrics::Families LeaderWork::measured() const {
 }
 
 Result<Answers> LeaderWork::carry_out(Term term, const scheduler::Effect& effect) {
-  return std::visit(Act{*this, term}, effect);
+  return std::visit(EffectVisitor{*this, term}, effect);
 }
 
 }  // namespace zkp::services::coordinator

@@ -6,7 +6,7 @@
 #include "network/scheduler/effects.h"
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "services/coordinator/circuit_book.h"
+#include "services/coordinator/circuit_lookup.h"
 #include "services/coordinator/ended_tasks.h"
 #include "services/coordinator/proof_check.h"
 #include "services/status/durations.h"
@@ -20,7 +20,7 @@ using Answers = std::vector<network::scheduler::Event>;
 struct CheckedProof {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
-  ProofOpinion opinion;
+  ProofCheckResult result;
 };
 
 // Carries out the scheduler's effects on the store, and checks the proofs and keys that workers
@@ -34,7 +34,7 @@ class LeaderWork {
         artifacts_(artifacts),
         proofs_(proofs),
         clock_(clock),
-        book_(store, proofs) {}
+        lookup_(store, proofs) {}
 
   // Records the new term in the store, which then refuses older leaders. Returns the scheduler's
   // first event.
@@ -55,10 +55,11 @@ class LeaderWork {
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
   // These are the three steps of the effect Verify. Only the first and the last call the store.
-  base::Result<std::vector<ProofCheck>> prepare(
+  base::Result<std::vector<ProofCheck>> begin_checks(
       const std::vector<network::scheduler::Verify>& proofs);
   CheckedProof check(const ProofCheck& proof);
-  base::Result<Answers> settle(network::task::Term term, const std::vector<CheckedProof>& proofs);
+  base::Result<Answers> store_verdicts(network::task::Term term,
+                                       const std::vector<CheckedProof>& proofs);
 
   // Removes old files to which no circuit refers, and logs any error. Such files are left by
   // rejected registrations, and by workers whose key was not used.
@@ -68,7 +69,7 @@ class LeaderWork {
   [[nodiscard]] status::Metrics::Families measured() const;
 
  private:
-  struct Act;
+  struct EffectVisitor;
   base::Result<network::scheduler::ProofVerified::Verdict> verdict_on(const CheckedProof& proof,
                                                                       bool has_completed);
 
@@ -76,7 +77,7 @@ class LeaderWork {
   network::store::ArtifactStore& artifacts_;
   const prover::Checker& proofs_;
   const base::Clock& clock_;
-  CircuitBook book_;
+  CircuitLookup lookup_;
   status::Durations stages_ = status::stage_durations();
   EndedTasks ended_;
 };

@@ -49,8 +49,8 @@ TEST_F(CoordinatorTest, MeasuresTheStagesOfATaskAndPassesItsTraceOn) {
           ->at(0));
   EXPECT_NE(task.trace, base::Trace());
   EXPECT_EQ(claimed.instruction->assign().ref().traceparent(), task.trace.to_string());
-  const auto checks = work.prepare({{{"worker-1"}, ref, prove(inputs_of("7"))}});
-  ASSERT_TRUE(work.settle(kTerm, {work.check(checks->at(0))}).ok());
+  const auto checks = work.begin_checks({{{"worker-1"}, ref, prove(inputs_of("7"))}});
+  ASSERT_TRUE(work.store_verdicts(kTerm, {work.check(checks->at(0))}).ok());
   EXPECT_EQ(find(id).status, network::task::Status::completed);
 
   status::Metrics metrics;

@@ -25,11 +25,11 @@ class LeadershipTest : public CoordinatorTest {
     return std::move(coordinator).value();
   }
   // Connects without waiting for an answer.
-  static WorkerPtr knock(Coordinator& coordinator, const std::string& worker) {
+  static WorkerPtr connect_worker(Coordinator& coordinator, const std::string& worker) {
     auto session = std::make_shared<TestWorker>();
     v1::WorkerEvent event;
     *event.mutable_hello() = hello(worker);
-    say(coordinator, session, std::move(event));
+    send_event(coordinator, session, std::move(event));
     return session;
   }
   static std::string next_redirect(const WorkerPtr& worker) {
@@ -112,10 +112,10 @@ class HandOverTest : public LeadershipTest {
  protected:
   HandOverTest() {
     connection_.heal();  // A random fault during the takeover would also cause a transfer.
-    options_.watch = {.ask_every = milliseconds(10),
-                      .silence = milliseconds(300),
-                      .patience = milliseconds(50),
-                      .try_again = milliseconds(50)};
+    options_.watch = {.poll_interval = milliseconds(10),
+                      .store_timeout = milliseconds(300),
+                      .transfer_after = milliseconds(50),
+                      .transfer_retry = milliseconds(50)};
     consensus_.set_members({{.id = "coordinator-1", .voter = true}, peer_.member()});
   }
   [[nodiscard]] static bool wait_for_problem(Coordinator& coordinator,
@@ -204,7 +204,7 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
   ASSERT_TRUE(connection_.submit(submission, 100).ok());
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_assignment(worker).task_id(), submission.id.to_string())
       << network::task::name_of(find(submission.id).status);
 }
@@ -212,27 +212,27 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
 TEST_F(LeadershipTest, AFollowerSendsWorkersToTheLeader) {
   const auto coordinator = start();
   consensus_.follow(3, "coordinator-2", "host:9091");
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_redirect(worker), "host:9091");
   worker->wait_until_closed();
 }
 
-TEST_F(LeadershipTest, AWorkerThatComesWhileNobodyLeadsHearsAtOnceWhoDoes) {
+TEST_F(LeadershipTest, AParkedWorkerIsRedirectedOnceALeaderIsKnown) {
   CoordinatorOptions options;
   options.wait_for_leader = std::chrono::hours(1);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   consensus_.follow(3, "", "");
   consensus_.follow(4, "coordinator-2", "host:9091");
   EXPECT_EQ(next_redirect(worker), "host:9091");
 }
 
-TEST_F(LeadershipTest, AWorkerThatComesWhileNobodyLeadsIsWelcomeOnceThisNodeDoes) {
+TEST_F(LeadershipTest, AParkedWorkerIsWelcomedOnceThisNodeLeads) {
   publish_key();
   CoordinatorOptions options;
   options.wait_for_leader = std::chrono::hours(1);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   consensus_.lead(4);
   EXPECT_EQ(worker->next(v1::Instruction::kWelcome).welcome().term(), 4U);
   submit();
@@ -243,15 +243,15 @@ TEST_F(LeadershipTest, AWorkerDoesNotWaitForEverForALeader) {
   CoordinatorOptions options;
   options.wait_for_leader = milliseconds(20);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_redirect(worker), "") << "others may know";
   worker->wait_until_closed();
 }
 
-TEST_F(LeadershipTest, ALeaderThatStepsDownSendsItsWorkersOn) {
+TEST_F(LeadershipTest, ALeaderThatStepsDownRedirectsItsWorkers) {
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   consensus_.follow(2, "coordinator-3", "host:9092");
   EXPECT_EQ(next_redirect(worker), "host:9092");
@@ -261,7 +261,7 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
   publish_key();
   auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr liar = knock(*coordinator, "liar");
+  const WorkerPtr liar = connect_worker(*coordinator, "liar");
   liar->next(v1::Instruction::kWelcome);
   submit("7");
   const v1::AttemptRef ref = next_assignment(liar);
@@ -280,20 +280,20 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
                                             .random = random_})
                         .value();
   other.lead(2);
-  const WorkerPtr again = knock(*next, "liar"), honest = knock(*next, "honest");
+  const WorkerPtr again = connect_worker(*next, "liar"), honest = connect_worker(*next, "honest");
   again->next(v1::Instruction::kWelcome);
   EXPECT_EQ(next_assignment(honest).attempt(), ref.attempt() + 1);
   EXPECT_EQ(next->cluster().worker_counts.quarantined, 1U);
 }
 
-TEST_F(LeadershipTest, WhatWasNotAgreedOnIsProposedAgain) {
+TEST_F(LeadershipTest, AFailedProposalIsRetried) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(50);
   options.scheduler.heartbeats_missed = 1000;
   const auto coordinator = start(options);
   consensus_.set_outcome(base::Error{ErrorCode::unavailable, "leadership was lost"});
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (consensus_.proposals() < 2) {
     ASSERT_LT(std::chrono::steady_clock::now(), until);
@@ -308,7 +308,7 @@ TEST_F(LeadershipTest, DrainIsAgreedOnAndThenToldToTheWorker) {
   const auto coordinator = start();
   EXPECT_EQ(drain(*coordinator, "worker-1").error().code, ErrorCode::failed_precondition);
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   EXPECT_EQ(drain(*coordinator, "worker-2").error().code, ErrorCode::not_found);
 
@@ -328,7 +328,7 @@ TEST_F(LeadershipTest, AWorkerThatIsReleasedFromQuarantineGetsWorkAgain) {
   consensus_.agree("worker-1", {.quarantined = true, .reason = "a wrong proof"});
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   submit();
   std::promise<base::Status> released;
@@ -339,14 +339,14 @@ TEST_F(LeadershipTest, AWorkerThatIsReleasedFromQuarantineGetsWorkAgain) {
   next_assignment(worker);
 }
 
-TEST_F(LeadershipTest, ADrainThatIsAgreedOnIsNotTakenBackBeforeItIsTold) {
+TEST_F(LeadershipTest, AReplicatedDrainIsNotUndoneBeforeTheSchedulerGetsIt) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);
   options.scheduler.heartbeats_missed = 10'000;
   options.scheduler.poll = milliseconds(20);
   const auto coordinator = start(options);
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   ASSERT_TRUE(wait_for_record("worker-1", {}));
 
@@ -377,7 +377,7 @@ TEST_F(LeadershipTest, ChangesOfTheClusterGoToTheConsensus) {
                                                        "transfer coordinator-2"));
 }
 
-TEST_F(LeadershipTest, AFollowerTellsWhatIsAgreedOn) {
+TEST_F(LeadershipTest, AFollowerReportsTheReplicatedState) {
   const auto coordinator = start();
   consensus_.agree("liar", {.quarantined = true, .reason = "a wrong proof"});
   consensus_.follow(3, "coordinator-2", "host:9091");
@@ -391,7 +391,7 @@ TEST_F(LeadershipTest, AFollowerTellsWhatIsAgreedOn) {
   EXPECT_EQ(description.workers(0).state(), "");
 }
 
-TEST_F(LeadershipTest, ANodeThatTakesPartNoMoreSaysSoOnce) {
+TEST_F(LeadershipTest, AFailureOfTheConsensusIsReportedOnce) {
   std::promise<std::string> why;
   CoordinatorOptions options;
   options.on_failure = [&](const std::string& text) { why.set_value(text); };

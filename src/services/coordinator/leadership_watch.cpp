@@ -10,7 +10,7 @@ namespace {
 
 // A failed attempt to take over counts as a problem for this long. Meanwhile no leader transfers
 // leadership to this coordinator, so that leadership does not bounce back and forth.
-constexpr std::chrono::minutes kRefusalCounts{1};
+constexpr std::chrono::minutes kRefusalLifetime{1};
 
 }  // namespace
 
@@ -21,8 +21,8 @@ LeadershipWatch::LeadershipWatch(const Options& options, StoreClock& clock,
       consensus_(consensus),
       loop_(loop),
       answered_at_(loop.now()) {
-  ask_store();
-  loop_.after(options_.ask_every, [this] { watch_leadership(); });
+  poll_store();
+  loop_.after(options_.poll_interval, [this] { watch_leadership(); });
 }
 
 LeadershipWatch::AskCoordinators LeadershipWatch::ask_by_grpc(
@@ -38,7 +38,7 @@ LeadershipWatch::AskCoordinators LeadershipWatch::ask_by_grpc(
 void LeadershipWatch::on_take_over(const base::Status& status) {
   const std::lock_guard lock(mutex_);
   const Moment now = loop_.now();
-  if (status.ok() || now - refused_at_ > kRefusalCounts) refusal_.reset();
+  if (status.ok() || now - refused_at_ > kRefusalLifetime) refusal_.reset();
   if (status.ok()) return;
   refused_at_ = now;
   refusal_ = {.what = "it could not take over: " + status.error().message,
@@ -53,16 +53,16 @@ std::string LeadershipWatch::problem() const {
 std::optional<LeadershipWatch::Problem> LeadershipWatch::find_problem() const {
   const std::lock_guard lock(mutex_);
   const Moment now = loop_.now();
-  if (now - answered_at_ > options_.silence) {
+  if (now - answered_at_ > options_.store_timeout) {
     return Problem{fmt::format("the store has not answered for more than {} ms{}{}",
-                               options_.silence.count(), error_.empty() ? "" : ": ", error_),
-                   answered_at_ + options_.silence};
+                               options_.store_timeout.count(), error_.empty() ? "" : ": ", error_),
+                   answered_at_ + options_.store_timeout};
   }
-  if (refusal_ && now - refused_at_ < kRefusalCounts) return refusal_;
+  if (refusal_ && now - refused_at_ < kRefusalLifetime) return refusal_;
   return std::nullopt;
 }
 
-void LeadershipWatch::ask_store() {
+void LeadershipWatch::poll_store() {
   loop_.run_blocking(EventLoop::Lane::watch, [this] {
     const base::Status answer = clock_.read();
     {
@@ -73,20 +73,20 @@ void LeadershipWatch::ask_store() {
       }
       error_ = answer.ok() ? "" : answer.error().text_for_clients();
     }
-    loop_.after(options_.ask_every, [this] { ask_store(); });
+    loop_.after(options_.poll_interval, [this] { poll_store(); });
   });
 }
 
 void LeadershipWatch::watch_leadership() {
   const auto problem = find_problem();
   const bool leads = consensus_.state().role == network::consensus::Role::leader;
-  if (!leads || !problem || loop_.now() - problem->since < options_.patience) {
-    loop_.after(options_.ask_every, [this] { watch_leadership(); });
+  if (!leads || !problem || loop_.now() - problem->since < options_.transfer_after) {
+    loop_.after(options_.poll_interval, [this] { watch_leadership(); });
     return;
   }
   loop_.run_blocking(EventLoop::Lane::watch, [this, what = problem->what] {
     hand_over(what);
-    loop_.after(options_.try_again, [this] { watch_leadership(); });
+    loop_.after(options_.transfer_retry, [this] { watch_leadership(); });
   });
 }
 

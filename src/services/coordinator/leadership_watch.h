@@ -26,10 +26,10 @@ class LeadershipWatch {
   // A blocking function that asks the coordinators at these addresses for their state.
   using AskCoordinators = std::function<Descriptions(const std::vector<std::string>& addresses)>;
   struct Options {
-    Duration ask_every{500};    // The store is polled at this interval.
-    Duration silence{2'000};    // After this time, a silent store counts as unreachable.
-    Duration patience{1'000};   // A leader may be unable to act for this long.
-    Duration try_again{2'000};  // The search for another leader is retried after this time.
+    Duration poll_interval{500};     // The store is polled at this interval.
+    Duration store_timeout{2'000};   // After this time, a silent store counts as unreachable.
+    Duration transfer_after{1'000};  // A leader may be unable to act for this long.
+    Duration transfer_retry{2'000};  // The search for another leader is retried after this time.
     // MembershipWatch lets elections take this long, and uses the next two options for its advice.
     Duration election_patience{5'000};
     std::string own_addresses = "RAFT/WORKER/HTTP";
@@ -54,7 +54,7 @@ class LeadershipWatch {
     Moment since;
   };
   [[nodiscard]] std::optional<Problem> find_problem() const;
-  void ask_store();
+  void poll_store();
   void watch_leadership();
   void hand_over(const std::string& problem);
 

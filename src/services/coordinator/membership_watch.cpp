@@ -15,7 +15,7 @@ namespace {
 
 using network::consensus::Member;
 
-bool lists(const v1::ClusterDescription& description, const std::string& id) {
+bool has_member(const v1::ClusterDescription& description, const std::string& id) {
   return std::ranges::count(description.coordinators(), id, &v1::CoordinatorAddress::id) > 0;
 }
 
@@ -56,8 +56,8 @@ std::string why_no_majority(const std::vector<Member>& voters,
 
 MembershipWatch::MembershipWatch(const LeadershipWatch::Options& options,
                                  const network::consensus::Consensus& consensus, EventLoop& loop)
-    : options_(options), consensus_(consensus), loop_(loop), well_at_(loop.now()) {
-  loop_.after(options_.ask_every, [this] { watch(); });
+    : options_(options), consensus_(consensus), loop_(loop), last_healthy_at_(loop.now()) {
+  loop_.after(options_.poll_interval, [this] { watch(); });
 }
 
 std::string MembershipWatch::problem() const {
@@ -65,28 +65,28 @@ std::string MembershipWatch::problem() const {
   if (state.is_caught_up_voter()) return "";
   if (!state.voter) return why_no_vote(state);
   const std::lock_guard lock(mutex_);
-  return lasting_;
+  return logged_problem_;
 }
 
 void MembershipWatch::watch() {
   if (consensus_.state().is_caught_up_voter()) {
-    well_at_ = loop_.now();
-    set_lasting("");
+    last_healthy_at_ = loop_.now();
+    log_problem("");
   }
-  if (loop_.now() - well_at_ <= options_.election_patience) {
-    loop_.after(options_.ask_every, [this] { watch(); });
+  if (loop_.now() - last_healthy_at_ <= options_.election_patience) {
+    loop_.after(options_.poll_interval, [this] { watch(); });
     return;
   }
   loop_.run_blocking(EventLoop::Lane::watch, [this] {
     const std::string problem = explain();
-    if (!consensus_.state().is_caught_up_voter()) set_lasting(problem);
-    loop_.after(options_.ask_every, [this] { watch(); });
+    if (!consensus_.state().is_caught_up_voter()) log_problem(problem);
+    loop_.after(options_.poll_interval, [this] { watch(); });
   });
 }
 
-void MembershipWatch::set_lasting(const std::string& problem) {
+void MembershipWatch::log_problem(const std::string& problem) {
   const std::lock_guard lock(mutex_);
-  if (std::exchange(lasting_, problem) == problem) return;
+  if (std::exchange(logged_problem_, problem) == problem) return;
   if (problem.empty()) {
     base::log_info("This coordinator votes, and has caught up with the leader");
   } else {
@@ -150,7 +150,7 @@ std::string MembershipWatch::explain() const {
   const LeadershipWatch::Descriptions answers = options_.ask_coordinators(addresses);
   const v1::ClusterDescription* leader = network::rpc::leaders_description(answers);
   if (leader == nullptr) return why_no_majority(voters, answers);
-  if (!lists(*leader, state.node_id)) {
+  if (!has_member(*leader, state.node_id)) {
     return fmt::format("it was removed from the cluster. To make it a member again, run {}",
                        how_to_add(state.node_id, options_.own_addresses));
   }

@@ -22,16 +22,16 @@ class MembershipWatch {
  private:
   void watch();
   [[nodiscard]] std::string explain() const;  // This call blocks.
-  void set_lasting(const std::string& problem);
+  void log_problem(const std::string& problem);
   [[nodiscard]] std::string why_no_vote(const network::consensus::State& state) const;
 
   const LeadershipWatch::Options options_;
   const network::consensus::Consensus& consensus_;
   EventLoop& loop_;
   // The last moment at which the coordinator was a caught-up voter. Only the loop uses it.
-  EventLoop::Moment well_at_;
+  EventLoop::Moment last_healthy_at_;
   mutable std::mutex mutex_;
-  std::string lasting_;  // This problem was logged last. It is empty if the problem is over.
+  std::string logged_problem_;  // This problem was logged last. It is empty if the problem is over.
 };
 
 }  // namespace zkp::services::coordinator

@@ -131,7 +131,7 @@ TEST_F(MembershipWatchTest, ItAdvisesANewClusterOnlyIfThereNeverWasALeader) {
 
 TEST_F(MembershipWatchTest, ItNamesTheAddressAtWhichItDoesNotReachTheLeader) {
   consensus_.follow(1, "b", "b:9090");
-  consensus_.lose_way_to_leader();
+  consensus_.disconnect_from_leader();
   EXPECT_THAT(problem_after(6s), HasSubstr("it cannot reach the leader b at b:7000"));
   consensus_.set_voter(false);
   consensus_.set_members({});

@@ -20,7 +20,7 @@ constexpr std::uint32_t kMaxSlots = 1024;
 constexpr int kMaxListed = 4096, kMaxProofSystems = 64;
 constexpr std::size_t kMaxMessageBytes = 500;
 
-Error wrong(std::string_view what) {
+Error invalid_message(std::string_view what) {
   return {ErrorCode::invalid_argument, fmt::format("a worker's message: {}", what)};
 }
 
@@ -30,7 +30,7 @@ bool is_name(std::string_view text) {
 }
 
 // Truncates the text to at most `max` bytes, without splitting a UTF-8 character.
-std::string cut(std::string text, std::size_t max) {
+std::string truncate_utf8(std::string text, std::size_t max) {
   if (text.size() <= max) return text;
   while (max > 0 && (static_cast<unsigned char>(text[max]) & 0xc0) == 0x80) --max;
   text.resize(max);
@@ -39,14 +39,14 @@ std::string cut(std::string text, std::size_t max) {
 
 Result<scheduler::AttemptRef> read_ref(const v1::AttemptRef& ref) {
   ZKP_TRY(const network::task::TaskId task, network::task::TaskId::parse(ref.task_id()));
-  if (ref.attempt() == 0) return wrong("attempts are counted from 1");
+  if (ref.attempt() == 0) return invalid_message("attempts are counted from 1");
   return scheduler::AttemptRef{
       task, {ref.attempt()}, base::Trace::parse(ref.traceparent()).value_or(base::Trace())};
 }
 
 template <class Field>
 Result<std::vector<scheduler::AttemptRef>> read_refs(const Field& field) {
-  if (field.size() > kMaxListed) return wrong("it lists too many attempts");
+  if (field.size() > kMaxListed) return invalid_message("it lists too many attempts");
   std::vector<scheduler::AttemptRef> refs;
   for (const v1::AttemptRef& ref : field) {
     ZKP_TRY(refs.emplace_back(), read_ref(ref));
@@ -56,7 +56,7 @@ Result<std::vector<scheduler::AttemptRef>> read_refs(const Field& field) {
 
 template <class Field>
 Result<std::vector<CircuitId>> read_circuits(const Field& field) {
-  if (field.size() > kMaxListed) return wrong("it lists too many circuits");
+  if (field.size() > kMaxListed) return invalid_message("it lists too many circuits");
   std::vector<CircuitId> circuits;
   for (const std::string& circuit : field) {
     ZKP_TRY(circuits.emplace_back(), CircuitId::parse(circuit));
@@ -65,7 +65,7 @@ Result<std::vector<CircuitId>> read_circuits(const Field& field) {
 }
 
 Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartbeat& heartbeat) {
-  if (heartbeat.progress_size() > kMaxListed) return wrong("it lists too many attempts");
+  if (heartbeat.progress_size() > kMaxListed) return invalid_message("it lists too many attempts");
   scheduler::Heartbeat event{.worker = worker};
   for (const v1::Heartbeat::Progress& progress : heartbeat.progress()) {
     ZKP_TRY(const auto ref, read_ref(progress.ref()));
@@ -87,33 +87,35 @@ Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed)
          "a worker of release 2 cannot read an uploaded witness: upgrade it"}});
   }
   const auto code = network::task::parse_failure_code(failed.code());
-  return scheduler::Event(
-      scheduler::AttemptFailed{worker,
-                               ref,
-                               {code.ok() ? *code : network::task::FailureCode::internal,
-                                cut(std::move(*failed.mutable_message()), kMaxMessageBytes)}});
+  return scheduler::Event(scheduler::AttemptFailed{
+      worker,
+      ref,
+      {code.ok() ? *code : network::task::FailureCode::internal,
+       truncate_utf8(std::move(*failed.mutable_message()), kMaxMessageBytes)}});
 }
 
 }  // namespace
 
 Result<scheduler::WorkerJoined> read_hello(const v1::Hello& hello) {
-  if (!is_name(hello.worker_id())) return wrong("its id must be 1 to 128 printable characters");
-  if (hello.slots() == 0 || hello.slots() > kMaxSlots) return wrong("it must have 1 to 1024 slots");
-  if (hello.loaded_keys_size() > kMaxListed) return wrong("it lists too many keys");
+  if (!is_name(hello.worker_id()))
+    return invalid_message("its id must be 1 to 128 printable characters");
+  if (hello.slots() == 0 || hello.slots() > kMaxSlots)
+    return invalid_message("it must have 1 to 1024 slots");
+  if (hello.loaded_keys_size() > kMaxListed) return invalid_message("it lists too many keys");
   if (hello.proof_systems_size() > kMaxProofSystems ||
       !std::ranges::all_of(hello.proof_systems(), is_name)) {
-    return wrong("want the names of at most 64 proof systems");
+    return invalid_message("want the names of at most 64 proof systems");
   }
   scheduler::WorkerJoined event{
       .worker = {hello.worker_id()},
-      .version = cut(hello.version(), kMaxNameBytes),
-      .kernels = cut(hello.kernels(), kMaxNameBytes),
+      .version = truncate_utf8(hello.version(), kMaxNameBytes),
+      .kernels = truncate_utf8(hello.kernels(), kMaxNameBytes),
       .slots = hello.slots(),
       .memory_bytes = hello.memory_bytes(),
       .proof_systems = statement::announced_systems(hello.proof_systems()),
       .draining = hello.draining()};
   for (const std::string& digest : hello.loaded_keys()) {
-    if (!is_name(digest)) return wrong("that is no key's digest");
+    if (!is_name(digest)) return invalid_message("that is no key's digest");
     event.loaded_keys.push_back(digest);
   }
   ZKP_TRY(event.running, read_refs(hello.running()));
@@ -148,18 +150,19 @@ Result<scheduler::Event> read_event(const WorkerId& worker, v1::WorkerEvent even
       const v1::SetupSucceeded& setup = event.setup_succeeded();
       ZKP_TRY(CircuitId circuit, CircuitId::parse(setup.circuit_id()));
       if (!is_name(setup.r1cs_digest()) || !is_name(setup.zkey_digest())) {
-        return wrong("a set-up needs two digests");
+        return invalid_message("a set-up needs two digests");
       }
       return scheduler::Event(scheduler::SetupSucceeded{worker, std::move(circuit),
                                                         setup.r1cs_digest(), setup.zkey_digest()});
     }
     case v1::WorkerEvent::kSetupFailed: {
       ZKP_TRY(CircuitId circuit, CircuitId::parse(event.setup_failed().circuit_id()));
-      return scheduler::Event(scheduler::SetupFailed{
-          worker, std::move(circuit), cut(event.setup_failed().message(), kMaxMessageBytes)});
+      return scheduler::Event(
+          scheduler::SetupFailed{worker, std::move(circuit),
+                                 truncate_utf8(event.setup_failed().message(), kMaxMessageBytes)});
     }
     default:
-      return wrong("unknown, or a second Hello");
+      return invalid_message("unknown, or a second Hello");
   }
 }
 

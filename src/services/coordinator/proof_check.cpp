@@ -9,15 +9,15 @@ namespace zkp::services::coordinator {
 namespace {
 
 using base::ErrorCode;
-using Verdict = ProofOpinion::Verdict;
+using Verdict = ProofCheckResult::Verdict;
 
-ProofOpinion rejected(std::string reason) { return {Verdict::rejected, std::move(reason), {}}; }
-ProofOpinion unusable(std::string reason) { return {Verdict::unusable, std::move(reason), {}}; }
+ProofCheckResult rejected(std::string reason) { return {Verdict::rejected, std::move(reason), {}}; }
+ProofCheckResult unusable(std::string reason) { return {Verdict::unusable, std::move(reason), {}}; }
 
 // Returns whether the receipt looks like a JSON Web Signature, and has room for no more than a
 // certificate, the proof and its public signals. Only clients check the signature. A worker without
 // a signing key sends an empty receipt.
-bool has_good_receipt(const statement::Proof& proof) {
+bool has_valid_receipt_form(const statement::Proof& proof) {
   constexpr std::size_t kMaxOtherBytes = 8 << 10;
   const std::string_view text = proof.receipt;
   return text.empty() ||
@@ -30,7 +30,7 @@ bool has_good_receipt(const statement::Proof& proof) {
 }
 
 // Returns whether the result looks like an answer to a secret share. Only the client can verify it.
-bool is_answer(const statement::Proof& proof) {
+bool is_share_answer(const statement::Proof& proof) {
   const std::string_view text = proof.proof_json;
   return text.size() > 2 && text.starts_with('"') && text.ends_with('"') &&
          base::from_base64(text.substr(1, text.size() - 2)).ok() &&
@@ -39,15 +39,15 @@ bool is_answer(const statement::Proof& proof) {
 
 }  // namespace
 
-base::Result<std::vector<ProofCheck>> prepare_checks(
+base::Result<std::vector<ProofCheck>> load_checks(
     const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
-    CircuitBook& book) {
+    CircuitLookup& lookup) {
   std::vector<network::task::TaskId> ids;
   for (const auto& sent : proofs) ids.push_back(sent.ref.task);
   ZKP_TRY(auto unfinished, store.find_unfinished(ids));
   std::set<statement::CircuitId> needed;
-  for (const auto& [id, asked] : unfinished) needed.insert(asked.task.statement.circuit);
-  ZKP_TRY(const CircuitBook::Found circuits, book.find_all(needed));
+  for (const auto& [id, requested] : unfinished) needed.insert(requested.task.statement.circuit);
+  ZKP_TRY(const CircuitLookup::Found circuits, lookup.find_all(needed));
 
   std::vector<ProofCheck> checks;
   for (const auto& sent : proofs) {
@@ -63,17 +63,17 @@ base::Result<std::vector<ProofCheck>> prepare_checks(
     } else {
       checks.back().verifier = circuit.error();
     }
-    checks.back().asked = std::move(found->second);
+    checks.back().requested = std::move(found->second);
   }
   return checks;
 }
 
-ProofOpinion check_proof(const ProofCheck& check) {
-  if (!check.asked) return {Verdict::settled, "", {}};
-  const statement::Statement& asked = check.asked->task.statement;
+ProofCheckResult check_proof(const ProofCheck& check) {
+  if (!check.requested) return {Verdict::not_needed, "", {}};
+  const statement::Statement& requested = check.requested->task.statement;
   const statement::Proof& proof = check.proof;
-  if (asked.inputs == statement::InputKind::share) {
-    if (is_answer(proof)) return {Verdict::valid, "", proof};
+  if (requested.inputs == statement::InputKind::share) {
+    if (is_share_answer(proof)) return {Verdict::valid, "", proof};
     return rejected("want an encrypted answer");
   }
   if (!check.verifier.ok()) {
@@ -82,18 +82,18 @@ ProofOpinion check_proof(const ProofCheck& check) {
   }
   auto verified = (*check.verifier)->verify(proof);
   if (!verified.ok()) return rejected(verified.error().message);
-  if (!has_good_receipt(proof)) return rejected("its receipt is too long, or is no JWS");
+  if (!has_valid_receipt_form(proof)) return rejected("its receipt is too long, or is no JWS");
   verified->receipt = proof.receipt;
-  if (!statement::are_expected(verified->public_signals_json, check.asked->expected)) {
+  if (!statement::are_expected(verified->public_signals_json, check.requested->expected)) {
     // A client's witness program can change the inputs in any way, and then even an honest worker
     // produces such a proof. That worker must not be quarantined.
-    const bool runs_program =
-        asked.circuit.registered() != nullptr && asked.inputs == statement::InputKind::signals;
+    const bool runs_program = requested.circuit.registered() != nullptr &&
+                              requested.inputs == statement::InputKind::signals;
     return runs_program
                ? unusable("the circuit's witness program replaces public inputs of the request")
                : rejected("its public signals are not those of the request");
   }
-  return ProofOpinion{Verdict::valid, "", *std::move(verified)};
+  return ProofCheckResult{Verdict::valid, "", *std::move(verified)};
 }
 
 }  // namespace zkp::services::coordinator

@@ -7,20 +7,20 @@
 
 #include "network/scheduler/effects.h"
 #include "network/store/store.h"
-#include "services/coordinator/circuit_book.h"
+#include "services/coordinator/circuit_lookup.h"
 
 namespace zkp::services::coordinator {
 
 // How the leader checks the proofs that workers send.
 
 // The result of checking a worker's proof.
-struct ProofOpinion {
+struct ProofCheckResult {
   enum class Verdict {
-    valid,     // The proof proves what the task asks for.
-    settled,   // The task has ended or was removed, so the proof is no longer needed.
-    rejected,  // The proof does not prove what the task asks for. `reason` says why.
-    no_key,    // The store was restored, and has lost the key of the circuit.
-    unusable,  // No worker can complete this task. `reason` says why.
+    valid,       // The proof proves what the task asks for.
+    not_needed,  // The task has ended or was removed, so the proof is no longer needed.
+    rejected,    // The proof does not prove what the task asks for. `reason` says why.
+    no_key,      // The store was restored, and has lost the key of the circuit.
+    unusable,    // No worker can complete this task. `reason` says why.
   } verdict = Verdict::valid;
   std::string reason;
   statement::Proof proof;  // If the proof is valid, this is its canonical form.
@@ -32,20 +32,20 @@ struct ProofCheck {
   network::task::WorkerId worker;
   statement::Proof proof;
   // The task and its expected signals, or nullopt if the proof is no longer needed.
-  std::optional<network::store::Store::Unfinished> asked;
-  // The circuit's verifier, or an error that CircuitBook::Found describes.
+  std::optional<network::store::Store::Unfinished> requested;
+  // The circuit's verifier, or an error that CircuitLookup::Found describes.
   base::Result<std::shared_ptr<const prover::Verifier>> verifier = base::Error{};
 };
 
 // Reads the tasks and keys against which the proofs are checked. An error does not mean that a
 // proof is wrong. Blocks, and is thread-safe. REQUIRES: the proofs belong to different tasks.
-base::Result<std::vector<ProofCheck>> prepare_checks(
+base::Result<std::vector<ProofCheck>> load_checks(
     const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
-    CircuitBook& book);
+    CircuitLookup& lookup);
 
 // Verifies the proof with the circuit's key, and compares its public signals with those that the
 // gateway calculated from the inputs. In private proving, the answer to a secret share counts as
 // valid if it is well-formed. Blocks, and is thread-safe.
-ProofOpinion check_proof(const ProofCheck& check);
+ProofCheckResult check_proof(const ProofCheck& check);
 
 }  // namespace zkp::services::coordinator

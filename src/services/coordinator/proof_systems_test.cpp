@@ -103,8 +103,8 @@ TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {
   ASSERT_TRUE(work.take_over(kTerm).ok());
   ASSERT_TRUE(work.claim(kTerm, {{ref, {"worker"}, task.project, task.statement, {}}}).ok());
   const auto verdict_on = [&](const Proof& proof) {
-    const auto checks = work.prepare({{{"worker"}, ref, proof}});
-    const auto answers = work.settle(kTerm, {work.check(checks->at(0))});
+    const auto checks = work.begin_checks({{{"worker"}, ref, proof}});
+    const auto answers = work.store_verdicts(kTerm, {work.check(checks->at(0))});
     return std::get<scheduler::ProofVerified>(answers->at(0)).verdict;
   };
 

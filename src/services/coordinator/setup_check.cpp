@@ -11,14 +11,16 @@ using base::Error;
 using base::ErrorCode;
 using base::Result;
 
-Error unfit(std::string message) { return {ErrorCode::failed_precondition, std::move(message)}; }
+Error invalid_setup(std::string message) {
+  return {ErrorCode::failed_precondition, std::move(message)};
+}
 
 // Reads a file only if it has the expected size, because a worker could publish a huge one.
 Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
                               network::store::ArtifactStore& artifacts) {
   ZKP_TRY(const std::uint64_t actual, artifacts.size_bytes(digest));
   if (actual != size) {
-    return unfit(fmt::format("the key has {} bytes, want {}", actual, size));
+    return invalid_setup(fmt::format("the key has {} bytes, want {}", actual, size));
   }
   return read_whole(artifacts, digest);
 }
@@ -29,16 +31,16 @@ Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
                                             const SetupFiles& files, const prover::Checker& proofs,
                                             network::store::ArtifactStore& artifacts) {
   const statement::Shape* shape = circuit.shape();
-  if (shape == nullptr) return unfit("workers make no keys for registered circuits");
+  if (shape == nullptr) return invalid_setup("workers make no keys for registered circuits");
   ZKP_TRY(const auto expected, proofs.files_of(*shape));
   if (files.r1cs_digest != base::digest_name(base::sha256(expected.constraints))) {
-    return unfit("the constraint system is not this circuit's");
+    return invalid_setup("the constraint system is not this circuit's");
   }
   ZKP_CHECK(artifacts.size_bytes(files.r1cs_digest));
   ZKP_TRY(const base::Bytes key, read_file(files.zkey_digest, expected.key_bytes, artifacts));
   ZKP_TRY(auto checked,
           proofs.check_key({.constraints = expected.constraints, .key = key, .program = {}}, {}));
-  if (!checked.forgeable.empty()) return unfit(std::move(checked.forgeable));
+  if (!checked.forgeable.empty()) return invalid_setup(std::move(checked.forgeable));
   return network::store::Circuit{
       .id = circuit,
       .ready = true,

@@ -13,7 +13,7 @@ using network::http::TestClient;
 
 class StatusTest : public CoordinatorTest {};
 
-TEST_F(StatusTest, HealthIsOneCompactLineWithWhatTheClusterIs) {
+TEST_F(StatusTest, HealthDescribesTheClusterInOneLine) {
   const auto coordinator = lead(3);
   const WorkerPtr worker = join(*coordinator, hello("worker-1", 4));
   const auto server = status::StatusServer::start(

@@ -20,7 +20,7 @@ constexpr std::size_t kMaxInBatch = 256;
 // Larger inputs and proofs get calls of their own, so that they delay no others.
 constexpr std::uint64_t kMaxBatchedBytes = 64 << 10;
 // Progress is delayed to form larger batches: it is not urgent, and every heartbeat reports some.
-constexpr base::Duration kProgressWaits{100};
+constexpr base::Duration kProgressDelay{100};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
 
 std::uint64_t bytes_of(const statement::Proof& proof) {
@@ -28,7 +28,7 @@ std::uint64_t bytes_of(const statement::Proof& proof) {
 }
 std::uint64_t bytes_of(const scheduler::Claim& claim) { return claim.input_bytes; }
 std::uint64_t bytes_of(const scheduler::Verify& verify) { return bytes_of(verify.proof); }
-std::uint64_t bytes_of(const CheckedProof& checked) { return bytes_of(checked.opinion.proof); }
+std::uint64_t bytes_of(const CheckedProof& checked) { return bytes_of(checked.result.proof); }
 std::uint64_t bytes_of(const auto& /*small*/) { return 0; }
 
 // Returns the effect that a job belongs to, for the log.
@@ -46,7 +46,7 @@ struct Step {
   using Call = std::function<base::Result<std::vector<Result>>(const std::vector<Job>&)>;
 
   Call call;
-  base::Duration waits{0};  // Each batch waits this long for more jobs.
+  base::Duration batch_delay{0};  // Each batch waits this long for more jobs.
   std::list<Job> waiting = {};
   bool is_busy = false;  // A batch is running, or is about to begin.
 
@@ -92,19 +92,19 @@ class BatchedWork final : public TermWork {
 
   // Wraps the task so that it does nothing once this term is over.
   [[nodiscard]] EventLoop::Task in_term(EventLoop::Task task) const {
-    return [lives = std::weak_ptr(life_), task = std::move(task)] {
-      if (!lives.expired()) task();
+    return [alive = std::weak_ptr(alive_), task = std::move(task)] {
+      if (!alive.expired()) task();
     };
   }
 
   // Runs the call in a lane, and gives its result to `done` on the loop.
   template <class T>
   void run(EventLoop::Lane lane, std::function<T()> call, std::function<void(T)> done) {
-    ports_.loop.run_blocking(lane, [&loop = ports_.loop, lives = std::weak_ptr(life_),
+    ports_.loop.run_blocking(lane, [&loop = ports_.loop, alive = std::weak_ptr(alive_),
                                     call = std::move(call), done = std::move(done)]() mutable {
-      if (lives.expired()) return;
-      loop.post([lives, done = std::move(done), result = call()]() mutable {
-        if (!lives.expired()) done(std::move(result));
+      if (alive.expired()) return;
+      loop.post([alive, done = std::move(done), result = call()]() mutable {
+        if (!alive.expired()) done(std::move(result));
       });
     });
   }
@@ -142,8 +142,8 @@ class BatchedWork final : public TermWork {
         begin_batch(step);
       });
     });
-    if (step.waits.count() == 0) return ports_.loop.post(std::move(begin));
-    ports_.loop.after(step.waits, std::move(begin));
+    if (step.batch_delay.count() == 0) return ports_.loop.post(std::move(begin));
+    ports_.loop.after(step.batch_delay, std::move(begin));
   }
 
   template <class Job, class Result>
@@ -208,15 +208,16 @@ class BatchedWork final : public TermWork {
   const Term term_;
   const Ports ports_;
   // Callbacks hold weak pointers to this token, to find out whether this object still exists.
-  const std::shared_ptr<const int> life_ = std::make_shared<int>();
+  const std::shared_ptr<const int> alive_ = std::make_shared<int>();
 
   Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &ports_.work, term_)};
   Step<scheduler::RecordStart> starts_{
       std::bind_front(&LeaderWork::record_starts, &ports_.work, term_)};
   Step<scheduler::Progress> progress_{
-      std::bind_front(&LeaderWork::report_progress, &ports_.work, term_), kProgressWaits};
-  Step<scheduler::Verify, ProofCheck> proofs_{std::bind_front(&LeaderWork::prepare, &ports_.work)};
-  Step<CheckedProof> verdicts_{std::bind_front(&LeaderWork::settle, &ports_.work, term_)};
+      std::bind_front(&LeaderWork::report_progress, &ports_.work, term_), kProgressDelay};
+  Step<scheduler::Verify, ProofCheck> proofs_{
+      std::bind_front(&LeaderWork::begin_checks, &ports_.work)};
+  Step<CheckedProof> verdicts_{std::bind_front(&LeaderWork::store_verdicts, &ports_.work, term_)};
   Step<scheduler::Effect> others_{[&work = ports_.work, term = term_](const auto& effects) {
     return work.carry_out(term, effects.front());
   }};

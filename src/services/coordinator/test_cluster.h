@@ -71,7 +71,7 @@ class CoordinatorTest : public testing::Test {
   static v1::Hello hello(const std::string& worker, std::uint32_t slots = 1);
   // Connects a worker, and waits for the leader's Welcome message.
   WorkerPtr join(Coordinator& coordinator, const v1::Hello& hello);
-  static void say(Coordinator& coordinator, const WorkerPtr& worker, v1::WorkerEvent event);
+  static void send_event(Coordinator& coordinator, const WorkerPtr& worker, v1::WorkerEvent event);
   static void start(Coordinator& coordinator, const WorkerPtr& worker, const v1::AttemptRef& ref);
   static void succeed(Coordinator& coordinator, const WorkerPtr& worker, const v1::AttemptRef& ref,
                       const network::task::Proof& proof);

@@ -30,7 +30,7 @@ class TestConsensus final : public network::consensus::Consensus {
     const std::lock_guard lock(mutex_);
     state_.voter = voter;
   }
-  void lose_way_to_leader() {
+  void disconnect_from_leader() {
     const std::lock_guard lock(mutex_);
     state_.caught_up = false;
     state_.cannot_reach_leader = true;

@@ -19,12 +19,12 @@ namespace asio = boost::asio;
 // The number of threads for proofs limits the size of the verifier's batches.
 constexpr std::size_t kWorkThreads = 16, kProofThreads = 128, kWatchThreads = 2;
 
-class Threads final : public EventLoop {
+class ThreadedLoop final : public EventLoop {
  public:
-  Threads() : thread_([this] { loop_.run(); }) {}
-  Threads(const Threads&) = delete;
-  Threads& operator=(const Threads&) = delete;
-  ~Threads() override { stop(); }
+  ThreadedLoop() : thread_([this] { loop_.run(); }) {}
+  ThreadedLoop(const ThreadedLoop&) = delete;
+  ThreadedLoop& operator=(const ThreadedLoop&) = delete;
+  ~ThreadedLoop() override { stop(); }
 
   void post(Task task) override { asio::post(loop_, std::move(task)); }
 
@@ -60,6 +60,6 @@ class Threads final : public EventLoop {
 
 }  // namespace
 
-std::unique_ptr<EventLoop> start_threads() { return std::make_unique<Threads>(); }
+std::unique_ptr<EventLoop> start_threads() { return std::make_unique<ThreadedLoop>(); }
 
 }  // namespace zkp::services::coordinator

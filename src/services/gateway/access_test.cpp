@@ -425,7 +425,7 @@ TEST_F(AccessTest, VisitorsCannotUseUpIdempotencyKeysOfTheServer) {
   EXPECT_NE(submit(second, kAddition).json()["task_id"], visitor.json()["task_id"]);
 }
 
-TEST_F(AccessTest, ANewTokenOfTheSameVisitorGetsHisTask) {
+TEST_F(AccessTest, ANewTokenOfTheSameVisitorGetsTheSameTask) {
   const std::string key = issue("shop", Role::submit);
   const auto submit = [&](const char* visitor) {
     return send(issue_token(key, {{"visitor", visitor}}), "POST", "/api/v1/proof", kAddition,
@@ -591,7 +591,7 @@ TEST_F(UploadTest, OneProjectLeavesUploadsToOthers) {
 }
 
 TEST(Permits, EndWithTheirLastCopy) {
-  Permits permits({.all = 3, .of_owner = 2});
+  Permits permits({.all = 3, .per_owner = 2});
   auto first = permits.try_take("a");
   const auto copy = first, second = permits.try_take("a");
   EXPECT_TRUE(first && second);

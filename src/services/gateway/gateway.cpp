@@ -60,14 +60,14 @@ void add_counts(const network::store::Counts& counts, status::Metrics& metrics) 
 }
 
 base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options) {
-  constexpr std::uint64_t kUsualMib = 384;
+  constexpr std::uint64_t kDefaultMib = 384;
   const std::uint64_t largest =
       std::max(options.max_body_bytes * kMemoryPerJsonByte,
                std::min<std::uint64_t>(options.max_witness_bytes, kMaxHeldWitnessBytes) *
                    kMemoryPerWitnessByte);
   // http::Budget gives one request at most 7/8 of the memory.
   const std::uint64_t min_mib = (largest / 7 * 8 >> 20) + 1;
-  if (options.max_memory_bytes == 0) return std::max(kUsualMib, min_mib) << 20;
+  if (options.max_memory_bytes == 0) return std::max(kDefaultMib, min_mib) << 20;
   if (options.max_memory_bytes / 8 * 7 >= largest) return options.max_memory_bytes;
   return Error{ErrorCode::invalid_argument,
                fmt::format("memory for requests: want at least {} MiB, for the largest body or "
@@ -107,9 +107,10 @@ class HttpGateway final : public Gateway {
                     uploads_, lanes_}),
         registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_, pins_},
                   {options.max_project_versions, options.max_project_bytes}),
-        proofs_({options.max_body_bytes, options.reread, options.heartbeat, options.longest_stream},
-                {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock,
-                 submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
+        proofs_(
+            {options.max_body_bytes, options.reread, options.heartbeat, options.max_stream_time},
+            {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock, submissions_,
+             witnesses_, lanes_, watch_, access_, wait_reasons_}),
         batches_({ports.store, ports.proofs, directory_, ports.fingerprints, submissions_},
                  options.max_batch_time),
         circuits_(directory_, ports.store, ports.proofs, options.compatibility),
@@ -202,7 +203,7 @@ class HttpGateway final : public Gateway {
     auto whole = co_await http::read_whole(body, max_bytes);
     if (!whole.ok()) co_return whole.error();
     co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> Reply {
-      ZKP_CHECK(make_plain(*whole, {files::Kind::json, max_bytes}, body));
+      ZKP_CHECK(unpack_in_memory(*whole, {files::Kind::json, max_bytes}, body));
       return call(request, base::as_text(whole->reveal()), body);
     });
   }
@@ -337,13 +338,13 @@ class HttpGateway final : public Gateway {
     const std::lock_guard lock(ready_mutex_);
     const auto now = std::chrono::steady_clock::now();
     if (!ready_ || now >= ready_until_) {
-      ready_ = find_out_if_ready();
+      ready_ = check_ready();
       ready_until_ = now + options_.reuse_ready;
     }
     return readiness_.answer(*ready_, request, unready_details_);
   }
   // The details of problems are for the log only.
-  Reply find_out_if_ready() {
+  Reply check_ready() {
     unready_details_.clear();
     const auto unavailable = [this](const std::string& problem, const std::string& details,
                                     const char* advice) {

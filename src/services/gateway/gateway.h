@@ -69,7 +69,7 @@ class Gateway {
     std::chrono::milliseconds reread{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // Idle event streams get a comment this often.
     // An event stream ends after this time. The client reconnects, and its token is checked again.
-    std::chrono::milliseconds longest_stream{300'000};
+    std::chrono::milliseconds max_stream_time{300'000};
     // The responses to /ready and to /api/v1/statistics are cached for these times.
     std::chrono::milliseconds reuse_ready{1'000};
     std::chrono::milliseconds reuse_statistics{2'000};

@@ -567,7 +567,7 @@ TEST_P(UniversalKeyTest, IsVerifiedOnlyWithItsPowersAndItsConstraints) {
   EXPECT_EQ(put("/api/v1/circuits/c", files("zkey", key_)).json()["setup"], "contributed");
 }
 
-TEST_P(UniversalKeyTest, MustBeWholeAndOfTheCircuit) {
+TEST_P(UniversalKeyTest, MustBeCompleteAndMatchTheCircuit) {
   refusal(files("zkey", key_.substr(0, key_.size() - 1)), "zkey");
   refusal({{"wasm", program_of_wires(6)}, {"zkey", key_}}, "wasm");
 }

@@ -62,7 +62,7 @@ TEST_F(ServiceTest, IsNotReadyWhileTheLeaderIsNotAbleToAct) {
   EXPECT_THAT(reply.body, Not(HasSubstr("the store has"))) << "everybody can read this";
 }
 
-TEST_F(ServiceTest, AnswersManyQuestionsAboutReadinessAtOnce) {
+TEST_F(ServiceTest, CachesItsReadiness) {
   options_.reuse_ready = std::chrono::hours(1);
   start();
   EXPECT_EQ(client().get("/ready").status, 200U);

@@ -71,7 +71,7 @@ TEST_F(StatisticsTest, ShowsOneValueForEachStep) {
 
 // The gateway caches what it has read, and reads only the rest. Its results must equal those of a
 // gateway that has just started.
-TEST_F(StatisticsTest, AnEarlierAnswerChangesNothing) {
+TEST_F(StatisticsTest, CachingDoesNotChangeTheResult) {
   for (int i = 0; i < 40; ++i) {
     prove();
     if (i % 3 == 0) submit(kAddition);
@@ -145,7 +145,7 @@ TEST_F(HistoryTest, AfterAnErrorNothingIsMissingOrCountedTwice) {
   EXPECT_EQ(shown["pending"].back(), 20);
 }
 
-TEST_F(HistoryTest, WithoutTimeItBeginsWithTheLatestSteps) {
+TEST_F(HistoryTest, WithoutATimeBudgetItReadsOnlyTheLatestSteps) {
   ASSERT_TRUE(history_.refresh(now_, 0ms).ok());
   const auto first = history_.json()["submitted"].size();
   EXPECT_GE(first, 1U);

@@ -207,7 +207,7 @@ TEST_F(RereadTest, SendsHeartbeatsWhileNothingHappens) {
 }
 
 TEST_F(RereadTest, EndsStreamsSoThatClientsConnectAgain) {
-  options_.longest_stream = 50ms;
+  options_.max_stream_time = 50ms;
   start();
   const auto id = submit(kAddition);
   const auto stream = client().get(path_of(id) + "/events");

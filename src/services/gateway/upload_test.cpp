@@ -273,7 +273,7 @@ TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   EXPECT_TRUE(nothing_is_left());
 }
 
-TEST_F(PartsTest, WhatACrashOrAClientLeftIsDeleted) {
+TEST_F(PartsTest, DeletesOrphanedAndExpiredUploads) {
   const auto orphan = network::task::TaskId::make(clock_.now(), random_);
   const auto expired = network::task::TaskId::make(clock_.now(), random_);
   ASSERT_TRUE(store_->uploads().add({.id = expired}).ok());

@@ -27,18 +27,18 @@ base::Bytes id_of(const base::HpkePublicKey& key) {
 }
 
 // Serializes the owner as associated data. Length prefixes make the encoding unambiguous.
-std::string describe(const InputOwner& owner) {
+std::string serialize(const InputOwner& owner) {
   std::vector<std::string> parts{owner.task.to_string(), owner.project.value,
                                  owner.circuit.to_string()};
   if (owner.circuit.registered() != nullptr) {
     parts.push_back(owner.key_digest);
     parts.push_back(owner.program_digest);
   }
-  std::string whole;
-  for (const std::string& part : parts) whole += fmt::format("{}:{},", part.size(), part);
+  std::string encoded;
+  for (const std::string& part : parts) encoded += fmt::format("{}:{},", part.size(), part);
   if (owner.part)
-    whole += fmt::format("{} {}", owner.part->is_last ? "last" : "part", owner.part->number);
-  return whole;
+    encoded += fmt::format("{} {}", owner.part->is_last ? "last" : "part", owner.part->number);
+  return encoded;
 }
 
 base::HpkeContext context_of(const std::string& owner) {
@@ -73,7 +73,7 @@ base::Status InputSeal::write_file(const path& file) const {
 base::Result<base::Bytes> InputSeal::close(const InputOwner& owner, ByteView inputs,
                                            base::Random& random) const {
   ZKP_TRY(const base::Bytes message,
-          base::hpke_seal(key_, inputs, context_of(describe(owner)), random));
+          base::hpke_seal(key_, inputs, context_of(serialize(owner)), random));
   base::Bytes sealed = key_id_;
   sealed.insert(sealed.end(), message.begin(), message.end());
   return sealed;
@@ -134,7 +134,7 @@ base::Result<const SecretBytes*> InputKeys::key_for(ByteView sealed) const {
 
 base::Result<SecretBytes> InputKeys::open(const InputOwner& owner, ByteView sealed) const {
   ZKP_TRY(const SecretBytes* const key, key_for(sealed));
-  return base::hpke_open(*key, sealed.subspan(kKeyIdBytes), context_of(describe(owner)));
+  return base::hpke_open(*key, sealed.subspan(kKeyIdBytes), context_of(serialize(owner)));
 }
 
 }  // namespace zkp::services

@@ -33,7 +33,7 @@ class SealedPartsTest : public testing::Test {
   std::vector<base::Bytes> sealed_;
 };
 
-TEST_F(SealedPartsTest, AnySizesComeBack) {
+TEST_F(SealedPartsTest, RoundTripsAllSizes) {
   for (int round = 0; round < 40; ++round) {
     seal(1 + random_.next_u64() % 24, 1 + random_.next_u64() % 8);
     EXPECT_TRUE(std::ranges::equal(open().value().reveal(), inputs_));

@@ -27,9 +27,9 @@ Bytes bytes_of(const ShareHeader& header) {
 }
 
 Bytes concatenate(ByteView first, ByteView second) {
-  Bytes whole(first.begin(), first.end());
-  whole.insert(whole.end(), second.begin(), second.end());
-  return whole;
+  Bytes joined(first.begin(), first.end());
+  joined.insert(joined.end(), second.begin(), second.end());
+  return joined;
 }
 
 base::HpkeContext context_of(const Bytes& associated) {

@@ -78,7 +78,7 @@ TEST_F(ShareSealTest, RejectsExpiredSharesAndOtherProvingKeys) {
 }
 
 // A worker that mistook a share for inputs would run the circuit's program on it.
-TEST_F(ShareSealTest, SharesAreNoInputs) {
+TEST_F(ShareSealTest, AShareCannotBeOpenedAsInputs) {
   const InputOwner owner{{}, statement::kDefaultProject, "merkle_tree/3,2"};
   EXPECT_EQ(code_of(keys_.open(owner, sealed_.bytes)), ErrorCode::data_loss);
 }

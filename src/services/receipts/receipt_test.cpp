@@ -106,7 +106,7 @@ TEST_F(ReceiptTest, StaysValidWhenTheCertificateHasExpired) {
   EXPECT_THAT(message_of(verify(current->sign(earlier))), HasSubstr("is not valid yet"));
 }
 
-TEST_F(ReceiptTest, TheLengthDependsOnThatOfTheValues) {
+TEST_F(ReceiptTest, TheLengthDependsOnlyOnTheLengthsOfTheValues) {
   const auto signer = open(worker());
   Receipt share = receipt_;
   const std::size_t size = [&] {

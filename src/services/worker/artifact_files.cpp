@@ -23,7 +23,7 @@ using std::filesystem::path;
 
 constexpr std::string_view kPrefix = "sha256:";
 constexpr const char* kPart = ".part";
-constexpr std::chrono::seconds kLongestPause{60};
+constexpr std::chrono::seconds kMaxPause{60};
 constexpr std::size_t kPieceBytes = 4 << 20;
 
 // Validates the digest, because its digits become the name of a file.
@@ -57,8 +57,8 @@ base::Status read_pieces(const base::File& file, const base::Append& use) {
 }
 
 // Returns whether the file can be read and has this digest. This takes seconds for a large file.
-base::Result<bool> is_whole(const path& place, const std::string& digest,
-                            const std::stop_token& stop) {
+base::Result<bool> has_digest(const path& place, const std::string& digest,
+                              const std::stop_token& stop) {
   ZKP_TRY(const base::File file, on_disk(base::File::open(place)));
   base::Sha256Stream stream;
   const base::Status read = read_pieces(file, [&](base::ByteView piece) -> base::Status {
@@ -84,45 +84,46 @@ base::Result<MappedFile> ArtifactFiles::get(const std::string& digest, std::stop
   const path file = options_.folder / name;
   {
     std::unique_lock lock(mutex_);
-    if (!changed_.wait(lock, stop, [&] { return !in_get_.contains(file); })) return cancelled();
-    in_get_.insert(file);
+    if (!changed_.wait(lock, stop, [&] { return !in_use_.contains(file); })) return cancelled();
+    in_use_.insert(file);
   }
   auto mapped = find_or_fetch(file, digest, stop);
   const std::lock_guard lock(mutex_);
   if (mapped.ok()) trim();
-  in_get_.erase(file);
+  in_use_.erase(file);
   changed_.notify_all();
   return mapped;
 }
 
-base::Result<MappedFile> ArtifactFiles::keep_own(const std::string& name, base::ByteView content,
-                                                 const std::stop_token& stop) {
-  ZKP_TRY(base::NewFile out, base::NewFile::create(place_of(name)));
+base::Result<MappedFile> ArtifactFiles::store_derived(const std::string& name,
+                                                      base::ByteView content,
+                                                      const std::stop_token& stop) {
+  ZKP_TRY(base::NewFile out, base::NewFile::create(path_of(name)));
   for (std::size_t done = 0; done < content.size(); done += kPieceBytes) {
     if (stop.stop_requested()) return cancelled();
     ZKP_CHECK(out.append(content.subspan(done, std::min(kPieceBytes, content.size() - done))));
   }
   ZKP_CHECK(out.save());
-  auto mapped = MappedFile::open(place_of(name));
+  auto mapped = MappedFile::open(path_of(name));
   const std::lock_guard lock(mutex_);
   trim();
   return mapped;
 }
 
-base::Result<MappedFile> ArtifactFiles::find_own(const std::string& name) const {
-  ZKP_TRY(const base::File file, base::File::open(place_of(name)));
+base::Result<MappedFile> ArtifactFiles::find_derived(const std::string& name) const {
+  ZKP_TRY(const base::File file, base::File::open(path_of(name)));
   ZKP_CHECK(read_pieces(file, [](base::ByteView) { return base::Status(); }));
-  return MappedFile::open(place_of(name));
+  return MappedFile::open(path_of(name));
 }
 
-void ArtifactFiles::remove_own(const std::string& name) const {
+void ArtifactFiles::remove_derived(const std::string& name) const {
   std::error_code ignored;
-  std::filesystem::remove(place_of(name), ignored);
+  std::filesystem::remove(path_of(name), ignored);
 }
 
-void ArtifactFiles::mark_used(const std::string& name) const { base::touch(place_of(name)); }
+void ArtifactFiles::mark_used(const std::string& name) const { base::touch(path_of(name)); }
 
-path ArtifactFiles::place_of(const std::string& name) const {
+path ArtifactFiles::path_of(const std::string& name) const {
   return options_.folder / name.substr(kPrefix.size());
 }
 
@@ -131,7 +132,7 @@ base::Result<MappedFile> ArtifactFiles::find_or_fetch(const path& file, const st
   std::error_code error;
   if (!std::filesystem::exists(file, error)) ZKP_CHECK(fetch_to(file, digest, stop));
   // The disk may have damaged the file since it was fetched.
-  ZKP_TRY(const bool is_intact, is_whole(file, digest, stop));
+  ZKP_TRY(const bool is_intact, has_digest(file, digest, stop));
   if (is_intact) return MappedFile::open(file);
   std::filesystem::remove(file, error);
   return Error{ErrorCode::data_loss,
@@ -162,7 +163,7 @@ base::Status ArtifactFiles::fetch_to(const path& file, const std::string& digest
   lock.lock();
   failures_.erase(digest);
   if (!fetched.ok() && network::s3::is_storage_error(fetched.error())) {
-    const auto pause = std::min<steady_clock::duration>(2 * (end - start), kLongestPause);
+    const auto pause = std::min<steady_clock::duration>(2 * (end - start), kMaxPause);
     failures_[digest] = {fetched.error(), end + pause};
   }
   return fetched;
@@ -181,8 +182,8 @@ base::Status ArtifactFiles::fetch_rest(const path& file, const std::string& dige
     }
     return on_disk(out.append(piece));
   };
-  ZKP_CHECK(fetch_patiently(fetch_, digest, out.size_bytes(), keep, stop));
-  ZKP_TRY(const bool is_intact, is_whole(part, digest, stop));
+  ZKP_CHECK(fetch_with_retries(fetch_, digest, out.size_bytes(), keep, stop));
+  ZKP_TRY(const bool is_intact, has_digest(part, digest, stop));
   if (is_intact) return on_disk(out.save_as(file));
   std::error_code ignored;
   std::filesystem::remove(part, ignored);
@@ -207,9 +208,9 @@ void ArtifactFiles::trim() {
   std::ranges::sort(files, {}, &File::used);
   for (const File& file : files) {
     if (sum <= options_.max_bytes) return;
-    path whole = file.place;
-    if (whole.extension() == kPart) whole.replace_extension();
-    if (in_get_.contains(whole)) continue;
+    path finished = file.place;
+    if (finished.extension() == kPart) finished.replace_extension();
+    if (in_use_.contains(finished)) continue;
     if (std::filesystem::remove(file.place, error)) sum -= file.size_bytes;
   }
 }

@@ -33,7 +33,7 @@ class ArtifactFiles {
 
   // Maps the file, and fetches it first if it is missing. An interrupted transfer is resumed. Fails
   // with cancelled, with not_found, with data_loss if the content is unreadable or does not match
-  // the digest, or with an error for which declines() is true.
+  // the digest, or with an error for which should_decline() is true.
   base::Result<base::MappedFile> get(const std::string& digest, std::stop_token stop);
   // Returns the error of a recent failure of object storage for this file. The error is cached for
   // twice the time that the failure took, and then while one caller retries. This keeps slots from
@@ -43,10 +43,10 @@ class ArtifactFiles {
   // These handle files that the worker has derived from a fetched file. The name is a digest that
   // get() has accepted, plus a suffix. The content is not validated. They can fail with not_found,
   // with cancelled, or with an error of the disk.
-  base::Result<base::MappedFile> keep_own(const std::string& name, base::ByteView content,
-                                          const std::stop_token& stop);
-  [[nodiscard]] base::Result<base::MappedFile> find_own(const std::string& name) const;
-  void remove_own(const std::string& name) const;
+  base::Result<base::MappedFile> store_derived(const std::string& name, base::ByteView content,
+                                               const std::stop_token& stop);
+  [[nodiscard]] base::Result<base::MappedFile> find_derived(const std::string& name) const;
+  void remove_derived(const std::string& name) const;
 
   // Marks a file as recently used. REQUIRES: one of the functions above has accepted the name.
   void mark_used(const std::string& name) const;
@@ -55,7 +55,7 @@ class ArtifactFiles {
   ArtifactFiles(Options options, Fetch fetch)
       : options_(std::move(options)), fetch_(std::move(fetch)) {}
 
-  [[nodiscard]] std::filesystem::path place_of(const std::string& name) const;
+  [[nodiscard]] std::filesystem::path path_of(const std::string& name) const;
   base::Result<base::MappedFile> find_or_fetch(const std::filesystem::path& file,
                                                const std::string& digest,
                                                const std::stop_token& stop);
@@ -68,8 +68,8 @@ class ArtifactFiles {
   const Options options_;
   const Fetch fetch_;
   std::mutex mutex_;
-  std::condition_variable_any changed_;     // It signals changes of in_get_.
-  std::set<std::filesystem::path> in_get_;  // trim() keeps these files and their partial downloads.
+  std::condition_variable_any changed_;     // It signals changes of in_use_.
+  std::set<std::filesystem::path> in_use_;  // trim() keeps these files and their partial downloads.
   struct StorageFailure {
     base::Error error;
     std::chrono::steady_clock::time_point until;

@@ -83,7 +83,7 @@ TEST_F(CircuitCacheTest, ResumesABrokenTransfer) {
 }
 
 // The partial file is what a process leaves if it is killed during a transfer.
-TEST_F(CircuitCacheTest, GoesOnWithWhatAnEarlierProcessHasFetched) {
+TEST_F(CircuitCacheTest, ResumesTheTransferOfAnEarlierProcess) {
   const std::string part = folder.path() / (digests[0].substr(7) + ".part");
   base::Bytes beginning = artifacts->read(digests[0], 0, 700).value();
   std::ofstream(part, std::ios::binary)
@@ -112,7 +112,7 @@ TEST_F(CircuitCacheTest, ContinuesATransferAfterTheDiskFailed) {
   }
 }
 
-TEST_F(CircuitCacheTest, WhoeverHasAKeyKeepsItWhateverIsForgotten) {
+TEST_F(CircuitCacheTest, AnEvictedKeyStaysValidForItsHolder) {
   const auto cache = open(1, 1);
   const prover::LoadedFileRef held = cache->get(FileKind::key, digests[0], {}).value();
   ASSERT_TRUE(cache->get(FileKind::key, digests[1], {}).ok());
@@ -120,7 +120,7 @@ TEST_F(CircuitCacheTest, WhoeverHasAKeyKeepsItWhateverIsForgotten) {
   EXPECT_GT(held->memory_bytes(), 0U);
 }
 
-TEST_F(CircuitCacheTest, RemovesWhatWasNeverFinished) {
+TEST_F(CircuitCacheTest, EvictsPartialDownloads) {
   std::ofstream(folder.path() / (std::string(64, 'a') + ".part")) << "some bytes";
   const auto cache = open(1 << 28, 1);
   ASSERT_TRUE(cache->get(FileKind::key, digests[0], {}).ok());
@@ -178,7 +178,7 @@ TEST_F(CircuitCacheTest, FetchesAgainWhatTheDiskCannotRead) {
   EXPECT_EQ(fetches, 2);
 }
 
-TEST_F(CircuitCacheTest, RefusesWhatTheDigestDoesNotName) {
+TEST_F(CircuitCacheTest, RejectsWrongContentAndInvalidDigests) {
   damage = true;
   const auto cache = open(1 << 28, 1 << 28);
   const auto damaged = cache->get(FileKind::key, digests[0], {});
@@ -194,7 +194,7 @@ TEST_F(CircuitCacheTest, RefusesWhatTheDigestDoesNotName) {
   }
 }
 
-TEST_F(CircuitCacheTest, ForgetsWhatWasUsedLongestAgo) {
+TEST_F(CircuitCacheTest, EvictsTheLeastRecentlyUsedFile) {
   const auto cache = open(1, 1);
   ASSERT_TRUE(cache->get(FileKind::key, digests[0], {}).ok());
   ASSERT_TRUE(cache->get(FileKind::key, digests[1], {}).ok());

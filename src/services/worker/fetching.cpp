@@ -10,14 +10,14 @@
 namespace zkp::services::worker {
 namespace {
 
-constexpr std::chrono::milliseconds kFetchAgain{200};
+constexpr std::chrono::milliseconds kFetchRetryDelay{200};
 constexpr int kMaxStorageFailures = 3;
-constexpr std::chrono::seconds kPatienceWithStorage{15};
+constexpr std::chrono::seconds kStorageTimeout{15};
 
 }  // namespace
 
-base::Status fetch_patiently(const Fetch& fetch, const std::string& name, std::uint64_t offset,
-                             const Sink& sink, const std::stop_token& stop) {
+base::Status fetch_with_retries(const Fetch& fetch, const std::string& name, std::uint64_t offset,
+                                const Sink& sink, const std::stop_token& stop) {
   using std::chrono::steady_clock;
   int failures = 0;
   auto progressed_at = steady_clock::now();
@@ -32,28 +32,28 @@ base::Status fetch_patiently(const Fetch& fetch, const std::string& name, std::u
     if (stop.stop_requested()) break;
     if (fetched.ok() || fetched.error().code != base::ErrorCode::unavailable) return fetched;
     if (network::s3::is_storage_error(fetched.error())) {
-      const bool is_late = steady_clock::now() - progressed_at > kPatienceWithStorage;
+      const bool is_late = steady_clock::now() - progressed_at > kStorageTimeout;
       if (++failures == kMaxStorageFailures || is_late) return fetched;
     }
     base::log_info("Fetching {} from byte {}, after: {}", name, offset, fetched.error().message);
-    base::pause(kFetchAgain * (1 << failures), stop);
+    base::pause(kFetchRetryDelay * (1 << failures), stop);
   }
   return base::Error{base::ErrorCode::cancelled, "the file is no longer needed"};
 }
 
-base::Result<base::Bytes> fetch_whole(network::rpc::CoordinatorLink& link, const std::string& name,
-                                      const std::stop_token& stop) {
-  base::Bytes whole;
+base::Result<base::Bytes> fetch_to_memory(network::rpc::CoordinatorLink& link,
+                                          const std::string& name, const std::stop_token& stop) {
+  base::Bytes content;
   const auto collect = [&](base::ByteView piece) {
-    whole.insert(whole.end(), piece.begin(), piece.end());
+    content.insert(content.end(), piece.begin(), piece.end());
     return base::Status();
   };
-  ZKP_CHECK(fetch_patiently(std::bind_front(&network::rpc::CoordinatorLink::fetch, &link), name, 0,
-                            collect, stop));
-  return whole;
+  ZKP_CHECK(fetch_with_retries(std::bind_front(&network::rpc::CoordinatorLink::fetch, &link), name,
+                               0, collect, stop));
+  return content;
 }
 
-bool declines(const base::Error& error) {
+bool should_decline(const base::Error& error) {
   return error.reason == base::Reason::disk_failed || network::s3::is_storage_error(error);
 }
 

@@ -22,15 +22,15 @@ using Fetch = std::function<base::Status(const std::string& name, std::uint64_t 
 
 // Fetches a file, and resumes interrupted transfers. Waits for a leader and its database until
 // `stop`. Gives up on object storage after three failures in a row, or 15 seconds, without a byte.
-base::Status fetch_patiently(const Fetch& fetch, const std::string& name, std::uint64_t offset,
-                             const Sink& sink, const std::stop_token& stop);
-// Works like fetch_patiently(), and returns the content in memory.
-base::Result<base::Bytes> fetch_whole(network::rpc::CoordinatorLink& link, const std::string& name,
-                                      const std::stop_token& stop);
+base::Status fetch_with_retries(const Fetch& fetch, const std::string& name, std::uint64_t offset,
+                                const Sink& sink, const std::stop_token& stop);
+// Works like fetch_with_retries(), and returns the content in memory.
+base::Result<base::Bytes> fetch_to_memory(network::rpc::CoordinatorLink& link,
+                                          const std::string& name, const std::stop_token& stop);
 
 // Returns whether the error comes from object storage or from this worker's disk. The attempt is
 // then "declined", and counts against neither the task nor the worker.
-bool declines(const base::Error& error);
+bool should_decline(const base::Error& error);
 // Wraps an error of this worker's disk. The code is `internal`, because `unavailable` would be
 // retried, and `resource_exhausted` would mean that memory is short.
 base::Error disk_error(const base::Error& cause);

@@ -19,8 +19,8 @@ TEST(FetchingTest, GivesUpOnStorageOnlyWithoutProgress) {
     return network::s3::storage_error("it is down");
   };
   const base::Status fetched =
-      fetch_patiently(fetch, "name", 10, [](base::ByteView) { return base::Status(); }, {});
-  EXPECT_TRUE(declines(fetched.error()));
+      fetch_with_retries(fetch, "name", 10, [](base::ByteView) { return base::Status(); }, {});
+  EXPECT_TRUE(should_decline(fetched.error()));
   EXPECT_THAT(offsets, testing::ElementsAre(10, 10, 13, 13));
 }
 
@@ -33,7 +33,7 @@ TEST(FetchingTest, AFileThatStorageLacksOccupiesNoFurtherSlot) {
   };
   const auto files = ArtifactFiles::open({folder.path(), 1 << 20}, fetch).value();
   for (int slot = 0; slot < 2; ++slot) {
-    EXPECT_TRUE(declines(files->get("sha256:" + std::string(64, 'a'), {}).error()));
+    EXPECT_TRUE(should_decline(files->get("sha256:" + std::string(64, 'a'), {}).error()));
   }
   EXPECT_EQ(fetches, 3);
 }

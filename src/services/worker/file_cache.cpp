@@ -20,13 +20,13 @@ base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_toke
   if (!loaded.ok()) return loaded;
   ++loads_;
   entries_.push_front({id, *loaded});
-  drop_excess();
+  evict_excess();
   return loaded;
 }
 
 void FileCache::trim() {
   const std::lock_guard lock(mutex_);
-  drop_excess();
+  evict_excess();
 }
 
 std::size_t FileCache::loads() const {
@@ -48,13 +48,13 @@ LoadedFileRef FileCache::find(const std::string& id) {
   return found->file;
 }
 
-void FileCache::drop_excess() {
+void FileCache::evict_excess() {
   // Sizes can change while this runs, so each is read once.
   std::uint64_t sum = 0;
   for (auto kept = entries_.begin(); kept != entries_.end(); ++kept) {
     sum += kept->file->memory_bytes();
     if (kept != entries_.begin() && sum > max_bytes_) {
-      if (on_drop_) std::for_each(kept, entries_.end(), [&](auto& old) { on_drop_(old.id); });
+      if (on_evict_) std::for_each(kept, entries_.end(), [&](auto& old) { on_evict_(old.id); });
       entries_.erase(kept, entries_.end());
       break;
     }

@@ -23,10 +23,10 @@ class FileCache {
                                                                  std::stop_token stop)>;
 
   // This callback runs for each evicted file. It must not call the cache.
-  using OnDrop = std::function<void(const std::string& id)>;
+  using OnEvict = std::function<void(const std::string& id)>;
 
-  FileCache(std::uint64_t max_bytes, Load load, OnDrop on_drop = {})
-      : max_bytes_(max_bytes), load_(std::move(load)), on_drop_(std::move(on_drop)) {}
+  FileCache(std::uint64_t max_bytes, Load load, OnEvict on_evict = {})
+      : max_bytes_(max_bytes), load_(std::move(load)), on_evict_(std::move(on_evict)) {}
 
   // Blocks while the file is being loaded. Fails with cancelled, or with the error of `load`.
   base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop);
@@ -45,11 +45,11 @@ class FileCache {
     prover::LoadedFileRef file;
   };
   prover::LoadedFileRef find(const std::string& id);
-  void drop_excess();
+  void evict_excess();
 
   const std::uint64_t max_bytes_;
   const Load load_;
-  const OnDrop on_drop_;
+  const OnEvict on_evict_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
   std::list<Entry> entries_;  // The most recently used entry comes first.

@@ -50,7 +50,7 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
     if (used.error().code == base::ErrorCode::not_found) continue;
     base::log_warning("The cache of the key {} is removed, and will be made again: {}", digest,
                       used.error().message);
-    ports_.files.remove_own(name_of(*key, basis));
+    ports_.files.remove_derived(name_of(*key, basis));
     key->proofs_left = 0;
     ++discarded;
   }
@@ -60,7 +60,7 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
 }
 
 base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
-  ZKP_TRY(base::MappedFile cache, ports_.files.find_own(name_of(key, basis)));
+  ZKP_TRY(base::MappedFile cache, ports_.files.find_derived(name_of(key, basis)));
   if (key.file->memory_bytes() + cache.bytes().size() > max_key_bytes_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "it does not fit into the memory for keys"};
@@ -101,7 +101,7 @@ void KeyPreparer::discard_refuted(Key& key) {
       "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
       key.digest,
       key.was_refuted ? "the key stays unprepared" : "will be made again without the .r1cs");
-  ports_.files.remove_own(name_of(key, key.in_use));
+  ports_.files.remove_derived(name_of(key, key.in_use));
   key.in_use = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
   key.was_refuted = true;
@@ -167,7 +167,7 @@ base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints
 // Prefers the mapped file to the copy in memory, because the kernel can free the pages of a file.
 base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                                         const std::stop_token& stop) {
-  auto stored = ports_.files.keep_own(name_of(key, basis), cache.bytes, stop);
+  auto stored = ports_.files.store_derived(name_of(key, basis), cache.bytes, stop);
   if (stored.ok()) {
     cache = base::SharedBytes::of(*std::move(stored));
   } else if (stop.stop_requested()) {

@@ -33,7 +33,7 @@ bool happens(const Condition& condition) {
 class TextProver final : public prover::Prover {
  public:
   struct Key final : prover::LoadedFile {
-    explicit Key(std::string_view its_text) : text(its_text) {}
+    explicit Key(std::string_view content) : text(content) {}
     [[nodiscard]] std::uint64_t memory_bytes() const override { return kKeyBytes + cache_bytes; }
     [[nodiscard]] bool can_have_cache() const override { return text != "plonk"; }
     [[nodiscard]] bool has_refuted_cache() const override { return is_refuted; }
@@ -67,7 +67,7 @@ class TextProver final : public prover::Prover {
       if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "stop"};
       ++steps;
       std::this_thread::yield();
-    } while (goes_on);
+    } while (keeps_running);
     std::string cache = dynamic_cast<const Key&>(task.key).text + ":";
     if (task.built_in) cache += task.built_in->id();
     if (task.constraints) cache += base::as_text(*task.constraints);
@@ -85,7 +85,7 @@ class TextProver final : public prover::Prover {
     return {};
   }
 
-  std::atomic<bool> goes_on = false;  // While it is true, make_cache() does not return.
+  std::atomic<bool> keeps_running = false;  // While it is true, make_cache() does not return.
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
 };
@@ -125,7 +125,7 @@ class KeyPreparerTest : public testing::Test {
     ASSERT_TRUE(happens([&] { return counts().preparing == 0; }));
   }
   void begin_endless_preparation() {
-    prover.goes_on = true;
+    prover.keeps_running = true;
     prove("a", kProofs);
     ASSERT_TRUE(happens([&] { return prover.steps > 0; }));
   }
@@ -288,7 +288,7 @@ TEST_F(KeyPreparerTest, PausesWhileNoCoreIsFree) {
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     EXPECT_LE(prover.steps, steps + 1);
-    prover.goes_on = false;
+    prover.keeps_running = false;
   }
   finish();
   EXPECT_EQ(counts().prepared, 1U);
@@ -325,7 +325,7 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
     finish();
   }
   EXPECT_EQ(counts().prepared, 0U);
-  prover.goes_on = false;
+  prover.keeps_running = false;
   prove("a", kProofs);
   finish();
   EXPECT_EQ(counts().prepared, 1U);

@@ -12,33 +12,33 @@ namespace {
 using network::http::TestClient;
 
 // A fake worker whose state the test sets.
-class StatedWorker final : public Worker {
+class FakeWorker final : public Worker {
  public:
   bool drain(std::chrono::milliseconds /*grace*/) override { return true; }
-  [[nodiscard]] WorkerState state() const override { return stated; }
+  [[nodiscard]] WorkerState state() const override { return fake_state; }
 
-  WorkerState stated{.id = {"worker-1"},
-                     .version = "1.2.3",
-                     .kernels = "portable",
-                     .welcomed = true,
-                     .term = 7,
-                     .slots = 4,
-                     .slots_used = 3,
-                     .unacknowledged = 2,
-                     .keys_in_memory = 1,
-                     .prepared_keys = 7,
-                     .keys_being_prepared = 8,
-                     .discarded_caches = 9,
-                     .key_loads = 5,
-                     .program_loads = 6,
-                     .succeeded = 10,
-                     .failed = 5,
-                     .cancelled = 6};
+  WorkerState fake_state{.id = {"worker-1"},
+                         .version = "1.2.3",
+                         .kernels = "portable",
+                         .welcomed = true,
+                         .term = 7,
+                         .slots = 4,
+                         .slots_used = 3,
+                         .unacknowledged = 2,
+                         .keys_in_memory = 1,
+                         .prepared_keys = 7,
+                         .keys_being_prepared = 8,
+                         .discarded_caches = 9,
+                         .key_loads = 5,
+                         .program_loads = 6,
+                         .succeeded = 10,
+                         .failed = 5,
+                         .cancelled = 6};
 };
 
 class WorkerStatusTest : public testing::Test {
  protected:
-  StatedWorker worker_;
+  FakeWorker worker_;
   base::SystemRandom random_;
   std::unique_ptr<status::StatusServer> server_ =
       status::StatusServer::start({.listen = "127.0.0.1:0"},
@@ -59,14 +59,14 @@ TEST_F(WorkerStatusTest, IsReadyWhileItIsConnectedToALeader) {
   const auto ready = client_.get("/ready");
   EXPECT_EQ(ready.status, 200U);
   EXPECT_EQ(ready.json()["term"], 7);
-  worker_.stated.welcomed = false;
+  worker_.fake_state.welcomed = false;
   EXPECT_EQ(client_.get("/ready").status, 503U);
   EXPECT_EQ(client_.get("/health").status, 200U);
   EXPECT_THAT(client_.get("/metrics").body, testing::HasSubstr("\nzkp_worker_welcomed 0\n"));
 }
 
 TEST_F(WorkerStatusTest, MetricsHaveTheWorkersState) {
-  worker_.stated.draining = true;
+  worker_.fake_state.draining = true;
   const std::string metrics = client_.get("/metrics").body;
   for (const char* line :
        {"zkp_worker_welcomed 1", "zkp_worker_draining 1", "zkp_worker_slots{state=\"total\"} 4",

@@ -33,7 +33,7 @@ namespace machine = network::worker;
 
 // A gateway of release 3 accepts a witness of any size, so the worker checks sizes above this one.
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
-constexpr std::chrono::milliseconds kPublishAgain{200}, kPublishToStorageAgain{3000};
+constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
 
 base::Error wrong_upload(std::string message) {
   return {.code = base::ErrorCode::invalid_argument,
@@ -77,10 +77,11 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                  outbox_.read()) {}
 
   base::Status open() {
-    const unsigned filling_the_cores = (options_.cores + options_.threads - 1) / options_.threads;
+    const unsigned proofs_to_fill_cores =
+        (options_.cores + options_.threads - 1) / options_.threads;
     const KeyPreparer::Options preparing{
         .after_proofs = options_.prepare_after_proofs,
-        .pausing_computations = std::min(options_.slots, filling_the_cores),
+        .pausing_computations = std::min(options_.slots, proofs_to_fill_cores),
         .memory_bytes = options_.memory_bytes};
     ZKP_TRY(circuits_,
             CircuitCache::open({.folder = options_.data_dir / "artifacts",
@@ -255,13 +256,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const v1::Assign& assign = job.assignment.assign();
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Constraints constraints{.r1cs_digest = assign.r1cs_digest()};
-    std::atomic<bool> declines = false;  // The error is this worker's fault.
-    bool is_upload_wrong = false;        // No other worker would do better with this upload.
+    std::atomic<bool> is_declined = false;  // The error is this worker's fault.
+    bool is_upload_wrong = false;           // No other worker would do better with this upload.
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
       auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
                                  std::move(stop), constraints);
-      if (!file.ok() && worker::declines(file.error())) declines = true;
+      if (!file.ok() && worker::should_decline(file.error())) is_declined = true;
       return file;
     };
     Receipt receipt{.task = job.ref.task.to_string(),
@@ -282,14 +283,14 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       receipt.circuit = statement.circuit.id_in_project();
       if (const statement::Shape* shape = statement.circuit.shape()) constraints.built_in = *shape;
       const auto open_inputs = [&]() -> base::Result<base::SecretBytes> {
-        declines = true;
+        is_declined = true;
         if (const statement::Shape* shape = statement.circuit.shape()) {
           ZKP_CHECK(first_keys_.check(*shape, assign.zkey_digest()));
         }
         auto inputs = decrypt_inputs(job, statement.circuit);
         is_upload_wrong = !inputs.ok() && inputs.error().subject == base::Subject::wtns;
-        declines = !inputs.ok() && (inputs.error().code != base::ErrorCode::data_loss ||
-                                    worker::declines(inputs.error()));
+        is_declined = !inputs.ok() && (inputs.error().code != base::ErrorCode::data_loss ||
+                                       worker::should_decline(inputs.error()));
         return inputs;
       };
       if (statement.inputs == statement::InputKind::share) {
@@ -305,7 +306,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return network::task::Failure{network::task::FailureCode::invalid_input,
                                     proof.error().message};
     }
-    if (!proof.ok() && declines) {
+    if (!proof.ok() && is_declined) {
       return network::task::Failure{network::task::FailureCode::declined, proof.error().message};
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
@@ -327,9 +328,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                                       parts->size_bytes, circuit.id_in_project()));
     }
     return open_parts(inputs_, owner, *parts, [&](std::size_t number) -> base::Result<base::Bytes> {
-      auto part = fetch_whole(*link_, network::store::part_name(job.ref.task, number),
-                              job.stop.get_token());
-      if (part.ok() || part.error().code != base::ErrorCode::not_found || declines(part.error()))
+      auto part = fetch_to_memory(*link_, network::store::part_name(job.ref.task, number),
+                                  job.stop.get_token());
+      if (part.ok() || part.error().code != base::ErrorCode::not_found ||
+          should_decline(part.error()))
         return part;
       return wrong_upload(
           fmt::format("part {} of the task's upload no longer exists; submit it again", number));
@@ -426,7 +428,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     while (true) {
       auto digest = link_->publish(file, stop);
       if (digest.ok() || digest.error().code != base::ErrorCode::unavailable) return digest;
-      const auto pause = worker::declines(digest.error()) ? kPublishToStorageAgain : kPublishAgain;
+      const auto pause =
+          worker::should_decline(digest.error()) ? kStorageRetryDelay : kPublishRetryDelay;
       std::unique_lock lock(mutex_);
       changed_.wait_for(lock, stop, pause, [] { return false; });
       if (stop.stop_requested()) return digest;

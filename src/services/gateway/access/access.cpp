@@ -148,7 +148,7 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
                 .sees_all_metrics = key.sees_all_metrics};
   caller.rates.emplace_back(*known, &(*known)->rate);
   if (grant && grant->limits) {
-    caller.rates.push_back(token_rates_.of(credentials.token, *grant, clock_.now()));
+    caller.rates.push_back(token_rates_.rate_of(credentials.token, *grant, clock_.now()));
     caller.visitor = grant->limits->visitor;
     caller.circuits = grant->limits->circuits;
     caller.max_request_bytes = grant->limits->max_request_bytes;
@@ -192,7 +192,7 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
     if (request.header("Origin") != limits.origin) {
       return forbid("this token is for pages of another origin");
     }
-    if (!token_rates_.of(credentials.token, *credentials.grant, clock_.now())
+    if (!token_rates_.rate_of(credentials.token, *credentials.grant, clock_.now())
              ->allows(RateLimit::Clock::now())) {
       return limit("token", limits.max_requests_per_second);
     }

@@ -36,14 +36,14 @@ struct Caller {
   }
   // Returns the size of the largest body or file that the caller may send. Visitors usually have a
   // low limit, because anybody can get a token, and each slow request keeps its body in memory.
-  [[nodiscard]] std::size_t max_bytes(std::size_t usual) const {
-    return is_visitor() ? std::min(usual, max_request_bytes) : usual;
+  [[nodiscard]] std::size_t max_bytes(std::size_t general_limit) const {
+    return is_visitor() ? std::min(general_limit, max_request_bytes) : general_limit;
   }
 
   // Returns how much of a project's quota the caller may use. All visitors together get half of it,
   // because anybody can become a visitor.
-  [[nodiscard]] std::uint64_t part_of(std::uint64_t of_project) const {
-    return is_visitor() ? of_project / 2 : of_project;
+  [[nodiscard]] std::uint64_t usable_quota(std::uint64_t project_quota) const {
+    return is_visitor() ? project_quota / 2 : project_quota;
   }
 
   [[nodiscard]] network::store::Author author() const {

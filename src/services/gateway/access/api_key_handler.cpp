@@ -19,14 +19,14 @@ using nlohmann::ordered_json;
 
 // Keys are limited because each gateway reads all of them every second. `zkp keys create` is not.
 constexpr std::size_t kMaxKeys = 1'000;
-constexpr std::uint64_t kHighestLimit = 1'000'000;
+constexpr std::uint64_t kMaxLimit = 1'000'000;
 
-// Reads an optional limit. `creators` is the default and the maximum, or 0 for no limit.
-std::uint64_t read_limit(const nlohmann::json& body, const char* member, std::uint64_t creators,
-                         BodyReader& reader) {
-  const auto max = static_cast<std::int64_t>(creators > 0 ? creators : kHighestLimit);
+// Reads an optional limit. `creator_limit` is the default and the maximum, or 0 for no limit.
+std::uint64_t read_limit(const nlohmann::json& body, const char* member,
+                         std::uint64_t creator_limit, BodyReader& reader) {
+  const auto max = static_cast<std::int64_t>(creator_limit > 0 ? creator_limit : kMaxLimit);
   const auto limit = reader.number(body, "", member, 1, max);
-  return limit ? static_cast<std::uint64_t>(*limit) : creators;
+  return limit ? static_cast<std::uint64_t>(*limit) : creator_limit;
 }
 
 // Returns an empty string if the member is missing or is not a string.

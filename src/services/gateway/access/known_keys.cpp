@@ -8,31 +8,31 @@
 namespace zkp::services::gateway {
 namespace {
 
-constexpr std::chrono::seconds kLongestReading{5};
-constexpr std::chrono::milliseconds kShortestPause{20};
+constexpr std::chrono::seconds kMaxReloadTime{5};
+constexpr std::chrono::milliseconds kMinPause{20};
 
 }  // namespace
 
 KnownKeys::KnownKeys(network::store::Store& store, const Times& times)
     : store_(store),
       times_(times),
-      thread_([this](const std::stop_token& stop) { keep_reading(stop); }) {}
+      thread_([this](const std::stop_token& stop) { reload_periodically(stop); }) {}
 
 network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::find(
     const std::string& id) {
   const auto asked_at = Clock::now();
   while (true) {
     const auto now = Clock::now();
-    auto again_at = now + kShortestPause;
+    auto again_at = now + kMinPause;
     std::shared_ptr<Key> key;
     {
       const std::lock_guard lock(mutex_);
       const auto found = keys_.find(id);
       if (found != keys_.end()) key = found->second;
-      if (as_of_ > asked_at || (key && now < as_of_ + times_.longest_trust)) co_return key;
-      again_at = std::max(again_at, next_reading_);
+      if (loaded_at_ > asked_at || (key && now < loaded_at_ + times_.max_age)) co_return key;
+      again_at = std::max(again_at, next_reload_);
     }
-    if (key || now > asked_at + times_.interval + kLongestReading) {
+    if (key || now > asked_at + times_.interval + kMaxReloadTime) {
       co_return base::Error{base::ErrorCode::unavailable,
                             "cannot check the API key: the database does not answer"};
     }
@@ -41,7 +41,7 @@ network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::fi
   }
 }
 
-void KnownKeys::keep_reading(const std::stop_token& stop) {
+void KnownKeys::reload_periodically(const std::stop_token& stop) {
   bool is_readable = true;
   std::unique_lock lock(mutex_);
   while (!stop.stop_requested()) {
@@ -52,13 +52,13 @@ void KnownKeys::keep_reading(const std::stop_token& stop) {
     const bool was_readable = std::exchange(is_readable, keys.ok());
     if (is_readable) {
       replace(*std::move(keys));
-      as_of_ = began;
+      loaded_at_ = began;
     } else if (was_readable) {
       base::log_error("The API keys cannot be read: {}. The known ones work for {} s",
-                      keys.error().message, times_.longest_trust.count() / 1000);
+                      keys.error().message, times_.max_age.count() / 1000);
     }
-    next_reading_ = Clock::now() + times_.interval;
-    stopped_.wait_until(lock, stop, next_reading_, [] { return false; });
+    next_reload_ = Clock::now() + times_.interval;
+    stopped_.wait_until(lock, stop, next_reload_, [] { return false; });
   }
 }
 

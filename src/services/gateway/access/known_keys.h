@@ -19,15 +19,15 @@ namespace zkp::services::gateway {
 class KnownKeys {
  public:
   struct Key {
-    explicit Key(network::store::ApiKey of)
-        : key(std::move(of)), rate(key.max_requests_per_second, RateLimit::Clock::now()) {}
+    explicit Key(network::store::ApiKey stored)
+        : key(std::move(stored)), rate(key.max_requests_per_second, RateLimit::Clock::now()) {}
     const network::store::ApiKey key;
     RateLimit rate;
   };
 
-  // The keys are reloaded every `interval`, and are trusted until they are `longest_trust` old.
+  // The keys are reloaded every `interval`, and are trusted until they are `max_age` old.
   struct Times {
-    std::chrono::milliseconds interval, longest_trust;
+    std::chrono::milliseconds interval, max_age;
   };
   // REQUIRES: the store outlives this object.
   KnownKeys(network::store::Store& store, const Times& times);
@@ -39,7 +39,7 @@ class KnownKeys {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void keep_reading(const std::stop_token& stop);
+  void reload_periodically(const std::stop_token& stop);
   void replace(std::vector<network::store::ApiKey> keys);
 
   network::store::Store& store_;
@@ -47,8 +47,8 @@ class KnownKeys {
   std::mutex mutex_;  // It guards the members below.
   std::condition_variable_any stopped_;
   std::map<std::string, std::shared_ptr<Key>> keys_;  // The map's key is the id.
-  Clock::time_point as_of_{};  // The last successful reload began at this time.
-  Clock::time_point next_reading_{};
+  Clock::time_point loaded_at_{};  // The last successful reload began at this time.
+  Clock::time_point next_reload_{};
   std::jthread thread_;  // It comes last, because it uses all other members.
 };
 

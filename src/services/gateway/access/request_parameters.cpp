@@ -16,8 +16,8 @@ using base::ErrorCode;
 using network::task::TaskId;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kLongestWait{60'000};
-constexpr std::size_t kUsuallyListed = 50, kMaxListed = 200;
+constexpr milliseconds kMaxWait{60'000};
+constexpr std::size_t kDefaultListed = 50, kMaxListed = 200;
 constexpr std::size_t kMaxKeyCharacters = 255;
 
 template <class Number>
@@ -45,14 +45,14 @@ base::Result<milliseconds> wait_of(const http::Request& request) {
   if (in_ms || text->ends_with('s')) {
     const auto count = number_of<std::uint32_t>(text->substr(0, text->size() - unit));
     const milliseconds wait = milliseconds(in_ms ? 1 : 1000) * std::uint64_t{count.value_or(0)};
-    if (count && wait <= kLongestWait) return wait;
+    if (count && wait <= kMaxWait) return wait;
   }
   return Error{ErrorCode::invalid_argument, "wait: want a time from 0s to 60s, such as 30s"};
 }
 
 base::Result<std::size_t> limit_of(const http::Request& request) {
   const auto text = request.query_value("limit");
-  if (!text || text->empty()) return kUsuallyListed;
+  if (!text || text->empty()) return kDefaultListed;
   const auto limit = number_of<std::size_t>(*text);
   if (limit && *limit > 0 && *limit <= kMaxListed) return *limit;
   return Error{ErrorCode::invalid_argument, fmt::format("limit: want 1 to {}", kMaxListed)};

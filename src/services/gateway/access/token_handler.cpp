@@ -17,9 +17,9 @@ namespace http = network::http;
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::int64_t kUsualSeconds = 600, kMaxSeconds = 3600;
-constexpr std::int64_t kUsualRate = 5, kMaxRate = 1000;
-constexpr std::int64_t kUsualRequestKib = 256, kMaxRequestKib = 1 << 20;
+constexpr std::int64_t kDefaultSeconds = 600, kMaxSeconds = 3600;
+constexpr std::int64_t kDefaultRate = 5, kMaxRate = 1000;
+constexpr std::int64_t kDefaultRequestKib = 256, kMaxRequestKib = 1 << 20;
 constexpr std::size_t kMaxCircuits = 20, kMaxNameBytes = 64;
 
 std::vector<std::string> read_circuits(const nlohmann::json& body, BodyReader& reader) {
@@ -76,14 +76,15 @@ TokenHandler::Reply TokenHandler::issue(const http::Request& request) const {
       reader.refuse("/origin", "want one of the origins in the gateway's setting --cors-origin");
     }
     const std::int64_t rate =
-        reader.number(body, "", "most_requests_per_second", 1, kMaxRate).value_or(kUsualRate);
+        reader.number(body, "", "most_requests_per_second", 1, kMaxRate).value_or(kDefaultRate);
     limits.max_requests_per_second = static_cast<std::uint64_t>(rate);
     const std::int64_t kib =
-        reader.number(body, "", "most_request_kib", 1, kMaxRequestKib).value_or(kUsualRequestKib);
+        reader.number(body, "", "most_request_kib", 1, kMaxRequestKib).value_or(kDefaultRequestKib);
     limits.max_request_bytes = static_cast<std::size_t>(kib) << 10;
-    grant.end = clock_.now() +
-                std::chrono::seconds(
-                    reader.number(body, "", "duration_s", 1, kMaxSeconds).value_or(kUsualSeconds));
+    grant.end =
+        clock_.now() +
+        std::chrono::seconds(
+            reader.number(body, "", "duration_s", 1, kMaxSeconds).value_or(kDefaultSeconds));
   }
   ZKP_CHECK(std::move(reader).status());
   return json_reply(201,

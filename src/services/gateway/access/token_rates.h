@@ -14,7 +14,7 @@ namespace zkp::services::gateway {
 class TokenRates {
  public:
   // REQUIRES: `grant` belongs to the token, has limits, and has not expired at `now`.
-  std::shared_ptr<RateLimit> of(const std::string& token, const Grant& grant, base::Time now) {
+  std::shared_ptr<RateLimit> rate_of(const std::string& token, const Grant& grant, base::Time now) {
     const std::lock_guard lock(mutex_);
     const auto clock_now = RateLimit::Clock::now();
     auto used = used_.find(token);

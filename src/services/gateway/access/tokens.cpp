@@ -55,7 +55,7 @@ std::optional<Grant> Tokens::read(std::string_view token) const {
 
 // No request begins with "token ", so the fingerprint of a request is never a valid signature.
 std::string Tokens::sign(std::string_view claim) const {
-  return fingerprints_.of(base::as_bytes(fmt::format("token {}", claim)));
+  return fingerprints_.compute(base::as_bytes(fmt::format("token {}", claim)));
 }
 
 }  // namespace zkp::services::gateway

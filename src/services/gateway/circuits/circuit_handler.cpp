@@ -17,7 +17,7 @@ using network::store::Circuit;
 using nlohmann::ordered_json;
 
 constexpr std::size_t kMaxVersions = 100;  // It also limits the listed sizes of a family.
-constexpr std::size_t kWholeList = std::numeric_limits<std::int32_t>::max();
+constexpr std::size_t kUnlimited = std::numeric_limits<std::int32_t>::max();
 
 // Returns the name of the family or circuit that the request asks for.
 std::string name_of(const http::Request& request) {
@@ -71,7 +71,7 @@ base::Status add_failed_task(const Circuit& circuit, network::store::Store& stor
 
 base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::CircuitName& name) {
   return store_.circuits_of(name,
-                            compatibility_ == Compatibility::release_1 ? kWholeList : kMaxVersions);
+                            compatibility_ == Compatibility::release_1 ? kUnlimited : kMaxVersions);
 }
 
 base::Result<ordered_json> CircuitHandler::family_with_circuits(const prover::Family& family) {
@@ -99,7 +99,7 @@ base::Result<Circuit> CircuitHandler::find_ready(const Request& request) {
 CircuitHandler::Reply CircuitHandler::list(const Request& request) {
   ZKP_TRY(std::size_t limit, limit_of(request));
   if (compatibility_ == Compatibility::release_1 && !request.query_value("limit")) {
-    limit = kWholeList;
+    limit = kUnlimited;
   }
   const std::string last = cursor_of(request);
   ZKP_TRY(auto circuits, store_.registered_circuits({project_of(request), last}, limit + 1));
@@ -120,7 +120,7 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
 CircuitHandler::Reply CircuitHandler::get(const Request& request) {
   const std::string name = name_of(request);
   const prover::Family* family = directory_.find_family(name);
-  if (family == nullptr) return registered(request, name);
+  if (family == nullptr) return get_registered(request, name);
   if (family->entry.name == name) {
     ZKP_TRY(const ordered_json json, family_with_circuits(*family));
     return json_reply(200, json);
@@ -131,7 +131,8 @@ CircuitHandler::Reply CircuitHandler::get(const Request& request) {
 }
 
 // Describes one version of a registered circuit, and lists the names of the latest versions.
-CircuitHandler::Reply CircuitHandler::registered(const Request& request, const std::string& name) {
+CircuitHandler::Reply CircuitHandler::get_registered(const Request& request,
+                                                     const std::string& name) {
   ZKP_TRY(const auto circuit, directory_.find_registered(project_of(request), name));
   ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
   ordered_json json = circuit_json(circuit, compatibility_);

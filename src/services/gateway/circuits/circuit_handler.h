@@ -37,7 +37,7 @@ class CircuitHandler {
       const statement::CircuitName& name);
   base::Result<nlohmann::ordered_json> family_with_circuits(const prover::Family& family);
   base::Result<network::store::Circuit> find_ready(const Request& request);
-  Reply registered(const Request& request, const std::string& name);
+  Reply get_registered(const Request& request, const std::string& name);
   Reply solidity_of(const std::string& key_json, statement::SetupKind label) const;
 
   const CircuitDirectory& directory_;

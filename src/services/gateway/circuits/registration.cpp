@@ -39,7 +39,8 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
     const base::Error missing{
         ErrorCode::invalid_argument,
         fmt::format("part {} is missing: want wasm and zkey, and perhaps r1cs", name_of(part))};
-    return below(fmt::format("/{}", name_of(part)), missing.with(base::Reason::missing_file, part));
+    return in_member(fmt::format("/{}", name_of(part)),
+                     missing.with(base::Reason::missing_file, part));
   }
   ZKP_TRY(MappedFile wasm, upload.wasm->map());
   ZKP_TRY(MappedFile zkey, upload.zkey->map());
@@ -54,7 +55,7 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
 }
 
 // Makes the checks of a key that are specific to the network, and not to the proof system.
-base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
+base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
   const bool is_unsafe = !key.forgeable.empty() && !allow_insecure;
   if (is_unsafe) {
@@ -66,10 +67,10 @@ base::Status check_fit(const prover::CheckedKey& key, bool allow_insecure) {
                           key.public_signal_count, statement::kMaxPublicSignals);
   }
   if (problem.empty()) return {};
-  return below("/zkey", {.code = ErrorCode::invalid_argument,
-                         .message = std::move(problem),
-                         .reason = is_unsafe ? base::Reason::unsafe_key : base::Reason::none,
-                         .subject = base::Subject::zkey});
+  return in_member("/zkey", {.code = ErrorCode::invalid_argument,
+                             .message = std::move(problem),
+                             .reason = is_unsafe ? base::Reason::unsafe_key : base::Reason::none,
+                             .subject = base::Subject::zkey});
 }
 
 bool have_same_files(const Circuit& a, const Circuit& b) {
@@ -97,7 +98,7 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   }
   ZKP_TRY(auto key, ports_.proofs.check_key(files.to_check(upload),
                                             {.stop = stop, .forget = &MappedFile::forget}));
-  ZKP_CHECK(check_fit(key, upload.allow_insecure_setup));
+  ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   circuit.proof_system = std::move(key.proof_system);
   circuit.verification_key_json = std::move(key.verification_key_json);
   circuit.inputs = std::move(key.inputs);

@@ -21,10 +21,11 @@ using base::Error;
 using base::ErrorCode;
 
 Error unexpected_part(const std::string& name) {
-  return below("/" + name, {ErrorCode::invalid_argument,
-                            fmt::format("there is no part {}: want wasm, zkey, and perhaps r1cs, "
-                                        "sym and input",
-                                        name)});
+  return in_member("/" + name,
+                   {ErrorCode::invalid_argument,
+                    fmt::format("there is no part {}: want wasm, zkey, and perhaps r1cs, "
+                                "sym and input",
+                                name)});
 }
 
 struct FilePart {
@@ -59,15 +60,15 @@ constexpr std::string_view kUploadSuffix = "_upload";
 constexpr std::size_t kMaxIdBytes = 64;
 
 // Returns the kind of file in a part's name, such as "zkey" for zkey_upload.
-std::string kind_in(const std::string& name) {
+std::string kind_of_upload_part(const std::string& name) {
   return name.substr(0, name.size() - kUploadSuffix.size());
 }
 
 base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::string_view bytes,
                             std::size_t max_bytes, http::MultipartReader& parts) {
   if (bytes.size() > max_bytes - example.size()) {
-    return below("/input", {ErrorCode::too_large,
-                            fmt::format("the example is larger than {} bytes", max_bytes)});
+    return in_member("/input", {ErrorCode::too_large,
+                                fmt::format("the example is larger than {} bytes", max_bytes)});
   }
   ZKP_CHECK(parts.keep(bytes.size()));
   example.append(base::as_bytes(bytes));
@@ -77,13 +78,13 @@ base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::str
 // Adds the part's name to an error, unless the gateway itself is at fault.
 base::Status in_part(std::string_view name, base::Status status) {
   if (status.ok() || status.error().code == ErrorCode::unavailable) return status;
-  Error error = below(base::pointer_to("", name), std::move(status).error());
+  Error error = in_member(base::pointer_to("", name), std::move(status).error());
   error.message = fmt::format("{}: {}", name, error.message);
   return error;
 }
 
 // Hides the details of a disk error: clients cannot repair it, and should not see local paths.
-Error not_stored(const Error& error) {
+Error hide_disk_error(const Error& error) {
   return {.code = ErrorCode::unavailable,
           .message = error.message,
           .for_clients = "the gateway cannot store the files; its disk may be full"};
@@ -143,7 +144,7 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
                                                        http::BodySource& body) const {
   std::set<std::optional<statement::CircuitId>> circuits;
   for (const auto& [kind, id] : ids) {
-    circuits.insert(ports_.uploads.used_for(upload.caller, id));
+    circuits.insert(ports_.uploads.find_circuit_that_used(upload.caller, id));
     file_of(upload, kind)->reset();  // This drops what collect() has assembled.
   }
   if (circuits.size() != 1 || !*circuits.begin()) {
@@ -165,8 +166,8 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
     base::Status status;
     if (const auto* part = std::get_if<Parser::PartBegin>(&*event)) {
       name = part->name;
-      if (name.ends_with(kUploadSuffix) && file_of(upload, kind_in(name)) != nullptr) {
-        if (!ids.try_emplace(kind_in(name)).second) status = unexpected_part(name);
+      if (name.ends_with(kUploadSuffix) && file_of(upload, kind_of_upload_part(name)) != nullptr) {
+        if (!ids.try_emplace(kind_of_upload_part(name)).second) status = unexpected_part(name);
       } else {
         status = begin_file(name, upload);
       }
@@ -177,7 +178,7 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
         });
       } else if (name == "input") {
         status = append_example(*upload.example, data->bytes, options_.max_example_bytes, parts);
-      } else if (std::string& id = ids[kind_in(name)]; id.size() < kMaxIdBytes) {
+      } else if (std::string& id = ids[kind_of_upload_part(name)]; id.size() < kMaxIdBytes) {
         id += data->bytes.substr(0, kMaxIdBytes);
       }
     }
@@ -193,7 +194,7 @@ base::Status RegistrationHandler::begin_file(const std::string& name, CircuitUpl
   std::optional<TemporaryFile>* const file = file_of(upload, name);
   if (file == nullptr || *file) return unexpected_part(name);
   auto made = TemporaryFile::make(options_.upload_folder);
-  if (!made.ok()) return not_stored(made.error());
+  if (!made.ok()) return hide_disk_error(made.error());
   file->emplace(*std::move(made));
   return {};
 }
@@ -236,7 +237,7 @@ base::Status RegistrationHandler::append(const CircuitUpload& upload, files::Kin
         ports_.registry.check_file_size(upload.caller.project, file.size_bytes() + piece.size()));
   }
   const base::Status written = file.append(piece);
-  return written.ok() ? written : not_stored(written.error());
+  return written.ok() ? written : hide_disk_error(written.error());
 }
 
 // Reserves memory for decompression. An xz or zstd decoder keeps its latest output, up to the
@@ -271,7 +272,7 @@ base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource
   }
   if (!upload.example) return {};
   const files::Wanted wanted{files::Kind::json, options_.max_example_bytes};
-  return in_part("input", make_plain(*upload.example, wanted, body));
+  return in_part("input", unpack_in_memory(*upload.example, wanted, body));
 }
 
 base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
@@ -281,7 +282,7 @@ base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
   ZKP_TRY(base::MappedFile content, file->map());
   const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {
     auto plain = TemporaryFile::make(options_.upload_folder);
-    if (!plain.ok()) return not_stored(plain.error());
+    if (!plain.ok()) return hide_disk_error(plain.error());
     const files::Kind packing = files::kind_of(content.bytes());
     ZKP_CHECK(produce([&](base::ByteView piece) -> base::Status {
       ZKP_CHECK(append(upload, wanted.kind, *plain, base::as_text(piece)));

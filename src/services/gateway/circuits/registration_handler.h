@@ -71,7 +71,7 @@ class RegistrationHandler {
 
   const Options options_;
   const Ports ports_;
-  Permits uploads_{{.all = kMaxUploads, .of_owner = 2}};  // Each project is an owner.
+  Permits uploads_{{.all = kMaxUploads, .per_owner = 2}};  // Each project is an owner.
   std::stop_source stop_;
 };
 

@@ -25,7 +25,7 @@ using network::store::UsageKey;
 using nlohmann::ordered_json;
 using std::chrono::days;
 
-constexpr days kUsualPeriod{30}, kLongestPeriod{366};
+constexpr days kDefaultPeriod{30}, kMaxPeriod{366};
 constexpr std::size_t kMaxSeries = 500;  // This applies to each metric and each status.
 constexpr std::size_t kDateLength = 10;
 
@@ -37,9 +37,9 @@ std::optional<Day> parse_date(std::string_view text) {
   return day_of(*time);
 }
 
-base::Result<Day> date_of(const http::Request& request, const char* name, Day usual) {
+base::Result<Day> date_of(const http::Request& request, const char* name, Day default_day) {
   const std::string_view text = request.query_value(name).value_or("");
-  if (const auto day = text.empty() ? usual : parse_date(text)) return *day;
+  if (const auto day = text.empty() ? default_day : parse_date(text)) return *day;
   return Error{ErrorCode::invalid_argument,
                fmt::format("{}: want a date from 1970 on, such as 2027-01-31", name)};
 }
@@ -59,12 +59,11 @@ base::Result<UsageFilter> usage_filter_of(const http::Request& request, Day toda
   UsageFilter filter{.project = project_of(request)};
   ZKP_TRY(filter.last, date_of(request, "to", today));
   ZKP_TRY(filter.first,
-          date_of(request, "from", std::max(Day(), filter.last - kUsualPeriod + days(1))));
-  if (filter.first > filter.last || filter.last - filter.first >= kLongestPeriod) {
-    return Error{
-        ErrorCode::invalid_argument,
-        fmt::format("from, to: want a period of 1 to {} days, got {} to {}", kLongestPeriod.count(),
-                    date_text(filter.first), date_text(filter.last))};
+          date_of(request, "from", std::max(Day(), filter.last - kDefaultPeriod + days(1))));
+  if (filter.first > filter.last || filter.last - filter.first >= kMaxPeriod) {
+    return Error{ErrorCode::invalid_argument,
+                 fmt::format("from, to: want a period of 1 to {} days, got {} to {}",
+                             kMaxPeriod.count(), date_text(filter.first), date_text(filter.last))};
   }
   const std::string_view by = request.query_value("by").value_or("");
   filter.by_day = by != "circuit";

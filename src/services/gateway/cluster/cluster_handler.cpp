@@ -50,7 +50,7 @@ ordered_json problems_json(const NetworkState& state) {
 
 // Returns how far ahead a clock is that showed `time` at some moment between `before` and `after`.
 // Returns 0 if the clock may be right.
-base::Duration ahead(base::Time time, base::Time before, base::Time after) {
+base::Duration clock_offset(base::Time time, base::Time before, base::Time after) {
   return time < before ? time - before : std::max(time - after, base::Duration(0));
 }
 
@@ -116,12 +116,12 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   base::Time before = now();
   state.cluster = ports_.cluster.cluster();
   for (const auto& node : state.cluster.coordinators) {
-    if (node.time) state.clocks.push_back({node.id, ahead(*node.time, before, now())});
+    if (node.time) state.clocks.push_back({node.id, clock_offset(*node.time, before, now())});
   }
   before = now();
   ZKP_TRY(const base::Time database, ports_.store.now());
   state.now = now();
-  state.clocks.push_back({"the database", ahead(database, before, state.now)});
+  state.clocks.push_back({"the database", clock_offset(database, before, state.now)});
 
   ZKP_TRY(state.tasks, ports_.store.counts());
   ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));

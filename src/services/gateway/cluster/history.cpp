@@ -12,7 +12,7 @@ using network::store::Durations;
 using nlohmann::ordered_json;
 
 // The end of a task can reach the database this late, because the leader retries failed writes.
-constexpr base::Duration kUnsettled = 30s;
+constexpr base::Duration kSettleTime = 30s;
 // The length of the intervals that the store reads adapts to how long its last call took. The
 // maximum keeps a call from taking too long when a busy time follows a quiet one.
 constexpr auto kQuick = 100ms, kSlow = 300ms;
@@ -42,7 +42,7 @@ base::Status History::read(base::Time from, std::optional<base::Time> until, Ste
 base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) {
   const auto give_up_at = std::chrono::steady_clock::now() + budget;
   const base::Time first = start_of(step_of(now) - kSteps + 1);
-  const base::Time settled = now - kUnsettled;
+  const base::Time settled = now - kSettleTime;
   if (settled_ <= first || settled_ > now) {  // The data is too old, or the clock was set back.
     past_.clear();
     from_ = settled_ = settled;
@@ -87,17 +87,17 @@ ordered_json History::json() const {
   Steps steps = past_;
   for (const auto& [step, activity] : latest_) steps[step].add(activity);
 
-  Activity whole;
-  for (std::int64_t step = first; step <= last; ++step) whole.add(steps[step]);
+  Activity total;
+  for (std::int64_t step = first; step <= last; ++step) total.add(steps[step]);
   std::vector<std::uint64_t> pending(static_cast<std::size_t>(last - first + 1));
   // The queue's length at the end of each step is reconstructed backwards from its present length.
-  std::uint64_t waiting = whole.waiting;
-  for (auto later = whole.left_queue.upper_bound(last); later != whole.left_queue.end(); ++later) {
-    whole.left_queue[last] += later->second;  // The database's clock is ahead.
+  std::uint64_t waiting = total.waiting;
+  for (auto later = total.left_queue.upper_bound(last); later != total.left_queue.end(); ++later) {
+    total.left_queue[last] += later->second;  // The database's clock is ahead.
   }
   for (std::int64_t step = last; step >= first; --step) {
     pending[static_cast<std::size_t>(step - first)] = waiting;
-    waiting += whole.left_queue[step];
+    waiting += total.left_queue[step];
     waiting -= std::min(waiting, steps[step].submitted);
   }
 
@@ -127,7 +127,7 @@ ordered_json History::json() const {
     });
   }
   json["circuits"] = ordered_json::array();
-  for (const auto& [type, circuit] : whole.circuits) {
+  for (const auto& [type, circuit] : total.circuits) {
     json["circuits"].push_back({{"circuit_type", type},
                                 {"completed", circuit.completed},
                                 {"failed", circuit.failed},

@@ -8,12 +8,12 @@
 namespace zkp::services::gateway {
 namespace {
 
-constexpr std::size_t kMaxPools = 32, kLongestPoolName = 63;
+constexpr std::size_t kMaxPools = 32, kMaxPoolName = 63;
 constexpr std::uint64_t kMaxPoolMib = 1 << 30;
 // A worker needs this much memory to make the key of the largest built-in circuit.
 constexpr std::uint64_t kSetupBytes = 512 << 20;
 // A task cannot be split among workers, so a long task demands one slot, not one for each minute.
-constexpr double kMaxSecondsOfTask = 60;
+constexpr double kMaxSecondsPerTask = 60;
 // Autoscalers round, so without a minimum the shortest tasks would start no worker.
 constexpr double kMinDemandSeconds = 1;
 
@@ -24,7 +24,7 @@ struct PoolWork {
 
 // Returns whether the name is a valid Kubernetes label value. Autoscalers select pools by label.
 bool is_pool_name(std::string_view name) {
-  return !name.empty() && name.size() <= kLongestPoolName && name.front() != '-' &&
+  return !name.empty() && name.size() <= kMaxPoolName && name.front() != '-' &&
          name.back() != '-' &&
          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
 }
@@ -44,7 +44,7 @@ base::Result<Pools::Pool> Pools::parse_pool(std::string_view text) {
   if (!is_pool_name(name)) {
     return wrong_pools(fmt::format(
         "want a name of 1 to {} lowercase letters and digits, with hyphens between them, got '{}'",
-        kLongestPoolName, name));
+        kMaxPoolName, name));
   }
   std::uint64_t mib = 0;
   const char* const end = digits.data() + digits.size();
@@ -90,13 +90,13 @@ void Pools::add_metrics(std::span<const network::store::Backlog> backlog,
   if (empty()) return;
   std::vector<PoolWork> work(pools_.size() + 1);
   std::uint64_t largest_bytes = 0;
-  for (const network::store::Backlog& same : backlog) {
-    PoolWork& sum = work[index_for(same.memory_bytes)];
-    sum.tasks += same.tasks;
-    sum.seconds += same.slot_seconds;
+  for (const network::store::Backlog& group : backlog) {
+    PoolWork& sum = work[index_for(group.memory_bytes)];
+    sum.tasks += group.tasks;
+    sum.seconds += group.slot_seconds;
     sum.demand_seconds +=
-        std::min(same.slot_seconds, static_cast<double>(same.tasks) * kMaxSecondsOfTask);
-    largest_bytes = std::max(largest_bytes, same.memory_bytes);
+        std::min(group.slot_seconds, static_cast<double>(group.tasks) * kMaxSecondsPerTask);
+    largest_bytes = std::max(largest_bytes, group.memory_bytes);
   }
 
   const auto add = [&](const char* name, const char* help, const auto& value_of) {

@@ -45,7 +45,7 @@ std::string woken_by(std::uint64_t memory_bytes, std::string_view pools = kTwoPo
   return woken.empty() ? "none" : woken;
 }
 
-TEST(Pools, WithoutAnyThereAreNoMetrics) {
+TEST(Pools, WithoutPoolsThereAreNoMetrics) {
   status::Metrics metrics;
   Pools::parse("").value().add_metrics(std::vector<Backlog>{{0, 1, 1}}, metrics);
   EXPECT_TRUE(metrics.families().empty());
@@ -100,9 +100,9 @@ TEST(Pools, EachTaskCountsOnce) {
                                           3 * (random() % 500) + 2, 3 * (random() % 500) + 3);
     std::vector<Backlog> backlog(random() % 10);
     std::uint64_t tasks = 0;
-    for (Backlog& same : backlog) {
-      same = {random() % 20 * 100 * kMebibyte, random() % 100 + 1, 1};
-      tasks += same.tasks;
+    for (Backlog& group : backlog) {
+      group = {random() % 20 * 100 * kMebibyte, random() % 100 + 1, 1};
+      tasks += group.tasks;
     }
     double counted = values_of("zkp_tasks_without_pool", pools, backlog).at("");
     for (const auto& [pool, count] : values_of("zkp_pool_tasks", pools, backlog)) counted += count;

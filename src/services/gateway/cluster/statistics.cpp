@@ -18,7 +18,7 @@ struct Period {
 };
 constexpr Period kPeriods[] = {{"15m", 15s}, {"1h", 1min}, {"6h", 6min}, {"24h", 24min}};
 constexpr std::chrono::milliseconds kBudget = 500ms;  // One refresh may take this long.
-constexpr auto kForgetAfter = 10min;  // A view without requests is evicted after this time.
+constexpr auto kEvictAfter = 10min;  // A view without requests is evicted after this time.
 
 }  // namespace
 
@@ -37,7 +37,7 @@ Statistics::Reply Statistics::get(const network::http::Request& request) {
   const statement::ProjectId& project = project_of(request);
   std::unique_lock lock(mutex_);
   std::erase_if(views_,
-                [&](const auto& entry) { return now - entry.second->used_at > kForgetAfter; });
+                [&](const auto& entry) { return now - entry.second->used_at > kEvictAfter; });
   std::shared_ptr<View>& kept = views_[{project, name}];
   if (!kept) kept = std::make_shared<View>(View{.history = {store_, project, period->step}});
   const std::shared_ptr<View> view = kept;

@@ -194,7 +194,7 @@ TEST_F(ProblemsTest, TasksNeedAWorkerThatKnowsTheirProofSystem) {
   EXPECT_THAT(problems(), IsEmpty());
 }
 
-TEST_F(ProblemsTest, MemoryIsThatOfWorkersThatCanGetTasks) {
+TEST_F(ProblemsTest, OnlyWorkersThatCanGetTasksCountForMemory) {
   EXPECT_EQ(largest_worker(state_.cluster, "groth16"), &worker(1));
   for (const char* state : {"quarantined", "draining", "dead", "unknown"}) {
     worker(1).state = state;

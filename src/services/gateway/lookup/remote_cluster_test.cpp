@@ -70,7 +70,7 @@ TEST(RemoteCluster, IsEmptyWithoutReplies) {
   EXPECT_TRUE(state.coordinators.empty());
 }
 
-TEST(RemoteCluster, FindsStandbysAndCoordinatorsThatAreNoMembers) {
+TEST(RemoteCluster, FindsStandbysAndNonMembers) {
   Description leader = description("a", "leader", 3), without_log = description("b", "follower", 3);
   leader.mutable_coordinators(0)->set_voter(true);
   leader.mutable_coordinators(1)->set_voter(true);

@@ -61,7 +61,7 @@ bool BodyReader::flag(const json& object, const char* member) {
   return false;
 }
 
-base::Error below(const std::string& member, base::Error error) {
+base::Error in_member(const std::string& member, base::Error error) {
   const std::string first = error.details.empty() ? "" : error.details.front().pointer;
   // By text: this only completes the pointer with which the message begins.
   if (!first.empty() && error.message.starts_with(first)) error.message.insert(0, member);

@@ -40,6 +40,6 @@ class BodyReader {
 
 // Turns the error of one member into an error of the entire body, by prefixing its JSON pointers
 // with `member`.
-base::Error below(const std::string& member, base::Error error);
+base::Error in_member(const std::string& member, base::Error error);
 
 }  // namespace zkp::services::gateway

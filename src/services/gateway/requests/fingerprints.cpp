@@ -39,20 +39,21 @@ base::Result<Fingerprints> Fingerprints::from_file(const std::filesystem::path& 
   return with_key(file, std::move(key));
 }
 
-std::string Fingerprints::of(base::ByteView request) const {
+std::string Fingerprints::compute(base::ByteView request) const {
   base::Sha256Digest code{};
   ZKP_ASSERT(HMAC(EVP_sha256(), key_.reveal().data(), static_cast<int>(key_.size()), request.data(),
                   request.size(), code.data(), nullptr) != nullptr);
   return base::to_hex(code);
 }
 
-std::vector<std::string> Fingerprints::of_parts(std::initializer_list<base::ByteView> parts) const {
+std::vector<std::string> Fingerprints::compute_for_parts(
+    std::initializer_list<base::ByteView> parts) const {
   const auto with = [&](const auto& hash) {
     std::string joined;
     for (const base::ByteView part : parts) joined += hash(part);
     return parts.size() == 1 ? joined : hash(base::as_bytes(joined));
   };
-  std::vector all{with([&](base::ByteView bytes) { return of(bytes); })};
+  std::vector all{with([&](base::ByteView bytes) { return compute(bytes); })};
   if (format_1_) {
     all.push_back(with([&](base::ByteView bytes) { return format_1_->fingerprint(bytes); }));
   }

@@ -13,12 +13,12 @@ TEST(Fingerprints, DependOnTheRequestAndTheKey) {
   const auto file = folder.path() / "fingerprints.key";
   base::SystemRandom random;
   const Fingerprints made = Fingerprints::from_file(file, random).value();
-  const std::string fingerprint = made.of(base::as_bytes("body"));
+  const std::string fingerprint = made.compute(base::as_bytes("body"));
   EXPECT_EQ(fingerprint.size(), 64U);
-  EXPECT_EQ(fingerprint, Fingerprints::read_file(file).value().of(base::as_bytes("body")));
-  EXPECT_NE(fingerprint, made.of(base::as_bytes("bodz")));
+  EXPECT_EQ(fingerprint, Fingerprints::read_file(file).value().compute(base::as_bytes("body")));
+  EXPECT_NE(fingerprint, made.compute(base::as_bytes("bodz")));
   const Fingerprints other{base::SecretBytes(Fingerprints::kKeyBytes)};
-  EXPECT_NE(fingerprint, other.of(base::as_bytes("body")));
+  EXPECT_NE(fingerprint, other.compute(base::as_bytes("body")));
 }
 
 // The test vector of RFC 4231, section 4.3 has a key of 4 bytes, which HMAC pads with zeros.
@@ -26,7 +26,7 @@ TEST(Fingerprints, AreHmacSha256) {
   base::Bytes key = base::to_bytes("Jefe");
   key.resize(Fingerprints::kKeyBytes);
   const Fingerprints fingerprints{base::SecretBytes(std::move(key))};
-  EXPECT_EQ(fingerprints.of(base::as_bytes("what do ya want for nothing?")),
+  EXPECT_EQ(fingerprints.compute(base::as_bytes("what do ya want for nothing?")),
             "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
 }
 

@@ -14,7 +14,7 @@ namespace zkp::services::gateway {
 class Permits {
  public:
   struct Limits {
-    std::size_t all = SIZE_MAX, of_owner;
+    std::size_t all = SIZE_MAX, per_owner;
   };
   explicit Permits(const Limits& limits) : limits_(limits) {}
 
@@ -24,7 +24,7 @@ class Permits {
   Permit try_take(const std::string& owner) {
     const std::lock_guard lock(mutex_);
     const auto taken = taken_.find(owner);
-    if (all_ >= limits_.all || (taken != taken_.end() && taken->second >= limits_.of_owner)) {
+    if (all_ >= limits_.all || (taken != taken_.end() && taken->second >= limits_.per_owner)) {
       return nullptr;
     }
     ++all_;

@@ -19,8 +19,8 @@ std::size_t memory_to_parse(base::ByteView json) {
 
 }  // namespace
 
-base::Status make_plain(base::GrowingSecret<std::uint8_t>& content, const files::Wanted& wanted,
-                        network::http::BodySource& body) {
+base::Status unpack_in_memory(base::GrowingSecret<std::uint8_t>& content,
+                              const files::Wanted& wanted, network::http::BodySource& body) {
   const bool is_json = wanted.kind == files::Kind::json;
   std::size_t counted_bytes = content.size();
   const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {

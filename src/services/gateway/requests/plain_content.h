@@ -15,8 +15,8 @@ inline constexpr std::size_t kMemoryPerJsonByte = 64;
 // parsing, so that requests do not hold it while they arrive or wait. The call blocks, and returns
 // the errors of files::unpack() and BodySource::keep().
 // REQUIRES: the request's handler is suspended during the call.
-base::Status make_plain(base::GrowingSecret<std::uint8_t>& content, const files::Wanted& wanted,
-                        network::http::BodySource& body);
+base::Status unpack_in_memory(base::GrowingSecret<std::uint8_t>& content,
+                              const files::Wanted& wanted, network::http::BodySource& body);
 
 // Returns the lane for parsing the content: the quick lane if it is small and not compressed.
 Lane lane_for(base::ByteView content, files::Kind kind);

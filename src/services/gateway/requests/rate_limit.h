@@ -14,16 +14,16 @@ class RateLimit {
   using Clock = std::chrono::steady_clock;
 
   RateLimit(std::uint64_t per_second, Clock::time_point now)
-      : per_second_(static_cast<double>(per_second)), allowed_(per_second_), as_of_(now) {}
+      : per_second_(static_cast<double>(per_second)), allowed_(per_second_), updated_at_(now) {}
 
   // Returns whether a request is allowed now, and counts it if so.
   bool allows(Clock::time_point now) {
     if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
-    now = std::max(now, as_of_);
-    const std::chrono::duration<double> passed = now - as_of_;
+    now = std::max(now, updated_at_);
+    const std::chrono::duration<double> passed = now - updated_at_;
     allowed_ = std::min(per_second_, allowed_ + passed.count() * per_second_);
-    as_of_ = now;
+    updated_at_ = now;
     if (allowed_ < 1) return false;
     allowed_ -= 1;
     return true;
@@ -37,8 +37,8 @@ class RateLimit {
  private:
   const double per_second_;
   std::mutex mutex_;
-  double allowed_;  // This many requests could come at once at the time as_of_.
-  Clock::time_point as_of_;
+  double allowed_;  // This many requests could come at once at the time updated_at_.
+  Clock::time_point updated_at_;
 };
 
 }  // namespace zkp::services::gateway

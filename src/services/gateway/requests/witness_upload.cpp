@@ -22,8 +22,8 @@ struct Part {
 base::Status append_to(Part& part, std::string_view bytes, http::MultipartReader& parts) {
   part.received_bytes += bytes.size();
   if (part.received_bytes > part.max_bytes) {
-    return below(part.pointer,
-                 {ErrorCode::too_large, fmt::format("want at most {} bytes", part.max_bytes)});
+    return in_member(part.pointer,
+                     {ErrorCode::too_large, fmt::format("want at most {} bytes", part.max_bytes)});
   }
   const std::size_t held_bytes = part.bytes->size() + bytes.size();
   if (held_bytes > part.reserved_bytes) {
@@ -54,7 +54,7 @@ http::Task<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& p
       const bool is_known = begin->name == "task" || begin->name == "witness" || is_share;
       if (is_share) upload.kind = statement::InputKind::share;
       if (!is_known || part.bytes->size() > 0) {
-        co_return below(
+        co_return in_member(
             "/" + begin->name,
             {ErrorCode::invalid_argument,
              fmt::format("want a part task and a part witness or share, got {}", begin->name)});
@@ -66,11 +66,11 @@ http::Task<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& p
     if (status.ok() && part.bytes == &upload.witness) status = co_await drain(upload);
     if (!status.ok()) co_return status.error();
     if (upload.witness.size() > kMaxHeldWitnessBytes) {
-      co_return below(part.pointer,
-                      {ErrorCode::too_large,
-                       fmt::format("above {} bytes, want a .wtns file without compression, or a "
-                                   "share, after the part task",
-                                   kMaxHeldWitnessBytes)});
+      co_return in_member(
+          part.pointer, {ErrorCode::too_large,
+                         fmt::format("above {} bytes, want a .wtns file without compression, or a "
+                                     "share, after the part task",
+                                     kMaxHeldWitnessBytes)});
     }
   }
   if (upload.task.size() > 0 && upload.witness.size() > 0) co_return upload;

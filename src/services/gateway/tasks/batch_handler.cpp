@@ -12,7 +12,7 @@
 #include "network/http/problem.h"
 #include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/body_reader.h"
-#include "services/gateway/tasks/batch_room.h"
+#include "services/gateway/tasks/batch_limiter.h"
 #include "services/gateway/tasks/task_json.h"
 
 namespace zkp::services::gateway {
@@ -43,10 +43,10 @@ base::Status check_batch(const json& body) {
 }
 
 // Looks up each circuit once per batch, so that all tasks with one name get the same version.
-class CircuitsOfBatch {
+class BatchCircuits {
  public:
-  CircuitsOfBatch(const BatchHandler::Ports& ports, const Caller& caller, const json& tasks,
-                  http::BodySource& memory)
+  BatchCircuits(const BatchHandler::Ports& ports, const Caller& caller, const json& tasks,
+                http::BodySource& memory)
       : ports_(ports), caller_(caller), tasks_(tasks), memory_(memory) {}
 
   base::Result<Circuit> find(const std::string& name) {
@@ -114,7 +114,7 @@ class BatchReply {
   }
   void refuse(std::size_t index, Error error) {
     // The message of a server error is not for clients, so it must not get into the list of errors.
-    if (http::status_of(error) < 500) error = below(place_of(index), std::move(error));
+    if (http::status_of(error) < 500) error = in_member(place_of(index), std::move(error));
     http::Response problem = http::problem_of(error, request_id_);
     results_[index] = fmt::format(R"({{"problem":{}}})", problem.body);
     // The only header of a problem is Retry-After.
@@ -152,12 +152,12 @@ bool ends_batch(const Error& error) {
 }
 
 // Does the expensive work for a new task, if there is room for it.
-base::Result<ProofRequest> prepare(const json& task, const KnownCircuits& circuits, BatchRoom& room,
-                                   Submissions& submissions) {
-  ZKP_CHECK(room.take());
+base::Result<ProofRequest> parse_and_charge(const json& task, const KnownCircuits& circuits,
+                                            BatchLimiter& limiter, Submissions& submissions) {
+  ZKP_CHECK(limiter.take());
   auto proof = read_proof_request(task, circuits);
   if (!proof.ok()) {
-    room.give_back();
+    limiter.give_back();
     return proof;
   }
   // Even if the quota refuses the task, the work has been done, so its place stays taken.
@@ -180,13 +180,13 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   const Caller& caller = caller_of(request);
   const std::vector<std::string> keys = keys_of_tasks(key, tasks.size());
   ZKP_TRY(const auto standing, ports_.store.standing(caller.project, keys));
-  BatchRoom room(caller, standing.pending, ports_.submissions.limits_of(caller), max_time_);
-  CircuitsOfBatch found(ports_, caller, tasks, memory);
-  const KnownCircuits circuits{ports_.proofs, std::bind_front(&CircuitsOfBatch::find, &found),
+  BatchLimiter limiter(caller, standing.pending, ports_.submissions.limits_of(caller), max_time_);
+  BatchCircuits found(ports_, caller, tasks, memory);
+  const KnownCircuits circuits{ports_.proofs, std::bind_front(&BatchCircuits::find, &found),
                                caller};
   const auto idempotency_of = [&](std::size_t index) -> Submissions::Idempotency {
     if (keys.empty()) return {};
-    return {keys[index], ports_.fingerprints.of(base::write_json(tasks[index]).reveal())};
+    return {keys[index], ports_.fingerprints.compute(base::write_json(tasks[index]).reveal())};
   };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
@@ -199,7 +199,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
                 : reply.refuse(index, task.error());
       continue;
     }
-    auto proof = prepare(tasks[index], circuits, room, ports_.submissions);
+    auto proof = parse_and_charge(tasks[index], circuits, limiter, ports_.submissions);
     if (!proof.ok() && ends_batch(proof.error())) return proof.error();
     if (!proof.ok()) {
       reply.refuse(index, std::move(proof).error());

@@ -80,7 +80,8 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
                                                                http::WholeBody& text,
                                                                http::BodySource& body) {
   const Caller& caller = caller_of(request);
-  ZKP_CHECK(make_plain(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
+  ZKP_CHECK(
+      unpack_in_memory(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
   std::optional<Submissions::Earlier> earlier;
   if (text.size() > kMaxCheapBodyBytes) {
     ZKP_TRY(earlier, ports_.submissions.admit(request));
@@ -92,7 +93,7 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     return Accepted{std::move(task), {}};
   }
   const KnownCircuits circuits = known_circuits(ports_.proofs, ports_.directory, caller);
-  const auto fingerprint = ports_.fingerprints.of_parts({text.reveal()});
+  const auto fingerprint = ports_.fingerprints.compute_for_parts({text.reveal()});
   if (earlier) {
     ZKP_TRY(auto task, Submissions::repeat(*earlier, fingerprint));
     return Accepted{std::move(task), repeat_warnings(*json, circuits)};
@@ -186,7 +187,7 @@ http::Task<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& cal
   std::unique_ptr<TaskWatch::Watcher> watcher;
   if (wait.count() > 0) {
     watcher =
-        ports_.watch.watch(id, TaskWatch::For::end, co_await boost::asio::this_coro::executor);
+        ports_.watch.watch(id, TaskWatch::WakeOn::end, co_await boost::asio::this_coro::executor);
   }
   while (true) {
     auto task = co_await find(caller, id);
@@ -237,31 +238,32 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
 
 // Writes a server-sent event for each change of the task, until the task ends or the time is up.
 http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
-  const auto watcher =
-      ports_.watch.watch(id, TaskWatch::For::any_change, co_await boost::asio::this_coro::executor);
-  std::optional<network::task::Task> told;
-  auto told_at = steady_clock::now();
-  const auto end = told_at + options_.longest_stream;
+  const auto watcher = ports_.watch.watch(id, TaskWatch::WakeOn::any_change,
+                                          co_await boost::asio::this_coro::executor);
+  std::optional<network::task::Task> last_sent;
+  auto last_sent_at = steady_clock::now();
+  const auto end = last_sent_at + options_.max_stream_time;
   while (!ports_.watch.closed() && steady_clock::now() < end) {
     const auto task = co_await find(caller, id);
     if (!task.ok()) co_return;  // The task or the key is gone, or the store is unreachable.
-    const bool new_state = !told || told->status != task->status || told->attempt != task->attempt;
+    const bool new_state =
+        !last_sent || last_sent->status != task->status || last_sent->attempt != task->attempt;
     std::string text;
     if (new_state) {
       const auto json = co_await describe(*task);
       if (!json.ok()) co_return;
       text = event("status", *json);
-    } else if (told->progress != task->progress) {
+    } else if (last_sent->progress != task->progress) {
       text = event("progress", {{"task_id", id.to_string()}, {"progress", task->progress}});
-    } else if (steady_clock::now() - told_at >= options_.heartbeat) {
+    } else if (steady_clock::now() - last_sent_at >= options_.heartbeat) {
       text = ": nothing new\n\n";
     }
     if (!text.empty()) {
-      told_at = steady_clock::now();
+      last_sent_at = steady_clock::now();
       if (!co_await out.write(text)) co_return;
     }
     if (is_terminal(task->status)) co_return;
-    told = *task;
+    last_sent = *task;
     co_await watcher->wait(std::min(options_.reread, options_.heartbeat));
   }
 }

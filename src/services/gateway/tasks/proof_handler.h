@@ -26,7 +26,7 @@ class ProofHandler {
     // Gateway::Options describes these three times.
     std::chrono::milliseconds reread{2'000};
     std::chrono::milliseconds heartbeat{15'000};
-    std::chrono::milliseconds longest_stream{300'000};
+    std::chrono::milliseconds max_stream_time{300'000};
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
@@ -85,8 +85,8 @@ class ProofHandler {
   const Options options_;
   const Ports ports_;
   // These limit the open event streams, so that a project keeps connections for other requests.
-  Permits project_streams_{{.of_owner = 2048}};
-  Permits caller_streams_{{.of_owner = 256}};  // Each API key and each visitor is an owner.
+  Permits project_streams_{{.per_owner = 2048}};
+  Permits caller_streams_{{.per_owner = 256}};  // Each API key and each visitor is an owner.
 };
 
 }  // namespace zkp::services::gateway

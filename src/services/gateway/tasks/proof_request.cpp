@@ -18,7 +18,7 @@ using network::store::Circuit;
 using nlohmann::json;
 using statement::InputKind;
 
-constexpr std::int64_t kLongestDeadlineSeconds = std::int64_t{30} * 24 * 3600;
+constexpr std::int64_t kMaxDeadlineSeconds = std::int64_t{30} * 24 * 3600;
 
 network::task::Options read_options(BodyReader& reader, const json& body) {
   using network::task::Options;
@@ -30,7 +30,7 @@ network::task::Options read_options(BodyReader& reader, const json& body) {
   const auto priority =
       reader.number(*found, place, "priority", Options::kMinPriority, Options::kMaxPriority);
   const auto attempts = reader.number(*found, place, "max_attempts", 1, Options::kMaxAttempts);
-  const auto deadline = reader.number(*found, place, "deadline_s", 1, kLongestDeadlineSeconds);
+  const auto deadline = reader.number(*found, place, "deadline_s", 1, kMaxDeadlineSeconds);
   if (priority) options.priority = static_cast<int>(*priority);
   if (attempts) options.max_attempts = static_cast<int>(*attempts);
   if (deadline) options.deadline = std::chrono::seconds(*deadline);
@@ -74,7 +74,7 @@ bool is_family(const prover::Checker& proofs, std::string_view name) {
 base::Result<Circuit> find_registered(const std::string& name, const KnownCircuits& circuits) {
   auto found = circuits.find_registered(name);
   if (found.ok() || found.error().code != ErrorCode::not_found) return found;
-  return below("/circuit_type", std::move(found).error());
+  return in_member("/circuit_type", std::move(found).error());
 }
 
 std::vector<base::ErrorDetail> warnings_about(const Circuit& circuit) {
@@ -96,7 +96,7 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
   }
   base::SecretBytes signals = base::write_json(*inputs);
   auto checked = proofs.check_inputs(signals.reveal(), circuit.inputs);
-  if (!checked.ok()) return below("/inputs", std::move(checked).error());
+  if (!checked.ok()) return in_member("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
           make_request(circuit, InputKind::signals, std::move(signals), proofs));
   for (auto& [pointer, detail] : checked->warnings) {
@@ -176,15 +176,15 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
   if (is_family(circuits.proofs, name.substr(0, name.find('/')))) {
     auto shape = statement::Shape::parse(name);
     base::Status status = shape.ok() ? circuits.proofs.check_shape(*shape) : shape.error();
-    if (!status.ok()) return below("/circuit_type", std::move(status).error());
+    if (!status.ok()) return in_member("/circuit_type", std::move(status).error());
     return built_in_circuit(*shape, circuits.proofs);
   }
   ZKP_TRY(Circuit circuit, find_registered(name, circuits));
   if (kind != InputKind::share || circuit.proof_system == statement::kGroth16) return circuit;
-  return below("/share",
-               {ErrorCode::invalid_argument,
-                fmt::format("private proving needs a key for groth16, but that of {} is for {}",
-                            circuit.id.id_in_project(), circuit.proof_system)});
+  return in_member("/share",
+                   {ErrorCode::invalid_argument,
+                    fmt::format("private proving needs a key for groth16, but that of {} is for {}",
+                                circuit.id.id_in_project(), circuit.proof_system)});
 }
 
 base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind kind,
@@ -201,7 +201,7 @@ base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::S
   auto request =
       fits.ok() ? make_request(task.circuit, task.kind, std::move(witness), proofs) : fits.error();
   if (!request.ok())
-    return below(std::string("/") + name_of(task.kind), std::move(request).error());
+    return in_member(std::string("/") + name_of(task.kind), std::move(request).error());
   request->options = task.options;
   return request;
 }
@@ -215,9 +215,9 @@ ProofRequest request_with_upload(const WitnessTask& task, network::store::Upload
   return request;
 }
 
-Error upload_of_other_circuit(const statement::CircuitId& its_circuit, const std::string& wanted) {
+Error upload_of_other_circuit(const statement::CircuitId& actual, const std::string& wanted) {
   return {ErrorCode::conflict, fmt::format("the upload is for the circuit {}, not for {}",
-                                           its_circuit.id_in_project(), wanted)};
+                                           actual.id_in_project(), wanted)};
 }
 
 base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller) {
@@ -225,7 +225,7 @@ base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller
   const json& text = body.at("upload_id");
   const auto id = network::task::TaskId::parse(text.is_string() ? text.get<std::string>() : "");
   if (!id.ok())
-    return below("/upload_id", {ErrorCode::invalid_argument, "want the id of an upload"});
+    return in_member("/upload_id", {ErrorCode::invalid_argument, "want the id of an upload"});
   return UploadTask{*id, std::move(head.circuit_type), head.options};
 }
 
@@ -234,8 +234,9 @@ base::Result<ProofRequest> request_with_upload(const UploadTask& task,
                                                const KnownCircuits& circuits) {
   const auto kind = statement::parse_input_kind(upload.kind);
   if (!kind.ok() || !upload.circuit) {
-    return below("/upload_id", {ErrorCode::invalid_argument,
-                                "want the upload of a witness or a share, got a " + upload.kind});
+    return in_member("/upload_id",
+                     {ErrorCode::invalid_argument,
+                      "want the upload of a witness or a share, got a " + upload.kind});
   }
   ZKP_TRY(Circuit circuit, find_for_witness(task.circuit_type, *kind, circuits));
   if (circuit.id != *upload.circuit)

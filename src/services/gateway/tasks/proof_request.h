@@ -97,8 +97,7 @@ struct UploadTask {
   network::task::Options options;
 };
 base::Result<UploadTask> read_upload_task(const nlohmann::json& body, const Caller& caller);
-base::Error upload_of_other_circuit(const statement::CircuitId& its_circuit,
-                                    const std::string& wanted);
+base::Error upload_of_other_circuit(const statement::CircuitId& actual, const std::string& wanted);
 // Fails with conflict if the upload is for another circuit. REQUIRES: the upload is complete.
 base::Result<ProofRequest> request_with_upload(const UploadTask& task,
                                                network::store::Upload upload,

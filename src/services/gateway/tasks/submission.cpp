@@ -10,7 +10,7 @@
 namespace zkp::services::gateway {
 namespace {
 
-constexpr std::chrono::minutes kProblemLasts{1};
+constexpr std::chrono::minutes kProblemLifetime{1};
 
 void log_submitted(const network::store::Submitted& submitted) {
   base::log_info(log_fields(submitted.task), "{}",
@@ -50,10 +50,10 @@ base::Result<network::task::Task> Submissions::repeat(const Earlier& earlier,
 }
 
 template <class T>
-base::Result<T> Submissions::noted(base::Result<T> result) {
+base::Result<T> Submissions::record_result(base::Result<T> result) {
   const std::lock_guard lock(mutex_);
   store_problem_ = result.ok() ? "" : result.error().for_clients;
-  noted_at_ = std::chrono::steady_clock::now();
+  recorded_at_ = std::chrono::steady_clock::now();
   return result;
 }
 
@@ -63,7 +63,7 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
                                                       Idempotency idempotency) {
   ZKP_CHECK(charge(caller, request));
   ZKP_TRY(auto submission, seal(caller, trace, request, std::move(idempotency)));
-  ZKP_TRY(auto submitted, noted(store_one(caller, std::move(submission))));
+  ZKP_TRY(auto submitted, record_result(store_one(caller, std::move(submission))));
   log_submitted(submitted);
   store_input_names(request);
   return std::move(submitted.task);
@@ -76,7 +76,7 @@ base::Result<network::store::Submitted> Submissions::store_one(
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
     return ports_.store.submit(submission, options_.max_pending);
   }
-  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.max_project_bytes)};
+  network::store::Batch batch{.max_input_bytes = caller.usable_quota(options_.max_project_bytes)};
   batch.submissions.push_back(std::move(submission));
   ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.max_pending));
   return std::move(results.front());
@@ -97,11 +97,11 @@ base::Result<network::task::Task> Submissions::submit_once(const Request& reques
 
 base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::submit_all(
     const Caller& caller, const base::Trace& trace, const std::vector<Item>& items) {
-  network::store::Batch batch{.max_input_bytes = caller.part_of(options_.max_project_bytes)};
+  network::store::Batch batch{.max_input_bytes = caller.usable_quota(options_.max_project_bytes)};
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  ZKP_TRY(auto results, noted(ports_.store.submit_all(batch, options_.max_pending)));
+  ZKP_TRY(auto results, record_result(ports_.store.submit_all(batch, options_.max_pending)));
   std::set<statement::CircuitId> named;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (!results[i].ok()) continue;
@@ -153,7 +153,7 @@ void Submissions::store_input_names(const ProofRequest& request) {
 
 std::string Submissions::store_problem() const {
   const std::lock_guard lock(mutex_);
-  const bool is_recent = std::chrono::steady_clock::now() - noted_at_ < kProblemLasts;
+  const bool is_recent = std::chrono::steady_clock::now() - recorded_at_ < kProblemLifetime;
   return is_recent ? store_problem_ : "";
 }
 

@@ -37,7 +37,7 @@ class Submissions {
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
-  using Fingerprint = std::vector<std::string>;  // See Fingerprints::of_parts().
+  using Fingerprint = std::vector<std::string>;  // See Fingerprints::compute_for_parts().
 
   // Finds the task that has the request's Idempotency-Key.
   base::Result<std::optional<Earlier>> find_earlier(const Request& request);
@@ -70,7 +70,7 @@ class Submissions {
   // Charges a new key of a built-in circuit to the caller's project. See BuiltInQuota.
   base::Status charge(const Caller& caller, const ProofRequest& request) {
     return built_in_quota_.charge(caller.project, request.statement.circuit,
-                                  caller.part_of(options_.max_project_bytes));
+                                  caller.usable_quota(options_.max_project_bytes));
   }
   [[nodiscard]] network::store::PendingLimits limits_of(const Caller& caller) const {
     return {options_.max_pending, caller.max_pending_tasks};
@@ -90,14 +90,14 @@ class Submissions {
   void store_input_names(const ProofRequest& request);
   // Records the result of a store call for store_problem(), and returns it.
   template <class T>
-  base::Result<T> noted(base::Result<T> result);
+  base::Result<T> record_result(base::Result<T> result);
 
   const Options options_;
   const Ports ports_;
   BuiltInQuota built_in_quota_;
   mutable std::mutex mutex_;
   std::string store_problem_;
-  std::chrono::steady_clock::time_point noted_at_;
+  std::chrono::steady_clock::time_point recorded_at_;
 };
 
 }  // namespace zkp::services::gateway

@@ -9,8 +9,8 @@ using network::task::TaskId;
 
 // `timer` and `raised` are used only on the timer's executor, which is a strand.
 struct TaskWatch::Signal {
-  Signal(For its_what, const asio::any_io_executor& executor) : what(its_what), timer(executor) {}
-  const For what;
+  Signal(WakeOn events, const asio::any_io_executor& executor) : wake_on(events), timer(executor) {}
+  const WakeOn wake_on;
   asio::steady_timer timer;
   bool raised = false;
 };
@@ -26,7 +26,8 @@ void TaskWatch::on_notification(const network::store::Notification& notification
   const std::lock_guard lock(mutex_);
   const auto [begin, end] = signals_.equal_range(notification.id);
   for (auto it = begin; it != end; ++it) {
-    if (it->second->what == For::any_change || is_terminal(notification.status)) raise(it->second);
+    if (it->second->wake_on == WakeOn::any_change || is_terminal(notification.status))
+      raise(it->second);
   }
 }
 
@@ -43,9 +44,9 @@ void TaskWatch::close() {
   for (const auto& [id, signal] : signals_) raise(signal);
 }
 
-std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch(const TaskId& id, For what,
+std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch(const TaskId& id, WakeOn wake_on,
                                                      const asio::any_io_executor& executor) {
-  auto signal = std::make_shared<Signal>(what, executor);
+  auto signal = std::make_shared<Signal>(wake_on, executor);
   {
     const std::lock_guard lock(mutex_);
     signals_.emplace(id, signal);

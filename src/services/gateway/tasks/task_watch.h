@@ -41,8 +41,8 @@ class TaskWatch {
     const network::task::TaskId id_;
     const std::shared_ptr<Signal> signal_;
   };
-  enum class For { any_change, end };
-  std::unique_ptr<Watcher> watch(const network::task::TaskId& id, For what,
+  enum class WakeOn { any_change, end };
+  std::unique_ptr<Watcher> watch(const network::task::TaskId& id, WakeOn wake_on,
                                  const boost::asio::any_io_executor& executor);
 
   // Ends all waits, including later ones. The gateway calls this when it stops.

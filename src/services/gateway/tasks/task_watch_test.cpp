@@ -28,9 +28,9 @@ class TaskWatchTest : public testing::Test {
   template <class Function>
   std::chrono::milliseconds waited(const TaskId& id, std::chrono::milliseconds max_wait,
                                    Function meanwhile,
-                                   TaskWatch::For what = TaskWatch::For::any_change) {
+                                   TaskWatch::WakeOn wake_on = TaskWatch::WakeOn::any_change) {
     asio::io_context io;
-    const auto watcher = watch_.watch(id, what, io.get_executor());
+    const auto watcher = watch_.watch(id, wake_on, io.get_executor());
     meanwhile();
     const auto began = std::chrono::steady_clock::now();
     asio::co_spawn(io, watcher->wait(max_wait), asio::detached);
@@ -54,7 +54,7 @@ TEST_F(TaskWatchTest, SleepsWhenAnotherTaskChanges) {
   EXPECT_GE(waited(id, 30ms, [&] { cancel(other); }), 30ms);
 }
 
-TEST_F(TaskWatchTest, WhoWaitsForTheEndSleepsUntilThen) {
+TEST_F(TaskWatchTest, AWatcherOfTheEndIgnoresOtherChanges) {
   constexpr network::task::Term kTerm{1};
   ASSERT_TRUE(store_->take_leadership(kTerm).ok());
   const auto claim = [&](const TaskId& id) {
@@ -62,8 +62,8 @@ TEST_F(TaskWatchTest, WhoWaitsForTheEndSleepsUntilThen) {
   };
   const TaskId followed = submit(), awaited = submit();
   EXPECT_LT(waited(followed, 60s, [&] { claim(followed); }), 30s);
-  EXPECT_GE(waited(awaited, 30ms, [&] { claim(awaited); }, TaskWatch::For::end), 30ms);
-  EXPECT_LT(waited(awaited, 60s, [&] { cancel(awaited); }, TaskWatch::For::end), 30s);
+  EXPECT_GE(waited(awaited, 30ms, [&] { claim(awaited); }, TaskWatch::WakeOn::end), 30ms);
+  EXPECT_LT(waited(awaited, 60s, [&] { cancel(awaited); }, TaskWatch::WakeOn::end), 30s);
 }
 
 TEST_F(TaskWatchTest, CloseEndsAllWaits) {

@@ -19,7 +19,7 @@ base::Status WitnessStream::store(base::ByteView part, bool is_last) {
   if (!upload_) return {};
   const base::Status fits =
       check_witness_size(task_.circuit, upload_->kind, upload_->parts.size_bytes + part.size());
-  if (!fits.ok()) return below("/" + upload_->kind, fits.error());
+  if (!fits.ok()) return in_member("/" + upload_->kind, fits.error());
   if (first_part_.empty()) first_part_ = base::SecretBytes::copy_of(part);
   return uploads_.put_streamed(circuits_.caller, *upload_, part, is_last);
 }
@@ -45,10 +45,10 @@ base::Status WitnessStream::finish(base::GrowingSecret<std::uint8_t>& bytes) {
 
 base::Result<ProofRequest> WitnessStream::request() const {
   // Only now does the size show whether the file is complete.
-  const auto whole =
+  const auto expected =
       circuits_.proofs.expected_of_beginning({task_.circuit.id, task_.kind}, first_part_.reveal(),
                                              upload_->parts.size_bytes, key_of(task_.circuit));
-  if (!whole.ok()) return below("/" + upload_->kind, whole.error());
+  if (!expected.ok()) return in_member("/" + upload_->kind, expected.error());
   return request_with_upload(task_, *upload_);
 }
 

@@ -17,14 +17,15 @@ constexpr std::size_t kMaxTaskBytes = 64 << 10;  // It limits the multipart part
 
 // Returns whether the file is uncompressed. An encrypted share can begin like any file, so it
 // always counts as uncompressed.
-bool is_plain(const WitnessUpload& upload) {
+bool is_uncompressed(const WitnessUpload& upload) {
   return upload.kind == InputKind::share ||
          files::kind_of(upload.witness.reveal()) == files::Kind::wtns;
 }
 
 base::Status unpack_task(WitnessUpload& upload, http::BodySource& body) {
-  const base::Status plain = make_plain(upload.task, {files::Kind::json, kMaxTaskBytes}, body);
-  return plain.ok() ? plain : below("/task", plain.error());
+  const base::Status plain =
+      unpack_in_memory(upload.task, {files::Kind::json, kMaxTaskBytes}, body);
+  return plain.ok() ? plain : in_member("/task", plain.error());
 }
 
 bool has_options(const network::task::Task& task, const network::task::Options& options) {
@@ -57,7 +58,7 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
     if (!upload.ok()) co_return upload.error();
     const bool is_quick = lane_for(upload->task.reveal(), files::Kind::json) == Lane::quick &&
                           upload->witness.size() <= network::store::kMaxSmallInputBytes &&
-                          is_plain(*upload);
+                          is_uncompressed(*upload);
     const Lane lane = is_quick ? Lane::quick : Lane::heavy;
     auto small = co_await ports_.lanes.run(lane, request.owner, [&]() -> std::optional<Submitted> {
       if (const base::Status plain = unpack(arrival, *upload); !plain.ok()) return plain.error();
@@ -80,7 +81,7 @@ http::Task<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUplo
   const std::size_t held_bytes = upload.witness.size();
   const bool is_due = stream.has_begun() ? held_bytes > ports_.uploads.part_bytes()
                                          : held_bytes > options_.max_small_bytes &&
-                                               upload.task.size() > 0 && is_plain(upload);
+                                               upload.task.size() > 0 && is_uncompressed(upload);
   if (!is_due) co_return base::Status();
   co_return co_await ports_.lanes.run(Lane::transfer, arrival.request.owner, [&]() -> base::Status {
     if (!stream.has_begun()) {
@@ -102,20 +103,20 @@ base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload)
   ZKP_CHECK(unpack_task(upload, arrival.body));
   if (upload.kind == InputKind::share) return {};
   const std::size_t max_bytes = arrival.circuits.caller.max_bytes(options_.max_bytes);
-  base::Status plain = make_plain(
+  base::Status plain = unpack_in_memory(
       upload.witness, {files::Kind::wtns, std::min(max_bytes, kMaxHeldWitnessBytes)}, arrival.body);
   if (plain.ok()) return plain;
   Error error = std::move(plain).error();
   if (error.code == ErrorCode::too_large && max_bytes > kMaxHeldWitnessBytes) {
     error.message += "; send a larger witness without compression";
   }
-  return below("/witness", std::move(error));
+  return in_member("/witness", std::move(error));
 }
 
 WitnessSubmissions::Submitted WitnessSubmissions::submit_small(Arrival& arrival,
                                                                WitnessUpload& upload) {
   const auto fingerprints =
-      ports_.fingerprints.of_parts({upload.task.reveal(), upload.witness.reveal()});
+      ports_.fingerprints.compute_for_parts({upload.task.reveal(), upload.witness.reveal()});
   if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
   ZKP_TRY(const WitnessTask task,
           parse_witness_task(base::as_text(upload.task.reveal()), upload.kind, arrival.circuits));
@@ -130,7 +131,8 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_large(Arrival& arrival,
   bool is_sent = false;
   const auto submit = [&]() -> Submitted {
     ZKP_CHECK(stream.finish(upload.witness));
-    const auto fingerprints = ports_.fingerprints.of_parts({upload.task.reveal(), stream.digest()});
+    const auto fingerprints =
+        ports_.fingerprints.compute_for_parts({upload.task.reveal(), stream.digest()});
     if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
     ZKP_TRY(const ProofRequest proof, stream.request());
     is_sent = true;
@@ -160,7 +162,7 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
                       caller.may_use(task->statement.circuit.name().name);
   if (!is_own) return std::nullopt;
   return [&]() -> Submitted {
-    ZKP_TRY(const bool is_same_circuit, is_named(*task, asked.circuit_type));
+    ZKP_TRY(const bool is_same_circuit, name_matches(*task, asked.circuit_type));
     if (!is_same_circuit)
       return upload_of_other_circuit(task->statement.circuit, asked.circuit_type);
     if (!request.header("Idempotency-Key")) return task;
@@ -174,8 +176,8 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
 }
 
 // Returns whether `name` can mean the task's circuit. The current version may have changed since.
-base::Result<bool> WitnessSubmissions::is_named(const network::task::Task& task,
-                                                const std::string& name) const {
+base::Result<bool> WitnessSubmissions::name_matches(const network::task::Task& task,
+                                                    const std::string& name) const {
   const statement::CircuitId& id = task.statement.circuit;
   if (name == id.id_in_project() || (id.registered() != nullptr && name == id.name().name))
     return true;
@@ -189,7 +191,7 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
                                                                      const UploadTask& asked) {
   const Caller& caller = caller_of(request);
   const auto upload = ports_.uploads.find_complete(caller, asked.upload.to_string());
-  if (!upload.ok()) return below("/upload_id", upload.error());
+  if (!upload.ok()) return in_member("/upload_id", upload.error());
   ZKP_TRY(
       const ProofRequest proof,
       request_with_upload(asked, *upload, known_circuits(ports_.proofs, ports_.directory, caller)));
@@ -198,11 +200,12 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
   const std::string options = body.value("options", nlohmann::json::object()).dump();
   Submitted task = ports_.submissions.submit_once(
       request, proof,
-      ports_.fingerprints.of_parts({base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
+      ports_.fingerprints.compute_for_parts(
+          {base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
   // The task has an earlier upload, so this one is not needed. If the removal fails, it expires.
   if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);
   if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
-  return below("/upload_id", task.error());
+  return in_member("/upload_id", task.error());
 }
 
 }  // namespace zkp::services::gateway

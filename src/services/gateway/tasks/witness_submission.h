@@ -57,8 +57,8 @@ class WitnessSubmissions {
   std::optional<Submitted> repeat_upload(const Request& request, const UploadTask& asked);
   Submitted submit_open_upload(const Request& request, const nlohmann::json& body,
                                const UploadTask& asked);
-  [[nodiscard]] base::Result<bool> is_named(const network::task::Task& task,
-                                            const std::string& name) const;
+  [[nodiscard]] base::Result<bool> name_matches(const network::task::Task& task,
+                                                const std::string& name) const;
 
   const Options options_;
   const Ports ports_;

@@ -16,7 +16,7 @@ using base::Error;
 using base::ErrorCode;
 using network::store::Upload;
 
-constexpr std::size_t kMaxOpenOfProject = 1000, kMaxOpenOfVisitor = 4;
+constexpr std::size_t kMaxOpenPerProject = 1000, kMaxOpenPerVisitor = 4;
 
 // Returns how long an upload lives after its latest part. An upload without a fingerprint is
 // streamed in one request, and cannot be resumed.
@@ -36,7 +36,7 @@ bool may_use(const Caller& caller, const Upload& upload) {
          (!upload.circuit || caller.may_use(upload.circuit->name().name));
 }
 
-base::Status check_is_plain(base::ByteView witness) {
+base::Status check_uncompressed(base::ByteView witness) {
   if (files::kind_of(witness) == files::Kind::wtns ||
       files::kind_of_content(witness) != files::Kind::wtns) {
     return files::expect_kind(witness, files::Kind::wtns);
@@ -52,7 +52,7 @@ bool Uploads::is_kind(std::string_view kind) {
 }
 
 std::string Uploads::fingerprint_of(const Upload& upload, const std::string& digest) const {
-  return ports_.fingerprints.of(base::as_bytes(fmt::format(
+  return ports_.fingerprints.compute(base::as_bytes(fmt::format(
       "upload {} {} {} {} {} {}", upload.project.value, upload.kind, upload.parts.size_bytes,
       digest, upload.circuit ? upload.circuit->to_string() : "-", upload.visitor)));
 }
@@ -66,7 +66,7 @@ base::Status Uploads::check_size(const Caller& caller, const File& file) const {
   }
   if (!file.circuit) return {};
   const base::Status fits = check_witness_size(*file.circuit, file.kind, file.size_bytes);
-  return fits.ok() ? fits : below("/size_bytes", fits.error());
+  return fits.ok() ? fits : in_member("/size_bytes", fits.error());
 }
 
 base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& file) {
@@ -86,9 +86,9 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
   upload.expires_at = now + lifetime_of(upload);
 
   const network::store::UploadLimits limits{
-      .max_open = caller.part_of(kMaxOpenOfProject),
-      .max_of_visitor = caller.is_visitor() ? kMaxOpenOfVisitor : network::store::kNoLimit,
-      .max_bytes = caller.part_of(options_.max_project_bytes)};
+      .max_open = caller.usable_quota(kMaxOpenPerProject),
+      .max_of_visitor = caller.is_visitor() ? kMaxOpenPerVisitor : network::store::kNoLimit,
+      .max_bytes = caller.usable_quota(options_.max_project_bytes)};
   ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
   if (id == upload.id) return Begun{std::move(upload)};
   // The upload is resumed. Lost parts must count as missing, or the client would not resend them.
@@ -100,7 +100,7 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
   return Begun{.upload = earlier.ok() ? *std::move(earlier) : std::move(upload), .is_new = false};
 }
 
-base::Status Uploads::prolong(Upload& upload, std::uint64_t max_bytes) {
+base::Status Uploads::extend_lifetime(Upload& upload, std::uint64_t max_bytes) {
   ZKP_TRY(const base::Time now, ports_.store.now());
   upload.expires_at = now + lifetime_of(upload);
   return ports_.store.uploads().extend(upload, max_bytes);
@@ -131,7 +131,7 @@ base::Result<std::vector<std::size_t>> Uploads::missing_parts(const Upload& uplo
 
 base::Result<Upload> Uploads::find_complete(const Caller& caller, std::string_view id) {
   ZKP_TRY(Upload upload, find(caller, id));
-  ZKP_CHECK(prolong(upload));
+  ZKP_CHECK(extend_lifetime(upload));
   ZKP_TRY(const auto missing, missing_parts(upload));
   // The record is read again, because the first part may have added the expected signals meanwhile.
   if (missing.empty()) return ports_.store.uploads().find(upload.id);
@@ -151,7 +151,7 @@ base::Status Uploads::put(Upload upload, std::size_t number, base::ByteView part
     return Error{ErrorCode::invalid_argument, fmt::format("part {}: want {} bytes, got {}", number,
                                                           parts.bytes_of(number), part.size())};
   }
-  ZKP_CHECK(prolong(upload));
+  ZKP_CHECK(extend_lifetime(upload));
   return store_part(upload, {number, number + 1 == parts.count()}, part, parts.size_bytes);
 }
 
@@ -159,7 +159,7 @@ base::Status Uploads::put_streamed(const Caller& caller, Upload& upload, base::B
                                    bool is_last) {
   const std::size_t number = upload.parts.count();
   upload.parts.size_bytes += part.size();
-  ZKP_CHECK(prolong(upload, caller.part_of(options_.max_project_bytes)));
+  ZKP_CHECK(extend_lifetime(upload, caller.usable_quota(options_.max_project_bytes)));
   return store_part(upload, {number, is_last}, part,
                     is_last ? upload.parts.size_bytes : UINT64_MAX);
 }
@@ -182,7 +182,8 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
     const base::Status recorded = record_signals(upload, circuit, part, file_bytes);
     if (!recorded.ok()) {
       const Error& error = recorded.error();
-      return error.code == ErrorCode::invalid_argument ? below("/" + upload.kind, error) : error;
+      return error.code == ErrorCode::invalid_argument ? in_member("/" + upload.kind, error)
+                                                       : error;
     }
   }
   const InputOwner owner{upload.id,          upload.project,         circuit.id,
@@ -193,10 +194,10 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
 
 base::Status Uploads::write_part(const Upload& upload, std::size_t number, base::ByteView part) {
   const base::Status written = ports_.artifacts.put_part(upload.id, number, part);
-  return written.ok() ? written : unless_deleted(upload, written.error());
+  return written.ok() ? written : not_found_if_deleted(upload, written.error());
 }
 
-Error Uploads::unless_deleted(const Upload& upload, Error error) {
+Error Uploads::not_found_if_deleted(const Upload& upload, Error error) {
   const auto found = ports_.store.uploads().find(upload.id);
   const bool is_deleted = found.ok() ? found->kind == network::store::kUsedUpload
                                      : found.error().code == ErrorCode::not_found;
@@ -208,7 +209,7 @@ Error Uploads::unless_deleted(const Upload& upload, Error error) {
 base::Status Uploads::record_signals(Upload& upload, const network::store::Circuit& circuit,
                                      base::ByteView first_part, std::uint64_t file_bytes) {
   ZKP_TRY(const auto kind, statement::parse_input_kind(upload.kind));
-  if (kind == statement::InputKind::witness) ZKP_CHECK(check_is_plain(first_part));
+  if (kind == statement::InputKind::witness) ZKP_CHECK(check_uncompressed(first_part));
   ZKP_TRY(upload.expected, ports_.proofs.expected_of_beginning({circuit.id, kind}, first_part,
                                                                file_bytes, key_of(circuit)));
   ZKP_TRY(const bool is_same, ports_.store.uploads().set_expected(upload.id, upload.expected));
@@ -223,7 +224,7 @@ base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
     const auto part = ports_.artifacts.read(network::store::part_name(upload.id, number), 0,
                                             upload.parts.part_bytes);
     if (!part.ok())
-      return explain_failed_read(upload, number, unless_deleted(upload, part.error()));
+      return explain_failed_read(upload, number, not_found_if_deleted(upload, part.error()));
     digest.update(*part);
     ZKP_CHECK(sink(*part));
   }
@@ -255,7 +256,8 @@ base::Status Uploads::mark_used(const Upload& upload, const statement::CircuitId
   return ports_.artifacts.remove_parts(upload.id);
 }
 
-std::optional<statement::CircuitId> Uploads::used_for(const Caller& caller, std::string_view id) {
+std::optional<statement::CircuitId> Uploads::find_circuit_that_used(const Caller& caller,
+                                                                    std::string_view id) {
   const auto parsed = network::task::TaskId::parse(id);
   const auto upload = parsed.ok() ? ports_.store.uploads().find(*parsed) : parsed.error();
   const bool is_used = upload.ok() && upload->project == caller.project &&

@@ -85,16 +85,17 @@ class Uploads {
   // Removes the parts of a file that now belongs to this circuit.
   base::Status mark_used(const Upload& upload, const statement::CircuitId& circuit);
   // Returns the circuit that mark_used() has recorded for this upload of the caller's project.
-  std::optional<statement::CircuitId> used_for(const Caller& caller, std::string_view id);
+  std::optional<statement::CircuitId> find_circuit_that_used(const Caller& caller,
+                                                             std::string_view id);
 
   // Returns a keyed hash that is equal for equal files of the same sender.
   [[nodiscard]] std::string fingerprint_of(const Upload& upload, const std::string& digest) const;
 
  private:
   base::Status check_size(const Caller& caller, const File& file) const;
-  base::Status prolong(Upload& upload, std::uint64_t max_bytes = network::store::kNoLimit);
+  base::Status extend_lifetime(Upload& upload, std::uint64_t max_bytes = network::store::kNoLimit);
   // Returns not_found if the upload was deleted meanwhile, which is not a server error, or `error`.
-  base::Error unless_deleted(const Upload& upload, base::Error error);
+  base::Error not_found_if_deleted(const Upload& upload, base::Error error);
   base::Status write_part(const Upload& upload, std::size_t number, base::ByteView part);
   base::Error explain_failed_read(const Upload& upload, std::size_t number, base::Error error);
   // Checker::expected_of_beginning() describes `file_bytes`.

@@ -1,4 +1,4 @@
-#include "services/gateway/tasks/batch_room.h"
+#include "services/gateway/tasks/batch_limiter.h"
 
 #include <utility>
 
@@ -6,27 +6,27 @@
 
 namespace zkp::services::gateway {
 
-BatchRoom::BatchRoom(const Caller& caller, const network::store::Pending& pending,
-                     const network::store::PendingLimits& limits,
-                     std::chrono::milliseconds max_time)
+BatchLimiter::BatchLimiter(const Caller& caller, const network::store::Pending& pending,
+                           const network::store::PendingLimits& limits,
+                           std::chrono::milliseconds max_time)
     : caller_(caller),
       pending_(pending),
       limits_(limits),
       end_(network::http::thread_cpu_time() + max_time) {}
 
-base::Status BatchRoom::take() {
+base::Status BatchLimiter::take() {
   if (status_.ok()) status_ = check();
   if (status_.ok()) ++taken_;
   return status_;
 }
 
-void BatchRoom::give_back() {
+void BatchLimiter::give_back() {
   if (--taken_ == 0) return;
   for (const auto& rate : caller_.rates) rate->give_back();
 }
 
 // The first task is exempt from the time limit.
-base::Status BatchRoom::check() {
+base::Status BatchLimiter::check() {
   ZKP_CHECK(check_room({pending_.of_all + taken_, pending_.of_project + taken_}, limits_));
   if (std::exchange(is_first_, false)) return {};
   if (network::http::thread_cpu_time() > end_) {
@@ -40,7 +40,7 @@ base::Status BatchRoom::check() {
 }
 
 // Counts a request for all of the caller's limits, or for none.
-bool BatchRoom::take_request() {
+bool BatchLimiter::take_request() {
   for (std::size_t i = 0; i < caller_.rates.size(); ++i) {
     if (caller_.rates[i]->allows(RateLimit::Clock::now())) continue;
     for (std::size_t earlier = 0; earlier < i; ++earlier) caller_.rates[earlier]->give_back();

@@ -10,11 +10,11 @@ namespace zkp::services::gateway {
 // Decides whether the gateway processes another new task of a batch. It checks the quota of pending
 // tasks, the caller's rate limits, and the processor time of the batch. Only the thread that has
 // created this object may use it.
-class BatchRoom {
+class BatchLimiter {
  public:
   // REQUIRES: the caller outlives this object.
-  BatchRoom(const Caller& caller, const network::store::Pending& pending,
-            const network::store::PendingLimits& limits, std::chrono::milliseconds max_time);
+  BatchLimiter(const Caller& caller, const network::store::Pending& pending,
+               const network::store::PendingLimits& limits, std::chrono::milliseconds max_time);
 
   // Takes a place for a task. Each task after the first counts as a request for the rate limits.
   // After resource_exhausted, all further calls return the same error.

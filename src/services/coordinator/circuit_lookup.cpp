@@ -1,15 +1,16 @@
-#include "services/coordinator/circuit_book.h"
+#include "services/coordinator/circuit_lookup.h"
 
 #include <fmt/format.h>
 
 namespace zkp::services::coordinator {
 namespace {
 
-constexpr std::size_t kMaxKept = 1024;
+constexpr std::size_t kMaxCachedVerifiers = 1024;
 
 }  // namespace
 
-base::Result<CircuitBook::Found> CircuitBook::find_all(const std::set<statement::CircuitId>& ids) {
+base::Result<CircuitLookup::Found> CircuitLookup::find_all(
+    const std::set<statement::CircuitId>& ids) {
   Found found;
   for (const statement::CircuitId& id : ids) {
     const auto& circuit = found.emplace(id, find(id)).first->second;
@@ -22,7 +23,7 @@ base::Result<CircuitBook::Found> CircuitBook::find_all(const std::set<statement:
   return found;
 }
 
-base::Result<ReadyCircuit> CircuitBook::find(const statement::CircuitId& id) {
+base::Result<ReadyCircuit> CircuitLookup::find(const statement::CircuitId& id) {
   ZKP_TRY(network::store::Circuit circuit, store_.find_circuit(id));
   if (!circuit.ready) {
     return base::Error{base::ErrorCode::not_found,
@@ -30,8 +31,8 @@ base::Result<ReadyCircuit> CircuitBook::find(const statement::CircuitId& id) {
   }
   {
     const std::lock_guard lock(mutex_);
-    const auto kept = verifiers_.find(circuit.key_digest);
-    if (kept != verifiers_.end()) return ReadyCircuit{std::move(circuit), kept->second};
+    const auto cached = verifiers_.find(circuit.key_digest);
+    if (cached != verifiers_.end()) return ReadyCircuit{std::move(circuit), cached->second};
   }
   auto verifier = proofs_.verifier(circuit.verification_key_json);
   if (!verifier.ok()) {
@@ -40,9 +41,9 @@ base::Result<ReadyCircuit> CircuitBook::find(const statement::CircuitId& id) {
                                    verifier.error().message)};
   }
   const std::lock_guard lock(mutex_);
-  if (verifiers_.size() >= kMaxKept) verifiers_.erase(verifiers_.begin());
-  const auto& kept = verifiers_[circuit.key_digest] = *std::move(verifier);
-  return ReadyCircuit{std::move(circuit), kept};
+  if (verifiers_.size() >= kMaxCachedVerifiers) verifiers_.erase(verifiers_.begin());
+  const auto& cached = verifiers_[circuit.key_digest] = *std::move(verifier);
+  return ReadyCircuit{std::move(circuit), cached};
 }
 
 }  // namespace zkp::services::coordinator

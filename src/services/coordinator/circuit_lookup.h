@@ -19,10 +19,10 @@ struct ReadyCircuit {
 
 // Looks up circuits in the store, and caches their verifiers by the digest of the key. Circuit ids
 // are not cached, because a restored backup can give an id to another circuit. Thread-safe.
-class CircuitBook {
+class CircuitLookup {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitBook(network::store::Store& store, const prover::Checker& proofs)
+  CircuitLookup(network::store::Store& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
