@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "base/crypto/sha256.h"
-#include "base/hex.h"
 #include "base/log/log.h"
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
@@ -25,18 +24,6 @@ constexpr std::string_view kPrefix = "sha256:";
 constexpr const char* kPart = ".part";
 constexpr std::chrono::seconds kMaxPause{60};
 constexpr std::size_t kPieceBytes = 4 << 20;
-
-// Validates the digest, because its digits become the name of a file.
-base::Result<std::string> file_name_of(const std::string& digest) {
-  const std::string_view digits =
-      std::string_view(digest).substr(std::min(kPrefix.size(), digest.size()));
-  const auto bytes = base::from_hex(digits);
-  if (!digest.starts_with(kPrefix) || !bytes.ok() || bytes->size() != 32) {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("'{}' is no digest: want sha256: and 64 hexadecimal digits", digest)};
-  }
-  return std::string(digits);
-}
 
 template <class T>
 base::Result<T> on_disk(base::Result<T> result) {
@@ -80,8 +67,8 @@ base::Result<std::unique_ptr<ArtifactFiles>> ArtifactFiles::open(Options options
 }
 
 base::Result<MappedFile> ArtifactFiles::get(const std::string& digest, std::stop_token stop) {
-  ZKP_TRY(const std::string name, file_name_of(digest));
-  const path file = options_.folder / name;
+  ZKP_CHECK(base::parse_digest_name(digest));  // Its digits become the name of a file.
+  const path file = path_of(digest);
   {
     std::unique_lock lock(mutex_);
     if (!changed_.wait(lock, stop, [&] { return !in_use_.contains(file); })) return cancelled();
