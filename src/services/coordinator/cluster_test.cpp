@@ -111,11 +111,7 @@ std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, Coordinat
 
 // The first poll of the store is part of taking over.
 void CoordinatorTest::wait_until_leading(Coordinator& coordinator) {
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (coordinator.cluster().scheduler.poll_cycles == 0) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  ASSERT_TRUE(eventually([&] { return coordinator.cluster().scheduler.poll_cycles > 0; }));
 }
 
 std::string CoordinatorTest::upload(const base::Bytes& file) {
@@ -148,22 +144,22 @@ TaskId CoordinatorTest::submit(const std::string& number) {
   return ok(store_->submit(submission, 1000)).task.id;
 }
 
+TaskId CoordinatorTest::submit(const statement::Statement& statement, const char* expected_json) {
+  const network::store::Submission submission{.id = TaskId::make(clock_.now(), random_),
+                                              .project = statement::kDefaultProject,
+                                              .statement = statement,
+                                              .expected = {expected_json},
+                                              .now = clock_.now()};
+  return ok(store_->submit(submission, 100)).task.id;
+}
+
 network::task::Task CoordinatorTest::find(const TaskId& id) { return ok(store_->find(id)); }
 
 network::task::Task CoordinatorTest::wait_for(const TaskId& id, network::task::Status status) {
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  std::unique_lock lock(mutex_);
-  while (true) {
-    lock.unlock();
-    network::task::Task task = find(id);
-    lock.lock();
-    if (task.status == status) return task;
-    if (std::chrono::steady_clock::now() > until) {
-      ADD_FAILURE() << "the task is " << name_of(task.status) << ", not " << name_of(status);
-      return task;
-    }
-    store_changed_.wait_for(lock, std::chrono::milliseconds(20));
-  }
+  network::task::Task task;
+  EXPECT_TRUE(eventually([&] { return (task = find(id)).status == status; }))
+      << "the task is " << name_of(task.status) << ", not " << name_of(status);
+  return task;
 }
 
 v1::Hello CoordinatorTest::hello(const std::string& worker, std::uint32_t slots) {
@@ -175,11 +171,17 @@ v1::Hello CoordinatorTest::hello(const std::string& worker, std::uint32_t slots)
   return hello;
 }
 
-CoordinatorTest::WorkerPtr CoordinatorTest::join(Coordinator& coordinator, const v1::Hello& hello) {
+CoordinatorTest::WorkerPtr CoordinatorTest::send_hello(Coordinator& coordinator,
+                                                       const v1::Hello& hello) {
   auto worker = std::make_shared<TestWorker>();
   v1::WorkerEvent event;
   *event.mutable_hello() = hello;
   send_event(coordinator, worker, std::move(event));
+  return worker;
+}
+
+CoordinatorTest::WorkerPtr CoordinatorTest::join(Coordinator& coordinator, const v1::Hello& hello) {
+  WorkerPtr worker = send_hello(coordinator, hello);
   worker->next(v1::Instruction::kWelcome);
   return worker;
 }

@@ -55,10 +55,7 @@ TEST_F(CoordinatorTest, RefusesASecondProcessWithTheSameId) {
   first.set_process_id("first");
   second.set_process_id("second");
   const WorkerPtr there = join(*coordinator, first);
-  const auto refused = std::make_shared<TestWorker>();
-  v1::WorkerEvent event;
-  *event.mutable_hello() = second;
-  send_event(*coordinator, refused, std::move(event));
+  const WorkerPtr refused = send_hello(*coordinator, second);
   EXPECT_EQ(refused->next(v1::Instruction::kRefused).refused().reason(),
             "two processes call themselves worker-1: one at test is connected, and one at test is "
             "refused; each needs an id of its own");
@@ -70,14 +67,12 @@ TEST_F(CoordinatorTest, RefusesASecondProcessWithTheSameId) {
 
 TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
   const auto coordinator = lead(1);
-  v1::WorkerEvent event;
-  v1::Hello& said = *event.mutable_hello() = hello("worker-1");
+  v1::Hello said = hello("worker-1");
   for (const auto& [protocol, reason] :
        {std::pair{3U, "protocol 3, and the coordinator protocol 2. Upgrade the coordinator"},
         {0U, "protocol 1, and the coordinator protocol 2. Upgrade the worker"}}) {
-    const auto refused = std::make_shared<TestWorker>();
     said.set_protocol(protocol);
-    send_event(*coordinator, refused, event);
+    const WorkerPtr refused = send_hello(*coordinator, said);
     EXPECT_THAT(refused->next(v1::Instruction::kRefused).refused().reason(),
                 testing::EndsWith(reason));
     refused->wait_until_closed();
@@ -95,11 +90,7 @@ TEST_F(CoordinatorTest, ANewProcessReplacesASilentOne) {
   first.set_process_id("first");
   second.set_process_id("second");
   const WorkerPtr silent = join(*coordinator, first);
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (coordinator->cluster().worker_counts.suspect == 0) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  ASSERT_TRUE(eventually([&] { return coordinator->cluster().worker_counts.suspect > 0; }));
   join(*coordinator, second);
   silent->wait_until_closed();
 }
@@ -129,18 +120,12 @@ TEST_F(CoordinatorTest, AProofOfOtherPublicInputsFailsTheTaskOfARegisteredCircui
   publish_key();
   const auto circuit = store_->register_circuit({statement::kDefaultProject, "mine"},
                                                 store_->find_circuit({"test/1"}).value(), {});
-  network::store::Submission submission;
-  submission.now = clock_.now();
-  submission.id = network::task::TaskId::make(submission.now, random_);
-  submission.project = statement::kDefaultProject;
-  submission.statement.circuit = circuit.value().id;
-  submission.expected.json = R"(["8"])";
-  ASSERT_TRUE(store_->submit(submission, 100).ok());
+  const auto id = submit({circuit.value().id}, R"(["8"])");
   const auto coordinator = lead();
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
   worker->next(v1::Instruction::kAck);
-  EXPECT_EQ(wait_for(submission.id, Status::failed).failure->code, FailureCode::internal);
+  EXPECT_EQ(wait_for(id, Status::failed).failure->code, FailureCode::internal);
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 0U);
 }
 
@@ -148,13 +133,7 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   publish_key();
   network::store::Circuit files = store_->find_circuit({"test/1"}).value();
   files.memory_bytes = 12'345;
-  network::store::Submission submission;
-  submission.now = clock_.now();
-  submission.id = network::task::TaskId::make(submission.now, random_);
-  submission.project = statement::kDefaultProject;
-  submission.statement.circuit =
-      store_->register_circuit({statement::kDefaultProject, "mine"}, files, {}).value().id;
-  ASSERT_TRUE(store_->submit(submission, 100).ok());
+  submit({store_->register_circuit({statement::kDefaultProject, "mine"}, files, {})->id}, "[]");
   const auto coordinator = lead();
   const v1::Assign assign =
       join(*coordinator, hello("worker-1"))->next(v1::Instruction::kAssign).assign();
@@ -184,16 +163,7 @@ TEST_F(CoordinatorTest, RejectsMalformedProofs) {
 TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   publish_key();
   const auto coordinator = lead();
-  const auto submit_share = [&] {
-    network::store::Submission submission;
-    submission.now = clock_.now();
-    submission.id = network::task::TaskId::make(submission.now, random_);
-    submission.project = statement::kDefaultProject;
-    submission.statement = {"test/1", statement::InputKind::share};
-    submission.expected.json = "[]";
-    EXPECT_TRUE(store_->submit(submission, 100).ok());
-    return submission.id;
-  };
+  const auto submit_share = [&] { return submit({"test/1", statement::InputKind::share}, "[]"); };
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   const network::task::Proof answer{R"("AAAA")", "[]"};
   const auto id = submit_share();
@@ -403,10 +373,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   there->next(v1::Instruction::kAck);
   EXPECT_EQ(find(id).status, Status::completed);
 
-  const WorkerPtr late = std::make_shared<TestWorker>();
-  v1::WorkerEvent event;
-  *event.mutable_hello() = again;
-  send_event(*older, late, event);
+  const WorkerPtr late = send_hello(*older, again);
   late->next(v1::Instruction::kRedirect);
   late->wait_until_closed();
 }
@@ -427,11 +394,7 @@ TEST_F(CoordinatorTest, AMalformedMessageClosesTheConnection) {
   const auto coordinator = lead();
   for (const auto& [id, slots] : {std::pair("", 1U), std::pair("worker 1", 1U),
                                   std::pair("worker-1", 0U), std::pair("worker-1", 5000U)}) {
-    const auto worker = std::make_shared<TestWorker>();
-    v1::WorkerEvent event;
-    *event.mutable_hello() = hello(id, slots);
-    send_event(*coordinator, worker, event);
-    worker->wait_until_closed();
+    send_hello(*coordinator, hello(id, slots))->wait_until_closed();
   }
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   v1::WorkerEvent event;

@@ -24,13 +24,8 @@ class LeadershipTest : public CoordinatorTest {
     EXPECT_TRUE(coordinator.ok());
     return std::move(coordinator).value();
   }
-  // Connects without waiting for an answer.
   static WorkerPtr connect_worker(Coordinator& coordinator, const std::string& worker) {
-    auto session = std::make_shared<TestWorker>();
-    v1::WorkerEvent event;
-    *event.mutable_hello() = hello(worker);
-    send_event(coordinator, session, std::move(event));
-    return session;
+    return send_hello(coordinator, hello(worker));
   }
   static std::string next_redirect(const WorkerPtr& worker) {
     return worker->next(v1::Instruction::kRedirect).redirect().leader_address();
@@ -43,14 +38,11 @@ class LeadershipTest : public CoordinatorTest {
   }
   // Waits until the agreement has this record of the worker.
   bool wait_for_record(const std::string& worker, const network::consensus::WorkerRecord& record) {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (std::chrono::steady_clock::now() < until) {
+    return eventually([&] {
       const auto agreement = consensus_.agreement();
       const auto found = agreement->workers.find(worker);
-      if (found != agreement->workers.end() && found->second == record) return true;
-      std::this_thread::yield();
-    }
-    return false;
+      return found != agreement->workers.end() && found->second == record;
+    });
   }
 
   TestConsensus consensus_{"coordinator-1"};
@@ -120,19 +112,12 @@ class HandOverTest : public LeadershipTest {
   }
   [[nodiscard]] static bool wait_for_problem(Coordinator& coordinator,
                                              const testing::Matcher<std::string>& problem) {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (!problem.Matches(coordinator.administration().describe().problem())) {
-      if (std::chrono::steady_clock::now() > until) return false;
-      std::this_thread::yield();
-    }
-    return true;
+    return eventually(
+        [&] { return problem.Matches(coordinator.administration().describe().problem()); });
   }
   [[nodiscard]] bool wait_for_transfer() const {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (consensus_.asked().empty() && std::chrono::steady_clock::now() < until) {
-      std::this_thread::yield();
-    }
-    return !consensus_.asked().empty() && consensus_.asked()[0] == "transfer coordinator-2";
+    return eventually([&] { return !consensus_.asked().empty(); }) &&
+           consensus_.asked()[0] == "transfer coordinator-2";
   }
 
   TestPeer peer_{"coordinator-2"};
@@ -294,11 +279,7 @@ TEST_F(LeadershipTest, AFailedProposalIsRetried) {
   consensus_.set_outcome(base::Error{ErrorCode::unavailable, "leadership was lost"});
   consensus_.lead(1);
   const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (consensus_.proposals() < 2) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  ASSERT_TRUE(eventually([&] { return consensus_.proposals() >= 2; }));
   consensus_.set_outcome({});
   EXPECT_TRUE(wait_for_record("worker-1", {}));
 }
@@ -357,7 +338,8 @@ TEST_F(LeadershipTest, AReplicatedDrainIsNotUndoneBeforeTheSchedulerGetsIt) {
   ASSERT_TRUE(wait_for_record("worker-1", {.draining = true}));
   // Each tick compares the scheduler's records with the agreement.
   const std::uint64_t polls = coordinator->cluster().scheduler.poll_cycles;
-  while (coordinator->cluster().scheduler.poll_cycles < polls + 5) std::this_thread::yield();
+  ASSERT_TRUE(
+      eventually([&] { return coordinator->cluster().scheduler.poll_cycles >= polls + 5; }));
   EXPECT_TRUE(consensus_.agreement()->workers.at("worker-1").draining);
   consensus_.release();
   EXPECT_TRUE(drained.get_future().get().ok());

@@ -2,7 +2,6 @@
 #include <future>
 #include <set>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "services/coordinator/test_cluster.h"
@@ -98,11 +97,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   const TaskId id = submit();
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
   wait_for(id, Status::completed);
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (store_->find(old).ok()) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  ASSERT_TRUE(eventually([&] { return !store_->find(old).ok(); }));
   may_go_on.set_value();
 }
 

@@ -14,6 +14,7 @@
 #include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "services/coordinator/coordinator.h"
+#include "services/test_wait.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 #include "testing/store/faulty_store.h"
@@ -62,6 +63,8 @@ class CoordinatorTest : public testing::Test {
   void publish_key();
   std::string upload(const base::Bytes& file);
   network::task::TaskId submit(const std::string& number = "7");
+  // Submits a task without inputs, whose proof must have the public signals `expected_json`.
+  network::task::TaskId submit(const statement::Statement& statement, const char* expected_json);
   // Returns the public signals that prove(inputs_of(number)) has.
   statement::ExpectedSignals expected_of(const std::string& number);
   network::task::Task find(const network::task::TaskId& id);
@@ -69,6 +72,8 @@ class CoordinatorTest : public testing::Test {
   network::task::Task wait_for(const network::task::TaskId& id, network::task::Status status);
 
   static v1::Hello hello(const std::string& worker, std::uint32_t slots = 1);
+  // Connects a worker without waiting for an answer.
+  static WorkerPtr send_hello(Coordinator& coordinator, const v1::Hello& hello);
   // Connects a worker, and waits for the leader's Welcome message.
   WorkerPtr join(Coordinator& coordinator, const v1::Hello& hello);
   static void send_event(Coordinator& coordinator, const WorkerPtr& worker, v1::WorkerEvent event);

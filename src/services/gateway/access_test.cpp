@@ -19,7 +19,6 @@ namespace {
 using namespace std::chrono_literals;
 using network::http::TestReply;
 using Headers = network::http::TestClient::Headers;
-using network::store::ApiKey;
 using network::store::Role;
 using nlohmann::json;
 using testing::HasSubstr;
@@ -67,15 +66,6 @@ class AccessTest : public GatewayTest {
     options_.cors_origins = {kShop};
   }
 
-  // Creates an API key, and returns its text.
-  std::string issue(const std::string& project, Role role, ApiKey key = {}) {
-    key.project = {project};
-    key.role = role;
-    const std::string text = issue_api_key(key, random_);
-    EXPECT_TRUE(store_->add_api_key(key, {}).ok());
-    return text;
-  }
-  static std::string id_of(const std::string& key) { return key.substr(4, 16); }
   TestReply send(const std::string& key, const std::string& method, const std::string& path,
                  const std::string& body = "", Headers headers = {}) {
     if (!key.empty()) headers.emplace_back("Authorization", "Bearer " + key);
@@ -102,11 +92,7 @@ class AccessTest : public GatewayTest {
     return reply.json()["token"];
   }
   static std::string verification_of(const std::string& circuit) {
-    const auto& proof = proved_addition().proof;
-    return json({{"circuit_type", circuit},
-                 {"proof", json::parse(proof.proof_json)},
-                 {"public_signals", json::parse(proof.public_signals_json)}})
-        .dump();
+    return claim_of(circuit, proved_addition().proof).dump();
   }
 
   static constexpr const char* kShop = "https://shop.example";
@@ -288,10 +274,7 @@ TEST_F(AccessTest, ARevokedKeyStopsWorking) {
   const std::string key = issue("shop", Role::read);
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 200U);
   ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  const auto give_up_at = std::chrono::steady_clock::now() + 20s;
-  while (send(key, "GET", "/api/v1/proof").status == 200) {
-    ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
-  }
+  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 401U);
 }
 
@@ -493,16 +476,12 @@ TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
     using Fault = network::store::FaultyStore::Fault;
     return call == "api_keys" ? Fault::not_sent : Fault::none;
   });
-  const auto give_up_at = std::chrono::steady_clock::now() + 20s;
   TestReply reply;
-  while ((reply = send(key, "GET", "/api/v1/circuits")).status == 200) {
-    ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
-  }
+  ASSERT_TRUE(
+      eventually([&] { return (reply = send(key, "GET", "/api/v1/circuits")).status != 200; }));
   EXPECT_EQ(reply.status, 503U);
   faulty.heal();
-  while (send(key, "GET", "/api/v1/circuits").status != 200) {
-    ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
-  }
+  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/circuits").status == 200; }));
   gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
@@ -573,10 +552,7 @@ TEST_F(UploadTest, NeedsAKeyAlsoAtItsEnd) {
   valid.send(kEmptyForm);
   EXPECT_EQ(valid.read().status, 422U);  // The form has no files.
   ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  const auto give_up_at = std::chrono::steady_clock::now() + 20s;
-  while (send(key, "GET", "/api/v1/proof").status == 200) {
-    ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
-  }
+  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   late.send(kEmptyForm);
   EXPECT_EQ(late.read().status, 403U);
 }
@@ -677,8 +653,7 @@ TEST_F(SessionTest, Ends) {
 
   const std::string next = log_in(key);
   ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  const auto give_up_at = std::chrono::steady_clock::now() + 20s;
-  while (status_with(next) == 200) ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
+  ASSERT_TRUE(eventually([&] { return status_with(next) != 200; }));
   EXPECT_EQ(status_with(next), 401U);
 }
 

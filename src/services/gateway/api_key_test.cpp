@@ -7,7 +7,6 @@ namespace {
 using namespace std::chrono_literals;
 using network::http::TestReply;
 using Headers = network::http::TestClient::Headers;
-using network::store::ApiKey;
 using network::store::Role;
 using nlohmann::json;
 using testing::HasSubstr;
@@ -18,16 +17,6 @@ class ApiKeyTest : public GatewayTest {
     options_.access = {.needs_api_keys = true, .reread_keys = 10ms};
     options_.cors_origins = {"https://shop.example"};
   }
-
-  // Creates a key as the operator would, and returns its text.
-  std::string issue(const std::string& project, ApiKey key = {.role = Role::admin}) {
-    key.project = {project};
-    key.created_at = clock_.now();
-    const std::string text = issue_api_key(key, random_);
-    EXPECT_TRUE(store_->add_api_key(key, {"operator ann"}).ok());
-    return text;
-  }
-  static std::string id_of(const std::string& key) { return key.substr(4, 16); }
 
   TestReply send(const std::string& key, const std::string& method, const std::string& path,
                  const json& body = {}) {
@@ -45,7 +34,7 @@ class ApiKeyTest : public GatewayTest {
 };
 
 TEST_F(ApiKeyTest, ANewKeyIsShownOnceAndWorks) {
-  const std::string admin = issue("shop");
+  const std::string admin = issue("shop", Role::admin);
   const auto created = send(admin, "POST", kKeys, new_key_);
   ASSERT_EQ(created.status, 201U) << created.body;
   EXPECT_EQ(created.header("Cache-Control"), "no-store");
@@ -66,7 +55,7 @@ TEST_F(ApiKeyTest, ANewKeyIsShownOnceAndWorks) {
 }
 
 TEST_F(ApiKeyTest, AdministratorsManageOnlyTheirProject) {
-  const std::string shop = issue("shop"), mint = issue("mint");
+  const std::string shop = issue("shop", Role::admin), mint = issue("mint", Role::admin);
   EXPECT_EQ(
       send(mint, "POST", kKeys, {{"role", "read"}, {"label", "x"}, {"project", "shop"}}).status,
       422U);
@@ -77,22 +66,19 @@ TEST_F(ApiKeyTest, AdministratorsManageOnlyTheirProject) {
 }
 
 TEST_F(ApiKeyTest, ARevokedKeyStopsWorking) {
-  const std::string admin = issue("shop"), key = issue("shop", {.role = Role::read});
+  const std::string admin = issue("shop", Role::admin), key = issue("shop", Role::read);
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 200U);
   const auto revoked = revoke(admin, id_of(key));
   ASSERT_EQ(revoked.status, 200U) << revoked.body;
   EXPECT_TRUE(revoked.json().contains("revoked_at"));
   EXPECT_EQ(revoke(admin, id_of(key)).json(), revoked.json());
-  const auto give_up_at = std::chrono::steady_clock::now() + 30s;
-  while (send(key, "GET", "/api/v1/proof").status == 200) {
-    ASSERT_LT(std::chrono::steady_clock::now(), give_up_at);
-  }
+  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 401U);
   EXPECT_THAT(list(admin), testing::Contains(revoked.json()));
 }
 
 TEST_F(ApiKeyTest, AProjectKeepsAnAdministrator) {
-  const std::string admin = issue("shop");
+  const std::string admin = issue("shop", Role::admin);
   const auto refused = revoke(admin, id_of(admin));
   EXPECT_EQ(refused.status, 409U);
   EXPECT_THAT(refused.body, HasSubstr("a key cannot revoke itself"));
@@ -103,7 +89,7 @@ TEST_F(ApiKeyTest, AProjectKeepsAnAdministrator) {
 
 // A thief must not be able to keep access by creating another key.
 TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
-  const std::string admin = issue("shop"), other = issue("shop");
+  const std::string admin = issue("shop", Role::admin), other = issue("shop", Role::admin);
   // With these times, the gateway's cache does not notice the revocation.
   options_.access.reread_keys = options_.access.trust_keys = 1h;
   start();
@@ -116,7 +102,7 @@ TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
 
 TEST_F(ApiKeyTest, ANewKeyHasNoHigherLimits) {
   const std::string limited =
-      issue("shop", {.role = Role::admin, .max_requests_per_second = 900, .max_pending_tasks = 20});
+      issue("shop", Role::admin, {.max_requests_per_second = 900, .max_pending_tasks = 20});
   const json same = send(limited, "POST", kKeys, new_key_).json();
   EXPECT_EQ(same["requests_per_second"], 900);
   EXPECT_EQ(same["most_pending"], 20);
@@ -129,11 +115,11 @@ TEST_F(ApiKeyTest, ANewKeyHasNoHigherLimits) {
   EXPECT_EQ(refused.status, 422U);
   EXPECT_THAT(refused.body, testing::AllOf(HasSubstr("want a whole number from 1 to 20"),
                                            HasSubstr("want a whole number from 1 to 900")));
-  EXPECT_EQ(send(issue("shop"), "POST", kKeys, body).status, 422U);
+  EXPECT_EQ(send(issue("shop", Role::admin), "POST", kKeys, body).status, 422U);
 }
 
 TEST_F(ApiKeyTest, ReportsWhatIsWrongWithARequest) {
-  const std::string admin = issue("shop");
+  const std::string admin = issue("shop", Role::admin);
   for (const json& body :
        {json::object(), json({{"role", "root"}, {"label", "x"}}), json({{"role", "read"}}),
         json({{"role", 1}, {"label", "x"}}), json({{"role", "read"}, {"label", ""}}),
@@ -147,7 +133,7 @@ TEST_F(ApiKeyTest, ReportsWhatIsWrongWithARequest) {
 }
 
 TEST_F(ApiKeyTest, OtherWebsitesCannotUseTheSessionOfAnAdministrator) {
-  const std::string admin = issue("shop");
+  const std::string admin = issue("shop", Role::admin);
   const auto login =
       client().request("POST", "/api/v1/session", "",
                        {{"Authorization", "Bearer " + admin}, {"Origin", "http://localhost"}});
@@ -168,7 +154,7 @@ TEST_F(ApiKeyTest, OtherWebsitesCannotUseTheSessionOfAnAdministrator) {
 
 TEST_F(ApiKeyTest, WithoutApiKeysTheyCannotBeChanged) {
   options_.access.needs_api_keys = false;
-  const std::string key = issue("default");
+  const std::string key = issue("default", Role::admin);
   start();
   EXPECT_EQ(client().get(kKeys).json()["keys"].size(), 1U);
   const auto refused = client().post(kKeys, new_key_.dump());
@@ -178,8 +164,8 @@ TEST_F(ApiKeyTest, WithoutApiKeysTheyCannotBeChanged) {
 }
 
 TEST_F(ApiKeyTest, TheAuditLogShowsTheChangesOfTheProject) {
-  const std::string admin = issue("shop");
-  issue("mint");
+  const std::string admin = issue("shop", Role::admin);
+  issue("mint", Role::admin);
   const std::string id = send(admin, "POST", kKeys, new_key_).json()["id"];
   EXPECT_EQ(revoke(admin, id).status, 200U);
   const auto log = [&](const std::string& query) {

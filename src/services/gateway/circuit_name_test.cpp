@@ -34,10 +34,7 @@ class CircuitNameTest : public GatewayTest {
     return task.statement.circuit.id_in_project();
   }
   json verify(const std::string& name, const network::task::Proof& proof) {
-    const json claim{{"circuit_type", name},
-                     {"proof", json::parse(proof.proof_json)},
-                     {"public_signals", json::parse(proof.public_signals_json)}};
-    return client().post("/api/v1/verify", claim.dump()).json();
+    return client().post("/api/v1/verify", claim_of(name, proof).dump()).json();
   }
   network::http::TestReply use(const json& change, const std::string& name = "vote") {
     return client().request("PUT", "/api/v1/circuits/" + name + "/current", change.dump(),

@@ -14,11 +14,7 @@ class CircuitTest : public GatewayTest {
     static const ProvedCircuit two = prove_circuit("test", {.public_inputs = {"5", "6"}});
     return count == 1 ? one : two;
   }
-  static json claim_of(const std::string& type, const ProvedCircuit& made) {
-    return {{"circuit_type", type},
-            {"proof", json::parse(made.proof.proof_json)},
-            {"public_signals", json::parse(made.proof.public_signals_json)}};
-  }
+
   network::http::TestReply verify(const json& claim) {
     return client().post("/api/v1/verify", claim.dump());
   }
@@ -118,7 +114,7 @@ TEST_F(CircuitTest, KeysOfAFamilyNeedSizes) {
 
 TEST_F(CircuitTest, VerifiesWithTheStoredKey) {
   publish(proved_addition());
-  const json claim = claim_of("addition", proved_addition());
+  const json claim = claim_of("addition", proved_addition().proof);
   const auto reply = verify(claim);
   EXPECT_EQ(reply.status, 200U) << reply.body;
   EXPECT_EQ(reply.json()["verified"], true);
@@ -138,7 +134,7 @@ TEST_F(CircuitTest, VerifiesWithTheStoredKey) {
 // Otherwise, a proof for a smaller Merkle tree could be accepted.
 TEST_F(CircuitTest, VerificationNeedsTheExactSizes) {
   publish(proved_test(1));
-  const auto refused = verify(claim_of("test", proved_test(1)));
+  const auto refused = verify(claim_of("test", proved_test(1).proof));
   EXPECT_EQ(refused.status, 422U) << refused.body;
   EXPECT_EQ(refused.json()["errors"][0]["pointer"], "/circuit_type");
   EXPECT_THAT(refused.body, testing::HasSubstr("test/N"));
@@ -146,23 +142,23 @@ TEST_F(CircuitTest, VerificationNeedsTheExactSizes) {
   publish(proved_test(2));
   for (const std::size_t count : {1U, 2U}) {
     const std::string id = "test/" + std::to_string(count);
-    const json verdict = verify(claim_of(id, proved_test(count))).json();
+    const json verdict = verify(claim_of(id, proved_test(count).proof)).json();
     EXPECT_EQ(verdict["verified"], true);
     EXPECT_EQ(verdict["circuit"], id);
   }
-  EXPECT_EQ(verify(claim_of("test/2", proved_test(1))).json()["verified"], false);
+  EXPECT_EQ(verify(claim_of("test/2", proved_test(1).proof)).json()["verified"], false);
 }
 
 TEST_F(CircuitTest, CannotVerifyWithoutAKey) {
-  const auto reply = verify(claim_of("addition", proved_addition()));
+  const auto reply = verify(claim_of("addition", proved_addition().proof));
   EXPECT_EQ(reply.status, 404U);
   EXPECT_EQ(reply.json()["errors"][0]["pointer"], "/circuit_type");
-  EXPECT_EQ(verify(claim_of("additoin", proved_addition())).status, 404U);
+  EXPECT_EQ(verify(claim_of("additoin", proved_addition().proof)).status, 404U);
 }
 
 TEST_F(CircuitTest, ReportsThePlacesOfErrors) {
   publish(proved_addition());
-  const json claim = claim_of("addition", proved_addition());
+  const json claim = claim_of("addition", proved_addition().proof);
   const auto pointer_of = [&](const std::string& pointer, const json& value) {
     json changed = claim;
     changed[json::json_pointer(pointer)] = value;

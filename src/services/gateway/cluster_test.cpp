@@ -35,12 +35,7 @@ class ClusterTest : public GatewayTest {
                               .now = clock_.now()},
                              10)
                     .ok());
-    const auto task = run_next();
-    ASSERT_TRUE(store_
-                    ->fail(kTerm, task.id, task.attempt,
-                           {network::task::FailureCode::attempts_exhausted, "wrong key"},
-                           clock_.now())
-                    .ok());
+    fail(run_next(), network::task::FailureCode::attempts_exhausted, "wrong key");
   }
 };
 

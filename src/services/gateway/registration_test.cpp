@@ -13,7 +13,6 @@ namespace {
 
 // Tests the registration of circuits, and tasks for registered circuits.
 
-using network::task::Status;
 using nlohmann::json;
 
 class RegistrationTest : public GatewayTest {
@@ -22,6 +21,14 @@ class RegistrationTest : public GatewayTest {
     return client().request("PUT", target, multipart(parts),
                             {{"Content-Type", "multipart/form-data; boundary=limit"}});
   }
+  // Submits a task as multipart/form-data, with an optional idempotency key.
+  network::http::TestReply post_parts(const std::vector<Part>& parts, const std::string& key = "") {
+    network::http::TestClient::Headers headers{
+        {"Content-Type", "multipart/form-data; boundary=limit"}};
+    if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
+    return client().request("POST", "/api/v1/proof", multipart(parts), headers);
+  }
+
   // Returns the circuit's files, with `content` as the content of the part `changed`.
   std::vector<Part> files(const std::string& changed = "", const std::string& content = "") {
     std::vector<Part> parts{{"r1cs", r1cs_}, {"wasm", wasm_}, {"zkey", zkey_}};
@@ -99,12 +106,7 @@ TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
         client().request("POST", path, padded("{}"), {{"Content-Type", "application/json"}}).status,
         413U);
   }
-  const std::string upload = multipart({{"task", "{}"}, {"witness", padded("wtns")}});
-  EXPECT_EQ(client()
-                .request("POST", "/api/v1/proof", upload,
-                         {{"Content-Type", "multipart/form-data; boundary=limit"}})
-                .status,
-            413U);
+  EXPECT_EQ(post_parts({{"task", "{}"}, {"witness", padded("wtns")}}).status, 413U);
 }
 
 TEST_F(RegistrationTest, SaysWhatAWrongFileIs) {
@@ -430,13 +432,7 @@ TEST_F(RegistrationTest, ShowsTheFailedTaskOfATrial) {
   EXPECT_FALSE(client().get("/api/v1/circuits/product").json().contains("failed_task"));
   const auto task = run_next();
   using network::task::FailureCode;
-  const auto fail = [&](const network::task::Task& running, const char* why) {
-    EXPECT_TRUE(store_
-                    ->fail(kTerm, running.id, running.attempt, {FailureCode::witness_error, why},
-                           clock_.now())
-                    .ok());
-  };
-  fail(task, "the program traps");
+  fail(task, FailureCode::witness_error, "the program traps");
   const auto shown = [&](const char* version) {
     return client().get(std::string("/api/v1/circuits/") + version).json();
   };
@@ -446,7 +442,7 @@ TEST_F(RegistrationTest, ShowsTheFailedTaskOfATrial) {
 
   put("/api/v1/circuits/product", files("wasm", wasm_ + std::string("\0\x02\x01x", 4)));
   submit(R"({"circuit_type": "product@2", "inputs": {"a": "1"}})");
-  fail(run_next(), "of version 2");
+  fail(run_next(), FailureCode::witness_error, "of version 2");
   EXPECT_EQ(shown("product@1")["failed_task"]["task_id"], task.id.to_string());
   EXPECT_EQ(shown("product@2")["failed_task"]["error"]["message"], "of version 2");
   submit(R"({"circuit_type": "product@1", "inputs": {"a": "1"}})");
@@ -458,12 +454,7 @@ TEST_F(RegistrationTest, FailedCircuitsAcceptNoTasks) {
   put("/api/v1/circuits/product", files());
   const std::string body = R"({"circuit_type": "product", "inputs": {"a": "1"}})";
   submit(body);
-  const auto task = run_next();
-  EXPECT_TRUE(store_
-                  ->fail(kTerm, task.id, task.attempt,
-                         {network::task::FailureCode::attempts_exhausted, "it does not verify"},
-                         clock_.now())
-                  .ok());
+  fail(run_next(), network::task::FailureCode::attempts_exhausted, "it does not verify");
   const auto refused = client().post("/api/v1/proof", body);
   EXPECT_EQ(refused.status, 409U) << refused.body;
   EXPECT_NE(refused.body.find("it does not verify"), std::string::npos);
@@ -496,39 +487,36 @@ TEST_F(RegistrationTest, ChecksThatInputsAreNumbers) {
 TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {
   put("/api/v1/circuits/product", files());
   const std::string witness = test_file("testdata/product.wtns");
-  const auto post = [&](const std::vector<Part>& parts, const std::string& key = "") {
-    std::vector<std::pair<std::string, std::string>> headers{
-        {"Content-Type", "multipart/form-data; boundary=limit"}};
-    if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
-    return client().request("POST", "/api/v1/proof", multipart(parts), headers);
-  };
+
   const Part task{"task", R"({"circuit_type": "product", "options": {"priority": 7}})"};
-  const auto reply = post({task, {"witness", witness}}, "key");
+  const auto reply = post_parts({task, {"witness", witness}}, "key");
   ASSERT_EQ(reply.status, 202U) << reply.body;
-  EXPECT_EQ(post({{"witness", witness}, task}, "key").json()["task_id"], reply.json()["task_id"]);
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "product"})"}, {"witness", witness}}, "key").status,
-            409U);
+  EXPECT_EQ(post_parts({{"witness", witness}, task}, "key").json()["task_id"],
+            reply.json()["task_id"]);
+  EXPECT_EQ(
+      post_parts({{"task", R"({"circuit_type": "product"})"}, {"witness", witness}}, "key").status,
+      409U);
   const auto running = run_next();
   EXPECT_EQ(running.priority, 7);
   EXPECT_EQ(running.statement,
             (statement::Statement{"default:product@1", statement::InputKind::witness}));
   EXPECT_EQ(inputs_of(running), witness);
 
-  EXPECT_EQ(post({task, {"witness", witness.substr(1)}}).status, 422U);
-  EXPECT_EQ(post({task}).status, 400U);
-  EXPECT_EQ(post({task, {"witness", witness}, {"more", "x"}}).status, 422U);
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "product", "inputs": {}})"}, {"witness", witness}})
-                .json()["errors"][0]["pointer"],
-            "/inputs");
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "test/2"})"}, {"witness", witness}}).status, 202U);
+  EXPECT_EQ(post_parts({task, {"witness", witness.substr(1)}}).status, 422U);
+  EXPECT_EQ(post_parts({task}).status, 400U);
+  EXPECT_EQ(post_parts({task, {"witness", witness}, {"more", "x"}}).status, 422U);
+  EXPECT_EQ(
+      post_parts({{"task", R"({"circuit_type": "product", "inputs": {}})"}, {"witness", witness}})
+          .json()["errors"][0]["pointer"],
+      "/inputs");
+  EXPECT_EQ(post_parts({{"task", R"({"circuit_type": "test/2"})"}, {"witness", witness}}).status,
+            202U);
 }
 
 TEST_F(RegistrationTest, AcceptsSharesWithoutReadingThem) {
   put("/api/v1/circuits/product", files());
-  const auto reply = client().request(
-      "POST", "/api/v1/proof",
-      multipart({{"task", R"({"circuit_type": "product"})"}, {"share", "encrypted"}}),
-      {{"Content-Type", "multipart/form-data; boundary=limit"}});
+  const auto reply =
+      post_parts({{"task", R"({"circuit_type": "product"})"}, {"share", "encrypted"}});
   ASSERT_EQ(reply.status, 202U) << reply.body;
   const auto running = run_next();
   EXPECT_EQ(running.statement,
@@ -575,9 +563,7 @@ TEST_P(UniversalKeyTest, MustBeCompleteAndMatchTheCircuit) {
 TEST_P(UniversalKeyTest, TakesWitnessesButNoShares) {
   put("/api/v1/circuits/product", files("zkey", key_));
   const auto post = [&](const Part& inputs) {
-    return client().request("POST", "/api/v1/proof",
-                            multipart({{"task", R"({"circuit_type": "product"})"}, inputs}),
-                            {{"Content-Type", "multipart/form-data; boundary=limit"}});
+    return post_parts({{"task", R"({"circuit_type": "product"})"}, inputs});
   };
   const auto refused = post({"share", "encrypted"});
   EXPECT_EQ(refused.status, 422U);

@@ -1,9 +1,7 @@
-#include <fstream>
 #include <future>
 #include <semaphore>
-#include <thread>
 
-#include "base/test_source_path.h"
+#include "services/gateway/test_circuit_files.h"
 #include "services/gateway/test_gateway.h"
 #include "testing/store/faulty_store.h"
 
@@ -54,12 +52,7 @@ TEST_F(TaskTest, ShowsAFinishedTask) {
 TEST_F(TaskTest, ShowsWhyATaskFailed) {
   const auto id = submit(kAddition);
   publish(proved_addition());
-  const auto running = run_next();
-  ASSERT_TRUE(store_
-                  ->fail(kTerm, running.id, running.attempt,
-                         {network::task::FailureCode::unsatisfied, "the statement is false"},
-                         clock_.now())
-                  .ok());
+  fail(run_next(), network::task::FailureCode::unsatisfied, "the statement is false");
   const auto task = client().get(path_of(id)).json();
   EXPECT_EQ(task["status"], "failed");
   EXPECT_EQ(task["error"]["code"], "unsatisfied");
@@ -101,10 +94,7 @@ TEST_F(TaskTest, ReturnsTheCalldataThatSnarkjsPrints) {
   const auto early = client().get(path);
   EXPECT_EQ(early.status, 409U);
   EXPECT_THAT(early.body, HasSubstr("there is no proof: the task is pending"));
-  const auto file = [](const char* name) {
-    std::ifstream in(base::source_path("src/prover/testdata/") + name);
-    return std::string(std::istreambuf_iterator<char>(in), {});
-  };
+  const auto file = [](const std::string& name) { return test_file("testdata/" + name); };
   complete(run_next(), {file("proof.json"), file("public.json")});
   const auto reply = client().get(path);
   EXPECT_EQ(reply.status, 200U);
@@ -178,7 +168,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1m", kAddition).status, 400U);
   auto waiting = std::async(std::launch::async,
                             [&] { return client().post("/api/v1/proof?wait=60s", kAddition); });
-  while (store_->counts().value().pending == 0) std::this_thread::yield();
+  ASSERT_TRUE(eventually([&] { return store_->counts().value().pending > 0; }));
   const auto task = run_next();
   complete(task, proved_addition().proof);
   const auto reply = waiting.get();

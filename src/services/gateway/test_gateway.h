@@ -17,6 +17,7 @@
 #include "prover/systems/groth16/prove.h"
 #include "services/gateway/gateway.h"
 #include "services/input_seal/test_keys.h"
+#include "services/test_wait.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 #include "testing/store/test_claims.h"
@@ -88,6 +89,13 @@ inline const ProvedCircuit& proved_addition() {
   return made;
 }
 
+// Returns the body of POST /api/v1/verify for this proof.
+inline nlohmann::json claim_of(const std::string& circuit, const network::task::Proof& proof) {
+  return {{"circuit_type", circuit},
+          {"proof", nlohmann::json::parse(proof.proof_json)},
+          {"public_signals", nlohmann::json::parse(proof.public_signals_json)}};
+}
+
 class GatewayTest : public testing::Test {
  protected:
   static constexpr const char* kAddition =
@@ -118,6 +126,19 @@ class GatewayTest : public testing::Test {
 
   network::http::TestClient client() { return network::http::TestClient(gateway_->address()); }
 
+  // Stores a new API key of the project as the operator would, and returns the key's text.
+  std::string issue(const std::string& project, network::store::Role role,
+                    network::store::ApiKey key = {}) {
+    key.project = {project};
+    key.role = role;
+    key.created_at = clock_.now();
+    const std::string text = issue_api_key(key, random_);
+    EXPECT_TRUE(store_->add_api_key(key, {"operator ann"}).ok());
+    return text;
+  }
+
+  static std::string id_of(const std::string& api_key) { return api_key.substr(4, 16); }
+
   // Submits a task, and returns its id.
   network::task::TaskId submit(const std::string& body) {
     const auto reply = client().post("/api/v1/proof", body);
@@ -146,6 +167,10 @@ class GatewayTest : public testing::Test {
   void complete(const network::task::Task& task, const network::task::Proof& proof) {
     clock_.advance(base::Duration(41));
     EXPECT_TRUE(store_->complete(kTerm, task.id, task.attempt, proof, clock_.now()).ok());
+  }
+
+  void fail(const network::task::Task& task, network::task::FailureCode code, const char* why) {
+    EXPECT_TRUE(store_->fail(kTerm, task.id, task.attempt, {code, why}, clock_.now()).ok());
   }
 
   static constexpr network::task::Term kTerm{1};

@@ -1,7 +1,4 @@
-#include <thread>
-
 #include "base/hex.h"
-#include "base/test_timeout.h"
 #include "files/test_packing.h"
 #include "network/store/upload_store.h"
 #include "services/gateway/test_circuit_files.h"
@@ -35,12 +32,6 @@ class PartsTest : public GatewayTest {
     ASSERT_EQ(put_circuit({{"wasm", program_of_wires(5)}, {"zkey", zkey_}}).status, 201U);
   }
 
-  std::string new_key(const std::string& project, Role role) {
-    network::store::ApiKey key{.project = {project}, .role = role};
-    const std::string text = issue_api_key(key, random_);
-    EXPECT_TRUE(store_->add_api_key(key, {}).ok());
-    return text;
-  }
   std::string new_token(const std::string& visitor) {
     const json wanted{{"circuits", {"product"}},
                       {"origin", kOrigin},
@@ -102,12 +93,9 @@ class PartsTest : public GatewayTest {
     return base::to_string(open_parts(keys_, owner, parts, fetch).value().reveal());
   }
   bool nothing_is_left() {
-    const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (!artifacts_->uploads_with_parts()->empty() || !store_->uploads().ids()->empty()) {
-      if (std::chrono::steady_clock::now() > end) return false;
-      std::this_thread::sleep_for(std::chrono::milliseconds(1));
-    }
-    return true;
+    return eventually([&] {
+      return artifacts_->uploads_with_parts()->empty() && store_->uploads().ids()->empty();
+    });
   }
   // Returns a padded witness. Readers ignore what follows the last section.
   static std::string witness_of(std::size_t size_bytes) {
@@ -116,7 +104,7 @@ class PartsTest : public GatewayTest {
     return witness;
   }
 
-  const std::string admin_ = new_key("default", Role::admin);
+  const std::string admin_ = issue("default", Role::admin);
   std::string key_ = admin_, idempotency_key_;
   const std::string zkey_ = test_file("testdata/product.zkey"), witness_ = witness_of(700);
   const Part task_{"task", R"({"circuit_type": "product"})"};
@@ -203,11 +191,11 @@ TEST_F(PartsTest, NamesWhatIsWrong) {
 TEST_F(PartsTest, BelongsToItsProjectRoleAndVisitor) {
   const std::string witness = upload("witness", witness_), key = upload("zkey", zkey_);
   const std::string ann = new_token("ann"), bob = new_token("bob");
-  key_ = new_key("other", Role::admin);
+  key_ = issue("other", Role::admin);
   EXPECT_EQ(put_part(witness, 0, witness_).status, 404U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + witness).status, 404U);
   EXPECT_EQ(submit_upload(witness).status, 404U);
-  key_ = new_key("default", Role::submit);
+  key_ = issue("default", Role::submit);
   EXPECT_EQ(begin("zkey", zkey_).status, 403U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + key).status, 404U);
 

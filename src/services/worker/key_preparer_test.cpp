@@ -9,7 +9,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/os/test_files.h"
-#include "base/test_timeout.h"
+#include "services/test_wait.h"
 #include "services/worker/circuit_cache.h"
 
 namespace zkp::services::worker {
@@ -19,15 +19,6 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 
 constexpr std::uint64_t kKeyBytes = 1000;
-
-template <class Condition>
-bool happens(const Condition& condition) {
-  const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (!condition() && std::chrono::steady_clock::now() < end) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
-  return condition();
-}
 
 // A fake prover whose keys are strings. A key's cache is that string, followed by its constraints.
 class TextProver final : public prover::Prover {
@@ -122,12 +113,12 @@ class KeyPreparerTest : public testing::Test {
   }
   KeyPreparer::Counts counts() { return cache->preparer().counts(); }
   void finish() {
-    ASSERT_TRUE(happens([&] { return counts().preparing == 0; }));
+    ASSERT_TRUE(eventually([&] { return counts().preparing == 0; }));
   }
   void begin_endless_preparation() {
     prover.keeps_running = true;
     prove("a", kProofs);
-    ASSERT_TRUE(happens([&] { return prover.steps > 0; }));
+    ASSERT_TRUE(eventually([&] { return prover.steps > 0; }));
   }
   std::vector<std::string> caches_on_disk() {
     std::vector<std::string> caches;
@@ -307,7 +298,7 @@ TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
   const std::weak_ptr key = cache->get(prover::FileKind::key, digest_of("a"), {}).value();
   const KeyPreparer::Computation first(cache->preparer(), 0), second(cache->preparer(), 0);
   load("b");
-  EXPECT_TRUE(happens([&] { return key.expired(); }));
+  EXPECT_TRUE(eventually([&] { return key.expired(); }));
   EXPECT_THAT(caches_on_disk(), IsEmpty());
 }
 
@@ -318,7 +309,7 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
   {
     const KeyPreparer::Computation fitting(cache->preparer(), left);
     const std::uint64_t steps = prover.steps;
-    EXPECT_TRUE(happens([&] { return prover.steps > steps + 1; }));
+    EXPECT_TRUE(eventually([&] { return prover.steps > steps + 1; }));
   }
   {
     const KeyPreparer::Computation large(cache->preparer(), left + 1);

@@ -16,6 +16,7 @@
 #include "network/rpc/coordinator_server.h"
 #include "prover/proving/circom_prover.h"
 #include "services/input_seal/test_keys.h"
+#include "services/test_wait.h"
 
 namespace zkp::services::worker {
 
@@ -31,6 +32,15 @@ inline const prover::Prover& test_prover() {
 inline const InputKeys& test_inputs() {
   static const InputKeys keys = test_input_keys();
   return keys;
+}
+
+inline constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
+
+inline v1::AttemptRef ref_of(std::uint64_t attempt) {
+  v1::AttemptRef ref;
+  ref.set_task_id(kTask);
+  ref.set_attempt(attempt);
+  return ref;
 }
 
 // Returns the assignment of a task for a built-in circuit, encrypted for test_inputs().
@@ -66,7 +76,7 @@ class NoAdministration final : public network::rpc::AdministrationHandler {
 };
 
 // A fake leader for one worker. It welcomes the worker, and records its events.
-class TestLeader final : public network::rpc::SessionHandler {
+class TestLeader : public network::rpc::SessionHandler {
  public:
   void on_event(const std::shared_ptr<network::rpc::Session>& session,
                 v1::WorkerEvent event) override {

@@ -15,15 +15,6 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
-
-v1::AttemptRef ref_of(std::uint64_t attempt) {
-  v1::AttemptRef ref;
-  ref.set_task_id(kTask);
-  ref.set_attempt(attempt);
-  return ref;
-}
-
 // A worker with one slot and a key of merkle_tree/<leaves>,0.
 class Bench {
  public:

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <atomic>
 #include <filesystem>
-#include <thread>
 
 #include <gtest/gtest.h>
 
@@ -30,8 +29,6 @@ namespace {
 // Tests a complete worker against a fake leader, over gRPC's in-process channel.
 
 using namespace std::chrono_literals;
-
-constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
 
 // An artifact store whose first uploads fail, as if the database were unreachable.
 class UnreachableArtifacts final : public network::store::ArtifactStore {
@@ -110,26 +107,19 @@ class StuckDisk {
   static inline std::atomic<bool> is_stuck_ = false, is_used_ = false;
 };
 
-// Wraps TestLeader, and fails the test if an expected event does not come.
-class Leader {
+// A TestLeader that fails the test if an expected event does not come.
+class Leader final : public TestLeader {
  public:
-  TestLeader& sessions() { return sessions_; }
   template <class Wanted>
   v1::WorkerEvent wait_for(const Wanted& wanted, std::size_t from = 0) {
-    const auto found = sessions_.find(wanted, from);
+    const auto found = find(wanted, from);
     EXPECT_TRUE(found.has_value()) << "the event did not come";
     return found.value_or(v1::WorkerEvent());
   }
   template <class Wanted>
   bool has(const Wanted& wanted, std::size_t from) {
-    return sessions_.find(wanted, from, {}).has_value();
+    return find(wanted, from, {}).has_value();
   }
-  std::size_t event_count() { return sessions_.event_count(); }
-  void send(v1::Instruction instruction) { sessions_.send(std::move(instruction)); }
-  void close() { sessions_.close(); }
-
- private:
-  TestLeader sessions_;
 };
 
 bool is_succeeded(const v1::WorkerEvent& event) { return event.has_succeeded(); }
@@ -137,16 +127,6 @@ bool is_failed(const v1::WorkerEvent& event) { return event.has_failed(); }
 bool is_hello(const v1::WorkerEvent& event) { return event.has_hello(); }
 bool is_idle(const v1::WorkerEvent& event) {
   return event.has_heartbeat() && event.heartbeat().progress().empty();
-}
-
-template <class Condition>
-bool comes_true(const Condition& condition) {
-  const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (!condition()) {
-    if (std::chrono::steady_clock::now() > end) return false;
-    std::this_thread::sleep_for(5ms);
-  }
-  return true;
 }
 
 class WorkerTest : public testing::Test {
@@ -159,10 +139,18 @@ class WorkerTest : public testing::Test {
 
   void start_server(network::store::ArtifactStore& files) {
     server_ =
-        std::move(network::rpc::CoordinatorServer::start({}, {.sessions = leader.sessions(),
-                                                              .administration = administration,
-                                                              .artifacts = files}))
+        std::move(
+            network::rpc::CoordinatorServer::start(
+                {}, {.sessions = leader, .administration = administration, .artifacts = files}))
             .value();
+  }
+
+  // Replaces the worker by a new one with the same folder, and returns the new worker's Hello.
+  v1::Hello restart_worker() {
+    worker.reset();
+    const std::size_t from = leader.event_count();
+    start_worker();
+    return leader.wait_for(is_hello, from).hello();
   }
 
   void start_worker() {
@@ -198,10 +186,7 @@ class WorkerTest : public testing::Test {
 
   void assign(std::uint64_t attempt, const std::string& circuit, const std::string& zkey,
               const std::string& inputs) {
-    v1::AttemptRef ref;
-    ref.set_task_id(kTask);
-    ref.set_attempt(attempt);
-    leader.send(assignment(ref, circuit, zkey, inputs));
+    leader.send(assignment(ref_of(attempt), circuit, zkey, inputs));
   }
   // Starts attempt 1, which takes some time because it proves a tree of 64 leaves.
   void start_long_attempt() {
@@ -214,14 +199,12 @@ class WorkerTest : public testing::Test {
   }
   void cancel(std::uint64_t attempt) {
     v1::Instruction cancel;
-    cancel.mutable_cancel()->mutable_ref()->set_task_id(kTask);
-    cancel.mutable_cancel()->mutable_ref()->set_attempt(attempt);
+    *cancel.mutable_cancel()->mutable_ref() = ref_of(attempt);
     leader.send(std::move(cancel));
   }
   void acknowledge(std::uint64_t attempt) {
     v1::Instruction ack;
-    ack.mutable_ack()->mutable_ref()->set_task_id(kTask);
-    ack.mutable_ack()->mutable_ref()->set_attempt(attempt);
+    *ack.mutable_ack()->mutable_ref() = ref_of(attempt);
     leader.send(std::move(ack));
   }
 
@@ -275,17 +258,14 @@ TEST_F(WorkerTest, MakesAKeyAndAProofThatVerifies) {
 TEST_F(WorkerTest, PreparesAKeyAndUsesItsCacheAfterARestart) {
   const std::string zkey = make_key("test/2").zkey_digest();
   const auto restart_and_prove = [&](std::uint64_t attempt) {
-    worker.reset();
-    const std::size_t from = leader.event_count();
-    start_worker();
-    leader.wait_for(is_hello, from);
+    restart_worker();
     assign(attempt, "test/2", zkey, R"({"public_inputs":["3","4"],"private_inputs":[]})");
     leader.wait_for(
         [&](const auto& event) { return event.succeeded().ref().attempt() == attempt; });
   };
   prepare_after_proofs = 1;
   restart_and_prove(1);
-  ASSERT_TRUE(comes_true([&] { return worker->state().prepared_keys == 1; }));
+  ASSERT_TRUE(eventually([&] { return worker->state().prepared_keys == 1; }));
   EXPECT_TRUE(std::filesystem::exists(folder.path() / "artifacts" /
                                       (zkey.substr(7) + ".built-in.prepared")));
 
@@ -312,10 +292,8 @@ TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
           .close_share(header, digest, private_proving::write_share(v).reveal(), random)
           .value();
 
-  v1::AttemptRef ref;
-  ref.set_task_id(kTask);
-  ref.set_attempt(1);
-  v1::Instruction instruction = assignment(ref, "addition", zkey, base::to_string(sealed.bytes));
+  v1::Instruction instruction =
+      assignment(ref_of(1), "addition", zkey, base::to_string(sealed.bytes));
   instruction.mutable_assign()->mutable_statement()->set_inputs("share");
   leader.send(instruction);
   const v1::Succeeded result = leader.wait_for(is_succeeded).succeeded();
@@ -361,11 +339,8 @@ TEST_F(WorkerTest, TheReceiptOfAnAnswerIsForTheClientOnly) {
             .close_share({.expires_s = ~std::uint64_t{0}},
                          base::parse_digest_name(key.zkey_digest()).value(), share, random)
             .value();
-    v1::AttemptRef ref;
-    ref.set_task_id(kTask);
-    ref.set_attempt(value + 1U);
     v1::Instruction instruction =
-        assignment(ref, "test/2", key.zkey_digest(), base::to_string(sealed.bytes));
+        assignment(ref_of(value + 1U), "test/2", key.zkey_digest(), base::to_string(sealed.bytes));
     instruction.mutable_assign()->mutable_statement()->set_inputs("share");
     const std::size_t from = leader.event_count();
     leader.send(std::move(instruction));
@@ -387,9 +362,7 @@ TEST_F(WorkerTest, WorksWithoutAKeyForReceipts) {
   const v1::SetupSucceeded key = make_key("test/1");
   worker.reset();
   receipts.reset();
-  const std::size_t from = leader.event_count();
-  start_worker();
-  leader.wait_for(is_hello, from);
+  restart_worker();
   assign(1, "test/1", key.zkey_digest(), R"({"public_inputs":["3"],"private_inputs":[]})");
   EXPECT_EQ(leader.wait_for(is_succeeded).succeeded().receipt(), "");
 }
@@ -398,9 +371,7 @@ TEST_F(WorkerTest, PublishesAKeyOnceTheDatabaseIsReachable) {
   worker.reset();
   UnreachableArtifacts unreachable(*artifacts, 3);
   start_server(unreachable);
-  const std::size_t from = leader.event_count();
-  start_worker();
-  leader.wait_for(is_hello, from);
+  restart_worker();
   const v1::SetupSucceeded key = make_key("test/1");
   EXPECT_TRUE(artifacts->size_bytes(key.zkey_digest()).ok());
   worker.reset();
@@ -419,10 +390,7 @@ TEST_F(WorkerTest, DistinguishesFalseStatementsFromInvalidInputs) {
 // Another worker may have the key, so the task is not lost.
 TEST_F(WorkerTest, GivesATaskBackIfItCannotDecryptTheInputs) {
   const v1::SetupSucceeded key = make_key("test/1");
-  v1::AttemptRef ref;
-  ref.set_task_id(kTask);
-  ref.set_attempt(1);
-  v1::Instruction instruction = assignment(ref, "test/1", key.zkey_digest(), "{}");
+  v1::Instruction instruction = assignment(ref_of(1), "test/1", key.zkey_digest(), "{}");
   instruction.mutable_assign()->set_project("another");
   leader.send(std::move(instruction));
   EXPECT_EQ(leader.wait_for(is_failed).failed().code(), "internal");
@@ -438,9 +406,7 @@ TEST_F(WorkerTest, DecryptsNoInputsForASecondKeyOfACircuit) {
   const auto upload = artifacts->begin().value();
   ASSERT_TRUE(upload->append(other.key).ok());
   std::size_t from = leader.event_count();
-  worker.reset();
-  start_worker();
-  leader.wait_for(is_hello, from);
+  restart_worker();
   assign(2, "test/1", upload->finish().value(), inputs);
   const v1::Failed failed = leader.wait_for(is_failed, from).failed();
   EXPECT_EQ(failed.code(), "declined");
@@ -463,17 +429,12 @@ TEST_F(WorkerTest, KeepsAResultUntilItIsAcknowledgedOverReconnectsAndRestarts) {
   EXPECT_EQ(leader.wait_for(is_succeeded, from).succeeded().proof_json(), first.proof_json());
 
   from = leader.event_count();
-  worker.reset();
-  start_worker();
-  EXPECT_EQ(leader.wait_for(is_hello, from).hello().finished_size(), 1);
+  EXPECT_EQ(restart_worker().finished_size(), 1);
   EXPECT_EQ(leader.wait_for(is_succeeded, from).succeeded().proof_json(), first.proof_json());
 
   acknowledge(1);
   EXPECT_TRUE(worker->drain(base::kTestTimeout));
-  from = leader.event_count();
-  worker.reset();
-  start_worker();
-  EXPECT_EQ(leader.wait_for(is_hello, from).hello().finished_size(), 0);
+  EXPECT_EQ(restart_worker().finished_size(), 0);
 }
 
 TEST_F(WorkerTest, HeartbeatsComeWhileAResultIsWrittenToASlowDisk) {
@@ -537,8 +498,8 @@ TEST_F(WorkerTest, StateFollowsAttemptsResultsAndTheConnection) {
   EXPECT_EQ(state.unacknowledged, 0U);
   EXPECT_TRUE(state.draining);
 
-  leader.sessions().resign();
-  EXPECT_TRUE(comes_true([&] { return !worker->state().welcomed; }));
+  leader.resign();
+  EXPECT_TRUE(eventually([&] { return !worker->state().welcomed; }));
 }
 
 TEST_F(WorkerTest, AnAttemptThatIsUnderWayTakesASlotAndEndsWithTheWorker) {

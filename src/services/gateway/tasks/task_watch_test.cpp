@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
+#include "base/test_timeout.h"
 #include "testing/memory_store/memory_store.h"
 
 namespace zkp::services::gateway {
@@ -12,6 +13,8 @@ namespace {
 namespace asio = boost::asio;
 using network::task::TaskId;
 using namespace std::chrono_literals;
+
+constexpr auto kNever = 2 * base::kTestTimeout;
 
 class TaskWatchTest : public testing::Test {
  protected:
@@ -46,7 +49,7 @@ class TaskWatchTest : public testing::Test {
 
 TEST_F(TaskWatchTest, WakesForItsTask) {
   const TaskId id = submit();
-  EXPECT_LT(waited(id, 60s, [&] { cancel(id); }), 30s);
+  EXPECT_LT(waited(id, kNever, [&] { cancel(id); }), base::kTestTimeout);
 }
 
 TEST_F(TaskWatchTest, SleepsWhenAnotherTaskChanges) {
@@ -61,15 +64,17 @@ TEST_F(TaskWatchTest, AWatcherOfTheEndIgnoresOtherChanges) {
     EXPECT_TRUE(store_->claim(kTerm, id, {1}, {"worker-1"}, base::from_unix_ms(2)).value());
   };
   const TaskId followed = submit(), awaited = submit();
-  EXPECT_LT(waited(followed, 60s, [&] { claim(followed); }), 30s);
+  EXPECT_LT(waited(followed, kNever, [&] { claim(followed); }), base::kTestTimeout);
   EXPECT_GE(waited(awaited, 30ms, [&] { claim(awaited); }, TaskWatch::WakeOn::end), 30ms);
-  EXPECT_LT(waited(awaited, 60s, [&] { cancel(awaited); }, TaskWatch::WakeOn::end), 30s);
+  EXPECT_LT(waited(
+                awaited, kNever, [&] { cancel(awaited); }, TaskWatch::WakeOn::end),
+            base::kTestTimeout);
 }
 
 TEST_F(TaskWatchTest, CloseEndsAllWaits) {
   const TaskId id = submit();
-  EXPECT_LT(waited(id, 60s, [&] { watch_.close(); }), 30s);
-  EXPECT_LT(waited(id, 60s, [] {}), 30s);
+  EXPECT_LT(waited(id, kNever, [&] { watch_.close(); }), base::kTestTimeout);
+  EXPECT_LT(waited(id, kNever, [] {}), base::kTestTimeout);
   EXPECT_TRUE(watch_.closed());
 }
 
