@@ -6,7 +6,7 @@
 #include "services/coordinator/test_cluster.h"
 #include "services/coordinator/test_consensus.h"
 
-// Changes of the leader: where workers connect, and which records of them survive.
+// Tests changes of the leader: where workers connect, and which of their records survive.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -24,13 +24,8 @@ class LeadershipTest : public CoordinatorTest {
     EXPECT_TRUE(coordinator.ok());
     return std::move(coordinator).value();
   }
-  // Connects without waiting for an answer.
-  static WorkerPtr knock(Coordinator& coordinator, const std::string& worker) {
-    auto session = std::make_shared<TestWorker>();
-    v1::WorkerEvent event;
-    *event.mutable_hello() = hello(worker);
-    say(coordinator, session, std::move(event));
-    return session;
+  static WorkerPtr connect_worker(Coordinator& coordinator, const std::string& worker) {
+    return send_hello(coordinator, hello(worker));
   }
   static std::string next_redirect(const WorkerPtr& worker) {
     return worker->next(v1::Instruction::kRedirect).redirect().leader_address();
@@ -43,20 +38,17 @@ class LeadershipTest : public CoordinatorTest {
   }
   // Waits until the agreement has this record of the worker.
   bool wait_for_record(const std::string& worker, const network::consensus::WorkerRecord& record) {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (std::chrono::steady_clock::now() < until) {
+    return eventually([&] {
       const auto agreement = consensus_.agreement();
       const auto found = agreement->workers.find(worker);
-      if (found != agreement->workers.end() && found->second == record) return true;
-      std::this_thread::yield();
-    }
-    return false;
+      return found != agreement->workers.end() && found->second == record;
+    });
   }
 
   TestConsensus consensus_{"coordinator-1"};
 };
 
-// Another coordinator, which only describes its state.
+// A fake second coordinator, which only describes its state.
 class TestPeer final : network::rpc::AdministrationHandler, network::rpc::SessionHandler {
  public:
   explicit TestPeer(std::string id)
@@ -111,28 +103,21 @@ class TestPeer final : network::rpc::AdministrationHandler, network::rpc::Sessio
 class HandOverTest : public LeadershipTest {
  protected:
   HandOverTest() {
-    connection_.heal();  // a random fault while a leader takes over is a reason to hand over, too
-    options_.watch = {.ask_every = milliseconds(10),
-                      .silence = milliseconds(300),
-                      .patience = milliseconds(50),
-                      .try_again = milliseconds(50)};
+    connection_.heal();  // A random fault during the takeover would also cause a transfer.
+    options_.watch = {.poll_interval = milliseconds(10),
+                      .store_timeout = milliseconds(300),
+                      .transfer_after = milliseconds(50),
+                      .transfer_retry = milliseconds(50)};
     consensus_.set_members({{.id = "coordinator-1", .voter = true}, peer_.member()});
   }
   [[nodiscard]] static bool wait_for_problem(Coordinator& coordinator,
                                              const testing::Matcher<std::string>& problem) {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (!problem.Matches(coordinator.administration().describe().problem())) {
-      if (std::chrono::steady_clock::now() > until) return false;
-      std::this_thread::yield();
-    }
-    return true;
+    return eventually(
+        [&] { return problem.Matches(coordinator.administration().describe().problem()); });
   }
   [[nodiscard]] bool wait_for_transfer() const {
-    const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (consensus_.asked().empty() && std::chrono::steady_clock::now() < until) {
-      std::this_thread::yield();
-    }
-    return !consensus_.asked().empty() && consensus_.asked()[0] == "transfer coordinator-2";
+    return eventually([&] { return !consensus_.asked().empty(); }) &&
+           consensus_.asked()[0] == "transfer coordinator-2";
   }
 
   TestPeer peer_{"coordinator-2"};
@@ -204,7 +189,7 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
   ASSERT_TRUE(connection_.submit(submission, 100).ok());
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_assignment(worker).task_id(), submission.id.to_string())
       << network::task::name_of(find(submission.id).status);
 }
@@ -212,27 +197,27 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
 TEST_F(LeadershipTest, AFollowerSendsWorkersToTheLeader) {
   const auto coordinator = start();
   consensus_.follow(3, "coordinator-2", "host:9091");
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_redirect(worker), "host:9091");
   worker->wait_until_closed();
 }
 
-TEST_F(LeadershipTest, AWorkerThatComesWhileNobodyLeadsHearsAtOnceWhoDoes) {
+TEST_F(LeadershipTest, AParkedWorkerIsRedirectedOnceALeaderIsKnown) {
   CoordinatorOptions options;
   options.wait_for_leader = std::chrono::hours(1);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   consensus_.follow(3, "", "");
   consensus_.follow(4, "coordinator-2", "host:9091");
   EXPECT_EQ(next_redirect(worker), "host:9091");
 }
 
-TEST_F(LeadershipTest, AWorkerThatComesWhileNobodyLeadsIsWelcomeOnceThisNodeDoes) {
+TEST_F(LeadershipTest, AParkedWorkerIsWelcomedOnceThisNodeLeads) {
   publish_key();
   CoordinatorOptions options;
   options.wait_for_leader = std::chrono::hours(1);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   consensus_.lead(4);
   EXPECT_EQ(worker->next(v1::Instruction::kWelcome).welcome().term(), 4U);
   submit();
@@ -243,15 +228,15 @@ TEST_F(LeadershipTest, AWorkerDoesNotWaitForEverForALeader) {
   CoordinatorOptions options;
   options.wait_for_leader = milliseconds(20);
   const auto coordinator = start(options);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   EXPECT_EQ(next_redirect(worker), "") << "others may know";
   worker->wait_until_closed();
 }
 
-TEST_F(LeadershipTest, ALeaderThatStepsDownSendsItsWorkersOn) {
+TEST_F(LeadershipTest, ALeaderThatStepsDownRedirectsItsWorkers) {
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   consensus_.follow(2, "coordinator-3", "host:9092");
   EXPECT_EQ(next_redirect(worker), "host:9092");
@@ -261,7 +246,7 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
   publish_key();
   auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr liar = knock(*coordinator, "liar");
+  const WorkerPtr liar = connect_worker(*coordinator, "liar");
   liar->next(v1::Instruction::kWelcome);
   submit("7");
   const v1::AttemptRef ref = next_assignment(liar);
@@ -280,25 +265,21 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
                                             .random = random_})
                         .value();
   other.lead(2);
-  const WorkerPtr again = knock(*next, "liar"), honest = knock(*next, "honest");
+  const WorkerPtr again = connect_worker(*next, "liar"), honest = connect_worker(*next, "honest");
   again->next(v1::Instruction::kWelcome);
   EXPECT_EQ(next_assignment(honest).attempt(), ref.attempt() + 1);
   EXPECT_EQ(next->cluster().worker_counts.quarantined, 1U);
 }
 
-TEST_F(LeadershipTest, WhatWasNotAgreedOnIsProposedAgain) {
+TEST_F(LeadershipTest, AFailedProposalIsRetried) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(50);
   options.scheduler.heartbeats_missed = 1000;
   const auto coordinator = start(options);
   consensus_.set_outcome(base::Error{ErrorCode::unavailable, "leadership was lost"});
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (consensus_.proposals() < 2) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
+  ASSERT_TRUE(eventually([&] { return consensus_.proposals() >= 2; }));
   consensus_.set_outcome({});
   EXPECT_TRUE(wait_for_record("worker-1", {}));
 }
@@ -308,7 +289,7 @@ TEST_F(LeadershipTest, DrainIsAgreedOnAndThenToldToTheWorker) {
   const auto coordinator = start();
   EXPECT_EQ(drain(*coordinator, "worker-1").error().code, ErrorCode::failed_precondition);
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   EXPECT_EQ(drain(*coordinator, "worker-2").error().code, ErrorCode::not_found);
 
@@ -328,7 +309,7 @@ TEST_F(LeadershipTest, AWorkerThatIsReleasedFromQuarantineGetsWorkAgain) {
   consensus_.agree("worker-1", {.quarantined = true, .reason = "a wrong proof"});
   const auto coordinator = start();
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   submit();
   std::promise<base::Status> released;
@@ -339,14 +320,14 @@ TEST_F(LeadershipTest, AWorkerThatIsReleasedFromQuarantineGetsWorkAgain) {
   next_assignment(worker);
 }
 
-TEST_F(LeadershipTest, ADrainThatIsAgreedOnIsNotTakenBackBeforeItIsTold) {
+TEST_F(LeadershipTest, AReplicatedDrainIsNotUndoneBeforeTheSchedulerGetsIt) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);
   options.scheduler.heartbeats_missed = 10'000;
   options.scheduler.poll = milliseconds(20);
   const auto coordinator = start(options);
   consensus_.lead(1);
-  const WorkerPtr worker = knock(*coordinator, "worker-1");
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
   worker->next(v1::Instruction::kWelcome);
   ASSERT_TRUE(wait_for_record("worker-1", {}));
 
@@ -357,7 +338,8 @@ TEST_F(LeadershipTest, ADrainThatIsAgreedOnIsNotTakenBackBeforeItIsTold) {
   ASSERT_TRUE(wait_for_record("worker-1", {.draining = true}));
   // Each tick compares the scheduler's records with the agreement.
   const std::uint64_t polls = coordinator->cluster().scheduler.poll_cycles;
-  while (coordinator->cluster().scheduler.poll_cycles < polls + 5) std::this_thread::yield();
+  ASSERT_TRUE(
+      eventually([&] { return coordinator->cluster().scheduler.poll_cycles >= polls + 5; }));
   EXPECT_TRUE(consensus_.agreement()->workers.at("worker-1").draining);
   consensus_.release();
   EXPECT_TRUE(drained.get_future().get().ok());
@@ -377,7 +359,7 @@ TEST_F(LeadershipTest, ChangesOfTheClusterGoToTheConsensus) {
                                                        "transfer coordinator-2"));
 }
 
-TEST_F(LeadershipTest, AFollowerTellsWhatIsAgreedOn) {
+TEST_F(LeadershipTest, AFollowerReportsTheReplicatedState) {
   const auto coordinator = start();
   consensus_.agree("liar", {.quarantined = true, .reason = "a wrong proof"});
   consensus_.follow(3, "coordinator-2", "host:9091");
@@ -391,7 +373,7 @@ TEST_F(LeadershipTest, AFollowerTellsWhatIsAgreedOn) {
   EXPECT_EQ(description.workers(0).state(), "");
 }
 
-TEST_F(LeadershipTest, ANodeThatTakesPartNoMoreSaysSoOnce) {
+TEST_F(LeadershipTest, AFailureOfTheConsensusIsReportedOnce) {
   std::promise<std::string> why;
   CoordinatorOptions options;
   options.on_failure = [&](const std::string& text) { why.set_value(text); };

@@ -16,8 +16,11 @@
 #include "network/rpc/coordinator_server.h"
 #include "prover/proving/circom_prover.h"
 #include "services/input_seal/test_keys.h"
+#include "services/test_wait.h"
 
 namespace zkp::services::worker {
+
+// Test support for the worker: a prover, encrypted assignments, and a fake leader.
 
 inline const prover::Prover& test_prover() {
   static base::SystemRandom random;
@@ -31,7 +34,16 @@ inline const InputKeys& test_inputs() {
   return keys;
 }
 
-// A task for a circuit that comes with the network. `inputs` are encrypted for test_inputs().
+inline constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
+
+inline v1::AttemptRef ref_of(std::uint64_t attempt) {
+  v1::AttemptRef ref;
+  ref.set_task_id(kTask);
+  ref.set_attempt(attempt);
+  return ref;
+}
+
+// Returns the assignment of a task for a built-in circuit, encrypted for test_inputs().
 inline v1::Instruction assignment(const v1::AttemptRef& ref, const std::string& circuit,
                                   const std::string& zkey_digest, const std::string& inputs) {
   static base::SystemRandom random;
@@ -63,8 +75,8 @@ class NoAdministration final : public network::rpc::AdministrationHandler {
   void release_worker(const std::string& /*id*/, Done done) override { done({}); }
 };
 
-// A leader of one worker. Welcomes the worker, and records its events.
-class TestLeader final : public network::rpc::SessionHandler {
+// A fake leader for one worker. It welcomes the worker, and records its events.
+class TestLeader : public network::rpc::SessionHandler {
  public:
   void on_event(const std::shared_ptr<network::rpc::Session>& session,
                 v1::WorkerEvent event) override {
@@ -108,7 +120,7 @@ class TestLeader final : public network::rpc::SessionHandler {
     const std::lock_guard lock(mutex_);
     session_->close();
   }
-  // Ends the connection, and welcomes nobody afterwards.
+  // Closes the connection, and welcomes no worker afterwards.
   void resign() {
     const std::lock_guard lock(mutex_);
     resigned_ = true;

@@ -7,8 +7,8 @@
 namespace zkp::services::gateway {
 namespace {
 
-// A long text is copied a few times on its way to the database. Each value also costs a node in the parsed
-// document, and follows one of a few characters.
+// Estimates the memory for parsing. A long string is copied a few times on its way to the database.
+// Each value also costs a node of the parsed document, and follows one of the characters below.
 std::size_t memory_to_parse(base::ByteView json) {
   constexpr std::size_t kPerByte = 12, kPerValue = 128;
   const auto values = static_cast<std::size_t>(std::ranges::count_if(
@@ -19,8 +19,8 @@ std::size_t memory_to_parse(base::ByteView json) {
 
 }  // namespace
 
-base::Status make_plain(base::GrowingSecret<std::uint8_t>& content, const files::Wanted& wanted,
-                        network::http::BodySource& body) {
+base::Status unpack_in_memory(base::GrowingSecret<std::uint8_t>& content,
+                              const files::Wanted& wanted, network::http::BodySource& body) {
   const bool is_json = wanted.kind == files::Kind::json;
   std::size_t counted_bytes = content.size();
   const auto keep = [&](const files::Producer& produce) -> base::Result<base::ByteView> {

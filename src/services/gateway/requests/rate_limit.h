@@ -7,27 +7,28 @@
 
 namespace zkp::services::gateway {
 
-// Allows `per_second` requests in each second, also all at once. 0: no limit. Thread-safe.
+// A token bucket that allows `per_second` requests in each second, even in one burst. The value 0
+// means that there is no limit. Thread-safe.
 class RateLimit {
  public:
   using Clock = std::chrono::steady_clock;
 
   RateLimit(std::uint64_t per_second, Clock::time_point now)
-      : per_second_(static_cast<double>(per_second)), allowed_(per_second_), as_of_(now) {}
+      : per_second_(static_cast<double>(per_second)), allowed_(per_second_), updated_at_(now) {}
 
-  // Counts a request, if it is allowed.
+  // Returns whether a request is allowed now, and counts it if so.
   bool allows(Clock::time_point now) {
     if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
-    now = std::max(now, as_of_);
-    const std::chrono::duration<double> passed = now - as_of_;
+    now = std::max(now, updated_at_);
+    const std::chrono::duration<double> passed = now - updated_at_;
     allowed_ = std::min(per_second_, allowed_ + passed.count() * per_second_);
-    as_of_ = now;
+    updated_at_ = now;
     if (allowed_ < 1) return false;
     allowed_ -= 1;
     return true;
   }
-  // Takes back a request that was counted and not made.
+  // Refunds a request that was counted but not made.
   void give_back() {
     const std::lock_guard lock(mutex_);
     allowed_ = std::min(per_second_, allowed_ + 1);
@@ -36,8 +37,8 @@ class RateLimit {
  private:
   const double per_second_;
   std::mutex mutex_;
-  double allowed_;  // requests that may come at once, as of as_of_
-  Clock::time_point as_of_;
+  double allowed_;  // This many requests could come at once at the time updated_at_.
+  Clock::time_point updated_at_;
 };
 
 }  // namespace zkp::services::gateway
