@@ -30,7 +30,7 @@ info:
 
     **Requests**
 
-    - JSON body, also unpacked: 5 MiB (`ZKP_MOST_BODY_KIB`). Beyond it: 413.
+    - JSON body, also unpacked: 5 MiB (`ZKP_MAX_BODY_KIB`). Beyond it: 413.
 
     - Levels of JSON: 32. Beyond it: 422.
 
@@ -62,7 +62,7 @@ info:
 
     **Tasks**
 
-    - Witness or share: 513 MiB (`ZKP_MOST_WITNESS_MIB`, up to 4096). Beyond it: 413. They have 32 bytes for each wire,
+    - Witness or share: 513 MiB (`ZKP_MAX_WITNESS_MIB`, up to 4096). Beyond it: 413. They have 32 bytes for each wire,
     so the default is enough for 2^24 wires.
 
     - Witness or share, beyond 32 bytes for each wire of its circuit: 4 KiB. Beyond it: 422. For a circuit from release
@@ -91,9 +91,9 @@ info:
 
     - Names of all inputs and fields: 16 MiB. Beyond it: 422.
 
-    - Waiting tasks of a project: 1,000 (`zkp keys create --most-pending`). Beyond it: 429 for this API key.
+    - Waiting tasks of a project: 1,000 (`zkp keys create --max-pending`). Beyond it: 429 for this API key.
 
-    - Waiting tasks of all projects: 10,000 (`ZKP_MOST_PENDING`). Beyond it: 429, except for projects with less than a
+    - Waiting tasks of all projects: 10,000 (`ZKP_MAX_PENDING`). Beyond it: 429, except for projects with less than a
     tenth of it.
 
     - Finished tasks are kept for: 30 days (`ZKP_RETENTION_DAYS` of the coordinators). Beyond it: 404, and their
@@ -108,7 +108,7 @@ info:
 
     - Open uploads of a visitor: 4. Beyond it: 429.
 
-    - Bytes in a project's uploads and in inputs above 64 KiB, until their tasks end: 256 GiB (`ZKP_MOST_PROJECT_MIB`).
+    - Bytes in a project's uploads and in inputs above 64 KiB, until their tasks end: 256 GiB (`ZKP_MAX_PROJECT_MIB`).
     Beyond it: 429. Visitors get it from half of this on.
 
     - An upload without a new part lasts: 24 hours. Beyond it: 404: its parts are deleted.
@@ -120,14 +120,14 @@ info:
     - Characters of a circuit's name: 48. Beyond it: 400. A name has letters, digits, `_`, `-` and `.`, and begins with
     a letter.
 
-    - Files of a registration, also unpacked: 16 GiB (`ZKP_MOST_CIRCUIT_MIB`). Beyond it: 413.
+    - Files of a registration, also unpacked: 16 GiB (`ZKP_MAX_CIRCUIT_MIB`). Beyond it: 413.
 
-    - Files of a project's circuits: 256 GiB (`ZKP_MOST_PROJECT_MIB`). Beyond it: 429 until a circuit is deleted.
+    - Files of a project's circuits: 256 GiB (`ZKP_MAX_PROJECT_MIB`). Beyond it: 429 until a circuit is deleted.
 
     - Versions of all circuits of a project: 20,000 (`ZKP_MAX_PROJECT_VERSIONS`). Beyond it: 429 until a circuit is
     deleted.
 
-    - Keys of built-in circuits that a project asks for first: 256 GiB (`ZKP_MOST_PROJECT_MIB`). Beyond it: 429 for
+    - Keys of built-in circuits that a project asks for first: 256 GiB (`ZKP_MAX_PROJECT_MIB`). Beyond it: 429 for
     further sizes, for visitors from half of this on. These keys stay for ever.
 
     - Registrations at a gateway at a time: 8. Beyond it: 429.
@@ -195,7 +195,7 @@ info:
 
     - An event stream lasts: 5 minutes. Beyond it: it ends, and browsers connect again.
 
-    - Memory for all requests: 384 MiB (`ZKP_MOST_MEMORY_MIB`). Beyond it: 503, or 413 if a request can never fit. JSON
+    - Memory for all requests: 384 MiB (`ZKP_MAX_MEMORY_MIB`). Beyond it: 503, or 413 if a request can never fit. JSON
     counts 64 times, and a small witness 3 times. The last eighth is for projects that use little.
 
     - Writes that wait for the database: 4,096. Beyond it: 429.

@@ -41,8 +41,8 @@ function defaultsOfPrograms() {
 
 function checkSettings() {
   const defaults = defaultsOfPrograms();
-  const calculated = ["ZKP_SLOTS", "ZKP_MEMORY_MIB", "ZKP_KEY_MEMORY_MIB", "ZKP_MOST_MEMORY_MIB", "ZKP_WITNESS_MEMORY_MIB"];
-  for (const { name } of defaults.filter(({ name }) => name.startsWith("ZKP_MOST_"))) {
+  const calculated = ["ZKP_SLOTS", "ZKP_MEMORY_MIB", "ZKP_KEY_MEMORY_MIB", "ZKP_MAX_MEMORY_MIB", "ZKP_WITNESS_MEMORY_MIB"];
+  for (const { name } of defaults.filter(({ name }) => name.startsWith("ZKP_MAX_"))) {
     assert.ok(page.includes(`| \`${name}\``), `the page lacks ${name}`);
   }
   for (const row of rows) {

@@ -98,8 +98,8 @@ class Latency(Shared):
 
     def prepare(self):
         self.up(ZKP_MEMORY_MIB=str(WORKER_MIB * 3 // 4), ZKP_CORS_ORIGIN="https://shop.example")
-        self.greedy, self.modest = self.tenant("--most-pending", "1000", name="greedy"), self.tenant()
-        self.operator("projects", "set", "greedy", "--most-slots", "2")
+        self.greedy, self.modest = self.tenant("--max-pending", "1000", name="greedy"), self.tenant()
+        self.operator("projects", "set", "greedy", "--max-slots", "2")
         self.greedy.register("wide")
         self.allow_padded_witnesses()
         self.greedy.register("vote")

@@ -56,7 +56,7 @@ class Limits(Shared):
         """It compares processor time, which a busy machine hardly changes."""
         self.up()
         self.each("stop", *WORKERS)
-        greedy, modest = self.tenant("--most-pending", "1"), self.tenant()
+        greedy, modest = self.tenant("--max-pending", "1"), self.tenant()
         start = self.cpu_ticks_of_gateway()
         self.assertEqual(statuses(modest.submit_batch([tree(1024)] * 25)), [202] * 25)
         accepted = self.cpu_ticks_of_gateway() - start
@@ -81,7 +81,7 @@ class Limits(Shared):
         self.assertEqual(statuses(tenant.submit_batch([{"circuit_type": "test", "public_inputs": ["1" * 76] * 64}] * 1000)), [202] * 1000)
 
     def test_a_witness_in_one_request_counts_for_the_quota(self):
-        self.up(ZKP_MOST_PROJECT_MIB="10")
+        self.up(ZKP_MAX_PROJECT_MIB="10")
         self.each("stop", *WORKERS)
         tenant = self.tenant()
         tenant.register("vote")
@@ -91,7 +91,7 @@ class Limits(Shared):
         self.assertEqual(answers, [202, 202, 429])
 
     def test_versions_and_keys_of_built_in_circuits_have_quotas(self):
-        self.up(ZKP_MOST_PROJECT_MIB="1", ZKP_MAX_PROJECT_VERSIONS="2")
+        self.up(ZKP_MAX_PROJECT_MIB="1", ZKP_MAX_PROJECT_VERSIONS="2")
         tenant = self.tenant()
         self.assertEqual([tenant.register(name).status for name in ("a", "b", "c", "a")], [201, 201, 429, 200])
         tenant.call("DELETE", "circuits/b")

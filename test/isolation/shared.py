@@ -13,7 +13,7 @@ NUMBERS = itertools.count(1)
 class Shared(Operated):
     def tenant(self, *options, name="", role="admin"):
         """By default, it has a new project."""
-        options = options or ("--most-pending", "0")
+        options = options or ("--max-pending", "0")
         key = self.operator("keys", "create", "--project", name or f"p{next(NUMBERS)}", "--role", role, *options)
         tenant = Tenant(self.api.url, key)
         self.addCleanup(tenant.close)

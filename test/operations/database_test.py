@@ -58,9 +58,9 @@ class Backups(Operated):
 
 class LargeTables(Operated):
     def test_nothing_reads_all_finished_or_waiting_tasks(self):
-        self.up(ZKP_MOST_PENDING="100000")
+        self.up(ZKP_MAX_PENDING="100000")
         self.completes(self.accepted())
-        self.api.key = self.operator("keys", "create", "--role", "admin", "--most-pending", "9000")
+        self.api.key = self.operator("keys", "create", "--role", "admin", "--max-pending", "9000")
         self.each("stop", "worker-1", "worker-2")
 
         def rows_read():  # a session reports when it ends

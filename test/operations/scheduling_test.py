@@ -89,7 +89,7 @@ class Projects(Operated):
         self.assertEqual(wait_until("the slot is taken again", lambda: self.sql(fourth)), task)
 
     def test_a_limit_keeps_a_slot_from_programs_that_never_end(self):
-        self.operator("projects", "set", "batch", "--most-slots", "1")
+        self.operator("projects", "set", "batch", "--max-slots", "1")
         self.operator("projects", "set", "batch", "--weight", "5")
         self.assertRegex(self.operator("projects", "list"), r"batch +5 +1\ndefault +1.*\nshop +1")
         tasks = [self.batch.submit(vote(ENDLESS)) for _ in range(12)]

@@ -80,19 +80,19 @@ void declare(CLI::App& app, Settings& settings) {
       app, settings.inputs_key,
       "Opens its stored inputs, and replaces the two other keys if they are not set");
   add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
-  add_setting(app, "most-pending", settings.max_pending,
+  add_setting(app, "max-pending", settings.max_pending,
               "Maximum number of waiting tasks; further ones get status 429, unless their project "
               "has less than a tenth of this");
-  add_setting(app, "most-body-kib", settings.max_body_kib,
+  add_setting(app, "max-body-kib", settings.max_body_kib,
               "Maximum size of a request's body in KiB; larger ones get status 413")
       ->check(CLI::Range(1, 1 << 20));
-  add_setting(app, "most-witness-mib", settings.max_witness_mib,
+  add_setting(app, "max-witness-mib", settings.max_witness_mib,
               "Maximum size of a witness (.wtns) or a share in MiB. Each wire has 32 bytes")
       ->check(CLI::Range(1, 4096));
-  add_setting(app, "most-circuit-mib", settings.max_circuit_mib,
+  add_setting(app, "max-circuit-mib", settings.max_circuit_mib,
               "Maximum total size of a registered circuit's files in MiB")
       ->check(CLI::Range(1, 1 << 20));
-  add_setting(app, "most-project-mib", settings.max_project_mib,
+  add_setting(app, "max-project-mib", settings.max_project_mib,
               "Maximum total size of the files of a project's circuits in MiB. Its uploads may "
               "have as much again, and so may the keys of the built-in circuits that it asks for")
       ->check(CLI::Range(1, 1 << 30));
@@ -100,9 +100,9 @@ void declare(CLI::App& app, Settings& settings) {
               "Maximum number of versions of all circuits of a project")
       ->check(CLI::Range(1, 1 << 30));
   add_setting(
-      app, "most-memory-mib", settings.max_memory_mib,
+      app, "max-memory-mib", settings.max_memory_mib,
       "Maximum memory for all requests in MiB, estimated as 64 times the size of their JSON; "
-      "further requests get status 503. 0: 384, or more if --most-body-kib needs it")
+      "further requests get status 503. 0: 384, or more if --max-body-kib needs it")
       ->check(CLI::Range(0, 1 << 20));
   add_setting(app, "upload-dir", settings.upload_dir,
               "Folder for uploaded circuit files during their check")

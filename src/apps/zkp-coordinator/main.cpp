@@ -93,7 +93,7 @@ void declare(CLI::App& app, Settings& settings) {
       ->check(CLI::Range(1, 100));
   add_setting(app, "poll-ms", settings.poll_ms, "Interval of database polls in ms")->check(any_ms);
   add_retention_setting(app, settings.retention_days);
-  add_setting(app, "most-workers", settings.max_workers, "Maximum number of connected workers")
+  add_setting(app, "max-workers", settings.max_workers, "Maximum number of connected workers")
       ->check(CLI::Range(1, 100'000));
   add_certificate_settings(app, settings.certificates);
   add_log_settings(app, settings.log);

@@ -226,7 +226,7 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
                     "HOST:PORT for the HTTP API; port 0 selects a free one");
         add_setting(command, "slots", options.slots, "Number of concurrent proofs")
             ->check(CLI::Range(1, 256));
-        add_setting(command, "most-pending", options.max_pending,
+        add_setting(command, "max-pending", options.max_pending,
                     "Maximum number of waiting tasks; further ones get status 429");
         add_retention_setting(command, options.retention_days);
         add_api_compatibility_setting(command,

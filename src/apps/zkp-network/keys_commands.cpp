@@ -117,7 +117,7 @@ void declare_create(CLI::App& command, KeysOptions& options) {
                      "Limit for this key at each gateway (default: none)");
   command
       .add_option(
-          "--most-pending", options.max_pending_tasks,
+          "--max-pending", options.max_pending_tasks,
           "The key cannot submit while so many tasks of its project are waiting. 0: no limit")
       ->capture_default_str();
   declare_list(command, options);

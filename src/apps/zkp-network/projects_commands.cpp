@@ -50,7 +50,7 @@ base::Status list_projects(const ProjectsOptions& options, const Environment& en
 base::Status set_project(const ProjectsOptions& options, const Environment& environment) {
   ZKP_TRY(const auto project, statement::ProjectId::parse(options.project));
   if (!options.weight && !options.max_slots) {
-    return base::Error{base::ErrorCode::invalid_argument, "want --weight or --most-slots"};
+    return base::Error{base::ErrorCode::invalid_argument, "want --weight or --max-slots"};
   }
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(Allowances projects, read_projects(*store));
@@ -77,7 +77,7 @@ void declare_allowance(CLI::App& command, ProjectsOptions& options) {
                   "Busy projects get worker time in proportion to their weights. At first 1")
       ->check(CLI::Range(1, 1'000'000));
   command
-      .add_option("--most-slots", options.max_slots,
+      .add_option("--max-slots", options.max_slots,
                   "How many of its tasks may run at the same time. At first 0: no limit")
       ->check(CLI::Range(0, 1'000'000));
   declare_projects(command, options);

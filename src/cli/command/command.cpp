@@ -11,6 +11,7 @@
 #include "cli/program/command_line.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
+#include "cli/program/released_spellings.h"
 #include "cli/program/version.h"
 #include "prover/backend/kernels.h"
 
@@ -78,7 +79,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   for (std::string& word : translation.words) words.push_back(word.data());
   const int count = static_cast<int>(words.size());
   try {
-    app.parse(count, words.data());
+    parse_with_released_spellings(app, count, words.data());
   } catch (const CLI::ParseError& error) {
     // Scripts take the version from the first line of snarkjs' help.
     if (is_snarkjs && !translation.is_of_snarkjs) fmt::print("snarkjs@{}\n", kSnarkjsVersion);

@@ -19,9 +19,9 @@ std::vector<Candidate> values_of_type(const std::string& type) {
   return values;
 }
 
-std::vector<Candidate> options_of(const CLI::App& command) {
+std::vector<Candidate> option_names(const CLI::App& command) {
   std::vector<Candidate> options;
-  for (const CLI::Option* option : command.get_options()) {
+  for (const CLI::Option* option : options_of(command)) {
     for (const std::string& name : option->get_lnames()) {
       options.push_back({"--" + name, option->get_description()});
     }
@@ -50,7 +50,7 @@ std::vector<Candidate> complete(const CLI::App& program, std::vector<std::string
   if (!place.unknown.empty()) return {};
 
   const auto found = [&]() -> std::vector<Candidate> {
-    if (place.option == nullptr && begun.starts_with('-')) return options_of(*place.command);
+    if (place.option == nullptr && begun.starts_with('-')) return option_names(*place.command);
     std::vector<Candidate> commands;
     for (const CLI::App* command : commands_of(*place.command)) {
       commands.push_back({command->get_name(), command->get_description()});

@@ -38,7 +38,7 @@ std::size_t max_arguments(const CLI::App& command) {
 std::vector<std::string> names_in(const CLI::App& command, bool options) {
   std::vector<std::string> names;
   if (options) {
-    for (const CLI::Option* option : command.get_options()) {
+    for (const CLI::Option* option : options_of(command)) {
       for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
     }
   } else {
@@ -61,7 +61,10 @@ std::string explain_unknown(const Place& place) {
 // CLI11's messages, where they are clear. Otherwise another one from their parts.
 std::string explain(const Place& place, const CLI::ParseError& error) {
   if (!place.unknown.empty()) return explain_unknown(place);
-  if (place.option != nullptr) return place.option->get_name() + " needs a value";
+  if (place.option != nullptr) {
+    const std::string name = place.option->get_name();  // A hidden option has an empty name.
+    return (name.empty() ? "--" + place.option->get_single_name() : name) + " needs a value";
+  }
   // By text: CLI11's errors have their parts only there.
   const std::string message = error.what();
   const auto after = [&](std::string_view words) {
@@ -157,6 +160,10 @@ std::string command_name(const CLI::App& command) {
 
 std::vector<const CLI::App*> commands_of(const CLI::App& command) {
   return command.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); });
+}
+
+std::vector<const CLI::Option*> options_of(const CLI::App& command) {
+  return command.get_options([](const CLI::Option* one) { return !one->get_group().empty(); });
 }
 
 std::shared_ptr<CLI::Formatter> help_format() { return std::make_shared<Help>(); }

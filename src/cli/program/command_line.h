@@ -27,8 +27,9 @@ Place find_place(const CLI::App& program, std::span<const std::string> words);
 // "zkp proof submit"
 std::string command_name(const CLI::App& command);
 
-// The subcommands that users may know of.
+// These return the subcommands and the options that are not hidden.
 std::vector<const CLI::App*> commands_of(const CLI::App& command);
+std::vector<const CLI::Option*> options_of(const CLI::App& command);
 
 // Lays out --help.
 std::shared_ptr<CLI::Formatter> help_format();

@@ -15,6 +15,7 @@
 #include "base/os/core_dumps.h"
 #include "cli/output/compatibility.h"
 #include "cli/program/command_line.h"
+#include "cli/program/released_spellings.h"
 #include "cli/program/version.h"
 
 namespace zkp::apps {
@@ -164,7 +165,7 @@ int run_service(int argc, char** argv, const std::string& name, const std::strin
   add_core_dumps_switch(app, core_dumps);
   declare(app);
   try {
-    app.parse(argc, argv);
+    parse_with_released_spellings(app, argc, argv);
   } catch (const CLI::ParseError& error) {
     return end_parsing(app, argc, argv, error);
   }

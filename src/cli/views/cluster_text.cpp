@@ -54,7 +54,7 @@ std::string describe_problems(const Json& cluster, std::size_t width) {
 }
 
 std::string describe_keys(const Json& list, std::size_t width) {
-  Table table({"ID", "PROJECT", "ROLE", "REQUESTS/S", "MOST QUEUED", "CREATED (UTC)",
+  Table table({"ID", "PROJECT", "ROLE", "REQUESTS/S", "MAX PENDING", "CREATED (UTC)",
                "REVOKED (UTC)", "LABEL"});
   for (const Json& key : list_at(list, "keys")) {
     const char* const right = key.contains("all_metrics") ? "+metrics" : "";
@@ -67,7 +67,7 @@ std::string describe_keys(const Json& list, std::size_t width) {
 }
 
 std::string describe_projects(const Json& list, std::size_t width) {
-  Table table({"PROJECT", "WEIGHT", "MOST SLOTS"});
+  Table table({"PROJECT", "WEIGHT", "MAX SLOTS"});
   for (const Json& project : list_at(list, "projects")) {
     table.add({text_at(project, "project"), whole_number_at(project, "weight"),
                whole_number_at(project, "most_slots")});

@@ -35,7 +35,7 @@ base::Status BuiltInCharge::check(std::uint64_t charged_bytes) const {
       fmt::format("each size of a built-in circuit has a key, and the keys that are made for the "
                   "project may have {} bytes; they have {}, and this one needs about {} more. "
                   "Sizes that have a key still work. For others, the operator must raise "
-                  "--most-project-mib",
+                  "--max-project-mib",
                   max_bytes, charged_bytes, size_bytes)};
 }
 

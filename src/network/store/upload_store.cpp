@@ -28,7 +28,7 @@ base::Status check_input_bytes(std::uint64_t held_bytes, std::uint64_t more_byte
       fmt::format(
           "the uploads and large inputs of the project may have {} bytes until their "
           "tasks end, and there is no room for {} more. GET /api/v1/uploads lists those that "
-          "can be deleted. The operator can raise --most-project-mib",
+          "can be deleted. The operator can raise --max-project-mib",
           max_bytes, more_bytes)};
 }
 

@@ -21,11 +21,25 @@ def subcommands(text):
     return [name for title, _, name, _ in entries(text) if not name.startswith("-") and not title.startswith(("Argu", "Posi", "Example"))]
 
 
+def released_spellings(name, text, *start):
+    """The "most" names of the "max" settings in a help. No help lists them, so this tries them out."""
+    for rest in set(re.findall(r"--max-([a-z-]+)", text)):
+        if not re.search(rf"--most-{rest}(: expected one argument| needs a value)", attempt(*start, f"--most-{rest}").stderr):
+            continue
+        yield f"flag {name} --most-{rest}"
+        new, old = (f"ZKP_{word}_{rest.upper().replace('-', '_')}" for word in ("MAX", "MOST"))
+        # With this address and database, a program also ends at once if it ignores the old variable.
+        settings = {new: "1", old: "2", "ZKP_ID": "a", "ZKP_LISTEN": "invalid:0", "ZKP_DATABASE": "invalid"}
+        if f"Env:{new}" in text and f"{new}=1 and {old}=2" in attempt(*start, settings=settings).stderr:
+            yield f"variable {name} {old}"
+
+
 def command(tree, words):
     name = " ".join(words)
     yield f"command {name}"
     text = run(program(words[0], tree), *words[1:], "--help")
     yield from (f"variable {name} {variable}" for variable in re.findall(r"Env:(\w+)", text))
+    yield from released_spellings(name, text, program(words[0], tree), *words[1:])
     required = []
     for title, position, entry, details in entries(text):
         if entry.startswith("-"):
@@ -67,8 +81,10 @@ def commands(tree):
         yield from variables(name, program(name, tree), *([program("zkp-network", tree)] if name == "zkp" else []))
     yield from aliases(tree)
     for name in SCRIPTS:
-        flags = re.findall(r"--[a-z][a-z-]+", run(tree / "scripts" / name, "--help"))
-        yield from (f"flag scripts/{name} {flag}" for flag in flags)
+        text = run(tree / "scripts" / name, "--help")
+        yield from (f"flag scripts/{name} {flag}" for flag in re.findall(r"--[a-z][a-z-]+", text))
+        if name == "deploy":
+            yield from released_spellings("scripts/deploy", text, tree / "scripts/deploy")
     usage = run(tree / "scripts/cluster", "--help")
     yield from (f"command scripts/cluster {word}" for word in re.findall(r"(?m)^  scripts/cluster (\w+)", usage))
     yield from (f"variable scripts/cluster {variable}" for variable in re.findall(r"ZKP_\w+", usage))

@@ -196,7 +196,7 @@ void check_queue(const NetworkState& state, Problems& problems) {
        fmt::format("The queue is {}: {} of at most {} tasks are waiting.{}",
                    is_full ? "full" : "almost full", pending, state.max_pending,
                    is_full ? " New tasks are refused with status 429." : ""),
-       "Start more workers. To let more tasks wait, raise --most-pending of the gateways."});
+       "Start more workers. To let more tasks wait, raise --max-pending of the gateways."});
 }
 
 void check_needs(const NetworkState& state, Problems& problems) {

@@ -169,7 +169,7 @@ TEST_F(ProblemsTest, TheQueueIsFull) {
                                     "at most 100 tasks")));
   state_.tasks.pending = 100;
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error queue_full: The queue is full"),
-                                            HasSubstr("429"), HasSubstr("--most-pending"))));
+                                            HasSubstr("429"), HasSubstr("--max-pending"))));
 }
 
 TEST_F(ProblemsTest, TasksNeedMoreMemory) {

@@ -1,0 +1,95 @@
+#include "cli/program/released_spellings.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <fmt/format.h>
+
+namespace zkp::apps {
+namespace {
+
+constexpr std::array<std::string_view, 8> kRenamed = {
+    "max-body-kib",    "max-circuit-mib", "max-memory-mib",  "max-pending",
+    "max-project-mib", "max-slots",       "max-witness-mib", "max-workers"};
+
+// Where a value comes from. A later source overrides an earlier one.
+enum class Source { none, variable, file, flag };
+
+// One of the two names of a setting.
+struct Spelling {
+  const CLI::App* command;
+  CLI::Option* option;
+  std::string variable;  // It is empty if the option has no variable.
+
+  [[nodiscard]] const std::string& value() const { return option->results().front(); }
+
+  [[nodiscard]] Source source() const {
+    if (option->empty()) return Source::none;
+    if (std::ranges::count(command->parse_order(), option) > 0) return Source::flag;
+    const char* const in_environment = std::getenv(variable.c_str());
+    return in_environment != nullptr && in_environment == value() ? Source::variable : Source::file;
+  }
+
+  // Returns the name and the value as the user wrote them.
+  [[nodiscard]] std::string text() const {
+    if (source() == Source::variable) return fmt::format("{}={}", variable, value());
+    return fmt::format("{}{}={}", source() == Source::flag ? "--" : "", option->get_single_name(),
+                       value());
+  }
+};
+
+struct Alias {
+  Spelling current, released;
+};
+
+Alias add_alias(CLI::App& command, CLI::Option& option) {
+  const std::string variable = option.get_envname();
+  const std::string old_variable =
+      variable.empty() ? "" : "ZKP_MOST" + variable.substr(std::string_view("ZKP_MAX").size());
+  const std::string old_flag = "--most" + option.get_single_name().substr(3);
+  CLI::Option* const hidden = command.add_option(old_flag)->envname(old_variable)->group("");
+  const Alias alias{{&command, &option, variable}, {&command, hidden, old_variable}};
+  // After the old flag, CLI11 must not read the new variable, whose value may be invalid.
+  hidden->trigger_on_parse()->each([alias](const std::string&) {
+    if (alias.released.source() == Source::flag) alias.current.option->envname("");
+  });
+  return alias;
+}
+
+void add_aliases(CLI::App& command, std::vector<Alias>& aliases) {
+  for (CLI::Option* option : command.get_options()) {
+    if (std::ranges::count(kRenamed, option->get_single_name()) > 0) {
+      aliases.push_back(add_alias(command, *option));
+    }
+  }
+  for (CLI::App* subcommand : command.get_subcommands({})) add_aliases(*subcommand, aliases);
+}
+
+// Passes the value of the old name to the option, which validates and stores it.
+void apply(const Alias& alias) {
+  const auto& [current, released] = alias;
+  if (!current.command->parsed() || released.source() == Source::none) return;
+  if (released.source() > current.source()) {
+    current.option->clear();
+    current.option->add_result(released.value())->run_callback();
+  } else if (released.source() == current.source() && released.value() != current.value()) {
+    throw CLI::ValidationError(
+        fmt::format("{} and {} are the same setting with different values. Remove one of them",
+                    current.text(), released.text()));
+  }
+}
+
+}  // namespace
+
+void parse_with_released_spellings(CLI::App& program, int argc, const char* const* argv) {
+  std::vector<Alias> aliases;
+  add_aliases(program, aliases);
+  program.parse(argc, argv);
+  for (const Alias& alias : aliases) apply(alias);
+}
+
+}  // namespace zkp::apps
