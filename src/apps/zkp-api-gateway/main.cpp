@@ -1,4 +1,4 @@
-// zkp-api-gateway: serves the HTTP API and the dashboard of a cluster. Stateless.
+// zkp-api-gateway serves the HTTP API and the dashboard of a cluster. It keeps no state of its own.
 #include "base/log/log.h"
 #include "base/os/file.h"
 #include "base/os/system_random.h"
@@ -139,8 +139,8 @@ void declare(CLI::App& app, Settings& settings) {
   add_log_settings(app, settings.log);
 }
 
-// Returns the socket that systemd passed, if any. An error if other machines can reach it without
-// TLS, and this is not allowed.
+// Returns the socket that systemd passed, if any. Fails if other machines could reach the API
+// without TLS, unless the settings allow that.
 base::Result<std::optional<int>> find_socket(const Settings& settings) {
   ZKP_TRY(const auto socket, inherited_socket());
   std::string address = settings.listen;

@@ -1,4 +1,4 @@
-// zkp-coordinator: a node of the Raft cluster. The leader assigns tasks to workers.
+// zkp-coordinator is a node of the Raft cluster. The leader assigns tasks to workers.
 #include <algorithm>
 #include <future>
 #include <memory>
@@ -99,8 +99,7 @@ void declare(CLI::App& app, Settings& settings) {
   add_log_settings(app, settings.log);
 }
 
-// The id and addresses of this coordinator: from --address, or from the
-// entry with its id in `members`.
+// Returns this coordinator's id and addresses, from --address or from its entry in `members`.
 base::Result<network::consensus::Member> self_of(
     const Settings& settings, const std::vector<network::consensus::Member>& members) {
   if (!settings.address.empty()) return parse_member(settings.id + "=" + settings.address);
@@ -158,8 +157,8 @@ services::coordinator::CoordinatorOptions coordinator_options(
           }};
 }
 
-// If this coordinator leads, another one takes over now, and not after an election timeout. Gives
-// up after `limit`, because there is no answer if all coordinators end at the same time.
+// If this coordinator is the leader, lets another one take over now, without an election timeout.
+// Gives up after `limit`, because there is no answer if all coordinators stop at the same time.
 void hand_over_leadership(network::consensus::Consensus& consensus, milliseconds limit) {
   const auto answered = std::make_shared<std::promise<void>>();
   consensus.transfer("", [answered](const base::Status& status) {
@@ -192,7 +191,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                 {.bucket = bucket, .program = settings.id, .is_coordinator = true});
           }));
   ZKP_TRY(const auto last_term, from_database(signals.token(), [&] { return store->last_term(); }));
-  // Those of Raft and of the server, which tells them to gateways.
+  // Raft and the server both record rejected connections here, and the server tells the gateways.
   const auto rejections = std::make_shared<network::certificates::RejectionLog>();
   network::consensus::Raft raft(
       {.self = addresses.self,

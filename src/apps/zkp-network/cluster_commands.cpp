@@ -1,4 +1,4 @@
-// zkp cluster, zkp worker: ask the coordinators, and have the leader change something.
+// Implements `zkp cluster` and `zkp worker`, which query the coordinators and change the cluster.
 #include <fmt/format.h>
 
 #include "apps/zkp-network/commands.h"
@@ -27,7 +27,7 @@ struct ClusterOptions {
 };
 
 base::Result<AdministrationClient> connect(const ClusterOptions& options) {
-  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
+  ZKP_CHECK(start_logging({}, "zkp"));
   ZKP_CHECK(check_coordinators(options.coordinators, options.certificates));
   ZKP_TRY(const auto certificates,
           open_certificates(options.certificates.folder, network::certificates::Role::operator_));
@@ -49,7 +49,7 @@ void declare_question(CLI::App& command, ClusterOptions& options) {
                             [&options] { options.format.as_release_1 = true; });
 }
 
-// What each coordinator says of itself.
+// Returns what each coordinator reports about itself.
 Json nodes_json(const std::vector<base::Result<v1::ClusterDescription>>& descriptions,
                 const std::vector<std::string>& addresses) {
   Json nodes = Json::array();

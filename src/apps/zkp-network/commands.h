@@ -4,7 +4,7 @@
 
 namespace zkp::apps {
 
-// As in apps/zkp/commands.h.
+// Each function adds a group of commands. The one that the user selects stores itself in `chosen`.
 void add_dev_command(CLI::App& app, Chosen& chosen);
 void add_cluster_commands(CLI::App& app, Chosen& chosen);
 void add_keys_commands(CLI::App& app, Chosen& chosen);

@@ -1,4 +1,4 @@
-// zkp dev: the whole network in one process, with all data in one folder.
+// Implements `zkp dev`, which runs a gateway, a coordinator and a worker in one process.
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -73,14 +73,15 @@ services::worker::WorkerOptions worker_options(const DevOptions& options,
                            }}};
 }
 
-// The worker's key for receipts, and the CA that has certified it. The first start makes both. They are
-// valid for as long as the CA.
+// Opens the worker's key for signing receipts. The first start creates the key and a CA that
+// certifies it. The certificate is valid for as long as the CA.
 base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
     const std::filesystem::path& folder) {
   using namespace network::certificates;
   std::error_code unknown;
   if (!std::filesystem::exists(folder / kCaFile, unknown)) {
-    std::filesystem::remove(folder / kCaKeyFile, unknown);  // of a start that was interrupted
+    // An interrupted start may have left it.
+    std::filesystem::remove(folder / kCaKeyFile, unknown);
     ZKP_CHECK(Authority::create(folder));
   }
   if (!std::filesystem::exists(folder / kReceiptCertificateFile, unknown)) {
@@ -98,7 +99,7 @@ base::Result<std::optional<services::SharedKey>> find_shared_key(
   return read_shared_key(std::filesystem::exists(file, unknown) ? file.string() : "");
 }
 
-// Asks the coordinator without gRPC, whose calls in one process leave memory behind (gRPC 1.51).
+// Queries the coordinator directly, because in-process calls leak memory in gRPC 1.51.
 class OwnCluster final : public services::gateway::ClusterView {
  public:
   explicit OwnCluster(network::rpc::AdministrationHandler& coordinator)
@@ -115,7 +116,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   begin_service(options.core_dumps);
   ZKP_CHECK(check_api_exposure(options.listen, options.exposure));
   ZKP_CHECK(start_logging(options.log, "dev"));
-  // Without a public URL, only this machine uses the API.
+  // On a loopback address and without a public URL, only this machine can use the API.
   const bool is_private = is_loopback(options.listen) && options.public_urls.empty();
   const bool needs_keys = !is_private && !options.exposure.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
@@ -208,7 +209,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   serve_until(environment.stop);
 
   gateway->stop();
-  (void)worker->drain(std::chrono::seconds(0));  // so that its tasks do not count it as lost
+  (void)worker->drain(std::chrono::seconds(0));  // Otherwise, its tasks would count it as lost.
   worker.reset();
   server->stop();
   coordinator->stop();

@@ -1,4 +1,4 @@
-// zkp keys: manages API keys.
+// Implements `zkp keys`, which manages API keys.
 #include <fmt/format.h>
 
 #include "apps/zkp-network/commands.h"
@@ -14,13 +14,12 @@ namespace {
 using network::store::ApiKey;
 
 struct KeysOptions : StoreOptions {
-  // create
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t max_requests_per_second = 0;
-  std::uint64_t max_pending_tasks = 1'000;  // a tenth of what a gateway accepts by default
+  std::uint64_t max_pending_tasks = 1'000;  // This is a tenth of a gateway's default limit.
   bool all_metrics = false;
-  std::string id;    // revoke
-  PageOptions page;  // log
+  std::string id;    // This is the key to revoke.
+  PageOptions page;  // This is the page of the audit log to show.
   AnswerFormat format;
 };
 

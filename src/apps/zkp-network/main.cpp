@@ -1,4 +1,4 @@
-// zkp-network: carries out those commands of `zkp` that need gRPC or a database.
+// zkp-network runs those commands of `zkp` that need gRPC or a database.
 #include "apps/zkp-network/commands.h"
 #include "cli/program/program.h"
 

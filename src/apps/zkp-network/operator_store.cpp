@@ -24,7 +24,7 @@ void declare_store(CLI::App& command, StoreOptions& options) {
 
 base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptions& options,
                                                                 const Environment& environment) {
-  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
+  ZKP_CHECK(start_logging({}, "zkp"));
   if (!options.database.empty()) {
     ZKP_CHECK(
         check_database(options.database, options.allows_unverified_database || options.insecure));
@@ -32,7 +32,7 @@ base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptio
   }
   auto store = network::store::open_sqlite_store(options.data_dir);
   if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
-  return network::store::open_used_sqlite_store(options.data_dir);  // by a running `zkp dev`
+  return network::store::open_used_sqlite_store(options.data_dir);  // A running `zkp dev` has it.
 }
 
 network::store::Author author() {

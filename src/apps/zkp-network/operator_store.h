@@ -7,7 +7,7 @@
 #include "cli/program/data_folder.h"
 #include "network/store/store.h"
 
-// For the commands that work directly on the database. Whoever can write to it needs no API key.
+// Opens the store for commands that work directly on the database, and therefore need no API key.
 namespace zkp::apps {
 
 struct StoreOptions {
@@ -19,7 +19,7 @@ void declare_store(CLI::App& command, StoreOptions& options);
 base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptions& options,
                                                                 const Environment& environment);
 
-// The user of this process, for the audit log.
+// Returns the user of this process, for the audit log.
 network::store::Author author();
 
 }  // namespace zkp::apps

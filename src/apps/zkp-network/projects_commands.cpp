@@ -1,4 +1,5 @@
-// zkp projects: how projects share the workers.
+// Implements `zkp projects`, which shows and sets each project's weight and quota of workers'
+// slots.
 #include <optional>
 
 #include <fmt/format.h>
@@ -21,7 +22,7 @@ struct ProjectsOptions : StoreOptions {
   AnswerFormat format;
 };
 
-// A project exists if it has an API key or an allowance.
+// A project exists if it has an API key or an allowance (a weight and a limit on slots).
 base::Result<Allowances> read_projects(network::store::Store& store) {
   ZKP_TRY(Allowances projects, store.allowances());
   ZKP_TRY(const auto keys, store.api_keys(std::nullopt));

@@ -1,4 +1,4 @@
-// zkp storage: moves, checks and repairs the files of a cluster.
+// Implements `zkp storage`, which moves, checks and repairs the files of a cluster.
 #include <fmt/format.h>
 
 #include "apps/zkp-network/commands.h"
@@ -29,7 +29,7 @@ struct StorageOptions {
 base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& options,
                                                      const Environment& environment,
                                                      bool adopts = false) {
-  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
+  ZKP_CHECK(start_logging({}, "zkp"));
   ZKP_CHECK(
       check_database(options.database, options.allows_unverified_database || options.insecure));
   ZKP_TRY(const auto bucket, open_bucket(options.storage, options.insecure));
@@ -38,7 +38,7 @@ base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& optio
   }
   const network::store::PostgresOptions database{.connection = options.database};
   ZKP_CHECK(network::store::check_is_used(database));  // A mistyped name must not make it wait.
-  ZKP_CHECK(open_database(options.database, environment.stop));  // migrates it
+  ZKP_CHECK(open_database(options.database, environment.stop));  // This migrates the database.
   return std::make_unique<StorageWork>(database, bucket, environment.stop, adopts);
 }
 
@@ -50,7 +50,7 @@ Json damage_json(const std::vector<StorageWork::Damage>& list) {
   return json;
 }
 
-// A line for each entry of the answer's list.
+// Returns a line for each entry of the named list in the answer.
 std::string damage_lines(const Json& answer, const char* list) {
   std::string text;
   for (const Json& damage : list_at(answer, list)) {

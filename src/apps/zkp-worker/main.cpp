@@ -1,4 +1,4 @@
-// zkp-worker: computes proofs for the leading coordinator.
+// zkp-worker computes the proofs that the leader of the coordinators assigns to it.
 #include <filesystem>
 
 #include <fmt/ranges.h>
@@ -82,7 +82,7 @@ void declare(CLI::App& app, Settings& settings) {
   add_log_settings(app, settings.log);
 }
 
-// All that this process may do with its machine. The kernel enforces it.
+// Returns everything that the sandbox must allow this process.
 Needs needs_of(const Settings& settings) {
   Needs needs{
       .folder = settings.data_dir, .peers = settings.coordinators, .listen = settings.http_listen};
@@ -106,7 +106,7 @@ base::Status prepare(const Settings& settings, Storage& storage) {
   return enter_sandbox(needs_of(settings));
 }
 
-// Coordinators name the leader, whose address need not be in --coordinators.
+// Warns about addresses that the sandbox forbids. The leader need not be in --coordinators.
 network::rpc::ChannelFactory open_channels(const Settings& settings,
                                            const network::rpc::Certificates& certificates) {
   return [&settings, open = network::rpc::open_channels(certificates)](const std::string& address) {
@@ -118,7 +118,7 @@ network::rpc::ChannelFactory open_channels(const Settings& settings,
   };
 }
 
-// Null if the worker has no key for receipts: its certificates are from before there were any.
+// Returns null if the worker has no key for receipts, as with certificates of an older release.
 base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(const Settings& settings) {
   std::unique_ptr<services::ReceiptSigner> none;
   if (settings.certificates.folder.empty()) {
@@ -218,8 +218,8 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
 
 int main(int argc, char** argv) {
   zkp::apps::Settings settings;
-  zkp::apps::ReadyNotification ready;  // opens a socket, which the sandbox forbids
-  zkp::apps::Storage storage;          // loads libcurl, which it forbids too
+  zkp::apps::ReadyNotification ready;  // It opens a socket, which the sandbox would forbid.
+  zkp::apps::Storage storage;          // It loads libcurl, which the sandbox would forbid too.
   return zkp::apps::run_service(
       argc, argv, "zkp-worker", "Computes proofs for the leading coordinator",
       [&](CLI::App& app) { zkp::apps::declare(app, settings); },

@@ -10,33 +10,33 @@
 #include "base/result.h"
 #include "network/certificates/credentials.h"
 
-// The settings for mutual TLS, of each program that is a coordinator or connects to one.
+// Defines the settings for mutual TLS, for coordinators and the programs that connect to them.
 namespace zkp::apps {
 
 struct CertificateSettings {
-  std::string folder;  // empty: connections are not encrypted
+  std::string folder;  // If it is empty, connections are not encrypted.
   bool allows_plaintext = false;
-  bool insecure = false;  // allows that too, and more
+  bool insecure = false;  // This allows plaintext too, and turns off other protections.
 };
 
 void add_certificates_setting(CLI::App& app, std::string& folder);
 void add_plaintext_switch(CLI::App& app, bool& allows_plaintext);
 void add_certificate_settings(CLI::App& app, CertificateSettings& settings);
 
-// Reads the certificate in the folder. Null if `folder` is empty. invalid_argument if it is for
-// another role, or for another id unless `id` is empty.
+// Reads the certificate in the folder, or returns null if `folder` is empty. Fails with
+// invalid_argument if the certificate is for another role, or differs from a non-empty `id`.
 base::Result<std::shared_ptr<network::certificates::CredentialsFolder>> open_certificates(
     const std::string& folder, network::certificates::Role role, const std::string& id = "");
 
-// The certificates in the folder, of which a node need not have all. Empty without a folder.
+// Returns the paths of the certificates that a node may have in `folder`, or none without a folder.
 std::vector<std::filesystem::path> certificate_files(const std::string& folder);
 
-// invalid_argument if other machines could reach the service at this address, and there is no
-// certificate. If the settings allow that, it is only a warning in the log. `setting` is the name of the address.
+// Fails with invalid_argument if other machines could reach `address` and there is no certificate,
+// or only logs a warning if the settings allow that. `setting` names the address in messages.
 base::Status check_exposure(const std::string& setting, const std::string& address,
                             const CertificateSettings& settings);
 
-// The same for the coordinators to which a program connects.
+// Makes the same check for the coordinators to which a program connects.
 base::Status check_coordinators(const std::vector<std::string>& addresses,
                                 const CertificateSettings& settings);
 

@@ -30,7 +30,7 @@ ErrorCode code_of(long status) {
       return ErrorCode::too_large;
     case 429:
       return ErrorCode::resource_exhausted;
-    case 502:  // of a proxy, like 504
+    case 502:  // Only a proxy sends 502 and 504.
     case 503:
     case 504:
       return ErrorCode::unavailable;
@@ -39,7 +39,7 @@ ErrorCode code_of(long status) {
   }
 }
 
-// For a status that is not from a gateway.
+// Returns advice for a response that does not come from a gateway.
 const char* advice_after(long status) {
   if (status < 400) return "It redirects: put the final address into --url, perhaps with https://";
   if (status == 413) {
@@ -101,7 +101,7 @@ bool is_under_way(const Json& task) {
   return status == "pending" || status == "assigned" || status == "running";
 }
 
-// Why the task waits, unless that passes by itself.
+// Returns why the task is waiting, or an empty text if the cause will go away by itself.
 std::string hindrance_of(const Json& task) {
   const Json& waiting = member_at(task, "waiting");
   const std::string code = text_at(waiting, "code");
@@ -160,7 +160,7 @@ base::Result<Json> ApiClient::call(const Request& request) const {
   steady_clock::time_point end;
   for (bool first = true;; first = false) {
     auto answer = call_once(request);
-    if (first) end = steady_clock::now() + kPatience;  // it may have waited long for a task
+    if (first) end = steady_clock::now() + kPatience;  // The call may have been a long poll.
     const bool again = !answer.ok() && answer.error().code == ErrorCode::unavailable &&
                        steady_clock::now() < end && !request.stop.stop_requested();
     if (!again) return answer;

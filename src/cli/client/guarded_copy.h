@@ -10,8 +10,8 @@
 
 namespace zkp::apps {
 
-// Copies bytes that may be in a mapped file. If that has become shorter, the kernel's copy fails, and ours
-// would end the process.
+// Copies bytes that may be in a mapped file, and returns false if the file was truncated. The
+// kernel does the copying, because memcpy() would then kill the process with SIGBUS.
 [[nodiscard]] inline bool guarded_copy(std::string_view bytes, void* out) {
   const iovec to{out, bytes.size()}, from{const_cast<char*>(bytes.data()), bytes.size()};
   const ssize_t copied = process_vm_readv(getpid(), &to, 1, &from, 1, 0);

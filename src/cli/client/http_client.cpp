@@ -31,7 +31,7 @@ constexpr std::size_t kMaxAnswerBytes = 256 << 20;
 constexpr long kPieceBytes = 256 << 10;
 constexpr std::chrono::seconds kPatienceAfterStop{5};
 
-// What the user can do if there is no response.
+// Returns what the user can do if there is no response.
 const char* advice_for(CURLcode code, bool https) {
   switch (code) {
     case CURLE_COULDNT_RESOLVE_HOST:
@@ -45,7 +45,7 @@ const char* advice_for(CURLcode code, bool https) {
   }
 }
 
-// What the user can do if the server's certificate is not accepted.
+// Returns what the user can do if the server's certificate is not accepted.
 std::string advice_for(long verification) {
   switch (verification) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
@@ -66,7 +66,7 @@ bool may_use_proxy(const HttpServer& server) {
          std::ranges::any_of(names, [](const char* name) { return std::getenv(name) != nullptr; });
 }
 
-// Gives libcurl the content of a part, without a copy of the whole.
+// Passes the content of a part to libcurl piece by piece, without copying all of it first.
 struct PartReader {
   std::string_view content;
   std::size_t offset = 0;
@@ -83,7 +83,7 @@ struct PartReader {
   }
 };
 
-// One request and its response.
+// Sends one request and receives its response.
 class Exchange {
  public:
   Exchange(const HttpServer& server, const HttpRequest& request)
@@ -130,8 +130,8 @@ class Exchange {
     set(CURLOPT_URL, (server_.url + request_.target).c_str());
     set(CURLOPT_PATH_AS_IS, 1L);
     set(CURLOPT_NOSIGNAL, 1L);
-    set(CURLOPT_TCP_KEEPALIVE, 1L);  // routers forget a connection that waits for minutes
-    set(CURLOPT_QUICK_EXIT, 1L);     // does not wait for a name server after a stop request
+    set(CURLOPT_TCP_KEEPALIVE, 1L);  // Routers drop connections that are idle for minutes.
+    set(CURLOPT_QUICK_EXIT, 1L);     // A stop request must not wait for a name server.
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
     if (server_.is_this_machine) set(CURLOPT_PROXY, "");
@@ -245,11 +245,11 @@ class Exchange {
     if (request_.progress) request_.progress(sent);
   }
 
-  // Without libcurl's detailed message, which can quote a proxy's password.
+  // Omits libcurl's detailed message, which can quote a proxy's password.
   [[nodiscard]] Error failure(CURLcode code) const {
     if (code == CURLE_ABORTED_BY_CALLBACK) return file_became_shorter();
     if (code == CURLE_PEER_FAILED_VERIFICATION) {
-      // libcurl compares the names itself.
+      // libcurl compares the host names itself, so OpenSSL has no error code for a mismatch.
       auto why = info<long>(CURLINFO_SSL_VERIFYRESULT);
       if (why <= X509_V_ERR_UNSPECIFIED) why = X509_V_ERR_HOSTNAME_MISMATCH;
       return {ErrorCode::permission_denied,
@@ -283,7 +283,7 @@ class Exchange {
   curl_mime* mime_ = nullptr;
   curl_slist* headers_ = nullptr;
   std::deque<PartReader> readers_;
-  double sent_ = 0;  // of the body
+  double sent_ = 0;  // This fraction of the body has been sent.
   steady_clock::time_point progressed_at_ = steady_clock::now();
   HttpResponse response_;
 };

@@ -10,47 +10,47 @@
 #include "base/result.h"
 #include "base/time.h"
 
-// Requests to a gateway, with libcurl. They go through the proxy of https_proxy, http_proxy or all_proxy,
-// unless the host is this machine or is in no_proxy.
+// Sends requests to a gateway with libcurl. They go through the proxy in https_proxy, http_proxy or
+// all_proxy, unless the host is this machine or is listed in no_proxy.
 namespace zkp::apps {
 
 struct HttpServer {
-  // invalid_argument unless it is http[s]://HOST[:PORT][/PATH].
+  // Fails with invalid_argument unless `url` is http[s]://HOST[:PORT][/PATH].
   static base::Result<HttpServer> parse(const std::string& url);
 
-  std::string url;  // without a slash at its end
+  std::string url;  // It has no trailing slash.
   bool https = false, is_this_machine = false;
-  std::string key = {};  // empty: none
+  std::string key = {};  // This is the API key, if there is one.
 };
 
-// A part of a multipart/form-data body. REQUIRES: the content outlives the request.
+// Describes a part of a multipart/form-data body. REQUIRES: the content outlives the request.
 struct Part {
   std::string name;
   std::string content_type;
   std::string_view content;
 };
 
-// What a response shows of the server besides the answer.
+// Holds what a response reveals about the server, apart from the answer.
 struct ServerFacts {
-  std::optional<base::Time> clock;            // its time, in whole seconds
-  std::optional<base::Time> certificate_end;  // with HTTPS
+  std::optional<base::Time> clock;            // The server's time has a resolution of 1 s.
+  std::optional<base::Time> certificate_end;  // It is only set with HTTPS.
 };
 
 struct HttpRequest {
   std::string method = "GET";
-  std::string target = {};       // path and query
-  std::string body = {};         // JSON; optional
-  std::vector<Part> parts = {};  // if set, sent instead of `body` as multipart/form-data
-  std::string_view bytes = {};   // if set, sent instead of `body` as application/octet-stream
+  std::string target = {};       // This is the path and the query.
+  std::string body = {};         // This is JSON, or empty.
+  std::vector<Part> parts = {};  // If set, they replace `body`, as multipart/form-data.
+  std::string_view bytes = {};   // If set, they replace `body`, as application/octet-stream.
   std::string idempotency_key = {};
-  bool can_repeat = false;    // although it is no GET, and has no idempotency key
-  int timeout_s = 30;         // maximum time without progress
-  std::stop_token stop = {};  // cancels the request
-  // After a stop request, still wait up to 5 s for the answer to a request that was sent completely. For
-  // requests that create something, whose name is in the answer.
+  bool can_repeat = false;  // This allows retries even without GET or an idempotency key.
+  int timeout_s = 30;       // This limits the time without progress.
+  std::stop_token stop = {};
+  // If set, a stop request still waits up to 5 s for the answer to a request that was sent
+  // completely. This suits requests that create something whose name is in the answer.
   bool needs_answer = false;
-  std::function<void(double sent)> progress = {};  // gets the fraction of the body that was sent
-  ServerFacts* facts = nullptr;                    // if set, filled when there is a response
+  std::function<void(double sent)> progress = {};  // It gets the fraction of the body sent.
+  ServerFacts* facts = nullptr;                    // If set, a response fills it in.
 };
 
 struct HttpResponse {
@@ -58,9 +58,9 @@ struct HttpResponse {
   std::string body;
 };
 
-// Sends the request on a new connection. Redirections are not followed, because it can have secrets.
+// Sends the request on a new connection. Follows no redirect, as the request may contain secrets.
 //   unavailable        there is no response
-//   permission_denied  the server's certificate is not from one of base::trusted_cas(), or a proxy refuses
+//   permission_denied  the certificate is not from one of base::trusted_cas(), or a proxy refuses
 //   cancelled          after a stop request
 base::Result<HttpResponse> send_request(const HttpServer& server, const HttpRequest& request);
 

@@ -20,7 +20,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr unsigned kPartsAtATime = 3;
-// Clients with the same witness share an upload, and in each round only one of them gets it.
+// Clients with the same witness get the same upload, and in each round only one of them can use it.
 constexpr int kBeginningsOfInputs = 64, kBeginningsOfCircuits = 3;
 
 bool is_input(const Part& file) { return file.name == "witness" || file.name == "share"; }
@@ -46,10 +46,10 @@ class Uploader {
   }
   [[nodiscard]] bool has_work() const { return all_bytes_ > 0; }
 
-  // After run(): whether the gateway has no uploads.
+  // After run(), this returns whether the gateway does not support uploads.
   [[nodiscard]] bool is_unsupported() const { return is_unsupported_; }
 
-  // The result refers to this object.
+  // Returns the request with upload ids in place of its large files. It must not outlive *this.
   base::Result<HttpRequest> run() {
     HttpRequest changed = request_;
     changed.progress = nullptr;
@@ -86,7 +86,7 @@ class Uploader {
                              .body = wanted.dump(),
                              .can_repeat = true,
                              .stop = request_.stop});
-    // The error for an unknown circuit has a pointer.
+    // The error for an unknown circuit has details, unlike that for an unknown route.
     is_unsupported_ = !answer.ok() && answer.error().code == ErrorCode::not_found &&
                       answer.error().details.empty();
     ZKP_TRY(const Json begun, std::move(answer));
@@ -139,7 +139,7 @@ class Uploader {
     return {};
   }
 
-  // False if nothing is left to do. Any thread.
+  // Sends the next missing part, or returns false if nothing is left to do. It is thread-safe.
   bool send_next() {
     std::unique_lock lock(mutex_);
     if (missing_.empty() || !status_.ok()) return false;
@@ -190,7 +190,7 @@ class Uploader {
   std::deque<std::string> ids_;
   bool is_unsupported_ = false;
 
-  std::mutex mutex_;  // guards the rest while parts are sent
+  std::mutex mutex_;  // It guards the members below while parts are sent.
   std::deque<HttpRequest> missing_;
   base::Status status_;
   double sent_bytes_ = 0;
@@ -209,7 +209,7 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& re
     auto changed = uploader.run();
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
-    // Another client with the same file may have used the upload up.
+    // Another client with the same file may have consumed the upload.
     if (answer.ok() || beginning == max || answer.error().reason != base::Reason::upload_lost)
       return answer;
   }

@@ -11,26 +11,25 @@
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
 
-// The cluster's database.
+// Declares the settings for the cluster's PostgreSQL database, and connects to it.
 namespace zkp::apps {
 
-// A connection often comes from a file, as in a Secret of Kubernetes. This removes the byte order
-// mark and the line's end that an editor has put around it.
+// Removes a byte order mark and trailing line breaks. A connection string often comes from a file,
+// such as a Kubernetes Secret, to which an editor has added them.
 std::string trim_connection(std::string connection);
 
 void add_database_setting(CLI::App& app, std::string& connection);
 void add_unverified_database_switch(CLI::App& app, bool& allows_unverified);
 
-// invalid_argument if the connection could be read or changed on its way: there is a host other than
-// this machine, and libpq would not check its certificate and name. With `allows_unverified`, that
-// is only a warning in the log.
+// Fails with invalid_argument if the connection could be intercepted, because libpq would not
+// verify a host on another machine. With `allows_unverified`, it only logs a warning.
 base::Status check_database(const std::string& connection, bool allows_unverified);
 
 // Repeats a step of a program's start every second while the database is unreachable. Returns other
 // errors immediately, and `cancelled` after a stop request.
 base::Status wait_for_database(const std::stop_token& stop,
                                const std::function<base::Status()>& step);
-// The same for a step with a result.
+// Works like wait_for_database(), for a step that returns a value.
 template <class Step>
 auto from_database(const std::stop_token& stop, const Step& step) -> decltype(step()) {
   std::optional<decltype(step())> result;

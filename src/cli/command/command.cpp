@@ -27,7 +27,7 @@ CLI::App* add_command_group(CLI::App& parent, const std::string& name,
 void add_report_option(CLI::App& command) {
   for (CLI::App* below : command.get_subcommands([](CLI::App*) { return true; }))
     add_report_option(*below);
-  // All that `r1cs print` does is to write data to standard output.
+  // `r1cs print` gets no --json, because all it does is write data to standard output.
   if (command.get_require_subcommand_min() > 0 || command.get_name() == "print") return;
   const auto begin = [] {
     begin_report();
@@ -90,7 +90,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   for (const std::string& option : translation.ignored) {
     if (!is_snarkjs) warn({option, "this option has no effect"});
   }
-  std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
+  std::signal(SIGXFSZ, SIG_IGN);  // Exceeding `ulimit -f` then fails like a full disk.
   const auto kernels = prover::backend::choose_kernels();
   if (!kernels.ok()) return report_error("zkp", kernels.error());
   base::SystemRandom random;

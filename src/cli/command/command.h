@@ -11,23 +11,23 @@
 #include "cli/command/completion.h"
 #include "prover/backend/kernels.h"
 
-// What the programs zkp and zkp-network share: both carry out commands of `zkp`.
+// Declares and runs the commands of `zkp`, for the programs zkp and zkp-network.
 namespace zkp::apps {
 
-// Passed to each command.
+// Holds what every command gets from its program.
 struct Environment {
   const prover::backend::Kernels& kernels;
   base::Random& random;
-  std::stop_token stop;  // requested by SIGINT and SIGTERM
+  std::stop_token stop;  // SIGINT and SIGTERM request a stop.
 };
 
-// The code of a command. run_command() prints an error to standard error and exits with status 1.
+// Runs a command. If it fails, run_command() prints the error and returns the exit status 1.
 using Run = std::function<base::Status(const Environment&)>;
 
-// The command that was selected on the command line.
+// Holds the command that was selected on the command line.
 struct Chosen {
   Run run;
-  // Set by a command whose exit status depends on the kind of its error.
+  // A command sets this if its exit status depends on the kind of its error.
   std::function<int(const base::Error&)> status_of = {};
 };
 
@@ -58,15 +58,15 @@ void add_report_option(CLI::App& command);
 void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
                        const std::string& description);
 
-// For CLI::Option::check(). An empty part of a URL's path would lead to another operation.
+// This validator is for CLI::Option::check(). An empty segment would change the route of a URL.
 std::string refuse_empty(const std::string& argument);
 
 // Writes "warning: POINTER: DETAIL" to standard error, or an entry of snarkjs' log: see voice.h.
 void warn(const base::ErrorDetail& warning, base::Reason reason = base::Reason::none);
 
-// The main() of both programs: `declare` adds the commands, and the one that `argv` selects runs.
-// Returns the exit status: 0, 1 after an error, or 2 for an invalid command line.
-// `names_of` is for the completion of command lines.
+// Implements main() for both programs: calls `declare` to add the commands, and runs the one that
+// `argv` selects. Returns the exit status: 0, 1 after an error, or 2 for an invalid command line.
+// `names_of` provides further candidates for shell completion.
 int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chosen&)>& declare,
                 const NamesOf& names_of = {});
 

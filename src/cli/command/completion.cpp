@@ -9,7 +9,7 @@
 namespace zkp::apps {
 namespace {
 
-// The values of CLI::IsMember, which are in the name of the type: "TEXT:{read,submit}".
+// Returns the values of CLI::IsMember, which are part of the type name: "TEXT:{read,submit}".
 std::vector<Candidate> values_of_type(const std::string& type) {
   std::vector<Candidate> values;
   const std::size_t begin = type.find('{'), end = type.rfind('}');
@@ -29,7 +29,7 @@ std::vector<Candidate> option_names(const CLI::App& command) {
   return options;
 }
 
-// The argument without a name that comes after `given` others. Null if there is none.
+// Returns the positional argument that comes after `given` others, or null if there is none.
 const CLI::Option* argument_after(const CLI::App& command, std::size_t given) {
   for (const CLI::Option* option : command.get_options()) {
     if (!option->get_positional()) continue;

@@ -8,8 +8,8 @@
 
 #include <CLI/CLI.hpp>
 
-// Completion of command lines. Shells call `zkp __complete WORDS`, and get what this program declares. So
-// the scripts for shells (apps/zkp/completion_command.cpp) name no command and no option.
+// Completes command lines. A shell calls `zkp __complete WORDS` and gets what this program has
+// declared, so the shell scripts (apps/zkp/completion_command.cpp) name no command and no option.
 namespace zkp::apps {
 
 inline constexpr std::string_view kCompleteCommand = "__complete";
@@ -19,16 +19,16 @@ struct Candidate {
   std::string description = {};
 };
 
-// Finds names that the program does not know itself. `type` is the type name of an option or argument,
-// such as CIRCUIT, and `words` is the command line before it.
+// This callback finds names that the program does not declare itself. `type` is the type name of an
+// option or argument, such as CIRCUIT, and `words` is the command line before it.
 using NamesOf =
     std::function<std::vector<Candidate>(const std::string& type, std::vector<std::string> words)>;
 
-// What the last word can become. Empty if that is the name of a file.
+// Returns the completions of the last word. There are none if that word is the name of a file.
 std::vector<Candidate> complete(const CLI::App& program, std::vector<std::string> words,
                                 const NamesOf& names_of);
 
-// One candidate a line, with its description after a tab.
+// Returns a line for each candidate, with its description after a tab.
 std::string completion_text(const std::vector<Candidate>& candidates);
 
 }  // namespace zkp::apps

@@ -1,7 +1,7 @@
 #pragma once
 
-// The commands of `zkp` that the program zkp-network carries out. They need gRPC and databases,
-// which take long to load. `zkp` lists these commands, and starts zkp-network for them.
+// Lists the commands of `zkp` that the program zkp-network runs. They need gRPC and databases,
+// which are slow to load. `zkp` shows them in its help, and starts zkp-network for them.
 namespace zkp::apps {
 
 struct NetworkCommand {

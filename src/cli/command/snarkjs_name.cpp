@@ -12,7 +12,7 @@
 namespace zkp::apps {
 namespace {
 
-// The npm package's command sets this variable. It is "fallback" if the real snarkjs is installed too.
+// The npm package's command sets this variable, to "fallback" if the real snarkjs is installed too.
 const char* npm_command_setting() { return std::getenv("ZKP_SNARKJS_COMMAND"); }
 
 bool leads_to_standard_output(const std::string& path) {

@@ -15,13 +15,14 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// '|' separates the names of one thing. The first is the one that zkp uses.
+// Describes a command of snarkjs. Spaces separate options, and '|' separates the aliases of a
+// command or an option. zkp uses the first alias.
 struct SnarkjsCommand {
   std::string_view names;
-  std::string_view options = {};  // those with a value
-  std::string_view flags = {};    // those without
-  std::string_view files = {};    // the options of early versions for the arguments, in their order
-  std::string_view lists = {};    // options with a value that may be repeated
+  std::string_view options = {};  // These take a value.
+  std::string_view flags = {};    // These take no value.
+  std::string_view files = {};    // Early versions had these options for the arguments, in order.
+  std::string_view lists = {};    // These take a value, and may be repeated.
 };
 
 // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
@@ -82,8 +83,8 @@ constexpr SnarkjsCommand kCommands[] = {
     {.names = "zkey verify init|zkvi"},
 };
 
-// snarkjs ignores each option that a command does not have, and scripts rely on that. zkp ignores
-// these and single letters. Others are taken for typing errors.
+// snarkjs ignores every option that a command does not have, and scripts rely on that. zkp ignores
+// these options and single letters, and treats all others as typing errors.
 constexpr std::string_view kIgnoredOptions =
     "entropy|name|protocol|nocheck|nopoints|get|set|trigger|sym";
 
@@ -95,7 +96,7 @@ bool is_one_of(std::string_view names, const std::string& name) {
   return std::ranges::count(parts_of(names, '|'), name) > 0;
 }
 
-// Which of these options has the name.
+// Returns the position of the option with this name in the list `options`.
 std::optional<std::size_t> index_of(std::string_view options, const std::string& name) {
   const Words all = parts_of(options, ' ');
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -110,11 +111,11 @@ std::string first_of(std::string_view names) {
 
 struct Match {
   const SnarkjsCommand* command = nullptr;
-  std::size_t length = 0;  // of its name, in words
-  Words rest = {};         // all other words
+  std::size_t length = 0;  // The command's name has this many words.
+  Words rest = {};         // These are all other words.
 };
 
-// The command with the longest name that the words begin with, apart from options.
+// Finds the command with the longest name that the words begin with, ignoring options.
 Match find_match(const Words& words) {
   Match best;
   for (const SnarkjsCommand& command : kCommands) {
@@ -136,7 +137,7 @@ Match find_match(const Words& words) {
   return best;
 }
 
-// `proof` is an alias of snarkjs, and a group of zkp's own commands. A file tells them apart.
+// `proof` is both an alias in snarkjs and a group of zkp's commands. A file name tells them apart.
 bool is_own_proof_command(const Words& words) {
   const auto first = std::ranges::find_if_not(words, is_option);
   if (first == words.end() || *first != "proof") return false;
@@ -155,12 +156,12 @@ WrittenOption read_option(const std::string& word, const SnarkjsCommand& command
   const bool is_joined = !word.starts_with("--") && !index_of(command.options, name) &&
                          !is_one_of(kIgnoredOptions, name) &&
                          index_of(command.options, text.substr(0, 1));
-  if (is_joined) return {text.substr(0, 1), text.substr(1)};  // -nAnn
+  if (is_joined) return {text.substr(0, 1), text.substr(1)};  // An example is -nAnn.
   if (name == text) return {name, {}};
   return {name, text.substr(name.size() + 1)};
 }
 
-// Puts the files that options name at their places. An empty argument stands for the default.
+// Inserts the files that options name at their positions. An empty argument stands for the default.
 Words with_files(Words arguments, const std::map<std::size_t, std::string>& files) {
   for (const auto& [place, file] : files) {
     arguments.resize(std::max(arguments.size(), place));
@@ -172,7 +173,7 @@ Words with_files(Words arguments, const std::map<std::size_t, std::string>& file
 Translation translate(const SnarkjsCommand& command, const Words& rest) {
   Translation result{.words = parts_of(first_of(command.names), ' '), .is_of_snarkjs = true};
   Words arguments;
-  std::map<std::size_t, std::string> values, files;  // of a repeated option, the last counts
+  std::map<std::size_t, std::string> values, files;  // If an option is repeated, the last one wins.
   std::set<std::size_t> flags;
   const auto end = std::ranges::find(rest, "--");
   for (auto word = rest.begin(); word != end; ++word) {
@@ -185,7 +186,7 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       if (option.value) return *option.value;
       return word + 1 == end ? std::string() : *++word;
     };
-    if (is_one_of("verbose|v", option.name)) continue;  // zkp always shows its progress
+    if (is_one_of("verbose|v", option.name)) continue;  // zkp always shows its progress.
     if (is_one_of("help|h", option.name)) {
       result.words.emplace_back("--help");
     } else if (const auto index = index_of(command.options, option.name)) {
@@ -194,13 +195,13 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       result.words.push_back(
           fmt::format("--{}={}", first_of(parts_of(command.lists, ' ')[*list]), take_value()));
     } else if (const auto flag = index_of(command.flags, option.name)) {
-      if (option.value != "") flags.insert(*flag);  // as in snarkjs, any value means yes
+      if (option.value != "") flags.insert(*flag);  // As in snarkjs, any value means yes.
     } else if (const auto place = index_of(command.files, option.name)) {
       files[*place] = take_value();
     } else if (option.name.size() == 1 || is_one_of(kIgnoredOptions, option.name)) {
       result.ignored.push_back(word->substr(0, word->find('=')));
     } else {
-      result.words.push_back(*word);  // for CLI11 to take or refuse
+      result.words.push_back(*word);  // CLI11 will accept or reject it.
     }
   }
   const Words options = parts_of(command.options, ' ');

@@ -15,7 +15,7 @@ namespace http = network::http;
 using testing::AllOf;
 using testing::HasSubstr;
 
-// A gateway that answers as the test says.
+// Runs a fake gateway whose responses each test sets.
 class DoctorTest : public testing::Test {
  protected:
   DoctorTest() {
@@ -37,7 +37,7 @@ class DoctorTest : public testing::Test {
   void refuse(const std::string& path, base::ErrorCode code, const std::string& message) {
     answers_.insert_or_assign(path, base::Error{code, message});
   }
-  // One line for each check, as users read it.
+  // Runs the checks, and returns the text that users would read.
   std::string examine() {
     const std::string url = "http://" + server_->address();
     const Findings findings = check_network({.url = url, .use_environment = false}, {});

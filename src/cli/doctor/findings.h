@@ -7,18 +7,18 @@
 
 namespace zkp::apps {
 
-// The result of one check of `zkp doctor`.
+// Holds the result of one check of `zkp doctor`.
 struct Finding {
   enum class Level { ok, skipped, warning, error };
 
-  std::string check;  // what was checked, in one or two words
+  std::string check;  // This names the check in one or two words.
   Level level = Level::ok;
-  std::string message;      // what was found
-  std::string advice = {};  // how to repair it
+  std::string message;      // This says what was found.
+  std::string advice = {};  // This says how to fix it.
 };
 using Findings = std::vector<Finding>;
 
-// {"healthy": true, "checks": [{"check", "level", "message", "advice"}]}. Healthy: without errors.
+// Returns {"healthy": true if no errors, "checks": [{"check", "level", "message", "advice"}]}.
 Json findings_json(const Findings& findings);
 std::string describe_findings(const Json& answer, std::size_t width);
 

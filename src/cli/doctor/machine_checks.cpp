@@ -18,7 +18,7 @@ Finding check_cpu() {
   return {"CPU", Level::ok, fmt::format("{} cores, kernels {}", core_count(), (*kernels)->name)};
 }
 
-// Space on the disk that has the folder, or will have it.
+// Checks the free space on the disk that holds the folder, or will hold it once it is created.
 Finding check_data_folder(std::filesystem::path folder) {
   std::error_code error;
   const std::filesystem::path wanted = folder;

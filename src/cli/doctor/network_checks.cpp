@@ -74,7 +74,7 @@ Finding check_key(const ApiClient& api, const std::stop_token& stop) {
       "ZKP_API_KEY"};
 }
 
-// The network knows what is wrong with it.
+// Reports the problems that the network has diagnosed itself.
 Findings check_cluster(const ApiClient& api, const std::string& url, const std::stop_token& stop) {
   const auto cluster = api.call_once({.target = "/api/v1/cluster", .stop = stop});
   if (!cluster.ok()) return {{"network", Level::skipped, cluster.error().message}};

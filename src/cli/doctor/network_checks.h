@@ -7,8 +7,8 @@
 
 namespace zkp::apps {
 
-// Checks whether this machine can use the network, and what the network says of itself. The checks after one
-// that makes them pointless are left out.
+// Checks whether this machine can use the network, and which problems the network reports. If a
+// failed check makes later ones pointless, they are skipped.
 Findings check_network(const ApiOptions& options, const std::stop_token& stop);
 
 }  // namespace zkp::apps

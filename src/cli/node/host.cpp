@@ -1,5 +1,5 @@
-// The program runs on Node's workers. Its main thread only serves their calls, so it is free for
-// signals: clients/js/src/command/zkp.ts.
+// Implements base/os/host.h for the commands in Node. The program runs on worker threads, and the
+// main thread only serves their calls, so it is free for signals (clients/js/src/command/zkp.ts).
 #include "base/os/host.h"
 
 #include <cerrno>
@@ -11,11 +11,11 @@
 namespace zkp::base::host {
 namespace {
 
-// JavaScript writes it, `is_complete` last.
+// JavaScript fills in the answer to a call, and sets `is_complete` last.
 struct Answer {
   std::int32_t is_complete = 0;
   std::int32_t number = 0;
-  char error[24] = {};  // Node's name for it
+  char error[24] = {};  // This is Node's name for the error, such as "ENOENT".
 };
 
 int errno_of(std::string_view error) {

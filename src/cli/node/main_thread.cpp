@@ -1,7 +1,7 @@
-// A thread that starts another waits for the main thread, which alone can create workers. Before
-// emscripten 5.0.5, the main thread then signals a condition variable on a stack that the waiting
-// thread may have left already, and now and then a command hangs (emscripten's pull request 26582).
-// The linker puts this function in the place of emscripten's: see cmake/wasm.cmake.
+// Works around a bug in emscripten before 5.0.5 (its pull request 26582). A thread that starts
+// another waits for the main thread, which alone can create threads. The main thread then signals a
+// condition variable on a stack that the waiter may already have left, and a command sometimes
+// hangs. The linker substitutes the function below for emscripten's: see cmake/wasm.cmake.
 #include <cstdint>
 #include <pthread.h>
 
@@ -20,7 +20,7 @@ void carry_out(void* address) {
   call.function(call.argument);
   std::int32_t* const is_complete = &call.is_complete;
   __atomic_store_n(is_complete, 1, __ATOMIC_RELEASE);
-  // The caller may be gone by now. That does no harm, because this neither reads nor writes.
+  // The caller may have returned by now. That is harmless, as notifying does not access the memory.
   __builtin_wasm_memory_atomic_notify(is_complete, 1);
 }
 

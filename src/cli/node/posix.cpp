@@ -1,5 +1,5 @@
-// The functions of POSIX that the commands use, through Node. They replace those of emscripten,
-// whose file system does not know pipes, terminals and paths of Windows well enough.
+// Implements the POSIX functions that the commands use, by calling Node. They replace those of
+// emscripten, whose file system does not handle pipes, terminals and Windows paths well enough.
 #include <algorithm>
 #include <cerrno>
 #include <cstdarg>
@@ -21,7 +21,7 @@ namespace {
 using zkp::base::host::Argument;
 using zkp::base::host::call;
 
-// No more than Node reads or writes at once.
+// Limits the buffer to the size that Node can read or write at once.
 Argument piece_at(const void* bytes, std::size_t size) {
   return zkp::base::ByteView(static_cast<const std::uint8_t*>(bytes),
                              std::min<std::size_t>(size, 1 << 30));
@@ -32,7 +32,7 @@ int fail_with(int number) {
   return -1;
 }
 
-// Their numbers differ between the systems.
+// Flags are passed by name, because their numbers differ between operating systems.
 std::string names_of_flags(int flags) {
 #define NAMED(flag) {flag, " " #flag}
   constexpr std::pair<int, const char*> kFlags[] = {
@@ -111,7 +111,7 @@ int ioctl(int file, int request, ...) {
   return 0;
 }
 
-// The few values are never freed.
+// The returned values are never freed, but there are only a few.
 char* getenv(const char* name) {
   const int size = call("environment", {name, piece_at(nullptr, 0)});
   if (size < 0) return nullptr;
@@ -120,7 +120,7 @@ char* getenv(const char* name) {
   return value;
 }
 
-// What stdout and stderr write with. The C library calls it again for the other parts.
+// stdout and stderr write through this function. It writes one part, and libc calls again for more.
 __wasi_errno_t __wasi_fd_write(__wasi_fd_t file, const __wasi_ciovec_t* parts, size_t count,
                                __wasi_size_t* size) {
   const auto* const part =

@@ -12,7 +12,7 @@
 namespace zkp::apps {
 namespace {
 
-// Whether --json was given, and no answer has been printed yet.
+// This is true if --json was given, and no answer has been printed yet.
 bool owes_json = false;
 
 }  // namespace

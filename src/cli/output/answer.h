@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 
-// What commands print on standard output. Messages about the work itself go to standard error.
+// Prints a command's answer on standard output. Messages about its progress go to standard error.
 namespace zkp::apps {
 
 using Json = nlohmann::ordered_json;
@@ -23,33 +23,33 @@ void add_answer_format(CLI::App& command, AnswerFormat& format);
 // Also declares --compatibility, for a command that always printed JSON in release 1.
 void add_api_answer_format(CLI::App& command, AnswerFormat& format);
 
-// The text for people, with lines of at most `width` letters, or of any length (kAnyWidth).
+// Returns the text for people, with lines of at most `width` characters unless that is kAnyWidth.
 using Describe = std::string(const Json& answer, std::size_t width);
 
-// Prints the answer as JSON for programs, or what `describe` makes of it.
+// Prints the answer as JSON for programs, or as the text that `describe` returns.
 void print_answer(const AnswerFormat& format, const Json& answer, Describe* describe);
 
 // Prints {"error": ...} if the command has --json, and has failed before it had an answer.
 void print_error_as_answer(const base::Error& error);
 
-// Members of an object that another program has sent. Null, empty or false if one is missing or has another
-// type, or if this is no object.
+// These read a member of JSON that another program has sent. They return null, an empty value or
+// false if the member is missing or has another type, or if `object` is not an object.
 const Json& member_at(const Json& object, const char* name);
 const Json& list_at(const Json& object, const char* name);
 std::string text_at(const Json& object, const char* name);
 std::optional<double> number_at(const Json& object, const char* name);
 bool flag_at(const Json& object, const char* name);
-// The result would refer to an object that is gone.
+// With a temporary object, the returned reference would dangle.
 const Json& member_at(Json&& object, const char* name) = delete;
 const Json& list_at(Json&& object, const char* name) = delete;
 
-// "80 ms", "2.5 s", "12 min", "3 h", "4 days"
+// Returns a text such as "80 ms", "2.5 s", "12 min", "3 h" or "4 days".
 std::string duration_text(double ms);
-// A time of RFC 3339 as "2026-11-23 20:21:20", in UTC as well.
+// Shortens an RFC 3339 time in UTC to a text such as "2026-11-23 20:21:20".
 std::string time_text(const std::string& rfc3339);
-// "1234567" as "1,234,567"
+// Returns a text such as "1,234,567".
 std::string count_text(double count);
-// "1.5 GiB"
+// Returns a text such as "1.5 GiB".
 std::string bytes_text(double bytes);
 
 }  // namespace zkp::apps

@@ -15,8 +15,9 @@
 namespace zkp::apps {
 namespace {
 
-// Control sequences of ECMA-48 and xterm.
-constexpr const char* kBegin = "\x1b[?1049h\x1b[?25l";  // the other screen, without a cursor
+// These are control sequences of ECMA-48 and xterm.
+// It selects a second screen, without cursor.
+constexpr const char* kBegin = "\x1b[?1049h\x1b[?25l";
 constexpr const char* kEnd = "\x1b[?25h\x1b[?1049l";
 constexpr const char* kTop = "\x1b[H";
 constexpr const char* kClearLine = "\x1b[K";
@@ -27,7 +28,7 @@ constexpr const char* kClearBelow = "\x1b[J";
 LiveScreen::LiveScreen() {
   tcgetattr(STDIN_FILENO, &before_);
   termios silent = before_;
-  silent.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO);  // Ctrl-C still sends SIGINT
+  silent.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO);  // Ctrl-C still sends SIGINT.
   tcsetattr(STDIN_FILENO, TCSANOW, &silent);
   fmt::print("{}", kBegin);
 }
@@ -59,7 +60,7 @@ bool LiveScreen::wait(std::chrono::milliseconds time, const std::stop_token& sto
   pollfd sources[] = {{STDIN_FILENO, POLLIN, 0}, {stopped.get(), POLLIN, 0}};
   if (poll(sources, std::size(sources), static_cast<int>(time.count())) <= 0) return true;
   if (sources[1].revents != 0) return false;
-  char key = 'q';  // at the end of the input
+  char key = 'q';
   const ssize_t size = read(STDIN_FILENO, &key, 1);
   return size == 1 && key != 'q' && key != 'Q';
 }

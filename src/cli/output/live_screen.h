@@ -7,8 +7,8 @@
 
 namespace zkp::apps {
 
-// Shows one text after the other on the whole terminal, which has its old content again afterwards.
-// REQUIRES: standard input and output are a terminal. There is one object at a time.
+// Shows a changing text on the full terminal, and restores the old content in the destructor.
+// REQUIRES: standard input and output are a terminal, and only one object exists at a time.
 class LiveScreen {
  public:
   LiveScreen();
@@ -16,9 +16,9 @@ class LiveScreen {
   LiveScreen(const LiveScreen&) = delete;
   LiveScreen& operator=(const LiveScreen&) = delete;
 
-  // Replaces the text. What does not fit is cut off.
+  // Replaces the text. Lines that do not fit on the screen are cut off.
   void show(const std::string& text) const;
-  // Returns after this time, or when a key is pressed. False after q, or after a stop request.
+  // Waits for this time, or until a key is pressed. Returns false after `q` or a stop request.
   [[nodiscard]] bool wait(std::chrono::milliseconds time, const std::stop_token& stop) const;
 
  private:

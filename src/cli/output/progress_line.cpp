@@ -71,12 +71,12 @@ void ProgressLine::repeat(const std::stop_token& stop, std::chrono::milliseconds
 void ProgressLine::print() {
   if (has_report()) return print_event("progress", text_);
   if (!terminal_) {
-    if (snarkjs_voice() != nullptr) return;  // scripts for snarkjs take any text there for an error
-    std::fputs((text_ + "\n").c_str(), stderr);  // fmt would throw if the log's disk is full
+    if (snarkjs_voice() != nullptr) return;      // Scripts for snarkjs treat stderr as an error.
+    std::fputs((text_ + "\n").c_str(), stderr);  // fmt would throw if the log's disk is full.
     return;
   }
   std::string text = text_;
-  // A longer line would continue on the next one, and could not be overwritten.
+  // A line that is wider than the terminal would wrap, and could not be overwritten.
   winsize size{};
   if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
     text.resize(std::min<std::size_t>(text.size(), size.ws_col - 1U));

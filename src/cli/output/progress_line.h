@@ -10,8 +10,8 @@
 
 namespace zkp::apps {
 
-// The time that is left if the rest takes as long as the work since the first report. None if there is no
-// basis for an estimate yet. A smaller fraction than before begins a new estimate.
+// Estimates the remaining time from the speed since the first report. after() returns nullopt until
+// there is enough progress. A smaller fraction than the previous one starts a new estimate.
 class RemainingTime {
  public:
   std::optional<std::chrono::seconds> after(double fraction,
@@ -22,7 +22,7 @@ class RemainingTime {
   double last_ = 0;
 };
 
-// "setup  [#####---------------]  25%  12 s left  powers of tau"
+// Returns a text such as "setup  [#####---------------]  25%  12 s left  powers of tau".
 std::string progress_text(std::string_view what, double fraction,
                           std::optional<std::chrono::seconds> left, std::string_view stage);
 
@@ -37,25 +37,24 @@ class ProgressLine {
   ProgressLine& operator=(const ProgressLine&) = delete;
 
   static bool has_terminal();
-  // Any thread.
+  // This method is thread-safe.
   void show(double fraction, std::string_view stage);
   // Clears the line, so that something else can be printed.
   void end();
 
-  // The callback for a long operation.
+  // These return progress callbacks, for an operation with several stages or with a single one.
   [[nodiscard]] std::function<void(double fraction, const char* stage)> listener();
-  // The same for an operation with a single stage.
   [[nodiscard]] std::function<void(double fraction)> fractions(const char* stage);
 
  private:
   void repeat(const std::stop_token& stop, std::chrono::milliseconds period);
-  void print();  // REQUIRES: mutex_ is locked
+  void print();  // REQUIRES: mutex_ is locked.
 
   const std::string what_;
   const bool terminal_ = has_terminal();
   std::mutex mutex_;
   std::string text_;
-  std::string shown_;  // on the terminal
+  std::string shown_;  // The terminal currently shows this text.
   RemainingTime remaining_;
   std::jthread repeater_;
 };

@@ -12,7 +12,7 @@ namespace {
 
 using nlohmann::ordered_json;
 
-// The report itself changes while other threads ask whether there is one.
+// This flag is separate, because other threads read it while the report changes.
 std::atomic<bool> is_begun = false;
 
 ordered_json& current_report() {
@@ -20,7 +20,7 @@ ordered_json& current_report() {
   return collected;
 }
 
-// fmt would throw if the stream's disk is full.
+// Uses fputs(), because fmt would throw if the stream's disk is full.
 void print_json(std::FILE* stream, const ordered_json& value, int indent) {
   const std::string text = value.dump(indent, ' ', false, ordered_json::error_handler_t::replace);
   std::fputs((text + "\n").c_str(), stream);

@@ -7,13 +7,13 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// What the commands for files print with --json: see docs/guides/errors.md. Standard output gets one
-// object when the command ends, and standard error gets one object per line while it runs. All
-// functions but has_report() and print_event() are for the thread of the command.
+// Builds the report that commands on files print with --json (docs/guides/errors.md). Standard
+// output gets one object at the end, and standard error gets one object per line meanwhile. Only
+// has_report() and print_event() are thread-safe; the rest belong to the command's thread.
 namespace zkp::apps {
 
-// From now on, the process collects a report and prints no text for people. The functions that add to
-// the report do nothing before that.
+// Makes the process collect a report instead of printing text for people. Until this is called, the
+// functions that add to the report do nothing.
 void begin_report();
 bool has_report();
 

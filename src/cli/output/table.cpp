@@ -10,10 +10,10 @@
 namespace zkp::apps {
 namespace {
 
-constexpr std::size_t kMinWidth = 24;  // a narrower last column is not broken into lines
+constexpr std::size_t kMinWidth = 24;  // A narrower last column is not wrapped.
 constexpr std::string_view kGap = "  ";
 
-// The letters of a text in UTF-8: all bytes but those that continue a letter.
+// Counts the characters of a UTF-8 text, which are all bytes except continuation bytes.
 std::size_t letters(std::string_view text) {
   return static_cast<std::size_t>(
       std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
@@ -67,7 +67,7 @@ void Table::add_value(std::string name, const std::string& value) {
 }
 
 std::string Table::text(std::size_t width) const {
-  // The width of each column, or 0 if it has no values.
+  // This holds the width of each column, or 0 if the column has no values.
   std::vector<std::size_t> widths;
   for (const auto& row : rows_) {
     widths.resize(std::max(widths.size(), row.size()));

@@ -4,24 +4,24 @@
 #include <string_view>
 #include <vector>
 
-// Text that people read, on a terminal or in a file.
+// Lays out text that people read, on a terminal or in a file.
 namespace zkp::apps {
 
-// Replaces control characters, which a terminal would interpret. For everything that others have written.
+// Replaces control characters, which a terminal would interpret. Use it for all untrusted text.
 std::string printable(std::string_view text);
 
-// The lines of a text, broken at spaces after at most `width` letters. Longer words remain whole.
+// Wraps a text at spaces into lines of at most `width` characters. Longer words are not split.
 std::vector<std::string> wrap(std::string_view text, std::size_t width);
 
 inline constexpr std::size_t kAnyWidth = 0;
-// The columns of the terminal that standard output is. kAnyWidth if it is none.
+// Returns the terminal's width in columns, or kAnyWidth if standard output is not a terminal.
 std::size_t output_width();
 
-// Rows of texts, in aligned columns. Ids remain whole: only the last column is broken into several
-// lines, if a row is longer than the terminal is wide. Columns without values are left out.
+// Prints rows of texts in aligned columns, and omits columns without values. If a row is wider than
+// the terminal, only the last column is wrapped, so that ids are never split.
 class Table {
  public:
-  // Without titles, there is no first line for them.
+  // Without titles, the table has no header line.
   explicit Table(std::vector<std::string> titles = {}) : titles_(std::move(titles)) {}
 
   void add(std::vector<std::string> row);

@@ -20,7 +20,7 @@ bool is_same_file(const fs::path& a, const fs::path& b) {
   return fs::equivalent(a, b, missing);
 }
 
-// Also for files that do not exist yet.
+// Unlike is_same_file(), this also works for files that do not exist yet.
 bool is_same_name(const fs::path& a, const fs::path& b) {
   return a.filename() == b.filename() && is_same_file("." / a.parent_path(), "." / b.parent_path());
 }
@@ -34,7 +34,7 @@ base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output)
   if (output.path == "/dev/stdout") return Target{.path = output.path, .descriptor = STDOUT_FILENO};
   fs::path path = output.path;
   std::error_code error;
-  // Fails for a circle of links, and for a link that the system forbids to follow.
+  // This fails for a loop of links, and for a link that the system forbids following.
   const fs::file_status status = fs::status(path, error);
   if (error && error.value() != ENOENT) return base::file_error(path, "create", error.value());
   while (fs::is_symlink(path, error)) {
@@ -97,7 +97,7 @@ base::Status OutputFiles::save_pieces(
       complete.push_back(&*target.file);
       continue;
     }
-    // Not opened earlier: the reader of a pipe may wait for the end of the output before it.
+    // A pipe is opened only now, because its reader may first wait for the previous output to end.
     const base::Descriptor stream(
         target.descriptor ? ::dup(*target.descriptor)
                           : ::open(target.path.c_str(), O_WRONLY | O_NOCTTY | O_CLOEXEC));

@@ -10,33 +10,33 @@
 
 namespace zkp::apps {
 
-// The files that a command writes. None gets its name before all are complete and on disk. Symbolic
-// links are followed. Pipes, devices and /dev/stdout are written to, and not replaced. One thread.
+// Writes the output files of a command. No file gets its name before all are on disk. Symbolic
+// links are followed. Pipes, devices and /dev/stdout are written in place. It is not thread-safe.
 class OutputFiles {
  public:
-  // From now on, open() refuses standard output, which has the report of --json.
+  // Makes open() reject standard output from now on, because the report of --json goes there.
   static void reserve_stdout();
 
-  // Call this before the calculation. It changes no file. Errors: those of check_replaceable() and
-  // base/os/file.h, and conflict if an output is another output or one of the `inputs`.
+  // Call this before the computation; it changes no file. Fails like check_replaceable() and
+  // base/os/file.h, and with conflict if an output is also another output or one of the `inputs`.
   static base::Result<OutputFiles> open(const std::vector<Output>& outputs,
                                         const std::vector<std::string>& inputs,
                                         std::stop_token stop);
 
-  // One content for each output. cancelled after a stop request. At most once.
+  // Saves one content for each output. Call it once. Fails with cancelled after a stop request.
   base::Status save(const std::vector<base::ByteView>& contents);
-  // The same for contents that are made piece by piece. Calls `write` for each output.
+  // Works like save() for contents that are produced piece by piece. Calls `write` for each output.
   base::Status save_pieces(
       const std::function<base::Status(std::size_t index, const base::Append&)>& write);
 
-  // Where the command says what it did: standard output, unless a file goes there.
+  // Returns the stream for the command's messages: standard output, unless an output goes there.
   [[nodiscard]] std::FILE* messages() const;
 
  private:
   struct Target {
-    std::filesystem::path path;              // without symbolic links
-    std::optional<int> descriptor = {};      // 1 for /dev/stdout
-    std::optional<base::NewFile> file = {};  // for a regular file
+    std::filesystem::path path;              // Symbolic links are already resolved.
+    std::optional<int> descriptor = {};      // It is set for an open stream, such as /dev/stdout.
+    std::optional<base::NewFile> file = {};  // It is set for a regular file.
   };
   static base::Result<Target> open_target(const Output& output);
 

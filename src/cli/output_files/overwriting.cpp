@@ -23,7 +23,7 @@ bool is_precious(Kind kind) {
 
 bool holds_verification_key(const std::string& path) {
   const auto file = files::UserFile::open(path, Kind::json);
-  // The JSON of a whole proving key has these points too, after the sizes of its numbers.
+  // The JSON of a proving key has vk_delta_2 too, but it begins with the sizes of its numbers.
   if (!file.ok() ||
       file->text().substr(0, files::kHeadBytes).find("\"n8q\"") != std::string_view::npos)
     return false;
@@ -43,7 +43,7 @@ Kind kind_by_name(const std::filesystem::path& path) {
   constexpr std::pair<std::string_view, Kind> kExtensions[] = {
       {".ptau", Kind::ptau}, {".zkey", Kind::zkey}, {".r1cs", Kind::r1cs},
       {".wasm", Kind::wasm}, {".sym", Kind::sym},   {".circom", Kind::circom_source}};
-  // The last extension that is known counts.
+  // The last known extension decides.
   for (auto name = path.filename(); name.has_extension(); name = name.stem()) {
     std::string last = name.extension();
     for (char& letter : last) {
@@ -63,7 +63,7 @@ base::Status check_replaceable(const Output& output) {
     return not_replaced(output, "a verification key");
   }
   if (found == output.kind || found == Kind::empty) return {};
-  // The name speaks for a file that is damaged, or a pointer of Git LFS.
+  // The name decides if the file is damaged, or is a Git LFS pointer.
   const Kind kind = is_precious(found) ? found : kind_by_name(output.path);
   if (kind == output.kind || kind == Kind::unknown) return {};
   return not_replaced(output, files::describe(kind));

@@ -14,7 +14,7 @@ using base::ErrorCode;
 using nlohmann::ordered_json;
 using prover::private_proving::kAnswerBytes;
 
-// What a receipt must state.
+// Holds what a receipt must state.
 struct Expected {
   std::string task, key;
   nlohmann::json result;
@@ -40,7 +40,7 @@ services::ShareHeader new_header(const AskOptions& options) {
   return header;
 }
 
-// Waits for the operator's task. Without a result, cancels it, because nobody else can use the answer.
+// Waits for the operator's task. If the wait fails, cancels it, as nobody else can use the answer.
 base::Result<ordered_json> finish_task(const ApiClient& api, const std::string& id,
                                        const AskOptions& options) {
   auto task = api.wait_for_task(id, options.timeout_s, options.stop);

@@ -4,6 +4,7 @@
 
 #include "cli/private_proving/operators.h"
 
+// Sends one secret share of a witness to one operator, which is a party that runs its own network.
 namespace zkp::apps {
 
 struct AskOptions {
@@ -12,21 +13,20 @@ struct AskOptions {
   std::stop_token stop = {};
 };
 
-// What an operator answers to a share. Nobody has checked whether it is right.
+// Holds an operator's answer to a share. The answer has not been checked for correctness.
 struct OperatorAnswer {
-  base::SecretBytes points;  // see private_proving::read_answer(). Empty if it cannot be decrypted
-  // Verified: the operator has signed exactly this answer to exactly this share. Or why there is none.
-  // With two operators' receipts, anybody can test guesses of the witness.
+  // private_proving::read_answer() parses these bytes. They are empty if decryption has failed.
+  base::SecretBytes points;
+  // The verified receipt, in which the operator has signed this answer to this share, or the reason
+  // why there is none. With two operators' receipts, anybody can test guesses of the witness.
   base::Result<std::string> receipt;
 };
 
-// The name of the file for an operator's receipt.
 std::string receipt_file_of(const std::string& operator_name);
 
-// Encrypts the share for the operator, sends it, and waits for the answer. Nothing but the circuit and
-// the time links it to the shares of others. The task does not outlive the call, unless that is
-// interrupted before the network has answered.
-// Errors are those of the network, or of the operator's task.
+// Encrypts the share for the operator, sends it, and waits for the answer. Only the circuit and the
+// time link it to the other operators' shares. The task does not outlive the call, unless the call
+// is interrupted before the network has answered. Errors come from the network or the task.
 base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256Digest& zkey,
                                           base::ByteView share, const AskOptions& options);
 

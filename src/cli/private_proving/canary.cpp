@@ -56,7 +56,7 @@ base::Result<std::vector<Canary>> send_canaries(const Operators& operators, cons
   }
   std::vector<Canary> canaries;
   for (std::size_t i = 0; i < shares.size(); ++i) {
-    auto answer = asked[i].get();  // until then, the share is in use
+    auto answer = asked[i].get();  // The share is in use until this returns.
     Canary canary{std::move(shares[i]), std::move(answer)};
     if (canary.answer.ok()) {
       ZKP_TRY(const SecretBytes right,

@@ -5,12 +5,11 @@
 #include "prover/backend/kernels.h"
 #include "prover/systems/groth16/keys.h"
 
-// Canaries find operators that answer wrongly. A share looks random, so an operator cannot distinguish a
-// random vector from one. But whoever sent that vector may show it to others, together with the signed
-// answer.
+// Detects operators that answer wrongly. A canary is a random vector, which an operator cannot tell
+// from a real share. As it hides no secret, its sender may publish it with the signed answer.
 namespace zkp::apps {
 
-// A .zkey with this digest. invalid_argument if the file has another one.
+// Holds a .zkey with a given digest. open() fails with invalid_argument if the digest differs.
 struct KnownKey {
   static base::Result<KnownKey> open(const std::string& path, const std::string& digest);
 
@@ -18,7 +17,8 @@ struct KnownKey {
   prover::groth16::ProvingKeyView key;
 };
 
-// The answer of an honest operator, as in OperatorAnswer. invalid_argument if it is no share for this key.
+// Computes an honest operator's answer. Fails with invalid_argument if the share does not fit
+// `key`.
 base::Result<base::SecretBytes> right_answer(const KnownKey& key, base::ByteView share,
                                              const prover::backend::Kernels& kernels,
                                              base::Random& random);
@@ -29,7 +29,7 @@ struct Canary {
   bool is_right = false;
 };
 
-// Sends a random vector to each operator, and returns what they answer, in their order.
+// Sends a random vector to each operator, and returns the answers in the order of the operators.
 base::Result<std::vector<Canary>> send_canaries(const Operators& operators, const KnownKey& key,
                                                 const prover::backend::Kernels& kernels,
                                                 const AskOptions& options);

@@ -32,7 +32,7 @@ base::Result<std::string> text_at(const json& object, const std::string& pointer
 }
 
 struct Reader {
-  std::filesystem::path folder;  // paths in the file are relative to it
+  std::filesystem::path folder;  // Paths in the file are relative to this folder.
 
   [[nodiscard]] base::Result<std::string> path_at(const json& object, const std::string& pointer,
                                                   const char* member) const {
@@ -44,7 +44,7 @@ struct Reader {
                                                      const std::string& pointer) const {
     if (!entry.is_object()) return wrong(pointer, "want an object");
     ZKP_TRY(std::string name, text_at(entry, pointer, "name"));
-    // The operators' API keys differ, so the one of the environment is not used.
+    // Each operator has its own API key, so the key in the environment is not used.
     ApiOptions options{.use_environment = false};
     ZKP_TRY(options.url, text_at(entry, pointer, "url"));
     if (entry.contains("api_key_file")) {

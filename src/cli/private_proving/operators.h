@@ -9,8 +9,8 @@
 #include "prover/systems/groth16/private_proving/client.h"
 #include "services/input_seal/input_seal.h"
 
-// operators.json: what a client trusts in private proving (docs/PRIVATE_PROVING.md). Whoever can change
-// this file can read the witnesses, so it never comes from an operator.
+// Reads operators.json, which lists what a client trusts in private proving (see PRIVATE_PROVING.md
+// in docs). Anyone who can change it can read the witnesses, so it never comes from an operator.
 //
 //   {"operators": [{"name": "ada", "url": "https://ada.example", "inputs_key": "BASE64",
 //                   "receipts_ca": "PEM", "api_key_file": "ada.key"}, ...],
@@ -24,25 +24,25 @@ struct Operator {
   std::string name;
   ApiClient api;
   services::InputSeal seal;
-  std::string receipts_ca;  // PEM: the CA of the operator's workers. Empty: receipts are not used
+  std::string receipts_ca;  // This is the workers' CA as PEM. Without it, receipts are ignored.
 };
 
-// Paths, and the digest of the .zkey that all operators use.
+// Holds the paths of a circuit's files, and the digest of the .zkey that all operators use.
 struct PrivateCircuit {
   std::string wasm, r1cs, verification_key;
   base::Sha256Digest zkey{};
 };
 
 struct Operators {
-  std::vector<Operator> operators;  // kOperators of them
+  std::vector<Operator> operators;  // There are exactly kOperators.
   PrivateCircuit circuit;
 };
 
-// Reads the file, and the circuit of this name. invalid_argument: what is missing or wrong, with a
-// pointer; not_found: the file has no such circuit.
+// Reads the operators and the named circuit. Fails with invalid_argument and a JSON pointer if
+// something is missing or wrong, and with not_found if the file has no such circuit.
 base::Result<Operators> read_operators(const std::string& path, const std::string& circuit);
 
-// Only Groth16 can prove with shares. invalid_argument for a key of another proof system.
+// Fails with invalid_argument unless the key is for Groth16, the only system that supports shares.
 base::Status check_has_shares(std::string_view proof_system, const std::string& key_path);
 
 }  // namespace zkp::apps

@@ -33,10 +33,10 @@ using testing::HasSubstr;
 
 constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
 
-// What an operator does with a share.
+// Says what an operator does with a share.
 enum class Behaviour { honest, wrong_answer, wrong_receipt, no_receipt, fails, never_ends };
 
-// The network of one operator, as a client sees it.
+// Imitates the network of one operator, as a client sees it.
 class TestOperator {
  public:
   TestOperator(std::string name, const std::filesystem::path& folder, const KnownKey& key)
@@ -80,9 +80,9 @@ class TestOperator {
   }
 
   std::atomic<Behaviour> behaviour = Behaviour::honest;
-  std::string out_of_form;  // if set, the response instead of a task
+  std::string out_of_form;  // If set, it is sent in place of the task.
   std::function<bool()> may_end = [] { return true; };
-  std::atomic<bool> polled = false;  // so the client knows its task
+  std::atomic<bool> polled = false;  // Once it is true, the client knows its task.
   std::atomic<int> cancelled = 0;
 
  private:
@@ -95,7 +95,7 @@ class TestOperator {
     return services::InputKeys(std::move(keys));
   }
 
-  // The finished task for a request with the parts `task` and `share`.
+  // Returns the finished task for a request with the parts `task` and `share`.
   nlohmann::json answer(std::string_view body) {
     if (behaviour == Behaviour::fails) {
       return {{"status", "failed"}, {"error", {{"message", "out of order"}}}};
@@ -122,7 +122,7 @@ class TestOperator {
     };
     state();
     if (behaviour == Behaviour::wrong_answer || behaviour == Behaviour::wrong_receipt) {
-      points = right(SecretBytes(opened->share.size()).reveal());  // to another share
+      points = right(SecretBytes(opened->share.size()).reveal());  // This answers another share.
     }
     if (behaviour == Behaviour::wrong_answer) state();
     base::Bytes plain(points.reveal().begin(), points.reveal().end());
@@ -166,7 +166,7 @@ class PrivateProvingTest : public testing::Test {
         .zkey = digest_};
     return all;
   }
-  // The time limit is longer than that of the tests, so nothing ends because of it.
+  // The timeout is longer than the limit for a test, so it never takes effect.
   base::Result<PrivateProof> prove() {
     return prove_privately(operators(), product_.witness, {.random = random_, .timeout_s = 3600});
   }
@@ -249,7 +249,7 @@ TEST_F(PrivateProvingTest, CanariesFindWhoAnswersWrongly) {
   bob_.behaviour = Behaviour::wrong_answer;
   const auto canaries = send();
   EXPECT_THAT(verdicts(canaries), ElementsAre(true, false, true));
-  // Everybody can check the evidence: the share, and what bob has signed.
+  // Anybody can check the evidence, which is the share and what bob has signed.
   const auto& receipt = canaries[1].answer->receipt;
   ASSERT_TRUE(receipt.ok()) << receipt.error().message;
   const Receipt signed_by_bob = services::verify_receipt(*receipt, bob_.ca()).value();
@@ -258,7 +258,7 @@ TEST_F(PrivateProvingTest, CanariesFindWhoAnswersWrongly) {
   const auto right = right_answer(key_, share, groth16::kernels(), random_).value();
   EXPECT_NE(signed_by_bob.result["answer"], base::to_base64(right.reveal()));
 
-  // Who signs another answer than he gives has no valid receipt.
+  // An operator that signs one answer and sends another has no valid receipt.
   bob_.behaviour = Behaviour::wrong_receipt;
   EXPECT_THAT(send()[1].answer->receipt.error().message, HasSubstr("for another share or answer"));
   bob_.behaviour = Behaviour::fails;

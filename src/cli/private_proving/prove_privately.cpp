@@ -17,15 +17,14 @@ using private_proving::kOperators;
 
 namespace {
 
-// Sends each operator its share, and returns their answers. If one fails, the others stop, because all
-// answers are needed.
+// Sends each operator its share, and returns the answers. The first failure cancels the others.
 base::Result<std::vector<OperatorAnswer>> ask_all(const Operators& operators,
                                                   const private_proving::Attempt& attempt,
                                                   const AskOptions& options) {
   std::stop_source stop;
   const std::stop_callback on_stop(options.stop, [&] { stop.request_stop(); });
   std::mutex mutex;
-  std::optional<base::Error> failure;  // the first one, from which the others follow
+  std::optional<base::Error> failure;  // Later failures only follow from this first one.
   const auto ask = [&](std::size_t i) -> std::optional<OperatorAnswer> {
     const Operator& op = operators.operators[i];
     const base::SecretBytes share = private_proving::write_share(attempt.shares[i]);

@@ -5,15 +5,14 @@
 namespace zkp::apps {
 
 struct PrivateProof {
-  statement::Proof proof;  // as snarkjs writes it
-  // Of each operator, see OperatorAnswer.
+  statement::Proof proof;  // It has the format of snarkjs.
+  // The receipt of each operator, as in OperatorAnswer.
   std::vector<base::Result<std::string>> receipts;
 };
 
-// Has the three operators prove the witness together. Each call draws new randomness. If it fails, the
-// witness may be proved again.
-// Errors: those of private_proving::split(); of an operator, with its name: it does not answer, or its
-// task failed; data_loss if an answer is wrong.
+// Has the three operators prove the witness together, each from a secret share. Each call draws new
+// randomness, so it is safe to retry. Fails like private_proving::split(), with an operator's name
+// if that operator does not answer or its task fails, and with data_loss if an answer is wrong.
 base::Result<PrivateProof> prove_privately(const Operators& operators,
                                            const prover::circuit::Witness& w,
                                            const AskOptions& options);

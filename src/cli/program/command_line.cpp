@@ -58,14 +58,14 @@ std::string explain_unknown(const Place& place) {
                      similar.empty() ? "" : fmt::format(". Did you mean {}?", similar));
 }
 
-// CLI11's messages, where they are clear. Otherwise another one from their parts.
+// Returns CLI11's message if that is clear, and otherwise builds a clearer one from its parts.
 std::string explain(const Place& place, const CLI::ParseError& error) {
   if (!place.unknown.empty()) return explain_unknown(place);
   if (place.option != nullptr) {
     const std::string name = place.option->get_name();  // A hidden option has an empty name.
     return (name.empty() ? "--" + place.option->get_single_name() : name) + " needs a value";
   }
-  // By text: CLI11's errors have their parts only there.
+  // By text: CLI11's errors have their details only in the message.
   const std::string message = error.what();
   const auto after = [&](std::string_view words) {
     const std::size_t at = message.find(words);
@@ -82,7 +82,7 @@ std::string explain(const Place& place, const CLI::ParseError& error) {
   return message;
 }
 
-// Breaks long descriptions into lines, and calls things what users call them.
+// Wraps long descriptions, and replaces CLI11's labels with words that users know.
 class Help final : public CLI::Formatter {
  public:
   Help() {
@@ -121,7 +121,7 @@ bool is_option(const std::string& word) {
 
 Place find_place(const CLI::App& program, std::span<const std::string> words) {
   Place place{.command = &program};
-  const CLI::Option* list = nullptr;  // an option that takes any number of values
+  const CLI::Option* list = nullptr;  // This option takes any number of values.
   for (const std::string& word : words) {
     if (place.option != nullptr) {
       list = place.option->get_items_expected_max() > 1 ? place.option : nullptr;

@@ -7,24 +7,25 @@
 
 #include <CLI/CLI.hpp>
 
-// What the words of a command line mean. CLI11 knows this only for complete and correct ones.
+// Interprets the words of a command line, even an incomplete or wrong one, which CLI11 cannot do.
 namespace zkp::apps {
 
-inline constexpr int kWrongCommandLine = 2;  // an exit status
+inline constexpr int kWrongCommandLine = 2;  // This is an exit status.
 
-// "-1" and "-" are values.
+// "-1" and "-" are values, not options.
 bool is_option(const std::string& word);
 
-// Where some words lead in the tree of commands.
+// Says where a sequence of words leads in the tree of commands.
 struct Place {
-  const CLI::App* command;              // the innermost command
-  const CLI::Option* option = nullptr;  // the last word, if this option needs a value
-  std::size_t arguments = 0;            // how many arguments without a name `command` has got
-  std::string unknown = {};  // the first word that is neither a command nor an option here
+  const CLI::App* command;  // This is the innermost command.
+  // It is set if the last word is an option that needs a value.
+  const CLI::Option* option = nullptr;
+  std::size_t arguments = 0;  // `command` has received this many positional arguments.
+  std::string unknown = {};   // This is the first word that `command` does not accept.
 };
 Place find_place(const CLI::App& program, std::span<const std::string> words);
 
-// "zkp proof submit"
+// Returns the full name, such as "zkp proof submit".
 std::string command_name(const CLI::App& command);
 
 // These return the subcommands and the options that are not hidden.
@@ -34,8 +35,7 @@ std::vector<const CLI::Option*> options_of(const CLI::App& command);
 // Lays out --help.
 std::shared_ptr<CLI::Formatter> help_format();
 
-// Prints the help, the version, or what is wrong with the command line. Returns the exit status: 0, or 2 for
-// a command line that is wrong.
+// Prints the help, the version or the error. Returns the exit status, which is 2 after an error.
 int end_parsing(const CLI::App& program, int argc, char** argv, const CLI::ParseError& error);
 
 }  // namespace zkp::apps

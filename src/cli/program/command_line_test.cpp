@@ -26,7 +26,7 @@ class CommandLineTest : public testing::Test {
     submit->add_option("--limit", limit_, "A number");
   }
 
-  // What the user reads. Empty if the command line is right.
+  // Returns the error that the user reads, or an empty text if the command line is valid.
   std::string complaint(std::vector<std::string> words) {
     words.insert(words.begin(), "zkp");
     std::vector<char*> argv;

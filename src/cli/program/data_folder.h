@@ -4,7 +4,7 @@
 
 namespace zkp::apps {
 
-// The folder of `zkp dev`, unless --data-dir names another one.
+// Returns the folder that `zkp dev` uses unless --data-dir names another one.
 std::string default_data_dir();
 
 }  // namespace zkp::apps

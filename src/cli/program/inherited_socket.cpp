@@ -8,7 +8,7 @@
 namespace zkp::apps {
 namespace {
 
-constexpr int kFirstDescriptor = 3;  // SD_LISTEN_FDS_START
+constexpr int kFirstDescriptor = 3;  // systemd calls this SD_LISTEN_FDS_START.
 
 std::string_view variable(const char* name) {
   const char* const value = std::getenv(name);

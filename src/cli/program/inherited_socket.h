@@ -6,8 +6,8 @@
 
 namespace zkp::apps {
 
-// Returns the listening socket that systemd passed to this process (LISTEN_PID is this process,
-// LISTEN_FDS is 1), or nothing if there is none. invalid_argument if there are several sockets.
+// Returns the listening socket that systemd passed to this process with LISTEN_PID and LISTEN_FDS,
+// or nullopt if there is none. Fails with invalid_argument unless LISTEN_FDS is 1.
 base::Result<std::optional<int>> inherited_socket();
 
 }  // namespace zkp::apps

@@ -6,7 +6,7 @@
 #include "base/result.h"
 #include "prover/backend/kernels.h"
 
-// The hardware that this process may use.
+// These return the hardware that this process may use, and the name of its machine.
 namespace zkp::apps {
 
 unsigned core_count();

@@ -33,7 +33,8 @@ void serve_until(const std::stop_token& stop, ReadyNotification ready) {
   changed.wait(lock, stop, [] { return false; });
 }
 
-// A fixed threshold. By default, the C library raises it to the size of freed blocks, up to 32 MiB.
+// This fixes the threshold, which the C library would raise to the size of freed blocks, up to 32
+// MiB.
 void return_freed_memory(int kept_bytes) {
   constexpr int kLargeBlock = 512 << 10;
   mallopt(M_MMAP_THRESHOLD, kLargeBlock);
@@ -79,7 +80,7 @@ base::Status start_logging(const LogSettings& settings, const std::string& compo
   return {};
 }
 
-// The name of a host could start with "127." as well.
+// The address is parsed, because a host name could start with "127." as well.
 bool is_loopback(std::string_view address) {
   const std::string host(address.substr(0, address.rfind(':')));
   in_addr number{};

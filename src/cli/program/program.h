@@ -15,11 +15,11 @@
 #include "base/result.h"
 #include "cli/program/ready_notification.h"
 
-// Shared by all programs: settings, signals, error reports and logging.
+// Provides what all programs need: settings, signals, error reports and logging.
 namespace zkp::apps {
 
 // Turns SIGINT and SIGTERM into a stop request, so that commands can end cleanly. A second signal
-// ends the process immediately. Uses its own thread. REQUIRES: created before all other threads.
+// ends the process at once. It has its own thread. REQUIRES: no other thread has started yet.
 class SignalStop {
  public:
   SignalStop();
@@ -27,7 +27,7 @@ class SignalStop {
   SignalStop(const SignalStop&) = delete;
   SignalStop& operator=(const SignalStop&) = delete;
   [[nodiscard]] std::stop_token token() const { return stop_.get_token(); }
-  // Has the same effect as a signal. Thread-safe.
+  // Has the same effect as a signal. This method is thread-safe.
   void request_stop() { stop_.request_stop(); }
 
  private:
@@ -37,7 +37,7 @@ class SignalStop {
   std::thread thread_;
 };
 
-// The service is ready: tells systemd so, and waits for `stop`.
+// Tells systemd that the service is ready, and waits for `stop`.
 void serve_until(const std::stop_token& stop, ReadyNotification ready = {});
 
 // Configures malloc to return large blocks to the operating system when they are freed, and small
@@ -53,9 +53,8 @@ void add_core_dumps_switch(CLI::App& app, bool& core_dumps);
 // Writes the error to standard error, or as JSON to standard output, and returns the exit status.
 int report_error(const std::string& program, const base::Error& error);
 
-// Declares a setting. Its value comes from the first of these sources that has one: --NAME on the
-// command line, the environment variable ZKP_NAME (upper case, '_' instead of '-'), or a line `NAME
-// = value` in the file given by --config.
+// Declares a setting. Its value comes from the first of these that has one: the flag --NAME, a line
+// `NAME = value` in the file of --config, or the variable ZKP_NAME (upper case, with '_' for '-').
 std::string environment_name(const std::string& name);
 template <class T>
 CLI::Option* add_setting(CLI::App& app, const std::string& name, T& value,
@@ -74,19 +73,19 @@ struct LogSettings {
 void add_log_settings(CLI::App& app, LogSettings& settings);
 base::Status start_logging(const LogSettings& settings, const std::string& component);
 
-// Whether only this machine can reach HOST:PORT.
+// Returns whether only this machine can reach HOST:PORT.
 bool is_loopback(std::string_view address);
 void add_insecure_switch(CLI::App& app, bool& insecure);
 
-// What the HTTP API may do on addresses other than loopback.
+// Says what the HTTP API may do on addresses other than loopback.
 struct ApiExposure {
-  bool http = false;  // serve without TLS
+  bool http = false;  // This allows serving without TLS.
   bool no_api_keys = false;
-  bool insecure = false;  // both, and more
+  bool insecure = false;  // This allows both, and turns off other protections.
 
   [[nodiscard]] bool is_without_keys() const { return no_api_keys || insecure; }
 };
-// invalid_argument if other machines could reach `listen` and neither is allowed.
+// Fails with invalid_argument if other machines could reach `listen`, unless HTTP is allowed.
 base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed);
 void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed);
 void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1);
@@ -95,9 +94,8 @@ void add_prepare_setting(CLI::App& app, unsigned& proofs);
 void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls);
 void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins);
 
-// The main() of a service: parses the settings and calls `run`. Returns the exit status: 0, 1 after
-// an error, or 2 for invalid settings. Before `run`, it calls `prepare`, while the process has only
-// one thread.
+// Implements main() for a service: parses the settings, calls `prepare` while there is only one
+// thread, and calls `run`. Returns the exit status: 0, 1 after an error, or 2 for invalid settings.
 int run_service(
     int argc, char** argv, const std::string& name, const std::string& description,
     const std::function<void(CLI::App&)>& declare,

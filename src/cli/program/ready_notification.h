@@ -8,9 +8,9 @@ namespace zkp::apps {
 // Does nothing if NOTIFY_SOCKET is not set. See sd_notify(3).
 class ReadyNotification {
  public:
-  // Opens the socket. A process in a sandbox can no longer do that.
+  // Opens the socket now, because the process cannot do that once it is in a sandbox.
   ReadyNotification();
-  // Sends the notification and closes the socket. At most once.
+  // Sends the notification and closes the socket. Call it at most once.
   void send();
 
  private:

@@ -13,7 +13,7 @@
 namespace zkp::apps {
 namespace {
 
-// What systemd receives on a socket whose NOTIFY_SOCKET is "@" and `name`.
+// Sends a notification, and returns what has arrived at the abstract socket `name`.
 std::string received_at(const std::string& name) {
   const int socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK, 0);
   sockaddr_un address{};

@@ -1,3 +1,4 @@
+// Implements report_error() of program.h. It has its own file because WebAssembly needs it too.
 #include <cstdlib>
 
 #include <fmt/format.h>
@@ -17,7 +18,7 @@ int report_error(const std::string& program, const base::Error& error) {
   }
   print_error_as_answer(error);
   std::vector<std::string> lines = base::lines_of(error);
-  for (std::string& line : lines) line = printable(line);  // a server may have written it
+  for (std::string& line : lines) line = printable(line);  // A server may have written it.
   const std::string text = fmt::format("{}", fmt::join(lines, "\n"));
   if (const SnarkjsStreams* streams = snarkjs_voice()) {
     std::fflush(stdout);

@@ -14,7 +14,7 @@ struct Process {
   rlimit files{};
 };
 
-// Starts a service in a child process and reports the limits that it runs with.
+// Runs a service in this process, and returns the limits that it ran with.
 Process run(std::vector<const char*> arguments) {
   Process process;
   arguments.insert(arguments.begin(), "service");

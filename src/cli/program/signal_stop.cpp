@@ -1,3 +1,4 @@
+// Implements SignalStop (program.h) with POSIX signals.
 #include <cstdlib>
 #include <string_view>
 #include <unistd.h>
@@ -12,7 +13,7 @@ namespace {
 void explain_lost_file(int signal, siginfo_t* info, void* /*context*/) {
   if (info->si_code != BUS_ADRERR) {
     std::signal(signal, SIG_DFL);
-    std::raise(signal);  // takes effect when the handler returns
+    std::raise(signal);  // It takes effect when the handler returns.
     return;
   }
   constexpr std::string_view kMessage =
@@ -31,7 +32,7 @@ SignalStop::SignalStop() {
   sigemptyset(&signals_);
   sigaddset(&signals_, SIGINT);
   sigaddset(&signals_, SIGTERM);
-  sigaddset(&signals_, SIGUSR1);  // sent by the destructor to end the thread
+  sigaddset(&signals_, SIGUSR1);  // The destructor sends it to end the thread.
   pthread_sigmask(SIG_BLOCK, &signals_, nullptr);
   thread_ = std::thread([this] {
     int signal = 0;

@@ -1,3 +1,4 @@
+// Implements SignalStop (program.h) in WebAssembly, where Node receives the signals.
 #include "base/os/host.h"
 #include "cli/program/program.h"
 
@@ -5,13 +6,13 @@ namespace zkp::apps {
 namespace {
 
 std::stop_source& stop_of_process() {
-  static auto& stop = *new std::stop_source;  // a signal may come at any time
+  static auto& stop = *new std::stop_source;  // It is never destroyed, as signals can come late.
   return stop;
 }
 
 }  // namespace
 
-// JavaScript calls it for the first signal, on a thread of its own.
+// JavaScript calls this on a separate thread when the first signal arrives.
 extern "C" [[clang::export_name("zkp_request_stop")]] void zkp_request_stop() {
   stop_of_process().request_stop();
 }

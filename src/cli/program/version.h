@@ -4,10 +4,10 @@
 
 namespace zkp::apps {
 
-// The version of all programs, such as 0.1.0.
+// Returns the version of all programs, such as 0.1.0.
 std::string version();
 
-// What --version prints: the program, its version and the commit that it was built from.
+// Returns what --version prints: the program, its version and the commit that it was built from.
 std::string version_line(const std::string& program);
 
 }  // namespace zkp::apps

@@ -7,10 +7,10 @@
 
 namespace zkp::apps {
 
-// Limits for the witness programs of registered circuits.
+// Holds the limits for the witness programs of registered circuits.
 struct WitnessSettings {
   unsigned time_s = 600;
-  std::uint64_t memory_mib = 0;  // 0: the default
+  std::uint64_t memory_mib = 0;  // 0 selects a limit from the worker's memory.
 
   [[nodiscard]] std::uint64_t memory_bytes(std::uint64_t of_worker, unsigned slots) const {
     const std::uint64_t of_slot = of_worker / std::max(2U, slots);

@@ -12,10 +12,9 @@
 namespace zkp::apps {
 namespace {
 
-// linux/landlock.h of Debian bookworm is older than many kernels that run its programs. This is from
-// linux/landlock.h of Linux 6.7.
+// These definitions are from linux/landlock.h of Linux 6.7. Debian bookworm's header lacks them.
 struct Ruleset {
-  std::uint64_t files, ports;  // the rights that need a rule from now on
+  std::uint64_t files, ports;  // These are the rights that need a rule from now on.
 };
 struct PortRule {
   std::uint64_t allowed, port;
@@ -30,7 +29,7 @@ constexpr std::uint64_t kWrite = kRead | LANDLOCK_ACCESS_FS_WRITE_FILE |
                                  LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
                                  kTruncate;
 
-// All rights that a version of Landlock can take away. system_calls.h forbids what newer ones could.
+// Returns all rights that this Landlock version can revoke. system_calls.h covers the newer ones.
 Ruleset everything(long version) {
   Ruleset all{.files = LANDLOCK_ACCESS_FS_REFER - 1, .ports = 0};
   if (version >= 2) all.files |= LANDLOCK_ACCESS_FS_REFER;
@@ -68,7 +67,7 @@ Landlocked restrict_access(const Access& access) {
   if (all.ports != 0) {
     for (const std::uint16_t port : access.connect_ports) allow_port(ruleset.get(), kConnect, port);
     allow_port(ruleset.get(), kBind, access.listen_port);
-    // Any free port: gRPC tests with it whether there is IPv6, and listen() takes one without bind().
+    // Port 0 is any free port. gRPC probes for IPv6 with it, and listen() picks one without bind().
     allow_port(ruleset.get(), kBind, 0);
   }
   const bool restricted = ::syscall(SYS_landlock_restrict_self, ruleset.get(), 0) == 0;

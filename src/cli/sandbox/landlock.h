@@ -4,24 +4,24 @@
 #include <filesystem>
 #include <vector>
 
+// Restricts access to files and TCP ports with Landlock, a security module of Linux.
 namespace zkp::apps {
 
 struct Access {
-  std::filesystem::path writable;               // a folder
-  std::vector<std::filesystem::path> readable;  // files and folders
+  std::filesystem::path writable;               // This must be a folder.
+  std::vector<std::filesystem::path> readable;  // These may be files or folders.
   std::vector<std::uint16_t> connect_ports;
   std::uint16_t listen_port = 0;
 };
 
-// What the kernel enforces from now on.
+// Says which restrictions the kernel enforces.
 struct Landlocked {
-  bool files = false;  // since Linux 5.13
-  bool ports = false;  // since Linux 6.7
+  bool files = false;  // This needs Linux 5.13.
+  bool ports = false;  // This needs Linux 6.7.
 };
 
-// Allows this thread, and threads that it starts, only this access to files and TCP ports. What is
-// open stays usable. It can also listen on a free port that the kernel chooses.
-// REQUIRES: no_new_privs is set.
+// Limits this thread, and the threads that it starts, to the given access and to listening on a
+// port that the kernel chooses. Open descriptors stay usable. REQUIRES: no_new_privs is set.
 Landlocked restrict_access(const Access& access);
 
 }  // namespace zkp::apps

@@ -26,7 +26,7 @@ using std::filesystem::path;
 
 struct Endpoint {
   std::uint16_t port = 0;
-  bool has_name = false;  // instead of an IP address
+  bool has_name = false;  // The host is a name, not an IP address.
 };
 
 base::Result<Endpoint> read_endpoint(const std::string& address) {
@@ -56,15 +56,15 @@ base::Status check_threads() {
                      fmt::format("sandbox: expected a process with one thread, got {}", count)};
 }
 
-// What the C library and gRPC read while the process runs.
+// The C library and gRPC read these files while the process runs.
 constexpr std::array kReadByLibraries{"/sys/devices/system/cpu/online",
                                       "/proc/sys/vm/overcommit_memory"};
 
-// What the resolvers of gRPC and the C library read.
+// The resolvers of gRPC and the C library read these files.
 constexpr std::array kReadByResolvers{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf",
                                       "/etc/host.conf"};
 
-// Returns 0 or the error's number.
+// Returns 0 if the file can be opened, and errno otherwise.
 int try_to_read(const char* file) {
   const int descriptor = ::open(file, O_RDONLY | O_CLOEXEC);
   return descriptor < 0 ? errno : ::close(descriptor);
@@ -98,7 +98,7 @@ base::Status enter_sandbox(const Needs& needs) {
   }
   if (has_names) std::ranges::copy(files_for_names(), std::back_inserter(access.readable));
   ZKP_CHECK(base::make_folder(needs.folder));
-  // OpenSSL reads its configuration once, and may load modules that this names.
+  // OpenSSL reads its configuration only once, and may load modules that the configuration names.
   OPENSSL_init_crypto(OPENSSL_INIT_LOAD_CONFIG, nullptr);
 
   // From here on, the process cannot start a program with more rights, such as sudo.

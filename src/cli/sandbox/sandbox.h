@@ -13,28 +13,27 @@
 // else (system_calls.h). docs/SECURITY.md says what systemd and containers add.
 namespace zkp::apps {
 
-// All that a process may do with its machine, apart from using memory and time.
+// Lists everything that a process may do on its machine, apart from using memory and time.
 struct Needs {
-  std::filesystem::path folder;                 // reads and writes it
-  std::vector<std::filesystem::path> readable;  // reads these files and folders
-  std::vector<std::string> peers;               // connects to these HOST:PORT
-  std::string listen;                           // accepts connections at this HOST:PORT
+  std::filesystem::path folder;                 // It may read and write this folder.
+  std::vector<std::filesystem::path> readable;  // It may read these files and folders.
+  std::vector<std::string> peers;               // It may connect to each HOST:PORT.
+  std::string listen;                           // It may accept connections at this HOST:PORT.
 };
 
-// Confines the process for ever. Makes `folder` if it does not exist; everything in `readable` must
-// exist. Call this after start_logging().
-//
-// Logs a warning for each part that the kernel does not support. invalid_argument if an address is
-// not HOST:PORT. internal if the process has other threads, because they would stay free.
-// In a test, a thread other than the first confines only itself and the threads that it starts.
+// Confines the process permanently, and logs a warning for each part that the kernel does not
+// support, so call it after start_logging(). Creates `folder` if needed; everything in `readable`
+// must exist. Fails with invalid_argument if an address is not HOST:PORT, and with internal if
+// there are other threads, which would stay unconfined. In a test, a thread other than the main
+// thread confines only itself and the threads that it starts.
 base::Status enter_sandbox(const Needs& needs);
 
-// The kernel allows a file, and not its name. So a file such as /etc/resolv.conf is lost when another
-// one takes its place. The thread calls `on_lost` once if that happens.
+// Landlock grants access to a file, not to its name, so the process loses access to a file such as
+// /etc/resolv.conf if that is replaced. The returned thread then calls `on_lost` once.
 std::jthread watch_resolver(std::function<void(const std::filesystem::path& file)> on_lost);
 
-// False if the sandbox forbids connections to HOST:PORT. The kernel knows only ports, so it allows
-// the ports of all peers at any address. Host names need a peer that has one.
+// Returns whether the sandbox allows connections to HOST:PORT. The kernel checks only ports, so any
+// peer's port is allowed at any address. Host names work only if some peer has a host name.
 bool allows(const Needs& needs, const std::string& address);
 
 }  // namespace zkp::apps

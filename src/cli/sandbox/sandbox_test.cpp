@@ -26,7 +26,7 @@ namespace {
 using testing::Contains;
 using testing::IsEmpty;
 
-// A program on this machine that listens on a port of its own.
+// Stands for another program on this machine, which listens on its own port.
 class Server {
  public:
   Server() {
@@ -49,7 +49,7 @@ class Server {
   std::string address_;
 };
 
-// A process that waits, as any other process of this user.
+// Starts an idle process, which stands for any other process of this user.
 class Process {
  public:
   Process() : id_(::fork()) {
@@ -72,11 +72,11 @@ class SandboxTest : public testing::Test {
   void SetUp() override {
     ASSERT_TRUE(base::write_file(file_, {}).ok());
     std::thread([this] {
-      ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);  // or only root could use Landlock
+      ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);  // Otherwise, only root could use Landlock.
       landlock_ = restrict_access({});
     }).join();
   }
-  // Confines a thread of its own, and runs in it.
+  // Calls `run` on a new thread inside the sandbox.
   void run_in_sandbox(const std::function<void()>& run) {
     std::thread([&] {
       const auto entered = enter_sandbox(needs());
@@ -100,7 +100,7 @@ class SandboxTest : public testing::Test {
   const base::TemporaryFolder folder_;
   const std::filesystem::path worker_ = folder_.path() / "worker", file_ = folder_.path() / "file",
                               readable_ = folder_.path() / "certificates";
-  Landlocked landlock_;  // what this kernel can restrict
+  Landlocked landlock_;  // This says what this kernel can restrict.
 };
 
 TEST_F(SandboxTest, NothingElseIsWithinReach) {
@@ -108,7 +108,7 @@ TEST_F(SandboxTest, NothingElseIsWithinReach) {
   run_in_sandbox([&] { EXPECT_THAT(escape(targets()), IsEmpty()); });
 }
 
-// Shows that these attempts can succeed. Others need root.
+// Shows that these attempts can succeed. The remaining attempts need root.
 TEST_F(SandboxTest, MuchIsWithinReachWithoutIt) {
   std::filesystem::create_directory(worker_);
   const auto successes = escape(targets());
@@ -153,7 +153,7 @@ TEST_F(SandboxTest, WhatTheProcessNeedsIsWithinReach) {
     EXPECT_FALSE(base::write_file(readable_ / "node.crt", {}).ok());
     EXPECT_TRUE(coordinator_.accepts_connections());
     EXPECT_FALSE(server_.accepts_connections() && landlock_.ports);
-    const Server own;  // listens
+    const Server own;  // Its constructor checks that listening works.
     std::thread([&] { EXPECT_EQ(base::read_file(readable_ / "node.crt").value(), "old"); }).join();
   });
 }
@@ -163,7 +163,7 @@ TEST_F(SandboxTest, KnowsWhichAddressesItAllows) {
   EXPECT_TRUE(allows(needs(), "10.0.0.1" + port));
   EXPECT_TRUE(allows(needs(), "[::1]" + port));
   EXPECT_FALSE(allows(needs(), server_.address()));
-  EXPECT_FALSE(allows(needs(), "coordinator-2" + port));  // there are no name servers
+  EXPECT_FALSE(allows(needs(), "coordinator-2" + port));  // It cannot reach name servers.
   EXPECT_TRUE(allows({.peers = {"coordinator-1:9090"}}, "coordinator-2:9090"));
 }
 

@@ -19,23 +19,23 @@
 namespace zkp::apps {
 namespace {
 
-// Allowed with any arguments. They stay within the process, or use what is open, or Landlock checks
-// the path or the port.
+// These calls are allowed with any arguments. Each stays within the process, uses an open
+// descriptor, or has its path or port checked by Landlock.
 constexpr int kHarmless[] = {
-    // memory
+    // These manage memory.
     SCMP_SYS(brk), SCMP_SYS(munmap), SCMP_SYS(mremap), SCMP_SYS(madvise),
-    // threads, signals and the end
+    // These handle threads, signals and exiting.
     SCMP_SYS(futex), SCMP_SYS(membarrier), SCMP_SYS(rseq), SCMP_SYS(set_robust_list),
     SCMP_SYS(sched_yield), SCMP_SYS(sched_getaffinity), SCMP_SYS(sched_getparam),
     SCMP_SYS(sched_getscheduler), SCMP_SYS(gettid), SCMP_SYS(getpid), SCMP_SYS(sigaltstack),
     SCMP_SYS(rt_sigaction), SCMP_SYS(rt_sigprocmask), SCMP_SYS(rt_sigreturn),
     SCMP_SYS(rt_sigtimedwait), SCMP_SYS(restart_syscall), SCMP_SYS(exit), SCMP_SYS(exit_group),
-    // time, and facts about the machine and the user
+    // These read the time, and facts about the machine and the user.
     SCMP_SYS(clock_gettime), SCMP_SYS(clock_getres), SCMP_SYS(clock_nanosleep), SCMP_SYS(nanosleep),
     SCMP_SYS(gettimeofday), SCMP_SYS(time), SCMP_SYS(getrandom), SCMP_SYS(getrusage),
     SCMP_SYS(getcpu), SCMP_SYS(sysinfo), SCMP_SYS(uname), SCMP_SYS(getuid), SCMP_SYS(geteuid),
     SCMP_SYS(getgid), SCMP_SYS(getegid),
-    // files
+    // These work on files.
     SCMP_SYS(openat), SCMP_SYS(close), SCMP_SYS(read), SCMP_SYS(readv), SCMP_SYS(pread64),
     SCMP_SYS(write), SCMP_SYS(writev), SCMP_SYS(pwrite64), SCMP_SYS(lseek), SCMP_SYS(fsync),
     SCMP_SYS(ftruncate), SCMP_SYS(flock), SCMP_SYS(fstat), SCMP_SYS(newfstatat), SCMP_SYS(statx),
@@ -43,11 +43,11 @@ constexpr int kHarmless[] = {
     SCMP_SYS(readlinkat), SCMP_SYS(getcwd), SCMP_SYS(getdents64), SCMP_SYS(mkdir),
     SCMP_SYS(mkdirat), SCMP_SYS(rename), SCMP_SYS(renameat), SCMP_SYS(unlink), SCMP_SYS(unlinkat),
     SCMP_SYS(rmdir),
-    // waiting
+    // These wait for events.
     SCMP_SYS(epoll_create1), SCMP_SYS(epoll_ctl), SCMP_SYS(epoll_wait), SCMP_SYS(epoll_pwait),
     SCMP_SYS(poll), SCMP_SYS(ppoll), SCMP_SYS(eventfd2), SCMP_SYS(pipe2), SCMP_SYS(timerfd_create),
     SCMP_SYS(timerfd_settime),
-    // sockets
+    // These work on sockets.
     SCMP_SYS(connect), SCMP_SYS(bind), SCMP_SYS(listen), SCMP_SYS(accept), SCMP_SYS(accept4),
     SCMP_SYS(getsockname), SCMP_SYS(getpeername), SCMP_SYS(getsockopt), SCMP_SYS(setsockopt),
     SCMP_SYS(shutdown), SCMP_SYS(recvfrom), SCMP_SYS(recvmsg)};
@@ -71,16 +71,16 @@ class Filter {
 scmp_arg_cmp is(unsigned argument, int value) {
   return {argument, SCMP_CMP_EQ, static_cast<unsigned>(value), 0};
 }
-// The `mask`ed bits of the argument are `value`.
+// Matches if the bits of the argument that `mask` selects equal `value`.
 scmp_arg_cmp has(unsigned argument, std::uint64_t mask, std::uint64_t value) {
   return {argument, SCMP_CMP_MASKED_EQ, mask, value};
 }
 
-constexpr std::uint64_t kSocketType = 0xf;  // the rest are SOCK_CLOEXEC and SOCK_NONBLOCK
+constexpr std::uint64_t kSocketType = 0xf;  // The other bits are SOCK_CLOEXEC and SOCK_NONBLOCK.
 
 void allow_sockets(Filter& filter, int type, int protocol) {
   for (const int family : {AF_INET, AF_INET6}) {
-    // Not IPPROTO_MPTCP: Landlock does not check its ports.
+    // IPPROTO_MPTCP stays forbidden, because Landlock does not check its ports.
     for (const int allowed : {0, protocol}) {
       filter.allow(SCMP_SYS(socket), is(0, family),
                    has(1, kSocketType, static_cast<unsigned>(type)), is(2, allowed));
@@ -93,17 +93,17 @@ void allow_sockets(Filter& filter, int type, int protocol) {
 bool restrict_system_calls(const SystemCalls& allowed) {
   Filter filter;
   for (const int call : kHarmless) filter.allow(call);
-  // No code but the program's own.
+  // No memory may become executable, so only the program's own code can run.
   filter.allow(SCMP_SYS(mmap), has(2, PROT_EXEC, 0));
   filter.allow(SCMP_SYS(mprotect), has(2, PROT_EXEC, 0));
-  // Threads, but no processes. Not clone3, whose flags a filter cannot see.
+  // Threads are allowed, but not processes. A filter cannot see clone3's flags, so it is forbidden.
   filter.allow(SCMP_SYS(clone), has(0, CLONE_THREAD, CLONE_THREAD));
   filter.allow(SCMP_SYS(tgkill), is(0, getpid()));
-  filter.allow(SCMP_SYS(setpriority), is(0, PRIO_PROCESS), is(1, 0));  // of the calling thread
+  filter.allow(SCMP_SYS(setpriority), is(0, PRIO_PROCESS), is(1, 0));  // 0 is the calling thread.
   filter.allow(SCMP_SYS(prctl), is(0, PR_SET_NAME));
-  filter.allow(SCMP_SYS(prlimit64), is(0, 0), is(2, 0));  // reads a limit
-  filter.allow(SCMP_SYS(utimensat), is(1, 0));            // of an open file
-  // Not F_SETOWN, which can send signals, and not TIOCSTI, which types into a terminal.
+  filter.allow(SCMP_SYS(prlimit64), is(0, 0), is(2, 0));  // This only reads a limit.
+  filter.allow(SCMP_SYS(utimensat), is(1, 0));            // This only affects an open file.
+  // F_SETOWN, which can send signals, and TIOCSTI, which types into a terminal, stay forbidden.
   for (const int command : {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL, F_SETFL}) {
     filter.allow(SCMP_SYS(fcntl), is(1, command));
   }
@@ -114,10 +114,10 @@ bool restrict_system_calls(const SystemCalls& allowed) {
     allow_sockets(filter, SOCK_DGRAM, IPPROTO_UDP);
     filter.allow(SCMP_SYS(sendmmsg), has(3, MSG_FASTOPEN, 0));
   }
-  // libcurl's resolver wakes its caller with these. They cannot be connected to anything else.
+  // libcurl's resolver wakes its caller through a socket pair, which cannot connect to anything.
   filter.allow(SCMP_SYS(socketpair), is(0, AF_UNIX),
                has(1, kSocketType, static_cast<unsigned>(SOCK_STREAM)));
-  // TCP Fast Open connects without connect(), and Landlock does not notice.
+  // TCP Fast Open is forbidden, because it connects without connect(), unnoticed by Landlock.
   filter.allow(SCMP_SYS(sendto), has(3, MSG_FASTOPEN, 0));
   filter.allow(SCMP_SYS(sendmsg), has(2, MSG_FASTOPEN, 0));
   return filter.load();

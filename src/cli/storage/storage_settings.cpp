@@ -78,7 +78,7 @@ base::Result<Source> credentials_of_provider(s3::Provider provider, const s3::En
           const std::stop_token& stop) { return kept->fetch(*endpoint, stop); }));
 }
 
-// Half of an access key is an error, so that a mistake does not select another identity.
+// An incomplete access key is an error, so that a mistake does not select another identity.
 base::Result<Source> find_credentials(const StorageSettings& settings,
                                       const s3::Bucket::Options& bucket, bool insecure) {
   if (!settings.credentials_file.empty()) return credentials_of_file(settings.credentials_file);

@@ -12,19 +12,19 @@ class Bucket;
 class Endpoint;
 }  // namespace zkp::network::s3
 
-// The settings for object storage.
+// Declares the settings for object storage, and opens it.
 namespace zkp::apps {
 
 struct StorageSettings {
   std::string url, ca_file;
   unsigned timeout_s = 10;
-  bool allows_http = false;  // to another machine
+  bool allows_http = false;  // This allows http:// for another machine.
   std::string region, style = "auto", credentials_file;
 };
 
-// For workers, which have no credentials.
+// Declares the settings of workers, which have no credentials.
 void add_endpoint_settings(CLI::App& app, StorageSettings& settings);
-// For all other programs.
+// Declares the settings of all other programs, including the credentials.
 void add_bucket_settings(CLI::App& app, StorageSettings& settings);
 
 // Both return null if there is no URL, and send no request. `insecure` counts as `allows_http`.

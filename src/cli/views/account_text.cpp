@@ -1,3 +1,4 @@
+// Formats a project's usage, the deletion of circuits, and the results of a batch (views.h).
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
@@ -7,7 +8,7 @@
 namespace zkp::apps {
 namespace {
 
-// bytes_text() rounds to MiB, and inputs are often much smaller.
+// Shows small sizes more precisely than bytes_text(), because inputs are often tiny.
 std::string size_text(double bytes) {
   constexpr double kKib = 1024;
   return bytes < kKib * kKib ? fmt::format("{:.1f} KiB", bytes / kKib) : bytes_text(bytes);

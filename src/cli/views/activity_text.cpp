@@ -1,4 +1,4 @@
-// The text of `zkp top`.
+// Formats the screen of `zkp top` (views.h).
 #include <set>
 
 #include <fmt/format.h>
@@ -9,7 +9,7 @@
 namespace zkp::apps {
 namespace {
 
-// The latest value of a series, which has none where nothing happened.
+// Returns the latest number in a series, which has null for intervals in which nothing happened.
 std::optional<double> latest(const Json& series) {
   for (std::size_t i = series.size(); i-- > 0;) {
     if (series[i].is_number()) return series[i].get<double>();
@@ -40,7 +40,7 @@ void add_capacity(const Json& cluster, Table& table) {
                   count_text(number_at(cluster, "queue_depth").value_or(0)) + " tasks wait");
 }
 
-// The last step is not over yet, so the one before it has the rate.
+// The last interval is not over yet, so the rate comes from the one before it.
 void add_rates(const Json& statistics, Table& table) {
   const Json& completed = list_at(statistics, "completed");
   const double step_s = number_at(statistics, "step_s").value_or(0);

@@ -1,3 +1,4 @@
+// Formats circuits and lists of circuits (views.h).
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
@@ -12,7 +13,7 @@ std::string count_at(const Json& object, const char* name) {
   return count ? count_text(*count) : "";
 }
 
-// Who could forge proofs with a key. The words are those of `setup` in api/openapi.yaml.
+// Explains who could forge proofs with a key. The values are those of `setup` in api/openapi.yaml.
 std::string meaning_of(const std::string& setup) {
   if (setup == "development") return "development: whoever made the key can forge proofs";
   if (setup == "insecure") return "insecure: everybody can forge proofs";
@@ -22,14 +23,14 @@ std::string meaning_of(const std::string& setup) {
   return setup;
 }
 
-// "[20][2]" for a list of 20 lists of 2 values.
+// Returns a text such as "[20][2]" for a list of 20 lists of 2 values.
 std::string dimensions_of(const Json& schema) {
   const auto size = number_at(schema, "maxItems");
   return size ? fmt::format("[{:.0f}]", *size) + dimensions_of(member_at(schema, "items")) : "";
 }
 
 void add_inputs(const Json& circuit, Table& table) {
-  std::string title = "Inputs";  // of the first one only
+  std::string title = "Inputs";  // Only the first row has the title.
   for (const Json& input : list_at(circuit, "inputs")) {
     table.add({std::exchange(title, ""), fmt::format("{}{}: {}", text_at(input, "name"),
                                                      flag_at(input, "private") ? " (private)" : "",
@@ -45,7 +46,7 @@ void add_inputs(const Json& circuit, Table& table) {
   if (properties.empty()) table.add_value(title, text_at(schema, "description"));
 }
 
-// A built-in family, for example merkle_tree.
+// Adds the rows for a family of built-in circuits, such as merkle_tree.
 void add_family(const Json& family, Table& table) {
   table.add_value("Circuit", text_at(family, "circuit_type") + ", built-in");
   table.add_value("Proves", text_at(family, "statement"));

@@ -1,3 +1,4 @@
+// Formats coordinators, workers, problems, API keys, projects and the audit log (views.h).
 #include <fmt/format.h>
 
 #include "cli/output/table.h"

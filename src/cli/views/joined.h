@@ -6,7 +6,7 @@
 
 namespace zkp::apps {
 
-// The texts in a list: "a, b".
+// Joins the strings in a JSON list with commas, as in "a, b".
 inline std::string joined(const Json& list) {
   std::string text;
   for (const Json& one : list) {

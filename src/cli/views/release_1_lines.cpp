@@ -1,3 +1,4 @@
+// Formats coordinators and workers in the lines that release 1 printed (views.h).
 #include <cmath>
 
 #include <fmt/format.h>

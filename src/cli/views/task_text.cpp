@@ -1,3 +1,4 @@
+// Formats tasks and lists of tasks (views.h).
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
@@ -25,7 +26,7 @@ std::string state_of(const Json& task) {
 
 void add_attempts(const Json& task, Table& table) {
   const Json& history = list_at(task, "history");
-  if (history.size() < 2) return;  // the rest of the text is about it
+  if (history.size() < 2) return;  // The other rows already describe a single attempt.
   for (const Json& attempt : history) {
     const std::string outcome = text_at(attempt, "outcome");
     table.add({fmt::format("Attempt {:.0f}", number_at(attempt, "attempt").value_or(0)),
