@@ -100,7 +100,7 @@ void declare(CLI::App& app, Settings& settings) {
 }
 
 // Returns this coordinator's id and addresses, from --address or from its entry in `members`.
-base::Result<network::consensus::Member> self_of(
+base::Result<network::consensus::Member> find_own_member(
     const Settings& settings, const std::vector<network::consensus::Member>& members) {
   if (!settings.address.empty()) return parse_member(settings.id + "=" + settings.address);
   const auto found = std::ranges::find(members, settings.id, &network::consensus::Member::id);
@@ -124,7 +124,7 @@ base::Result<Addresses> read_addresses(const Settings& settings) {
   for (const std::string& text : settings.peers) {
     ZKP_TRY(addresses.peers.emplace_back(), parse_member(text));
   }
-  ZKP_TRY(addresses.self, self_of(settings, addresses.first_members));
+  ZKP_TRY(addresses.self, find_own_member(settings, addresses.first_members));
   const auto either = [](const std::string& first, const std::string& second) {
     return first.empty() ? second : first;
   };

@@ -42,7 +42,7 @@ void declare_coordinators(CLI::App& command, ClusterOptions& options) {
   add_certificate_settings(command, options.certificates);
 }
 
-void declare_question(CLI::App& command, ClusterOptions& options) {
+void declare_query(CLI::App& command, ClusterOptions& options) {
   declare_coordinators(command, options);
   add_answer_format(command, options.format);
   add_compatibility_setting(command, "print lines, not tables",
@@ -159,7 +159,7 @@ auto declare_name(const char* description) {
 void add_cluster_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* cluster = add_command_group(app, kClusterCommand.name, kClusterCommand.description);
   add_command<ClusterOptions>(*cluster, chosen, "status", "Who leads, and who is a member",
-                              declare_question, show_status);
+                              declare_query, show_status);
   add_command<ClusterOptions>(
       *cluster, chosen, "add", "Make a coordinator that waits to be added a member",
       declare_name("ID=RAFT/WORKER/HTTP, with three HOST:PORT"), add_coordinator);
@@ -174,7 +174,7 @@ void add_cluster_commands(CLI::App& app, Chosen& chosen) {
       transfer);
 
   CLI::App* worker = add_command_group(app, kWorkerCommand.name, kWorkerCommand.description);
-  add_command<ClusterOptions>(*worker, chosen, "list", "List the workers", declare_question,
+  add_command<ClusterOptions>(*worker, chosen, "list", "List the workers", declare_query,
                               list_workers);
   add_command<ClusterOptions>(*worker, chosen, "drain", "Have a worker finish what it has, and end",
                               declare_name("Its id"), drain_worker);

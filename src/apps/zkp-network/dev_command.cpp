@@ -100,9 +100,9 @@ base::Result<std::optional<services::SharedKey>> find_shared_key(
 }
 
 // Queries the coordinator directly, because in-process calls leak memory in gRPC 1.51.
-class OwnCluster final : public services::gateway::ClusterView {
+class InProcessCluster final : public services::gateway::ClusterView {
  public:
-  explicit OwnCluster(network::rpc::AdministrationHandler& coordinator)
+  explicit InProcessCluster(network::rpc::AdministrationHandler& coordinator)
       : coordinator_(coordinator) {}
   [[nodiscard]] services::gateway::ClusterState cluster() const override {
     return services::gateway::merge_descriptions({coordinator_.describe()});
@@ -166,7 +166,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
           services::worker::Worker::start(
               worker_options(options, *server),
               {.prover = prover, .inputs = keys, .random = random, .receipts = receipts.get()}));
-  const OwnCluster cluster(coordinator->administration());
+  const InProcessCluster cluster(coordinator->administration());
   const auto all_metrics = [&] {
     services::status::Metrics metrics = services::status::process_metrics(
         {.version = version(), .data_folder = folder, .certificates = {}});

@@ -40,7 +40,7 @@ ErrorCode code_of(long status) {
 }
 
 // Returns advice for a response that does not come from a gateway.
-const char* advice_after(long status) {
+const char* advice_for_status(long status) {
   if (status < 400) return "It redirects: put the final address into --url, perhaps with https://";
   if (status == 413) {
     return "A proxy limits the size of requests; in nginx, raise client_max_body_size";
@@ -66,7 +66,7 @@ Error error_of(long status, const Json& problem) {
   if (message.empty()) message = text_at(problem, "title");
   if (message.empty()) {
     message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
-                          status, advice_after(status));
+                          status, advice_for_status(status));
   }
   Error error{.code = code_of(status),
               .message = message,
@@ -102,7 +102,7 @@ bool is_under_way(const Json& task) {
 }
 
 // Returns why the task is waiting, or an empty text if the cause will go away by itself.
-std::string hindrance_of(const Json& task) {
+std::string reason_for_waiting(const Json& task) {
   const Json& waiting = member_at(task, "waiting");
   const std::string code = text_at(waiting, "code");
   return code == "queued" || code == "retry" || code == "no_key" ? "" : text_at(waiting, "message");
@@ -155,12 +155,12 @@ base::Result<Json> ApiClient::call(const Request& request) const {
     return call_once(request);
   }
   using std::chrono::steady_clock;
-  constexpr std::chrono::seconds kPatience{10};
+  constexpr std::chrono::seconds kRetryTime{10};
   constexpr std::chrono::milliseconds kPause{100};
   steady_clock::time_point end;
   for (bool first = true;; first = false) {
     auto answer = call_once(request);
-    if (first) end = steady_clock::now() + kPatience;  // The call may have been a long poll.
+    if (first) end = steady_clock::now() + kRetryTime;  // The call may have been a long poll.
     const bool again = !answer.ok() && answer.error().code == ErrorCode::unavailable &&
                        steady_clock::now() < end && !request.stop.stop_requested();
     if (!again) return answer;
@@ -193,7 +193,7 @@ base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int time
                                             const std::stop_token& stop,
                                             const std::function<void(const Json&)>& watch) const {
   std::int64_t longest_step_s = watch ? 1 : 3;
-  std::string told;
+  std::string last_reason;
   const std::string how_to_go_on = fmt::format(
       "`zkp proof wait {0}` waits for it again, and `zkp proof cancel {0}` cancels it", task_id);
   using std::chrono::steady_clock;
@@ -207,8 +207,8 @@ base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int time
               .stop = stop});
     if (!task.ok() && task.error().code == ErrorCode::cancelled) break;
     if (!task.ok() || !is_under_way(*task)) return task;
-    if (const std::string why = hindrance_of(*task);
-        std::exchange(told, why) != why && !why.empty()) {
+    if (const std::string why = reason_for_waiting(*task);
+        std::exchange(last_reason, why) != why && !why.empty()) {
       fmt::print(stderr, "{}Task {} waits: {}\n", watch ? "\n" : "", printable(task_id),
                  printable(why));
     }

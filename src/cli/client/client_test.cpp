@@ -59,7 +59,7 @@ class ClientTest : public testing::Test {
                   co_return json(404, std::string(request.body));
                 });
     router_.add("DELETE", "/task", [this](const http::Request&) -> Task<base::Result<Response>> {
-      ++looks_;
+      ++request_count_;
       co_return base::Error{base::ErrorCode::unavailable, "the answer is lost"};
     });
     router_.add_streamed(
@@ -68,7 +68,7 @@ class ClientTest : public testing::Test {
           auto piece = co_await body.next();
           stop_.request_stop();
           while (piece.ok() && !piece->empty()) piece = co_await body.next();
-          broken_off_.set_value(!piece.ok());
+          was_aborted_.set_value(!piece.ok());
           co_return json(200, "{}");
         });
     router_.add("POST", "/api/v1/proof",
@@ -79,7 +79,7 @@ class ClientTest : public testing::Test {
     router_.add("GET", "/api/v1/proof/{id}",
                 [this](const http::Request& request) -> Task<base::Result<Response>> {
                   EXPECT_THAT(std::string(*request.query_value("wait")), HasSubstr("s"));
-                  const bool over = ++looks_ == 3;
+                  const bool over = ++request_count_ == 3;
                   co_return json(200, over ? R"({"status":"failed"})" : R"({"status":"running"})");
                 });
     auto server = http::Server::start({.listen = "127.0.0.1:0"}, router_, random_);
@@ -131,8 +131,8 @@ class ClientTest : public testing::Test {
   base::SystemRandom random_;
   http::Router router_;
   std::stop_source stop_;
-  std::promise<bool> broken_off_;
-  std::atomic<int> looks_ = 0;
+  std::promise<bool> was_aborted_;
+  std::atomic<int> request_count_ = 0;
   std::atomic<int> failures_ = 0;
   std::unique_ptr<http::Server> server_;
   std::filesystem::path file_;
@@ -171,7 +171,7 @@ TEST_F(ClientTest, WaitsForANetworkThatStarts) {
 TEST_F(ClientTest, SendsAChangeOnce) {
   const auto answer = client().call({.method = "DELETE", .target = "/task"});
   EXPECT_EQ(answer.error().message, "the answer is lost");
-  EXPECT_EQ(looks_, 1);
+  EXPECT_EQ(request_count_, 1);
 }
 
 TEST_F(ClientTest, KnowsALostUploadByItsReasonOrByTheWordsOfRelease3) {
@@ -214,7 +214,7 @@ TEST_F(ClientTest, StopsOnRequest) {
   const auto answer = client().call(request);
   ASSERT_FALSE(answer.ok());
   EXPECT_EQ(answer.error().code, base::ErrorCode::cancelled);
-  EXPECT_TRUE(broken_off_.get_future().get());
+  EXPECT_TRUE(was_aborted_.get_future().get());
   EXPECT_EQ(client().call(request).error().code, base::ErrorCode::cancelled)
       << "stopped before the call";
 }
@@ -234,7 +234,7 @@ TEST_F(ClientTest, ReportsAFileThatBecomesShorter) {
   EXPECT_THAT(client().call(upload("/parts")).error().message, HasSubstr("became shorter"));
 }
 
-TEST_F(ClientTest, TextsOfUsersStayInTheirPlaces) {
+TEST_F(ClientTest, EscapesOrRejectsTextsOfUsers) {
   EXPECT_EQ(encode_path("a/b?c#d&e %+"), "a%2Fb%3Fc%23d%26e%20%25%2B");
   EXPECT_EQ(circuit_path("vote/current"), "/api/v1/circuits/vote%2Fcurrent");
   EXPECT_EQ(circuit_path("merkle_tree/3,2"), "/api/v1/circuits/merkle_tree/3,2");
@@ -306,7 +306,7 @@ TEST_F(ClientTest, WaitsUntilATaskHasEnded) {
   EXPECT_EQ(seen, 2);
   ASSERT_TRUE(task.ok()) << task.error().message;
   EXPECT_EQ((*task)["status"], "failed");
-  EXPECT_EQ(looks_, 3);
+  EXPECT_EQ(request_count_, 3);
   EXPECT_EQ(client().wait_for_task("t", 0, {}).error().code, base::ErrorCode::deadline_exceeded);
   stop_.request_stop();
   EXPECT_EQ(client().wait_for_task("t", 60, stop_.get_token()).error().code,

@@ -29,7 +29,7 @@ using std::chrono::steady_clock;
 
 constexpr std::size_t kMaxAnswerBytes = 256 << 20;
 constexpr long kPieceBytes = 256 << 10;
-constexpr std::chrono::seconds kPatienceAfterStop{5};
+constexpr std::chrono::seconds kTimeoutAfterStop{5};
 
 // Returns what the user can do if there is no response.
 const char* advice_for(CURLcode code, bool https) {
@@ -221,7 +221,7 @@ class Exchange {
       const auto now = steady_clock::now();
       if (request_.stop.stop_requested()) {
         if (!request_.needs_answer || sent_ < 1) return Error{ErrorCode::cancelled, "interrupted"};
-        end = std::min(end, now + kPatienceAfterStop);
+        end = std::min(end, now + kTimeoutAfterStop);
       }
       int count = 0;
       curl_.multi_perform(multi_, &count);

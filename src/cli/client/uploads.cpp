@@ -21,7 +21,7 @@ using base::ErrorCode;
 
 constexpr unsigned kPartsAtATime = 3;
 // Clients with the same witness get the same upload, and in each round only one of them can use it.
-constexpr int kBeginningsOfInputs = 64, kBeginningsOfCircuits = 3;
+constexpr int kMaxRoundsForInputs = 64, kMaxRoundsForCircuits = 3;
 
 bool is_input(const Part& file) { return file.name == "witness" || file.name == "share"; }
 
@@ -135,7 +135,7 @@ class Uploader {
     const std::size_t sent_bytes = file.content.size() - missing_bytes;
     fmt::print(stderr, "The upload of the {} continues: {} of {} bytes were sent before\n",
                file.name, sent_bytes, file.content.size());
-    count(static_cast<double>(sent_bytes));
+    add_progress(static_cast<double>(sent_bytes));
     return {};
   }
 
@@ -146,18 +146,19 @@ class Uploader {
     HttpRequest part = std::move(missing_.front());
     missing_.pop_front();
     lock.unlock();
-    base::Status sent = send_patiently(std::move(part));
+    base::Status sent = send_with_retries(std::move(part));
     lock.lock();
     if (status_.ok()) status_ = std::move(sent);
     return true;
   }
 
-  base::Status send_patiently(HttpRequest part) {
+  base::Status send_with_retries(HttpRequest part) {
     using std::chrono::steady_clock;
     double counted = 0;
     part.progress = [&](double fraction) {
       if (fraction <= counted) return;
-      count((fraction - std::exchange(counted, fraction)) * static_cast<double>(part.bytes.size()));
+      add_progress((fraction - std::exchange(counted, fraction)) *
+                   static_cast<double>(part.bytes.size()));
     };
     steady_clock::time_point end;
     for (int failures = 0;; ++failures) {
@@ -176,7 +177,7 @@ class Uploader {
     }
   }
 
-  void count(double more_bytes) {
+  void add_progress(double more_bytes) {
     const std::lock_guard lock(mutex_);
     sent_bytes_ += more_bytes;
     if (request_.progress)
@@ -201,16 +202,16 @@ class Uploader {
 base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& request,
                                      const std::function<base::Result<Json>(HttpRequest)>& send,
                                      const UploadOptions& options) {
-  const int max =
-      std::ranges::any_of(request.parts, is_input) ? kBeginningsOfInputs : kBeginningsOfCircuits;
-  for (int beginning = 1;; ++beginning) {
+  const int max_rounds =
+      std::ranges::any_of(request.parts, is_input) ? kMaxRoundsForInputs : kMaxRoundsForCircuits;
+  for (int round = 1;; ++round) {
     Uploader uploader(api, request, options);
     if (!uploader.has_work()) return send(request);
     auto changed = uploader.run();
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
     // Another client with the same file may have consumed the upload.
-    if (answer.ok() || beginning == max || answer.error().reason != base::Reason::upload_lost)
+    if (answer.ok() || round == max_rounds || answer.error().reason != base::Reason::upload_lost)
       return answer;
   }
 }

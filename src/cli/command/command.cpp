@@ -72,7 +72,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   }
   const bool is_snarkjs = is_named_snarkjs(argv[0]);
   auto translation = translate_snarkjs({argv + 1, argv + argc}, is_snarkjs);
-  if (is_snarkjs && translation.is_of_snarkjs) {
+  if (is_snarkjs && translation.is_snarkjs_command) {
     speak_as_snarkjs(snarkjs_streams_for(translation.words));
   }
   std::vector<char*> words = {argv[0]};
@@ -82,7 +82,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     parse_with_released_spellings(app, count, words.data());
   } catch (const CLI::ParseError& error) {
     // Scripts take the version from the first line of snarkjs' help.
-    if (is_snarkjs && !translation.is_of_snarkjs) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
+    if (is_snarkjs && !translation.is_snarkjs_command) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
     const int status = end_parsing(app, count, words.data(), error);
     return is_snarkjs && status != 0 ? kWrongSnarkjsCommandLine : status;
   }

@@ -24,7 +24,7 @@ class CompletionTest : public testing::Test {
     add_command_group(app_, "powersoftau", "Powers of tau");
   }
 
-  std::vector<std::string> after(const std::vector<std::string>& words) {
+  std::vector<std::string> completions(const std::vector<std::string>& words) {
     const auto names = [&](const std::string& type, const std::vector<std::string>& before) {
       EXPECT_EQ(before.at(1), "submit");
       return type == "CIRCUIT" ? std::vector<Candidate>{{"vote"}, {"test"}}
@@ -40,19 +40,19 @@ class CompletionTest : public testing::Test {
 };
 
 TEST_F(CompletionTest, OffersWhatIsDeclared) {
-  EXPECT_THAT(after({""}), ElementsAre("proof", "powersoftau"));
-  EXPECT_THAT(after({"pr"}), ElementsAre("proof"));
-  EXPECT_THAT(after({"proof", "s"}), ElementsAre("submit", "status"));
-  EXPECT_THAT(after({"proof", "submit", "--"}), ElementsAre("--help", "--inputs", "--role"));
-  EXPECT_THAT(after({"proof", "submit", "--role", ""}), ElementsAre("read", "submit"));
-  EXPECT_THAT(after({"prof", ""}), IsEmpty());
+  EXPECT_THAT(completions({""}), ElementsAre("proof", "powersoftau"));
+  EXPECT_THAT(completions({"pr"}), ElementsAre("proof"));
+  EXPECT_THAT(completions({"proof", "s"}), ElementsAre("submit", "status"));
+  EXPECT_THAT(completions({"proof", "submit", "--"}), ElementsAre("--help", "--inputs", "--role"));
+  EXPECT_THAT(completions({"proof", "submit", "--role", ""}), ElementsAre("read", "submit"));
+  EXPECT_THAT(completions({"prof", ""}), IsEmpty());
 }
 
 TEST_F(CompletionTest, AsksForNamesOnlyWhereTheyBelong) {
-  EXPECT_THAT(after({"proof", "submit", ""}), ElementsAre("vote", "test"));
-  EXPECT_THAT(after({"proof", "submit", "--role", "read", "v"}), ElementsAre("vote"));
-  EXPECT_THAT(after({"proof", "submit", "vote", ""}), IsEmpty()) << "a file";
-  EXPECT_THAT(after({"proof", "submit", "vote", "--inputs", ""}), IsEmpty()) << "a file";
+  EXPECT_THAT(completions({"proof", "submit", ""}), ElementsAre("vote", "test"));
+  EXPECT_THAT(completions({"proof", "submit", "--role", "read", "v"}), ElementsAre("vote"));
+  EXPECT_THAT(completions({"proof", "submit", "vote", ""}), IsEmpty()) << "a file";
+  EXPECT_THAT(completions({"proof", "submit", "vote", "--inputs", ""}), IsEmpty()) << "a file";
 }
 
 TEST_F(CompletionTest, WritesOneLineForEachCandidate) {

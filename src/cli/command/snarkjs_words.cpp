@@ -88,24 +88,24 @@ constexpr SnarkjsCommand kCommands[] = {
 constexpr std::string_view kIgnoredOptions =
     "entropy|name|protocol|nocheck|nopoints|get|set|trigger|sym";
 
-Words parts_of(std::string_view text, char separator) {
+Words split_at(std::string_view text, char separator) {
   return text.empty() ? Words() : CLI::detail::split(std::string(text), separator);
 }
 
 bool is_one_of(std::string_view names, const std::string& name) {
-  return std::ranges::count(parts_of(names, '|'), name) > 0;
+  return std::ranges::count(split_at(names, '|'), name) > 0;
 }
 
 // Returns the position of the option with this name in the list `options`.
 std::optional<std::size_t> index_of(std::string_view options, const std::string& name) {
-  const Words all = parts_of(options, ' ');
+  const Words all = split_at(options, ' ');
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (is_one_of(all[i], name)) return i;
   }
   return {};
 }
 
-std::string first_of(std::string_view names) {
+std::string first_alias(std::string_view names) {
   return std::string(names.substr(0, names.find('|')));
 }
 
@@ -119,8 +119,8 @@ struct Match {
 Match find_match(const Words& words) {
   Match best;
   for (const SnarkjsCommand& command : kCommands) {
-    for (const std::string& name : parts_of(command.names, '|')) {
-      const Words wanted = parts_of(name, ' ');
+    for (const std::string& name : split_at(command.names, '|')) {
+      const Words wanted = split_at(name, ' ');
       Match match{.command = &command};
       for (const std::string& word : words) {
         if (match.length == wanted.size() || is_option(word)) {
@@ -171,7 +171,8 @@ Words with_files(Words arguments, const std::map<std::size_t, std::string>& file
 }
 
 Translation translate(const SnarkjsCommand& command, const Words& rest) {
-  Translation result{.words = parts_of(first_of(command.names), ' '), .is_of_snarkjs = true};
+  Translation result{.words = split_at(first_alias(command.names), ' '),
+                     .is_snarkjs_command = true};
   Words arguments;
   std::map<std::size_t, std::string> values, files;  // If an option is repeated, the last one wins.
   std::set<std::size_t> flags;
@@ -193,7 +194,7 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       values[*index] = take_value();
     } else if (const auto list = index_of(command.lists, option.name)) {
       result.words.push_back(
-          fmt::format("--{}={}", first_of(parts_of(command.lists, ' ')[*list]), take_value()));
+          fmt::format("--{}={}", first_alias(split_at(command.lists, ' ')[*list]), take_value()));
     } else if (const auto flag = index_of(command.flags, option.name)) {
       if (option.value != "") flags.insert(*flag);  // As in snarkjs, any value means yes.
     } else if (const auto place = index_of(command.files, option.name)) {
@@ -204,13 +205,13 @@ Translation translate(const SnarkjsCommand& command, const Words& rest) {
       result.words.push_back(*word);  // CLI11 will accept or reject it.
     }
   }
-  const Words options = parts_of(command.options, ' ');
+  const Words options = split_at(command.options, ' ');
   for (const auto& [index, value] : values) {
     if (!value.empty())
-      result.words.push_back(fmt::format("--{}={}", first_of(options[index]), value));
+      result.words.push_back(fmt::format("--{}={}", first_alias(options[index]), value));
   }
   for (const std::size_t flag : flags)
-    result.words.push_back("--" + first_of(parts_of(command.flags, ' ')[flag]));
+    result.words.push_back("--" + first_alias(split_at(command.flags, ' ')[flag]));
   std::ranges::copy(with_files(std::move(arguments), files), std::back_inserter(result.words));
   result.words.insert(result.words.end(), end, rest.end());
   return result;

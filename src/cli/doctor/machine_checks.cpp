@@ -33,19 +33,19 @@ Finding check_data_folder(std::filesystem::path folder) {
 }  // namespace
 
 Finding check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes) {
-  constexpr std::uint64_t kMin = std::uint64_t{1} << 30;
+  constexpr std::uint64_t kMinBytes = std::uint64_t{1} << 30;
   const std::string message =
       fmt::format("{} free for {}", bytes_text(static_cast<double>(free_bytes)), folder.native());
-  if (free_bytes >= kMin) return {"disk", Level::ok, message};
-  return {"disk", free_bytes < kMin / 10 ? Level::error : Level::warning, message,
+  if (free_bytes >= kMinBytes) return {"disk", Level::ok, message};
+  return {"disk", free_bytes < kMinBytes / 10 ? Level::error : Level::warning, message,
           "Delete files, or run `zkp dev --data-dir` with a folder on another disk. Tasks and keys "
           "need space"};
 }
 
 Finding check_memory(std::uint64_t bytes) {
-  constexpr std::uint64_t kMin = std::uint64_t{2} << 30;
+  constexpr std::uint64_t kMinBytes = std::uint64_t{2} << 30;
   const std::string message = bytes_text(static_cast<double>(bytes));
-  if (bytes >= kMin) return {"memory", Level::ok, message};
+  if (bytes >= kMinBytes) return {"memory", Level::ok, message};
   return {"memory", Level::warning, message,
           "Circuits with more than about a million constraints need a worker with more memory"};
 }

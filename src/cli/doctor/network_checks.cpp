@@ -15,12 +15,12 @@ using base::ErrorCode;
 using Level = Finding::Level;
 
 Finding check_clock(const ServerFacts& facts) {
-  constexpr std::chrono::seconds kMax{30};
+  constexpr std::chrono::seconds kMaxDifference{30};
   if (!facts.clock) return {"clock", Level::skipped, "The gateway does not tell its time"};
   const base::Time now = base::SystemClock().now();
   const auto difference = std::chrono::abs(now - *facts.clock);
   const std::string text = duration_text(static_cast<double>(difference.count()));
-  if (difference < kMax) return {"clock", Level::ok, "Agrees with the gateway's"};
+  if (difference < kMaxDifference) return {"clock", Level::ok, "Agrees with the gateway's"};
   return {
       "clock", Level::error,
       fmt::format("Differs from the gateway's by {}: here it is {}, there {}", text,
@@ -39,11 +39,12 @@ Finding check_certificate(base::Time end) {
       "restart"};
 }
 
-Finding check_version(const std::string& theirs) {
-  if (theirs == version()) return {"version", Level::ok, theirs};
-  return {"version", Level::warning,
-          fmt::format("The gateway has version {}, and this program {}", theirs, version()),
-          "Install the same version. Only neighbouring versions work together"};
+Finding check_version(const std::string& gateway_version) {
+  if (gateway_version == version()) return {"version", Level::ok, gateway_version};
+  return {
+      "version", Level::warning,
+      fmt::format("The gateway has version {}, and this program {}", gateway_version, version()),
+      "Install the same version. Only neighbouring versions work together"};
 }
 
 Finding check_ready(const ApiClient& api, const std::stop_token& stop) {

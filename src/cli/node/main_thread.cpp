@@ -15,7 +15,7 @@ struct Call {
   std::int32_t is_complete = 0;
 };
 
-void carry_out(void* address) {
+void run_call(void* address) {
   Call& call = *static_cast<Call*>(address);
   call.function(call.argument);
   std::int32_t* const is_complete = &call.is_complete;
@@ -30,7 +30,7 @@ void carry_out(void* address) {
 extern "C" int __wrap_emscripten_proxy_sync(em_proxying_queue* queue, pthread_t target,
                                             void (*function)(void*), void* argument) {
   Call call{.function = function, .argument = argument};
-  if (emscripten_proxy_async(queue, target, carry_out, &call) == 0) return 0;
+  if (emscripten_proxy_async(queue, target, run_call, &call) == 0) return 0;
   while (__atomic_load_n(&call.is_complete, __ATOMIC_ACQUIRE) == 0) {
     __builtin_wasm_memory_atomic_wait32(&call.is_complete, 0, -1);
   }

@@ -14,7 +14,7 @@ constexpr std::size_t kMinWidth = 24;  // A narrower last column is not wrapped.
 constexpr std::string_view kGap = "  ";
 
 // Counts the characters of a UTF-8 text, which are all bytes except continuation bytes.
-std::size_t letters(std::string_view text) {
+std::size_t count_characters(std::string_view text) {
   return static_cast<std::size_t>(
       std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
@@ -38,7 +38,8 @@ std::vector<std::string> wrap(std::string_view text, std::size_t width) {
     const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
     const std::string_view word = text.substr(0, end);
     std::string& line = lines.back();
-    const bool fits = width == kAnyWidth || letters(line) + 1 + letters(word) <= width;
+    const bool fits =
+        width == kAnyWidth || count_characters(line) + 1 + count_characters(word) <= width;
     if (line.empty())
       line = word;
     else if (fits)
@@ -71,12 +72,13 @@ std::string Table::text(std::size_t width) const {
   std::vector<std::size_t> widths;
   for (const auto& row : rows_) {
     widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], letters(row[i]));
+    for (std::size_t i = 0; i < row.size(); ++i)
+      widths[i] = std::max(widths[i], count_characters(row[i]));
   }
   std::size_t last = 0, before_last = 0;
   for (std::size_t i = 0; i < widths.size(); ++i) {
     if (widths[i] == 0) continue;
-    if (i < titles_.size()) widths[i] = std::max(widths[i], letters(titles_[i]));
+    if (i < titles_.size()) widths[i] = std::max(widths[i], count_characters(titles_[i]));
     last = i;
   }
   for (std::size_t i = 0; i < last; ++i)
@@ -89,7 +91,7 @@ std::string Table::text(std::size_t width) const {
     for (std::size_t i = 0; i < last; ++i) {
       if (widths[i] == 0) continue;
       const std::string& cell = i < row.size() ? row[i] : std::string();
-      line.append(cell).append(widths[i] - letters(cell), ' ').append(kGap);
+      line.append(cell).append(widths[i] - count_characters(cell), ' ').append(kGap);
     }
     for (const std::string& part : wrap(last < row.size() ? row[last] : "", left)) {
       line.append(part);

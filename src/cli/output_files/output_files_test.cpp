@@ -29,7 +29,7 @@ class OutputFilesTest : public testing::Test {
     ZKP_TRY(OutputFiles opened, OutputFiles::open(outputs, inputs, stop_.get_token()));
     return opened.save(std::vector(outputs.size(), base::as_bytes("new")));
   }
-  std::string verdict(const std::vector<Output>& outputs,
+  std::string outcome(const std::vector<Output>& outputs,
                       const std::vector<std::string>& inputs = {}) const {
     const base::Status status = save(outputs, inputs);
     return status.ok() ? "saved" : status.error().message;
@@ -45,26 +45,26 @@ TEST_F(OutputFilesTest, ReplacesPreciousFilesOnlyWithTheirKind) {
                                     {"r1cs"s, Kind::r1cs},
                                     {"\0asm"s, Kind::wasm}}) {
     const std::string content = magic + "\1\0\0\0\12\0\0\0"s;
-    EXPECT_THAT(verdict({{put("file", content), Kind::json}}), HasSubstr(files::describe(kind)));
+    EXPECT_THAT(outcome({{put("file", content), Kind::json}}), HasSubstr(files::describe(kind)));
     EXPECT_EQ(content_of("file"), content);
-    EXPECT_EQ(verdict({{at("file"), kind}}), "saved");
+    EXPECT_EQ(outcome({{at("file"), kind}}), "saved");
   }
   put("key", R"({"vk_delta_2": []})");
-  EXPECT_THAT(verdict({{at("key"), Kind::json}}), HasSubstr("is a verification key"));
-  EXPECT_EQ(verdict({{.path = at("key"), .kind = Kind::json, .is_verification_key = true}}),
+  EXPECT_THAT(outcome({{at("key"), Kind::json}}), HasSubstr("is a verification key"));
+  EXPECT_EQ(outcome({{.path = at("key"), .kind = Kind::json, .is_verification_key = true}}),
             "saved");
 }
 
-TEST_F(OutputFilesTest, JudgesDamagedFilesByTheirNames) {
-  EXPECT_THAT(verdict({{put("a.PTAU.gz", "?"), Kind::zkey}}), HasSubstr("does not overwrite"));
-  EXPECT_EQ(verdict({{put("a.ptau.zkey", "?"), Kind::zkey}}), "saved");
-  EXPECT_EQ(verdict({{put("a.zkey.json", "?"), Kind::json}}), "saved");
+TEST_F(OutputFilesTest, RecognisesDamagedFilesByTheirNames) {
+  EXPECT_THAT(outcome({{put("a.PTAU.gz", "?"), Kind::zkey}}), HasSubstr("does not overwrite"));
+  EXPECT_EQ(outcome({{put("a.ptau.zkey", "?"), Kind::zkey}}), "saved");
+  EXPECT_EQ(outcome({{put("a.zkey.json", "?"), Kind::json}}), "saved");
 }
 
 TEST_F(OutputFilesTest, RefusesOneFileInTwoRoles) {
   fs::create_symlink("a", at("link"));
-  EXPECT_THAT(verdict({{at("./a")}, {at("link")}}), HasSubstr("also another output"));
-  EXPECT_THAT(verdict({{at("link")}}, {put("a", "{}")}), HasSubstr("also an input"));
+  EXPECT_THAT(outcome({{at("./a")}, {at("link")}}), HasSubstr("also another output"));
+  EXPECT_THAT(outcome({{at("link")}}, {put("a", "{}")}), HasSubstr("also an input"));
   EXPECT_EQ(content_of("a"), "{}");
 }
 
@@ -80,7 +80,7 @@ TEST_F(OutputFilesTest, WritesThroughLinksPipesAndDescriptors) {
   ASSERT_EQ(::mkfifo(at("pipe").c_str(), 0600), 0);
   const base::Descriptor pipe(::open(at("pipe").c_str(), O_RDONLY | O_NONBLOCK));
   const base::Descriptor log(::open(put("log", "old ").c_str(), O_WRONLY | O_APPEND));
-  ASSERT_EQ(verdict({{at("link")},
+  ASSERT_EQ(outcome({{at("link")},
                      {at("pipe")},
                      {at("pipe")},
                      {"/proc/self/fd/" + std::to_string(log.get())}}),
@@ -100,10 +100,10 @@ TEST_F(OutputFilesTest, SavesAllFilesOrNone) {
   const base::FileFault second{"", "", {.fsync = [](int) { return ++syncs == 2 ? -1 : 0; }}};
   {
     const base::InjectedFault injected(second);
-    EXPECT_THAT(verdict(outputs), HasSubstr("b: cannot sync"));
+    EXPECT_THAT(outcome(outputs), HasSubstr("b: cannot sync"));
   }
   stop_.request_stop();
-  EXPECT_EQ(verdict(outputs), "interrupted");
+  EXPECT_EQ(outcome(outputs), "interrupted");
   EXPECT_EQ(base::files_in(folder_.path()), before);
   stop_ = {};
   base::expect_harmless_faults(folder_.path(), [&] { return save(outputs); });

@@ -18,7 +18,7 @@ using base::ErrorCode;
 using nlohmann::json;
 using prover::private_proving::kOperators;
 
-Error wrong(const std::string& pointer, const std::string& want) {
+Error invalid_at(const std::string& pointer, const std::string& want) {
   return {ErrorCode::invalid_argument, fmt::format("{}: {}", pointer, want), {{pointer, want}}};
 }
 
@@ -28,7 +28,7 @@ base::Result<std::string> text_at(const json& object, const std::string& pointer
   if (found != object.end() && found->is_string() && !found->get<std::string>().empty()) {
     return found->get<std::string>();
   }
-  return wrong(fmt::format("{}/{}", pointer, member), "want a text");
+  return invalid_at(fmt::format("{}/{}", pointer, member), "want a text");
 }
 
 struct Reader {
@@ -42,7 +42,7 @@ struct Reader {
 
   [[nodiscard]] base::Result<Operator> read_operator(const json& entry,
                                                      const std::string& pointer) const {
-    if (!entry.is_object()) return wrong(pointer, "want an object");
+    if (!entry.is_object()) return invalid_at(pointer, "want an object");
     ZKP_TRY(std::string name, text_at(entry, pointer, "name"));
     // Each operator has its own API key, so the key in the environment is not used.
     ApiOptions options{.use_environment = false};
@@ -55,7 +55,7 @@ struct Reader {
     const auto bytes = base::from_base64(text);
     base::HpkePublicKey key{};
     if (!bytes.ok() || bytes->size() != key.size()) {
-      return wrong(pointer + "/inputs_key", "want a key as `zkp operator` prints it");
+      return invalid_at(pointer + "/inputs_key", "want a key as `zkp operator` prints it");
     }
     std::ranges::copy(*bytes, key.begin());
     std::string receipts_ca;
@@ -68,14 +68,14 @@ struct Reader {
 
   [[nodiscard]] base::Result<PrivateCircuit> read_circuit(const json& entry,
                                                           const std::string& pointer) const {
-    if (!entry.is_object()) return wrong(pointer, "want an object");
+    if (!entry.is_object()) return invalid_at(pointer, "want an object");
     PrivateCircuit circuit;
     ZKP_TRY(circuit.wasm, path_at(entry, pointer, "wasm"));
     ZKP_TRY(circuit.r1cs, path_at(entry, pointer, "r1cs"));
     ZKP_TRY(circuit.verification_key, path_at(entry, pointer, "verification_key"));
     ZKP_TRY(const std::string digest, text_at(entry, pointer, "zkey"));
     const auto zkey = base::parse_digest_name(digest);
-    if (!zkey.ok()) return wrong(pointer + "/zkey", zkey.error().message);
+    if (!zkey.ok()) return invalid_at(pointer + "/zkey", zkey.error().message);
     circuit.zkey = *zkey;
     return circuit;
   }
@@ -89,18 +89,18 @@ base::Result<Operators> read_operators(const std::string& path, const std::strin
   const Reader reader{std::filesystem::path(path).parent_path()};
   const json entries = file.is_object() ? file.value("operators", json()) : json();
   if (!entries.is_array() || entries.size() != kOperators) {
-    return wrong("/operators", fmt::format("want a list of {} operators", kOperators));
+    return invalid_at("/operators", fmt::format("want a list of {} operators", kOperators));
   }
   Operators operators;
   std::set<std::string> keys, names;
   for (std::size_t i = 0; i < kOperators; ++i) {
     ZKP_TRY(Operator entry, reader.read_operator(entries[i], fmt::format("/operators/{}", i)));
     if (!keys.insert(entry.seal.key_id()).second) {
-      return wrong(fmt::format("/operators/{}/inputs_key", i),
-                   "want another key: who has two shares knows the witness");
+      return invalid_at(fmt::format("/operators/{}/inputs_key", i),
+                        "want another key: who has two shares knows the witness");
     }
     if (!names.insert(entry.name).second) {
-      return wrong(fmt::format("/operators/{}/name", i), "want another name");
+      return invalid_at(fmt::format("/operators/{}/name", i), "want another name");
     }
     operators.operators.push_back(std::move(entry));
   }

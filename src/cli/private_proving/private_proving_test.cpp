@@ -59,8 +59,8 @@ class TestOperator {
                  const std::lock_guard lock(mutex_);
                  polled = true;
                  if (!may_end()) co_return reply({{"status", "running"}});
-                 if (!out_of_form.empty())
-                   co_return http::Response{.status = 200, .body = out_of_form};
+                 if (!malformed_response.empty())
+                   co_return http::Response{.status = 200, .body = malformed_response};
                  co_return reply(result_);
                });
     router.add("DELETE", "/api/v1/proof/{id}",
@@ -80,7 +80,7 @@ class TestOperator {
   }
 
   std::atomic<Behaviour> behaviour = Behaviour::honest;
-  std::string out_of_form;  // If set, it is sent in place of the task.
+  std::string malformed_response;  // If set, it is sent in place of the task.
   std::function<bool()> may_end = [] { return true; };
   std::atomic<bool> polled = false;  // Once it is true, the client knows its task.
   std::atomic<int> cancelled = 0;
@@ -223,19 +223,19 @@ TEST_F(PrivateProvingTest, AFailureCancelsTheTasksOfTheOthers) {
   EXPECT_EQ(eve_.cancelled, 0);
 }
 
-TEST_F(PrivateProvingTest, ResponsesOutOfFormAreErrors) {
+TEST_F(PrivateProvingTest, MalformedResponsesAreErrors) {
   for (const char* response :
        {" ", "[]", "7", "{}", R"({"status": 7})", R"({"status": "completed"})",
         R"({"status": "completed", "result": []})",
         R"({"status": "completed", "result": {"answer": 7}})",
         R"({"status": "completed", "result": {"answer": "AAAA"}})",
         R"({"status": "failed", "error": "x"})"}) {
-    eve_.out_of_form = response;
+    eve_.malformed_response = response;
     EXPECT_FALSE(prove().ok()) << response;
   }
 }
 
-TEST_F(PrivateProvingTest, CanariesFindWhoAnswersWrongly) {
+TEST_F(PrivateProvingTest, CanariesFindTheOperatorThatAnswersWrongly) {
   const auto send = [&] {
     return send_canaries(operators(), key_, groth16::kernels(),
                          {.random = random_, .timeout_s = 60})

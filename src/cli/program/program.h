@@ -33,7 +33,7 @@ class SignalStop {
  private:
   [[maybe_unused]] sigset_t signals_{};
   std::stop_source stop_;
-  std::atomic<bool> over_ = false;
+  std::atomic<bool> is_ending_ = false;
   std::thread thread_;
 };
 

@@ -38,13 +38,13 @@ SignalStop::SignalStop() {
     int signal = 0;
     sigwait(&signals_, &signal);
     stop_.request_stop();
-    if (!over_) sigwait(&signals_, &signal);
-    if (!over_) std::_Exit(128 + signal);
+    if (!is_ending_) sigwait(&signals_, &signal);
+    if (!is_ending_) std::_Exit(128 + signal);
   });
 }
 
 SignalStop::~SignalStop() {
-  over_ = true;
+  is_ending_ = true;
   pthread_kill(thread_.native_handle(), SIGUSR1);
   thread_.join();
 }

@@ -12,9 +12,9 @@ struct WitnessSettings {
   unsigned time_s = 600;
   std::uint64_t memory_mib = 0;  // 0 selects a limit from the worker's memory.
 
-  [[nodiscard]] std::uint64_t memory_bytes(std::uint64_t of_worker, unsigned slots) const {
-    const std::uint64_t of_slot = of_worker / std::max(2U, slots);
-    return memory_mib > 0 ? memory_mib << 20 : std::min(std::uint64_t{2} << 30, of_slot);
+  [[nodiscard]] std::uint64_t memory_bytes(std::uint64_t worker_bytes, unsigned slots) const {
+    const std::uint64_t slot_bytes = worker_bytes / std::max(2U, slots);
+    return memory_mib > 0 ? memory_mib << 20 : std::min(std::uint64_t{2} << 30, slot_bytes);
   }
 };
 void add_witness_settings(CLI::App& app, WitnessSettings& settings);

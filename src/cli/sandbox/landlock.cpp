@@ -30,7 +30,7 @@ constexpr std::uint64_t kWrite = kRead | LANDLOCK_ACCESS_FS_WRITE_FILE |
                                  kTruncate;
 
 // Returns all rights that this Landlock version can revoke. system_calls.h covers the newer ones.
-Ruleset everything(long version) {
+Ruleset all_rights(long version) {
   Ruleset all{.files = LANDLOCK_ACCESS_FS_REFER - 1, .ports = 0};
   if (version >= 2) all.files |= LANDLOCK_ACCESS_FS_REFER;
   if (version >= 3) all.files |= kTruncate;
@@ -54,11 +54,11 @@ void allow_port(int ruleset, std::uint64_t allowed, std::uint16_t port) {
 
 }  // namespace
 
-Landlocked restrict_access(const Access& access) {
+Restrictions restrict_access(const Access& access) {
   const long version =
       ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
   if (version < 1) return {};
-  const Ruleset all = everything(version);
+  const Ruleset all = all_rights(version);
   // Kernels accept a longer structure than they know if the rest is 0.
   const base::Descriptor ruleset(
       static_cast<int>(::syscall(SYS_landlock_create_ruleset, &all, sizeof(all), 0)));

@@ -15,13 +15,13 @@ struct Access {
 };
 
 // Says which restrictions the kernel enforces.
-struct Landlocked {
+struct Restrictions {
   bool files = false;  // This needs Linux 5.13.
   bool ports = false;  // This needs Linux 6.7.
 };
 
 // Limits this thread, and the threads that it starts, to the given access and to listening on a
 // port that the kernel chooses. Open descriptors stay usable. REQUIRES: no_new_privs is set.
-Landlocked restrict_access(const Access& access);
+Restrictions restrict_access(const Access& access);
 
 }  // namespace zkp::apps

@@ -103,14 +103,14 @@ base::Status enter_sandbox(const Needs& needs) {
 
   // From here on, the process cannot start a program with more rights, such as sudo.
   ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  const Landlocked landlocked = restrict_access(access);
+  const Restrictions restrictions = restrict_access(access);
   const bool has_filter = restrict_system_calls({.udp = has_names});
-  if (!landlocked.files) {
+  if (!restrictions.files) {
     base::log_warning(
         "Sandbox: this kernel, or the container's seccomp profile, has no Landlock. This process "
         "can use all files that its user can use");
   }
-  if (!landlocked.ports) {
+  if (!restrictions.ports) {
     base::log_warning(
         "Sandbox: Landlock cannot restrict ports here (it needs Linux 6.7). Only systemd, the "
         "container's network or a firewall restrict the connections of this process");

@@ -100,7 +100,7 @@ class SandboxTest : public testing::Test {
   const base::TemporaryFolder folder_;
   const std::filesystem::path worker_ = folder_.path() / "worker", file_ = folder_.path() / "file",
                               readable_ = folder_.path() / "certificates";
-  Landlocked landlock_;  // This says what this kernel can restrict.
+  Restrictions landlock_;  // This says what this kernel can restrict.
 };
 
 TEST_F(SandboxTest, NothingElseIsWithinReach) {

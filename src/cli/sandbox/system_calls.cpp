@@ -68,11 +68,11 @@ class Filter {
   std::unique_ptr<void, decltype(&seccomp_release)> context_;
 };
 
-scmp_arg_cmp is(unsigned argument, int value) {
+scmp_arg_cmp arg_equals(unsigned argument, int value) {
   return {argument, SCMP_CMP_EQ, static_cast<unsigned>(value), 0};
 }
 // Matches if the bits of the argument that `mask` selects equal `value`.
-scmp_arg_cmp has(unsigned argument, std::uint64_t mask, std::uint64_t value) {
+scmp_arg_cmp arg_bits(unsigned argument, std::uint64_t mask, std::uint64_t value) {
   return {argument, SCMP_CMP_MASKED_EQ, mask, value};
 }
 
@@ -82,8 +82,8 @@ void allow_sockets(Filter& filter, int type, int protocol) {
   for (const int family : {AF_INET, AF_INET6}) {
     // IPPROTO_MPTCP stays forbidden, because Landlock does not check its ports.
     for (const int allowed : {0, protocol}) {
-      filter.allow(SCMP_SYS(socket), is(0, family),
-                   has(1, kSocketType, static_cast<unsigned>(type)), is(2, allowed));
+      filter.allow(SCMP_SYS(socket), arg_equals(0, family),
+                   arg_bits(1, kSocketType, static_cast<unsigned>(type)), arg_equals(2, allowed));
     }
   }
 }
@@ -94,32 +94,35 @@ bool restrict_system_calls(const SystemCalls& allowed) {
   Filter filter;
   for (const int call : kHarmless) filter.allow(call);
   // No memory may become executable, so only the program's own code can run.
-  filter.allow(SCMP_SYS(mmap), has(2, PROT_EXEC, 0));
-  filter.allow(SCMP_SYS(mprotect), has(2, PROT_EXEC, 0));
+  filter.allow(SCMP_SYS(mmap), arg_bits(2, PROT_EXEC, 0));
+  filter.allow(SCMP_SYS(mprotect), arg_bits(2, PROT_EXEC, 0));
   // Threads are allowed, but not processes. A filter cannot see clone3's flags, so it is forbidden.
-  filter.allow(SCMP_SYS(clone), has(0, CLONE_THREAD, CLONE_THREAD));
-  filter.allow(SCMP_SYS(tgkill), is(0, getpid()));
-  filter.allow(SCMP_SYS(setpriority), is(0, PRIO_PROCESS), is(1, 0));  // 0 is the calling thread.
-  filter.allow(SCMP_SYS(prctl), is(0, PR_SET_NAME));
-  filter.allow(SCMP_SYS(prlimit64), is(0, 0), is(2, 0));  // This only reads a limit.
-  filter.allow(SCMP_SYS(utimensat), is(1, 0));            // This only affects an open file.
+  filter.allow(SCMP_SYS(clone), arg_bits(0, CLONE_THREAD, CLONE_THREAD));
+  filter.allow(SCMP_SYS(tgkill), arg_equals(0, getpid()));
+  filter.allow(SCMP_SYS(setpriority), arg_equals(0, PRIO_PROCESS),
+               arg_equals(1, 0));  // 0 is the calling thread.
+  filter.allow(SCMP_SYS(prctl), arg_equals(0, PR_SET_NAME));
+  filter.allow(SCMP_SYS(prlimit64), arg_equals(0, 0),
+               arg_equals(2, 0));                       // This only reads a limit.
+  filter.allow(SCMP_SYS(utimensat), arg_equals(1, 0));  // This only affects an open file.
   // F_SETOWN, which can send signals, and TIOCSTI, which types into a terminal, stay forbidden.
   for (const int command : {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL, F_SETFL}) {
-    filter.allow(SCMP_SYS(fcntl), is(1, command));
+    filter.allow(SCMP_SYS(fcntl), arg_equals(1, command));
   }
-  for (const int request : {FIONBIO, FIONREAD}) filter.allow(SCMP_SYS(ioctl), is(1, request));
+  for (const int request : {FIONBIO, FIONREAD})
+    filter.allow(SCMP_SYS(ioctl), arg_equals(1, request));
 
   allow_sockets(filter, SOCK_STREAM, IPPROTO_TCP);
   if (allowed.udp) {
     allow_sockets(filter, SOCK_DGRAM, IPPROTO_UDP);
-    filter.allow(SCMP_SYS(sendmmsg), has(3, MSG_FASTOPEN, 0));
+    filter.allow(SCMP_SYS(sendmmsg), arg_bits(3, MSG_FASTOPEN, 0));
   }
   // libcurl's resolver wakes its caller through a socket pair, which cannot connect to anything.
-  filter.allow(SCMP_SYS(socketpair), is(0, AF_UNIX),
-               has(1, kSocketType, static_cast<unsigned>(SOCK_STREAM)));
+  filter.allow(SCMP_SYS(socketpair), arg_equals(0, AF_UNIX),
+               arg_bits(1, kSocketType, static_cast<unsigned>(SOCK_STREAM)));
   // TCP Fast Open is forbidden, because it connects without connect(), unnoticed by Landlock.
-  filter.allow(SCMP_SYS(sendto), has(3, MSG_FASTOPEN, 0));
-  filter.allow(SCMP_SYS(sendmsg), has(2, MSG_FASTOPEN, 0));
+  filter.allow(SCMP_SYS(sendto), arg_bits(3, MSG_FASTOPEN, 0));
+  filter.allow(SCMP_SYS(sendmsg), arg_bits(2, MSG_FASTOPEN, 0));
   return filter.load();
 }
 

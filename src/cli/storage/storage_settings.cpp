@@ -19,7 +19,7 @@ namespace s3 = network::s3;
 using Source = std::shared_ptr<s3::CredentialSource>;
 
 template <class T>
-base::Result<T> of_setting(std::string_view setting, base::Result<T> result) {
+base::Result<T> with_setting_name(std::string_view setting, base::Result<T> result) {
   if (result.ok()) return result;
   return base::Error{base::ErrorCode::invalid_argument,
                      fmt::format("{}: {}", setting, result.error().message)};
@@ -43,34 +43,36 @@ base::Status check_encryption(const s3::Address& address, const char* server, bo
   return {};
 }
 
-base::Result<Source> credentials_of_environment() {
+base::Result<Source> credentials_from_environment() {
   ZKP_TRY(s3::Credentials credentials,
-          of_setting("--s3-credentials, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
-                     s3::Credentials::make(variable("AWS_ACCESS_KEY_ID"),
-                                           variable("AWS_SECRET_ACCESS_KEY"),
-                                           variable("AWS_SESSION_TOKEN"))));
+          with_setting_name("--s3-credentials, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+                            s3::Credentials::make(variable("AWS_ACCESS_KEY_ID"),
+                                                  variable("AWS_SECRET_ACCESS_KEY"),
+                                                  variable("AWS_SESSION_TOKEN"))));
   return Source(std::make_shared<s3::GivenCredentials>(
       [kept = std::make_shared<const s3::Credentials>(std::move(credentials))] { return kept; }));
 }
 
-base::Result<Source> credentials_of_file(const std::string& file) {
+base::Result<Source> credentials_from_file(const std::string& file) {
   const auto read = [file]() -> base::Result<s3::Credentials> {
     ZKP_TRY(const base::SecretBytes text, base::read_secret_file(file));
     return s3::Credentials::parse(base::as_text(text.reveal()));
   };
-  ZKP_TRY(const std::shared_ptr<base::Reloaded<s3::Credentials>> reloaded,
-          of_setting("--s3-credentials", base::Reloaded<s3::Credentials>::open({file}, read)));
+  ZKP_TRY(
+      const std::shared_ptr<base::Reloaded<s3::Credentials>> reloaded,
+      with_setting_name("--s3-credentials", base::Reloaded<s3::Credentials>::open({file}, read)));
   return Source(std::make_shared<s3::GivenCredentials>([reloaded] { return reloaded->current(); }));
 }
 
-base::Result<Source> credentials_of_provider(s3::Provider provider, const s3::Endpoint& storage,
-                                             bool allows_http) {
+base::Result<Source> credentials_from_provider(s3::Provider provider, const s3::Endpoint& storage,
+                                               bool allows_http) {
   if (provider.kind == s3::Provider::Kind::web_identity) {
-    ZKP_CHECK(of_setting("AWS_ENDPOINT_URL_STS or AWS_ENDPOINT_URL",
-                         check_encryption(provider.address, "STS", allows_http)));
+    ZKP_CHECK(with_setting_name("AWS_ENDPOINT_URL_STS or AWS_ENDPOINT_URL",
+                                check_encryption(provider.address, "STS", allows_http)));
   }
   ZKP_TRY(const auto endpoint,
-          of_setting("--s3-ca", s3::Endpoint::open(provider.endpoint_options(storage.options()))));
+          with_setting_name("--s3-ca",
+                            s3::Endpoint::open(provider.endpoint_options(storage.options()))));
   base::log_info("The credentials for the object storage come from {} at {}", provider.name(),
                  provider.address.origin());
   return Source(std::make_shared<s3::RenewedCredentials>(
@@ -81,14 +83,14 @@ base::Result<Source> credentials_of_provider(s3::Provider provider, const s3::En
 // An incomplete access key is an error, so that a mistake does not select another identity.
 base::Result<Source> find_credentials(const StorageSettings& settings,
                                       const s3::Bucket::Options& bucket, bool insecure) {
-  if (!settings.credentials_file.empty()) return credentials_of_file(settings.credentials_file);
+  if (!settings.credentials_file.empty()) return credentials_from_file(settings.credentials_file);
   if (!variable("AWS_ACCESS_KEY_ID").empty() || !variable("AWS_SECRET_ACCESS_KEY").empty()) {
-    return credentials_of_environment();
+    return credentials_from_environment();
   }
   ZKP_TRY(auto provider, s3::Provider::find(variable, bucket.region));
   if (provider) {
-    return credentials_of_provider(*std::move(provider), *bucket.endpoint,
-                                   settings.allows_http || insecure);
+    return credentials_from_provider(*std::move(provider), *bucket.endpoint,
+                                     settings.allows_http || insecure);
   }
   return base::Error{
       base::ErrorCode::invalid_argument,
@@ -134,13 +136,15 @@ void add_bucket_settings(CLI::App& app, StorageSettings& settings) {
 base::Result<std::shared_ptr<s3::Endpoint>> open_endpoint(const StorageSettings& settings,
                                                           bool insecure) {
   if (settings.url.empty()) return std::shared_ptr<s3::Endpoint>();
-  ZKP_TRY(const s3::Address address, of_setting("--s3-url", s3::Address::parse(settings.url)));
-  ZKP_CHECK(of_setting(
+  ZKP_TRY(const s3::Address address,
+          with_setting_name("--s3-url", s3::Address::parse(settings.url)));
+  ZKP_CHECK(with_setting_name(
       "--s3-url", check_encryption(address, "object storage", settings.allows_http || insecure)));
-  return of_setting(address.https ? "--s3-url and --s3-ca" : "--s3-url",
-                    s3::Endpoint::open({.address = address,
-                                        .ca_file = settings.ca_file,
-                                        .timeout = std::chrono::seconds(settings.timeout_s)}));
+  return with_setting_name(
+      address.https ? "--s3-url and --s3-ca" : "--s3-url",
+      s3::Endpoint::open({.address = address,
+                          .ca_file = settings.ca_file,
+                          .timeout = std::chrono::seconds(settings.timeout_s)}));
 }
 
 base::Result<std::shared_ptr<s3::Bucket>> open_bucket(const StorageSettings& settings,
