@@ -37,7 +37,6 @@ struct Settings {
   KeySetting inputs_public_key{.name = "inputs-public-key", .default_file = kInputsPublicFile};
   KeySetting fingerprint_key{.name = "fingerprint-key", .default_file = kFingerprintFile};
   std::string inputs_key;
-  Compatibility compatibility = Compatibility::release_2;
   std::size_t max_pending = 10'000;
   std::uint64_t max_body_kib = 5 << 10;
   unsigned idle_timeout_s = 620;
@@ -51,10 +50,9 @@ struct Settings {
   std::string trusted_powers;
   std::string certificates;
   std::string tls_certificate, tls_key;
-  ApiExposure exposure;
+  ApiSettings api;
   bool open_metrics = false;
   std::string pools;
-  std::vector<std::string> public_urls, cors_origins;
   LogSettings log;
 };
 
@@ -79,7 +77,6 @@ void declare(CLI::App& app, Settings& settings) {
   add_shared_key_setting(
       app, settings.inputs_key,
       "Opens its stored inputs, and replaces the two other keys if they are not set");
-  add_api_compatibility_setting(app, [&] { settings.compatibility = Compatibility::release_1; });
   add_setting(app, "max-pending", settings.max_pending,
               "Maximum number of waiting tasks; further ones get status 429, unless their project "
               "has less than a tenth of this");
@@ -128,14 +125,12 @@ void declare(CLI::App& app, Settings& settings) {
       "Certificate for HTTPS with its chain, as a PEM file. Changed files are used without a "
       "restart. Without it, clients must use HTTP, or a proxy in front of this gateway");
   add_setting(app, "tls-key", settings.tls_key, "Key of --tls-certificate, as a PEM file");
-  add_api_exposure_switches(app, settings.exposure);
+  add_api_settings(app, settings.api);
   add_switch(app, "open-metrics", settings.open_metrics,
              "Serve /metrics without an API key. It covers all projects, so keep clients from it");
   add_setting(app, "pools", settings.pools,
               "Pools of workers and the --memory-mib of each, such as small=4096,large=32768. "
               "/metrics then has the work that waits for each pool, for autoscalers");
-  add_public_url_setting(app, settings.public_urls);
-  add_cors_origin_setting(app, settings.cors_origins);
   add_log_settings(app, settings.log);
 }
 
@@ -148,7 +143,7 @@ base::Result<std::optional<int>> find_socket(const Settings& settings) {
     ZKP_TRY(address, network::http::address_of(*socket));
   }
   if (settings.tls_certificate.empty()) {
-    ZKP_CHECK(check_api_exposure(address, settings.exposure));
+    ZKP_CHECK(check_api_exposure(address, settings.api));
   }
   return socket;
 }
@@ -188,7 +183,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto pools, services::gateway::Pools::parse(settings.pools));
   ZKP_TRY(const auto socket, find_socket(settings));
   ZKP_CHECK(start_logging(settings.log, "zkp-api-gateway"));
-  const bool insecure = settings.exposure.insecure;
+  const bool insecure = settings.api.insecure;
   ZKP_CHECK(check_database(settings.database, settings.allows_unverified_database || insecure));
   ZKP_CHECK(check_coordinators(settings.coordinators,
                                {settings.certificates, settings.allows_plaintext, insecure}));
@@ -239,10 +234,11 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                .certificate = https,
                .idle_timeout = std::chrono::seconds(settings.idle_timeout_s),
                .idle_grace = std::chrono::milliseconds(settings.idle_grace_ms),
-               .public_urls = settings.public_urls,
-               .cors_origins = settings.cors_origins,
+               .public_urls = settings.api.public_urls,
+               .cors_origins = settings.api.cors_origins,
                .version = version(),
-               .compatibility = settings.compatibility,
+               .compatibility =
+                   settings.api.as_release_1 ? Compatibility::release_1 : Compatibility::release_2,
                .max_pending = settings.max_pending,
                .max_body_bytes = settings.max_body_kib << 10,
                .max_witness_bytes = settings.max_witness_mib << 20,
@@ -251,9 +247,9 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                .max_project_bytes = settings.max_project_mib << 20,
                .max_project_versions = settings.max_project_versions,
                .upload_folder = settings.upload_dir,
-               .access = {.needs_api_keys = !settings.exposure.is_without_keys(),
+               .access = {.needs_api_keys = !settings.api.is_without_keys(),
                           .open_metrics = settings.open_metrics},
-               .is_open = settings.exposure.is_without_keys(),
+               .is_open = settings.api.is_without_keys(),
                .pools = pools,
                .more_metrics = [&] { return process_metrics(process); }},
               {.store = *store,

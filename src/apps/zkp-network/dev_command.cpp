@@ -7,7 +7,6 @@
 #include "base/time.h"
 #include "cli/certificates/key_file.h"
 #include "cli/command/network_commands.h"
-#include "cli/program/data_folder.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/version.h"
@@ -46,11 +45,9 @@ struct DevOptions {
   unsigned slots = core_count();
   std::size_t max_pending = 10'000;
   unsigned retention_days = 30;
-  Compatibility compatibility = Compatibility::release_2;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
-  ApiExposure exposure;
-  std::vector<std::string> public_urls, cors_origins;
+  ApiSettings api;
   bool core_dumps = false;
   LogSettings log;
 };
@@ -114,11 +111,11 @@ class InProcessCluster final : public services::gateway::ClusterView {
 
 base::Status run_dev(const DevOptions& options, const Environment& environment) {
   begin_service(options.core_dumps);
-  ZKP_CHECK(check_api_exposure(options.listen, options.exposure));
+  ZKP_CHECK(check_api_exposure(options.listen, options.api));
   ZKP_CHECK(start_logging(options.log, "dev"));
   // On a loopback address and without a public URL, only this machine can use the API.
-  const bool is_private = is_loopback(options.listen) && options.public_urls.empty();
-  const bool needs_keys = !is_private && !options.exposure.is_without_keys();
+  const bool is_private = is_loopback(options.listen) && options.api.public_urls.empty();
+  const bool needs_keys = !is_private && !options.api.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   base::SystemClock clock;
@@ -174,12 +171,14 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
     metrics.add(services::worker::metrics_of(worker->state()).families());
     return metrics;
   };
+  const auto compatibility =
+      options.api.as_release_1 ? Compatibility::release_1 : Compatibility::release_2;
   ZKP_TRY(const auto gateway,
           services::gateway::Gateway::start({.listen = options.listen,
-                                             .public_urls = options.public_urls,
-                                             .cors_origins = options.cors_origins,
+                                             .public_urls = options.api.public_urls,
+                                             .cors_origins = options.api.cors_origins,
                                              .version = version(),
-                                             .compatibility = options.compatibility,
+                                             .compatibility = compatibility,
                                              .max_pending = options.max_pending,
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
@@ -200,7 +199,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   if (needs_keys) {
     fmt::print("zkp dev: clients need an API key: zkp keys create --role admin --data-dir {}\n",
                folder.string());
-  } else if (!options.cors_origins.empty()) {
+  } else if (!options.api.cors_origins.empty()) {
     fmt::print(
         "zkp dev: pages of other websites need a token, from the dashboard's page Access or from "
         "POST /api/v1/tokens\n");
@@ -230,13 +229,9 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
         add_setting(command, "max-pending", options.max_pending,
                     "Maximum number of waiting tasks; further ones get status 429");
         add_retention_setting(command, options.retention_days);
-        add_api_compatibility_setting(command,
-                                      [&] { options.compatibility = Compatibility::release_1; });
         add_prepare_setting(command, options.prepare_after);
         add_witness_settings(command, options.witness);
-        add_api_exposure_switches(command, options.exposure);
-        add_public_url_setting(command, options.public_urls);
-        add_cors_origin_setting(command, options.cors_origins);
+        add_api_settings(command, options.api);
         add_core_dumps_switch(command, options.core_dumps);
         add_log_settings(command, options.log);
       },

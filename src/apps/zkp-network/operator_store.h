@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/command/command.h"
-#include "cli/program/data_folder.h"
+#include "cli/program/machine.h"
 #include "network/store/store.h"
 
 // Opens the store for commands that work directly on the database, and therefore need no API key.

@@ -5,7 +5,7 @@
 #include "apps/zkp/commands.h"
 #include "cli/doctor/machine_checks.h"
 #include "cli/doctor/network_checks.h"
-#include "cli/program/data_folder.h"
+#include "cli/program/machine.h"
 
 namespace zkp::apps {
 namespace {

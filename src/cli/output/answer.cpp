@@ -67,6 +67,14 @@ std::optional<double> number_at(const Json& object, const char* name) {
 
 bool flag_at(const Json& object, const char* name) { return member_at(object, name) == true; }
 
+std::string joined(const Json& list) {
+  std::string text;
+  for (const Json& one : list) {
+    if (one.is_string()) text += (text.empty() ? "" : ", ") + one.get<std::string>();
+  }
+  return text;
+}
+
 std::string duration_text(double ms) {
   const double seconds = ms / 1000, minutes = seconds / 60, hours = minutes / 60;
   if (ms < 1000) return fmt::format("{:.0f} ms", ms);

@@ -43,6 +43,8 @@ bool flag_at(const Json& object, const char* name);
 const Json& member_at(Json&& object, const char* name) = delete;
 const Json& list_at(Json&& object, const char* name) = delete;
 
+// Joins the strings in a JSON list with commas, as in "a, b".
+std::string joined(const Json& list);
 // Returns a text such as "80 ms", "2.5 s", "12 min", "3 h" or "4 days".
 std::string duration_text(double ms);
 // Shortens an RFC 3339 time in UTC to a text such as "2026-11-23 20:21:20".

@@ -1,5 +1,7 @@
 #include "cli/program/machine.h"
 
+#include <cstdlib>
+#include <filesystem>
 #include <unistd.h>
 
 #include "base/os/resources.h"
@@ -15,6 +17,14 @@ std::string host_name() {
   if (gethostname(name.data(), name.size() - 1) != 0) return "localhost";
   name.resize(name.find('\0'));
   return name;
+}
+
+std::string default_data_dir() {
+  if (const char* data = std::getenv("XDG_DATA_HOME"); data != nullptr && *data != 0) {
+    return (std::filesystem::path(data) / "zkp").string();
+  }
+  const char* home = std::getenv("HOME");
+  return (std::filesystem::path(home == nullptr ? "." : home) / ".local/share/zkp").string();
 }
 
 }  // namespace zkp::apps

@@ -14,4 +14,7 @@ std::uint64_t usable_memory_bytes();
 
 std::string host_name();
 
+// Returns the folder that `zkp dev` uses unless --data-dir names another one.
+std::string default_data_dir();
+
 }  // namespace zkp::apps

@@ -88,8 +88,8 @@ bool is_loopback(std::string_view address) {
          (host.starts_with("127.") && inet_pton(AF_INET, host.c_str(), &number) == 1);
 }
 
-base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed) {
-  if (is_loopback(listen) || allowed.http || allowed.insecure) return {};
+base::Status check_api_exposure(const std::string& listen, const ApiSettings& api) {
+  if (is_loopback(listen) || api.allows_http || api.insecure) return {};
   return base::Error{
       base::ErrorCode::invalid_argument,
       fmt::format("--listen {}: other machines could reach this address, and there is no TLS. Use "
@@ -98,16 +98,28 @@ base::Status check_api_exposure(const std::string& listen, const ApiExposure& al
                   listen)};
 }
 
-void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed) {
+void add_api_settings(CLI::App& app, ApiSettings& api) {
+  add_compatibility_setting(
+      app, "list all circuits at once, and call each `setup` with contributions `ceremony`",
+      [&api] { api.as_release_1 = true; });
   add_switch(
-      app, "allow-http", allowed.http,
+      app, "allow-http", api.allows_http,
       "Serve the API without TLS on addresses that other machines can reach, because a proxy "
       "or the network encrypts the connections. Clients still need API keys");
   add_switch(
-      app, "no-api-keys", allowed.no_api_keys,
+      app, "no-api-keys", api.no_api_keys,
       "Serve everybody as an admin of the project `default`. Whoever reaches the API can then "
       "read all its proofs, replace or delete its circuits, and see the usage of all projects");
-  add_insecure_switch(app, allowed.insecure);
+  add_insecure_switch(app, api.insecure);
+  add_setting(
+      app, "public-url", api.public_urls,
+      "URLs under which clients reach the API, such as https://proofs.example; separated by "
+      "commas. localhost and IP addresses always work")
+      ->delimiter(',');
+  add_setting(app, "cors-origin", api.cors_origins,
+              "Other websites whose pages may use the API with a token, such as "
+              "https://shop.example; separated by commas")
+      ->delimiter(',');
 }
 
 void add_insecure_switch(CLI::App& app, bool& insecure) {
@@ -115,13 +127,6 @@ void add_insecure_switch(CLI::App& app, bool& insecure) {
       app, "insecure", insecure,
       "Turn off all protections at once: API keys, and TLS on each connection. Each also has a "
       "switch of its own");
-}
-
-void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1) {
-  add_compatibility_setting(app,
-                            "list all circuits at once, and call each `setup` with contributions "
-                            "`ceremony`",
-                            std::move(as_release_1));
 }
 
 void add_retention_setting(CLI::App& app, unsigned& days) {
@@ -134,21 +139,6 @@ void add_prepare_setting(CLI::App& app, unsigned& proofs) {
               "Number of proofs with a key after which it is prepared in idle time, for faster "
               "proofs; 0: use no prepared keys")
       ->check(CLI::Range(0, 1'000'000'000));
-}
-
-void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls) {
-  add_setting(
-      app, "public-url", urls,
-      "URLs under which clients reach the API, such as https://proofs.example; separated by "
-      "commas. localhost and IP addresses always work")
-      ->delimiter(',');
-}
-
-void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins) {
-  add_setting(app, "cors-origin", origins,
-              "Other websites whose pages may use the API with a token, such as "
-              "https://shop.example; separated by commas")
-      ->delimiter(',');
 }
 
 int run_service(int argc, char** argv, const std::string& name, const std::string& description,

@@ -77,22 +77,20 @@ base::Status start_logging(const LogSettings& settings, const std::string& compo
 bool is_loopback(std::string_view address);
 void add_insecure_switch(CLI::App& app, bool& insecure);
 
-// Says what the HTTP API may do on addresses other than loopback.
-struct ApiExposure {
-  bool http = false;  // This allows serving without TLS.
-  bool no_api_keys = false;
-  bool insecure = false;  // This allows both, and turns off other protections.
+// Holds the settings of the HTTP API that zkp-api-gateway and `zkp dev` have in common.
+struct ApiSettings {
+  bool as_release_1 = false;
+  bool allows_http = false, no_api_keys = false;
+  bool insecure = false;  // This implies both, and turns off other protections.
+  std::vector<std::string> public_urls, cors_origins;
 
   [[nodiscard]] bool is_without_keys() const { return no_api_keys || insecure; }
 };
+void add_api_settings(CLI::App& app, ApiSettings& api);
 // Fails with invalid_argument if other machines could reach `listen`, unless HTTP is allowed.
-base::Status check_api_exposure(const std::string& listen, const ApiExposure& allowed);
-void add_api_exposure_switches(CLI::App& app, ApiExposure& allowed);
-void add_api_compatibility_setting(CLI::App& app, std::function<void()> as_release_1);
+base::Status check_api_exposure(const std::string& listen, const ApiSettings& api);
 void add_retention_setting(CLI::App& app, unsigned& days);
 void add_prepare_setting(CLI::App& app, unsigned& proofs);
-void add_public_url_setting(CLI::App& app, std::vector<std::string>& urls);
-void add_cors_origin_setting(CLI::App& app, std::vector<std::string>& origins);
 
 // Implements main() for a service: parses the settings, calls `prepare` while there is only one
 // thread, and calls `run`. Returns the exit status: 0, 1 after an error, or 2 for invalid settings.

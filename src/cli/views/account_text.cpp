@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
-#include "cli/views/joined.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
