@@ -149,7 +149,10 @@ int run_service(int argc, char** argv, const std::string& name, const std::strin
   CLI::App app(description, name);
   app.set_version_flag("--version", version_line(name));
   app.formatter(help_format());
-  app.set_config("--config", "", "File with settings, one `name = value` per line")
+  // CLI11 2.1 loads the file before it reads any variable, so it would ignore ZKP_CONFIG.
+  const char* const variable = std::getenv("ZKP_CONFIG");
+  const std::string file = variable == nullptr ? "" : variable;
+  app.set_config("--config", file, "File with settings, one `name = value` per line", !file.empty())
       ->envname(environment_name("config"));
   app.allow_config_extras(CLI::config_extras_mode::error);
   bool core_dumps = false;

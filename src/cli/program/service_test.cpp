@@ -37,6 +37,16 @@ TEST(Service, PreventsCoreDumpsUnlessAllowed) {
   prctl(PR_SET_DUMPABLE, 1);
 }
 
+TEST(Service, ReadsTheSettingsFileThatAVariableNames) {
+  const base::TemporaryFolder folder;
+  const std::filesystem::path file = folder.path() / "settings";
+  ASSERT_TRUE(base::write_file(file, base::as_bytes("core-dumps = true")).ok());
+  setenv("ZKP_CONFIG", file.c_str(), 1);
+  prctl(PR_SET_DUMPABLE, 1);
+  EXPECT_EQ(run({}).dumpable, 1);
+  unsetenv("ZKP_CONFIG");
+}
+
 TEST(Service, RaisesTheLimitOnOpenFiles) {
   rlimit files{};
   ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &files), 0);
