@@ -7,9 +7,9 @@
 
 #include "base/shared_bytes.h"
 
-// A sequence of arrays as bytes, from which they can be used in place. For caches: the elements are
-// as in this machine's memory. Each array has its size in bytes (u64), and then its elements. Zeros
-// pad both to a multiple of kArrayAlignment.
+// Serializes arrays so that a reader can use them in place. The format suits only caches, because
+// the elements have this machine's memory layout. Each array is stored as its size in bytes (u64)
+// and then its elements. Zeros pad both to a multiple of kArrayAlignment.
 namespace zkp::base {
 
 inline constexpr std::size_t kArrayAlignment = 64;
@@ -25,7 +25,7 @@ class ArrayWriter {
   }
 
   [[nodiscard]] std::size_t size_bytes() const;
-  // Frees each array when it is written. REQUIRES: `out` has size_bytes() zeros.
+  // Frees each array once it is written. REQUIRES: `out` consists of size_bytes() zeros.
   void move_to(std::span<std::uint8_t> out) &&;
   [[nodiscard]] Bytes to_bytes() &&;
 
@@ -33,12 +33,12 @@ class ArrayWriter {
   std::vector<SharedBytes> arrays_;
 };
 
-// After a fault, all arrays are empty and is_complete() is false.
+// Reads what ArrayWriter wrote. After an error, all arrays are empty and is_complete() is false.
 class ArrayReader {
  public:
   explicit ArrayReader(ByteView bytes) : rest_(bytes) {}
 
-  // The next array, in place. It is a fault if it is not aligned for T.
+  // Returns the next array without copying it. An array that is not aligned for T is an error.
   template <class T>
   std::span<const T> view() {
     const ByteView bytes = next(sizeof(T), alignof(T));
@@ -50,7 +50,7 @@ class ArrayReader {
     return {values.begin(), values.end()};
   }
 
-  // Whether all arrays were there, and nothing follows them.
+  // Returns whether all requested arrays were present, and no bytes follow them.
   [[nodiscard]] bool is_complete() const { return !failed_ && rest_.empty(); }
 
  private:

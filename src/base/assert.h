@@ -1,7 +1,7 @@
 #pragma once
 
 // ZKP_ASSERT(condition) aborts the process if the condition is false, in every build. Use it only
-// for bugs. Wrong input from outside gets an Error.
+// to detect bugs. For invalid input from outside, return an Error.
 #define ZKP_ASSERT(condition)                                        \
   do {                                                               \
     if (!(condition)) [[unlikely]]                                   \

@@ -8,12 +8,12 @@
 #include <string_view>
 #include <vector>
 
+// Defines the types for raw bytes, and converts between bytes, text and numbers.
 namespace zkp::base {
 
 using Bytes = std::vector<std::uint8_t>;
 using ByteView = std::span<const std::uint8_t>;
 
-// Converts between text and bytes. The views do not own their memory.
 inline ByteView as_bytes(std::string_view text) {
   return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
 }
@@ -23,7 +23,7 @@ inline std::string_view as_text(ByteView bytes) {
 inline std::string to_string(ByteView bytes) { return std::string(as_text(bytes)); }
 inline Bytes to_bytes(std::string_view text) { return {text.begin(), text.end()}; }
 
-// Little-endian numbers at any alignment. REQUIRES: sizeof(T) bytes are accessible.
+// These read and write little-endian numbers at any alignment.
 template <class T>
 T load_le(const std::uint8_t* from) {
   static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__);

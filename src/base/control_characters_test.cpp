@@ -8,8 +8,8 @@ namespace {
 TEST(ControlCharacters, AreThoseOfUnicode) {
   EXPECT_EQ(control_character_bytes("\n."), 1);
   EXPECT_EQ(control_character_bytes("\x7f"), 1);
-  EXPECT_EQ(control_character_bytes("\xc2\x80"), 2);  // U+0080
-  EXPECT_EQ(control_character_bytes("\xc2\x9f"), 2);  // U+009F
+  EXPECT_EQ(control_character_bytes("\xc2\x80"), 2);
+  EXPECT_EQ(control_character_bytes("\xc2\x9f"), 2);
   for (const char* text : {"", " ", "~", "\xc2\xa0", "\xc3\x80", "\xc2", "\xc2."}) {
     EXPECT_EQ(control_character_bytes(text), 0) << text;
   }

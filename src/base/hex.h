@@ -9,10 +9,10 @@
 
 namespace zkp::base {
 
-// Lower-case hexadecimal digits, two per byte, without a prefix.
+// Returns two lower-case hexadecimal digits for each byte, without a prefix.
 std::string to_hex(ByteView bytes);
 
-// 16 random bytes, as names that nobody can guess.
+// Returns 16 random bytes in hexadecimal, as a name that nobody can guess.
 std::string random_id(Random& random);
 
 // Parses an even number of hexadecimal digits, in upper or lower case, without a prefix.

@@ -8,13 +8,13 @@
 
 namespace zkp::base {
 
-// The JSON pointer (RFC 6901) of a member or an element of the value at `parent`. Escapes the name:
-// member "a/b" of "/inputs" is "/inputs/a~1b".
+// Returns the JSON pointer (RFC 6901) of a member or an element of the value at `parent`. The name
+// is escaped: the member "a/b" of "/inputs" is "/inputs/a~1b".
 std::string pointer_to(std::string_view parent, std::string_view member);
 std::string pointer_to(std::string_view parent, std::size_t index);
 
-// The errors of one structured input. A reader adds each error and goes on, so that the caller
-// learns of all of them at once. Neither details nor subjects contain input values.
+// Collects the errors in one structured input. A parser adds each error and continues, so that the
+// caller learns of all errors at once. Neither details nor subjects contain input values.
 class InputErrors {
  public:
   // Only the first errors are kept, so that the answer stays short. All are counted.
@@ -23,8 +23,9 @@ class InputErrors {
   void add(std::string pointer, std::string detail);
   [[nodiscard]] std::size_t count() const { return count_; }
 
-  // Success if there are no errors, otherwise invalid_argument with the errors as its details. The
-  // message shows the first one, after the subject: "proof: /pi_a/0: want decimal digits".
+  // Returns success if there are no errors, and otherwise invalid_argument with the errors as
+  // details. Its message has the subject and the first error: "proof: /pi_a/0: want decimal
+  // digits".
   [[nodiscard]] Status status(std::string_view subject = {}) const;
 
  private:
@@ -32,7 +33,7 @@ class InputErrors {
   std::size_t count_ = 0;
 };
 
-// Says that an error is in the inputs of a circuit.
+// Marks an error as being caused by the inputs of a circuit.
 Status as_wrong_input(const Status& status);
 
 }  // namespace zkp::base

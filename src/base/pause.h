@@ -7,7 +7,7 @@
 
 namespace zkp::base {
 
-// Sleeps for this time, or until a stop request. Returns whether there is none.
+// Sleeps for the given time, or until a stop request. Returns false after a stop request.
 inline bool pause(std::chrono::milliseconds time, const std::stop_token& stop) {
   std::mutex mutex;
   std::unique_lock lock(mutex);  // cppcheck-suppress localMutex

@@ -6,8 +6,8 @@
 
 namespace zkp::base {
 
-// A source of random bytes. Functions take it as an argument, so that a simulation can be repeated.
-// Any thread.
+// Provides random bytes. Functions take it as an argument, so that a simulation can be repeated.
+// Implementations are thread-safe unless they say otherwise.
 class Random {
  public:
   virtual ~Random() = default;
@@ -17,8 +17,8 @@ class Random {
   std::uint64_t next_u64();
 };
 
-// SplitMix64 (Steele, Lea, Flood 2014). The same seed gives the same bytes. Only for tests and
-// simulations, because the bytes are predictable. One thread.
+// Implements SplitMix64 (Steele, Lea, Flood 2014), which gives the same bytes for the same seed. It
+// is predictable, so use it only in tests and simulations. It is not thread-safe.
 class SeededRandom final : public Random {
  public:
   explicit SeededRandom(std::uint64_t seed) : state_(seed) {}

@@ -3,21 +3,21 @@
 #include <cstdint>
 #include <string_view>
 
-// What programs decide by, if an error's code does not say enough. The names of these values are part
-// of the HTTP API, the C library, --json and the JavaScript client: see docs/guides/errors.md. They
-// never change, and later versions may add some.
+// Defines the details by which programs tell errors apart if the code is not enough. Their names
+// are part of the HTTP API, the C library, --json and the JavaScript client
+// (docs/guides/errors.md). The names never change, but later versions may add more.
 namespace zkp::base {
 
-// What is wrong.
+// Says what is wrong.
 enum class Reason : std::uint8_t {
   none,
-  // Files that cannot be read.
+  // These mean that a file cannot be read.
   missing_file,
   io_error,
   wrong_file,    // It is another kind of file, such as a web page.
   damaged_file,  // It ends too early, or cannot be unpacked.
   unsupported_curve,
-  // Content that is refused.
+  // These mean that the content is rejected.
   malformed,
   mismatch,  // It belongs to another circuit, ceremony or proof system than the other files.
   wrong_input,
@@ -30,7 +30,7 @@ enum class Reason : std::uint8_t {
   unprepared_powers,
   truncated_powers,
   unusable_cache,
-  // Commands and networks.
+  // These concern commands and the network.
   wrong_arguments,
   unknown_route,
   upload_lost,
@@ -39,7 +39,7 @@ enum class Reason : std::uint8_t {
   disk_failed,
 };
 
-// Which of the files of a call is at fault.
+// Says which of the files of a call is at fault.
 enum class Subject : std::uint8_t {
   none,
   zkey,
@@ -58,7 +58,7 @@ enum class Subject : std::uint8_t {
   cache,
 };
 
-// The enumerator's name, such as "missing_file". `none` has the empty name.
+// Returns the enumerator's name, such as "missing_file", or an empty text for `none`.
 const char* name_of(Reason reason);
 const char* name_of(Subject subject);
 

@@ -55,7 +55,7 @@ Error fault_in(Subject subject, Reason reason, std::string_view text, ErrorCode 
 }
 
 std::string_view text_after_subject(const Error& error) {
-  // By text: this only keeps the subject from standing twice.
+  // By text: this only avoids printing the subject twice.
   const std::string prefix = prefix_of(error.subject);
   const std::string_view text = error.message;
   return text.starts_with(prefix) ? text.substr(prefix.size()) : text;
@@ -71,7 +71,7 @@ Error about(Subject subject, Error error) {
 }
 
 std::vector<std::string> lines_of(const Error& error) {
-  // By text: this only keeps a line from standing twice.
+  // By text: this only avoids printing a line twice.
   std::vector<std::string> lines = {error.message};
   for (const auto& [pointer, detail] : error.details) {
     // "/zkey" and "zkey: has 3 bytes" name the same place.
@@ -79,7 +79,7 @@ std::vector<std::string> lines_of(const Error& error) {
     const std::string line = names_place ? detail : pointer + ": " + detail;
     if (lines.front().find(line) != std::string::npos) continue;
     if (line.find(lines.front()) != std::string::npos) {
-      lines.front() = line;  // says the same, and where
+      lines.front() = line;  // The line contains the message, and adds the place.
     } else {
       lines.push_back("  " + line);
     }

@@ -12,33 +12,33 @@
 
 namespace zkp::base {
 
-// Why an operation failed. There are few codes, because each maps to one HTTP and one gRPC status.
+// Says why an operation failed. There are few codes, and each maps to one HTTP and one gRPC status.
 enum class ErrorCode {
-  invalid_argument,     // the input is wrong; trying again does not help
-  not_found,            // there is nothing of this name
-  conflict,             // the current state does not allow it
-  too_large,            // larger than a documented limit
-  resource_exhausted,   // a bounded queue or budget is full; try again later
-  unavailable,          // a required service or disk does not work; try again later
-  failed_precondition,  // a requirement is not met, such as the constraints of a circuit
+  invalid_argument,     // The input is wrong, and a retry does not help.
+  not_found,            // There is nothing with this name.
+  conflict,             // The current state does not allow the operation.
+  too_large,            // Something exceeds a documented limit.
+  resource_exhausted,   // A bounded queue or budget is full. Retry later.
+  unavailable,          // A required service or disk does not work. Retry later.
+  failed_precondition,  // A requirement, such as a circuit's constraints, is not met.
   permission_denied,
   deadline_exceeded,
   cancelled,
-  data_loss,  // stored bytes are damaged
-  internal,   // a bug
+  data_loss,  // Stored bytes are damaged.
+  internal,   // The program has a bug.
 };
 
-// The code's name in logs and responses, such as "invalid_argument".
+// Returns the code's name for logs and responses, such as "invalid_argument".
 const char* name_of(ErrorCode code);
 
-// One error in a structured input. `pointer` is the JSON pointer (RFC 6901) of the wrong value.
+// Describes one error in a structured input, with the JSON pointer (RFC 6901) of the wrong value.
 struct ErrorDetail {
   std::string pointer;
   std::string detail;
 };
 
-// An expected failure. `message` tells a person what was expected and what was received. It never
-// contains a secret. Programs decide by `code`, `reason` and `subject`, and never by `message`.
+// Describes an expected failure. `message` tells a person what was expected and what was received,
+// and never contains a secret. Programs decide by `code`, `reason` and `subject`, not by `message`.
 struct Error {
   ErrorCode code = ErrorCode::internal;
   std::string message;
@@ -47,7 +47,7 @@ struct Error {
   std::string for_clients = {};
   Reason reason = Reason::none;
   Subject subject = Subject::none;
-  // Whether the message begins with the path of a file.
+  // This is true if the message begins with the path of a file.
   bool names_file = false;
 
   // Returns a copy with this reason, and with this subject unless that is `none`.
@@ -57,21 +57,20 @@ struct Error {
   }
 };
 
-// An error in the content of a file. Its message is the subject and the text, such as "zkey: has 3
-// bytes".
+// Returns an error about a file's content, with a message such as "zkey: has 3 bytes".
 Error fault_in(Subject subject, Reason reason, std::string_view text,
                ErrorCode code = ErrorCode::invalid_argument);
-// The message without the subject that fault_in() has put before it.
+// Returns the message without the subject that fault_in() has put before it.
 std::string_view text_after_subject(const Error& error);
 
-// Completes an error that has occurred while `subject` was read. It keeps a subject and a reason that it
-// already has. Without a reason, invalid_argument and data_loss become `malformed`.
+// Completes an error that occurred while `subject` was read. An existing subject or reason is kept.
+// If there is no reason, invalid_argument and data_loss get the reason `malformed`.
 Error about(Subject subject, Error error);
 
-// The message, and those details that it does not contain.
+// Returns the message, followed by the details that it does not already contain.
 std::vector<std::string> lines_of(const Error& error);
 
-// Either a value or an Error. Reading the one that is absent is a bug, and fails an assertion.
+// Holds either a value or an Error. Reading the absent one is a bug, and fails an assertion.
 template <class T>
 class [[nodiscard]] Result {
  public:
@@ -112,7 +111,7 @@ class [[nodiscard]] Result {
   std::variant<T, Error> state_;
 };
 
-// Success without a value, or an Error.
+// Holds either success without a value, or an Error.
 template <>
 class [[nodiscard]] Result<void> {
  public:

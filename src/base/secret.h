@@ -52,7 +52,7 @@ class SecretVector {
 
 using SecretBytes = SecretVector<std::uint8_t>;
 
-// A SecretVector that grows. The previous memory is wiped.
+// Works like a SecretVector that can grow. When it reallocates, it wipes the old memory.
 template <class T>
 class GrowingSecret {
  public:
@@ -85,10 +85,10 @@ class GrowingSecret {
 
  private:
   SecretVector<T> memory_;
-  std::size_t size_ = 0;  // the used part of the memory
+  std::size_t size_ = 0;  // This many elements are in use.
 };
 
-// A single secret value, such as a field element. See SecretVector.
+// Holds a single secret value, such as a field element, under the rules of SecretVector.
 template <class T>
   requires std::is_trivially_copyable_v<T>
 class Secret {

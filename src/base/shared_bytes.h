@@ -7,12 +7,12 @@
 
 namespace zkp::base {
 
-// Bytes that stay valid and unchanged while a copy of this exists, such as those of a mapped file.
+// Keeps bytes, such as those of a mapped file, valid and unchanged while any copy of it exists.
 struct SharedBytes {
   ByteView bytes;
   std::shared_ptr<const void> owner;
 
-  // Takes anything that has bytes(), such as a MappedFile.
+  // Takes ownership of any object that has a method bytes(), such as a MappedFile.
   template <class Owner>
   static SharedBytes of(Owner owner) {
     const auto kept = std::make_shared<const Owner>(std::move(owner));

@@ -8,8 +8,8 @@
 namespace zkp::base {
 namespace {
 
-// The number of letters to insert, remove or replace, to turn one word into the other (Wagner and
-// Fischer 1974). Only one row of the table is in memory.
+// Returns how many letters must be inserted, removed or replaced to turn one word into the other
+// (Wagner and Fischer 1974). Only one row of the table is kept in memory.
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> row(b.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
@@ -27,7 +27,7 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 std::string similar_name(std::string_view word, std::span<const std::string> names) {
-  constexpr std::size_t kMaxLetters = 64;  // the distance takes quadratic time
+  constexpr std::size_t kMaxLetters = 64;  // Computing the distance takes quadratic time.
   if (word.empty() || word.size() > kMaxLetters) return {};
   // Two swapped letters count as two changes.
   std::size_t min = 2 + word.size() / 4;

@@ -6,7 +6,7 @@
 
 namespace zkp::base {
 
-// The name that somebody probably meant with `word`. Empty if none is similar.
+// Returns the name of which `word` is probably a misspelling, or an empty text if none is similar.
 std::string similar_name(std::string_view word, std::span<const std::string> names);
 
 }  // namespace zkp::base

@@ -4,8 +4,7 @@
 
 namespace zkp::base {
 
-// For tests and fuzz targets: the absolute path of a file of the checkout, such as
-// "api/openapi.yaml".
+// Gives tests and fuzz targets the absolute path of a repository file, such as "api/openapi.yaml".
 std::string source_path(const std::string& relative);
 
 }  // namespace zkp::base

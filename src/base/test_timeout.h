@@ -1,11 +1,11 @@
-// How long a test waits for an event that must come.
 #pragma once
 
 #include <chrono>
 
 namespace zkp::base {
 
-// Long enough for a sanitizer on a busy machine. Only a test that fails waits this long.
+// Tests wait at most this long for an event that must come. It is enough for a sanitizer build on a
+// busy machine, and only a failing test waits for all of it.
 inline constexpr std::chrono::seconds kTestTimeout = std::chrono::minutes(5);
 
 }  // namespace zkp::base

@@ -22,7 +22,7 @@ bool is_zero(std::string_view digits) {
 
 Trace Trace::make(Random& random) {
   std::string text;
-  // Nobody is asked to record the trace: flags 00. An id of zeros is invalid, and as unlikely as a guess.
+  // The flags 00 ask nobody to record the trace. The loop skips ids of zeros, which are invalid.
   do {
     text = "00-" + random_id(random) + "-" + random_id(random).substr(0, kSpanSize) + "-00";
   } while (!parse(text));

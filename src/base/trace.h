@@ -9,23 +9,23 @@
 
 namespace zkp::base {
 
-// Which request of a client something belongs to: the header `traceparent` of W3C Trace Context
-// (https://www.w3.org/TR/trace-context/), version 00. The network records no spans, so it passes the
-// client's on unchanged.
+// Identifies the client request that some work belongs to. It holds the header `traceparent` of W3C
+// Trace Context (https://www.w3.org/TR/trace-context/), version 00. The network records no spans,
+// so it passes the client's header on unchanged.
 class Trace {
  public:
-  Trace() = default;  // no trace
+  Trace() = default;  // This means that there is no trace.
   static Trace make(Random& random);
-  // Nothing if the text is malformed. Then the specification wants a new trace.
+  // Returns nullopt for a malformed text. The specification then requires a new trace.
   static std::optional<Trace> parse(std::string_view traceparent);
 
-  [[nodiscard]] std::string to_string() const;  // the header's value; empty without a trace
-  [[nodiscard]] std::string id() const;         // 32 hexadecimal digits; empty without a trace
+  [[nodiscard]] std::string to_string() const;  // Returns the header's value, or "".
+  [[nodiscard]] std::string id() const;         // Returns 32 hexadecimal digits, or "".
 
   friend bool operator==(const Trace&, const Trace&) = default;
 
  private:
-  std::array<char, 55> text_{};  // "00-", the trace's id, "-", its last span, "-", flags
+  std::array<char, 55> text_{};  // The layout is 00-TRACE_ID-SPAN_ID-FLAGS.
 };
 
 }  // namespace zkp::base

@@ -11,21 +11,21 @@
 
 namespace zkp::base {
 
-// Like std::span<const T>, for a list that may begin at any address, such as a part of a mapped
-// file. Reading an element copies it.
+// Works like std::span<const T> for a list that may begin at any address, such as a part of a
+// mapped file. Reading an element copies it.
 template <class T>
   requires std::is_trivially_copyable_v<T>
 class UnalignedSpan {
  public:
   UnalignedSpan() = default;
-  // Of a vector, an array or another span.
+  // Refers to a vector, an array or another span.
   template <class List>
     requires std::convertible_to<const List&, std::span<const T>>
   UnalignedSpan(const List& list) {  // NOLINT(google-explicit-constructor): as std::span
     const std::span<const T> elements = list;
     bytes_ = {reinterpret_cast<const std::uint8_t*>(elements.data()), elements.size_bytes()};
   }
-  // REQUIRES: `bytes` has whole elements.
+  // REQUIRES: the size of `bytes` is a multiple of sizeof(T).
   static UnalignedSpan of_bytes(ByteView bytes) {
     ZKP_ASSERT(bytes.size() % sizeof(T) == 0);
     UnalignedSpan span;

@@ -6,13 +6,13 @@
 
 namespace zkp::files {
 
-// Puts the path before the message, unless that already names a file. "zkey: has 3 bytes" about vote.zkey
-// becomes "vote.zkey: has 3 bytes".
+// Puts the path before the error's message, unless the message already names a file. For vote.zkey,
+// "zkey: has 3 bytes" becomes "vote.zkey: has 3 bytes".
 base::Error about_file(const std::string& path, base::Error error);
 
 }  // namespace zkp::files
 
-// ZKP_TRY for a result that depends on a file. Errors name the file.
+// Works like ZKP_TRY, and also puts the file's path into the error.
 #define ZKP_TRY_FILE(declaration, path, expression) \
   ZKP_TRY_FILE_INNER(ZKP_CONCAT(zkp_result_, __LINE__), declaration, path, expression)
 #define ZKP_TRY_FILE_INNER(result, declaration, path, expression)                     \

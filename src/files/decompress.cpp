@@ -19,7 +19,8 @@ namespace {
 
 using Room = std::span<std::uint8_t>;
 
-// Twice what `zstd --ultra -22` and `zstd --long` need, and four times `xz -9`.
+// This allows twice the window of `zstd --ultra -22` or `zstd --long`, and four times that of xz
+// -9.
 constexpr int kMaxWindowLog = 28;
 static_assert(std::uint64_t{1} << kMaxWindowLog == kMaxWindowBytes);
 
@@ -30,7 +31,8 @@ struct Step {
   std::size_t input_left, room_left;
 };
 
-// Each decoder reads one stream. If it could not be set up, its first step fails.
+// The decoders derive from this, because their state must not be copied or moved. Each decoder
+// reads one stream. If it could not be initialized, its first step fails.
 struct Pinned {
   Pinned() = default;
   Pinned(const Pinned&) = delete;
@@ -39,7 +41,7 @@ struct Pinned {
 
 class Gzip : Pinned {
  public:
-  Gzip() { inflateInit2(&stream_, MAX_WBITS + 16); }  // 16: with gzip's header
+  Gzip() { inflateInit2(&stream_, MAX_WBITS + 16); }  // Adding 16 selects gzip's header.
   ~Gzip() { inflateEnd(&stream_); }
 
   Step step(base::ByteView input, Room room) {
@@ -162,7 +164,7 @@ base::Status decode(base::ByteView file, const Sink& sink) {
     }
     if (state == State::finished) {
       decoder.reset();
-      while (!file.empty() && file.front() == 0) file = file.subspan(1);  // padding
+      while (!file.empty() && file.front() == 0) file = file.subspan(1);  // This skips padding.
     }
   }
   return sink(piece.reveal().first(kPieceBytes - room.size()));

@@ -9,8 +9,9 @@ inline bool is_compressed(Kind kind) {
   return kind == Kind::gzip || kind == Kind::zstd || kind == Kind::xz || kind == Kind::bzip2;
 }
 
-// Passes on the content of all streams in the file: parallel compressors write several.
-// invalid_argument if the file is damaged or incomplete. REQUIRES: is_compressed(kind_of(file)).
+// Passes the content of all streams in the file to `sink`; parallel compressors write several.
+// Fails with invalid_argument if the file is damaged or incomplete.
+// REQUIRES: is_compressed(kind_of(file)) is true.
 base::Status decompress(base::ByteView file, const Sink& sink);
 
 }  // namespace zkp::files

@@ -1,3 +1,4 @@
+// Implements decompress() in WebAssembly with the decoders of the JavaScript host.
 #include <cerrno>
 #include <memory>
 

@@ -22,7 +22,7 @@ base::Result<std::span<std::uint8_t>> HeldFile::allocate(std::uint64_t size_byte
 }
 
 base::Status HeldFile::unpack_as(Kind wanted) {
-  // While the content grows, it takes up to three times its size.
+  // While the buffer grows, it takes up to three times the size of the content.
   const std::uint64_t max_bytes =
       std::min(max_bytes_of(wanted), base::usable_resources().memory_bytes / 4);
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {

@@ -11,16 +11,16 @@
 
 namespace zkp::files {
 
-// What UserFile is for a program, for a library: the content of a file, unpacked and in UTF-8.
-// It is in the memory of the process. So it needs no temporary folder, and nothing that happens to
-// the file can end the process. The bytes stay where they are when the object is moved. Any thread.
-// Errors: those of base/os/file.h and unpack.h; resource_exhausted for memory.
+// Holds the content of a file, unpacked and in UTF-8, for the library. Unlike UserFile, it keeps
+// the content in memory, so it needs no temporary folder, and truncating the file cannot kill the
+// process. Moving the object does not move the bytes. This class is thread-safe. Its errors are
+// those of base/os/file.h and unpack.h, and resource_exhausted if memory runs out.
 class HeldFile {
  public:
-  // A regular file. Errors name it.
+  // Reads a regular file. Errors name the file.
   static base::Result<HeldFile> read(const std::filesystem::path& path, Kind wanted);
   static base::Result<HeldFile> copy(base::ByteView file, Kind wanted);
-  // Copies only what has to be unpacked. REQUIRES: `file` outlives the result.
+  // Copies the bytes only if they have to be unpacked. REQUIRES: `file` outlives the result.
   static base::Result<HeldFile> borrow(base::ByteView file, Kind wanted);
 
   [[nodiscard]] base::ByteView bytes() const { return bytes_; }

@@ -26,17 +26,17 @@ constexpr auto kSignatures = std::to_array<Signature>({
     {"\0asm"sv, Kind::wasm},
     {"\x1f\x8b", Kind::gzip},
     {"\x28\xb5\x2f\xfd", Kind::zstd},
-    {"\x50\x2a\x4d\x18", Kind::zstd},  // a skippable frame, with which pzstd begins
+    {"\x50\x2a\x4d\x18", Kind::zstd},  // pzstd begins with this skippable frame.
     {"\xfd\x37zXZ", Kind::xz},
     {"BZh", Kind::bzip2},
     {"PK\x03\x04", Kind::zip},
     {"7z\xbc\xaf", Kind::seven_zip},
     {"version https://git-lfs", Kind::lfs_pointer},
     {"\177ELF", Kind::executable},
-    {"\xcf\xfa\xed\xfe", Kind::executable},  // Mach-O
+    {"\xcf\xfa\xed\xfe", Kind::executable},  // This is Mach-O.
     {"-----BEGIN ", Kind::pem},
-    {"zky", Kind::zkey_chunk},  // the letter of the section follows
-    // The first five signatures in base64.
+    {"zky", Kind::zkey_chunk},  // The letter of the section follows.
+    // These are ptau, zkey, r1cs, wtns and wasm in base64.
     {"cHRhd", Kind::base64},
     {"emtle", Kind::base64},
     {"cjFjc", Kind::base64},
@@ -61,7 +61,8 @@ Kind kind_of_text(std::string_view head) {
     return Kind::circom_source;
   }
   if (has("module.exports") || has("export default") || has("require(")) return Kind::javascript;
-  const std::size_t name = head.find_first_not_of("0123456789,-");  // 1,1,0,main.out
+  // A line of a .sym file looks like "1,1,0,main.out".
+  const std::size_t name = head.find_first_not_of("0123456789,-");
   if (name != 0 && name != std::string_view::npos && head.substr(name).starts_with("main.")) {
     return Kind::sym;
   }

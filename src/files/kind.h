@@ -12,7 +12,7 @@ namespace zkp::files {
 enum class Kind : std::uint8_t {
   unknown,
   empty,
-  // Files of a circom project.
+  // These are the files of a circom project.
   ptau,
   zkey,
   r1cs,
@@ -22,14 +22,14 @@ enum class Kind : std::uint8_t {
   sym,
   circom_source,
   solidity,
-  cache,  // of a prepared key
-  // Wrappings around them, which unpack.h removes.
+  cache,  // This is the cache of a prepared key.
+  // These are wrappings around a file, which unpack.h removes.
   gzip,
   zstd,
   xz,
   bzip2,
-  encoded_text,  // in UTF-16 or UTF-32, or after a byte order mark
-  // What users get in place of the file that they wanted.
+  encoded_text,  // The text is UTF-16 or UTF-32, or has a byte order mark.
+  // Users often get one of these by mistake, instead of the file that they wanted.
   zip,
   tar,
   seven_zip,
@@ -42,22 +42,22 @@ enum class Kind : std::uint8_t {
   zkey_chunk,
 };
 
-// kind_of() looks at no more than this.
+// kind_of() reads at most this many bytes.
 inline constexpr std::size_t kHeadBytes = 4096;
 
 Kind kind_of(base::ByteView file);
 
-// For messages: "a proving key (.zkey)".
+// Returns words for messages, such as "a proving key (.zkey)".
 std::string_view describe(Kind kind);
 
-// What errors about such a file are about. JSON has no subject of its own.
+// Returns the subject for errors about such a file. For JSON, it is `none`.
 base::Subject subject_of(Kind kind);
 
-// invalid_argument, with a message that says what the file is and what to do.
+// Returns invalid_argument, with a message that says what the file is and what to do.
 base::Error wrong_kind(Kind found, Kind wanted);
 
-// wrong_kind() if the file is known to be something else. All other faults are left to the reader of
-// the format.
+// Fails with wrong_kind() if the file is known to be of another kind. All other checks are left to
+// the parser of the format.
 base::Status expect_kind(base::ByteView file, Kind wanted);
 
 }  // namespace zkp::files

@@ -8,7 +8,7 @@
 
 namespace zkp::files {
 
-// Receives content piece by piece. An error stops the producer, which returns it.
+// A Sink receives content piece by piece. If it fails, the producer stops and returns that error.
 using Sink = std::function<base::Status(base::ByteView piece)>;
 
 // Decoders pass on pieces of about this size, so the first one tells the kind of the content.

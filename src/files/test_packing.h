@@ -9,7 +9,7 @@
 
 namespace zkp::files {
 
-// For tests: what a shell command, such as "gzip" or "iconv -t UTF-16", makes of this content.
+// Gives tests the output of a shell command, such as "gzip" or "iconv -t UTF-16", for this input.
 inline std::string piped_through(std::string_view command, std::string_view content) {
   const base::TemporaryFolder folder;
   ZKP_ASSERT(base::write_file(folder.path() / "in", base::as_bytes(content)).ok());

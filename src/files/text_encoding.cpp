@@ -37,7 +37,7 @@ struct Encoding {
   }
 };
 
-// UTF-32 comes first, because one of its marks begins with a mark of UTF-16.
+// UTF-32 comes first, because one of its byte order marks begins with a mark of UTF-16.
 constexpr std::array<Encoding, 5> kEncodings = {{{4, std::endian::little, {"\xff\xfe\0\0", 4}},
                                                  {4, std::endian::big, {"\0\0\xfe\xff", 4}},
                                                  {2, std::endian::little, "\xff\xfe"},

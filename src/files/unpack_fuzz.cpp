@@ -3,7 +3,7 @@
 
 using namespace zkp;  // NOLINT: the entry point stands outside of it
 
-// No content exceeds the limit, and accepted content has no wrapping left.
+// Checks that no content exceeds the limit, and that accepted content has no wrapping left.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t kMaxBytes = 3 * files::kPieceBytes;
   base::Bytes file(data, data + size);

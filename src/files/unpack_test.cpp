@@ -13,7 +13,7 @@ namespace {
 using namespace std::string_literals;
 using testing::HasSubstr;
 
-// The plain content, or the message of the error.
+// Returns the plain content, or the message of the error.
 std::string unpacked(std::string file, Kind kind, std::uint64_t max_bytes = 1 << 20) {
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
     std::string plain;

@@ -70,7 +70,7 @@ base::Result<UserFile> UserFile::collect(Kind kind, const Producer& produce) {
 }
 
 base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
-  std::error_code ignored;  // opening the file reports it
+  std::error_code ignored;  // Opening the file reports the error.
   const fs::file_status status = fs::status(path, ignored);
   if (path == "-" || path == "/dev/stdin" || fs::is_fifo(status)) {
     return collect(kind,

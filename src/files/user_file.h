@@ -13,20 +13,20 @@
 
 namespace zkp::files {
 
-// The content of a file as users bring it: unpacked if it is compressed, and in UTF-8 if it is
-// text. A file that needs neither is mapped. Inputs and witnesses never reach a disk, and their
-// memory is wiped. The bytes stay where they are when the object is moved. Any thread.
+// Holds the content of a file that a user has named: unpacked if it is compressed, and in UTF-8 if
+// it is text. A plain file is mapped. Inputs and witnesses are never written to disk, and their
+// memory is wiped. Moving the object does not move the bytes. This class is thread-safe.
 class UserFile {
  public:
-  // `path` may be a pipe, or "-" for standard input. Errors name the file: those of base/os/file.h
-  // and of unpack.h.
+  // `path` may be a pipe, or "-" for standard input. The errors are those of base/os/file.h and
+  // unpack.h, and they name the file.
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
   // Opens a JSON file. Its errors are about `subject`.
   static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
 
   [[nodiscard]] base::ByteView bytes() const;
   [[nodiscard]] std::string_view text() const { return base::as_text(bytes()); }
-  // Frees the memory. The bytes are not used after that.
+  // Frees the memory. The bytes must not be used afterwards.
   void close() { content_ = base::GrowingSecret<std::uint8_t>(); }
 
  private:
@@ -39,8 +39,8 @@ class UserFile {
   Content content_;
 };
 
-// What the regular file at `path` is, or what it contains if it is compressed. Reads only its
-// beginning. Errors: those of base::File::open().
+// Returns the kind of the regular file at `path`, or of its content if it is compressed. Reads only
+// the start of the file. The errors are those of base::File::open().
 base::Result<Kind> kind_of_file(const std::filesystem::path& path);
 
 }  // namespace zkp::files

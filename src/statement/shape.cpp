@@ -42,7 +42,8 @@ base::Result<Shape> Shape::parse(std::string_view id) {
     const std::string_view digits = id.substr(start, end - start);
     std::uint32_t size = 0;
     const auto [stop, error] = std::from_chars(digits.data(), digits.data() + digits.size(), size);
-    const bool one_form = digits.size() == 1 || !digits.starts_with('0');  // one text for one shape
+    // Leading zeros would give one shape several ids.
+    const bool one_form = digits.size() == 1 || !digits.starts_with('0');
     if (error != std::errc{} || stop != digits.data() + digits.size() || !one_form ||
         shape.sizes.size() == kMaxSizes) {
       return wrong_id();

@@ -9,16 +9,15 @@
 
 namespace zkp::statement {
 
-// A circuit that comes with the network: a family and its sizes, such as the numbers of public and
-// private leaves of a tree. All projects share it.
+// Identifies a built-in circuit by its family and its sizes, such as the numbers of public and
+// private leaves of a tree. All projects use the same built-in circuits.
 struct Shape {
-  std::string circuit_type;  // the family's name
+  std::string circuit_type;  // This is the family's name.
   std::vector<std::uint32_t> sizes;
 
-  // "merkle_tree/3,2"; "addition" if the family has one circuit only.
+  // Returns a text such as "merkle_tree/3,2", or "addition" for a family with only one circuit.
   [[nodiscard]] std::string id() const;
-  // invalid_argument unless the text is what id() writes. Does not check that there is such a
-  // circuit.
+  // Fails with invalid_argument unless id() could return the text. The circuit need not exist.
   static base::Result<Shape> parse(std::string_view id);
   friend auto operator<=>(const Shape&, const Shape&) = default;
 };

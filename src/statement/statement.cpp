@@ -10,7 +10,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// Versions begin at 1 and have one text each.
+// Rejects 0 and leading zeros, because versions begin at 1 and each has only one spelling.
 std::optional<std::uint64_t> parse_version(std::string_view digits) {
   std::uint64_t version = 0;
   const char* const end = digits.data() + digits.size();

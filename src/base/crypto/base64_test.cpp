@@ -5,7 +5,7 @@
 namespace zkp::base {
 namespace {
 
-// RFC 4648, section 10.
+// The examples are from RFC 4648, section 10.
 TEST(Base64, HasTheRfcsExamples) {
   const std::pair<const char*, const char*> examples[] = {{"", ""},
                                                           {"f", "Zg=="},

@@ -1,3 +1,4 @@
+// Implements Blake2bStream in WebAssembly, where the JavaScript host computes the hash.
 #include "base/assert.h"
 #include "base/crypto/blake2b.h"
 #include "base/os/host.h"

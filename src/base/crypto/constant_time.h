@@ -4,7 +4,7 @@
 
 namespace zkp::base {
 
-// Compares in a time that depends on the length only.
+// Compares two byte strings in a time that depends only on their length, as secrets require.
 bool equal_constant_time(ByteView a, ByteView b);
 
 }  // namespace zkp::base

@@ -16,10 +16,11 @@ namespace {
 constexpr std::size_t kHashBytes = 32;
 constexpr std::size_t kAeadNonceBytes = 12;
 constexpr std::size_t kAeadTagBytes = 16;
-constexpr std::size_t kReplyNonceBytes = 32;  // the larger of the sizes of the AEAD's key and nonce
+// This is the larger of the AEAD's key size and nonce size.
+constexpr std::size_t kReplyNonceBytes = 32;
 
-// suite_id in sections 4.1 and 5.1, with the numbers of section 7: DHKEM(X25519, HKDF-SHA256) is
-// 0x0020, HKDF-SHA256 is 0x0001, ChaCha20-Poly1305 is 0x0003.
+// These are the suite_id of sections 4.1 and 5.1, with the numbers of section 7: DHKEM(X25519,
+// HKDF-SHA256) is 0x0020, HKDF-SHA256 is 0x0001, and ChaCha20-Poly1305 is 0x0003.
 constexpr std::string_view kKemSuite("KEM\x00\x20", 5);
 constexpr std::string_view kSuite("HPKE\x00\x20\x00\x01\x00\x03", 10);
 constexpr std::string_view kBaseMode("\x00", 1);
@@ -63,8 +64,8 @@ SecretBytes hmac_sha256(ByteView key, const SecretBytes& message) {
   return code;
 }
 
-// LabeledExtract and LabeledExpand of section 4, with HKDF (RFC 5869). One block is enough for all
-// that this suite expands.
+// Implements LabeledExtract and LabeledExpand of section 4 with HKDF (RFC 5869). One block is
+// enough for every value that this suite expands.
 struct LabelledHkdf {
   std::string_view suite;
 
@@ -84,8 +85,8 @@ struct LabelledHkdf {
   }
 };
 
-// The Diffie-Hellman value of one's own private key and the peer's public key. OpenSSL refuses
-// public keys for which it is zero.
+// Returns the Diffie-Hellman value of our private key and the peer's public key. OpenSSL rejects
+// public keys for which this value is zero.
 Result<SecretBytes> agree(const Key& own, const HpkePublicKey& peer) {
   const Key peer_key(
       EVP_PKEY_new_raw_public_key(EVP_PKEY_X25519, nullptr, peer.data(), peer.size()));
@@ -96,7 +97,7 @@ Result<SecretBytes> agree(const Key& own, const HpkePublicKey& peer) {
   std::size_t size = shared.size();
   if (EVP_PKEY_derive_set_peer(context.get(), peer_key.get()) != 1 ||
       EVP_PKEY_derive(context.get(), shared.reveal_mutable().data(), &size) != 1) {
-    ERR_clear_error();  // the thread's next user of OpenSSL would take it for its own
+    ERR_clear_error();  // Otherwise, this thread's next OpenSSL call would find the error.
     return Error{ErrorCode::invalid_argument, "the X25519 public key is a point of small order"};
   }
   return shared;
@@ -106,8 +107,8 @@ struct AeadKey {
   SecretBytes key, nonce;
 };
 
-// ExtractAndExpand of section 4.1 and KeySchedule of section 5.1 in base mode. A message has its own
-// key, so the nonce is that of the first message. Sets `reply_key` if it is not null.
+// Implements ExtractAndExpand (section 4.1) and KeySchedule (5.1) in base mode. Each message has
+// its own key, so the nonce is that of sequence number 0. Sets `reply_key` unless it is null.
 AeadKey derive_message_key(const SecretBytes& agreed, const HpkePublicKey& encapsulated,
                            const HpkePublicKey& recipient, const HpkeContext& context,
                            HpkeReplyKey* reply_key) {
@@ -121,7 +122,7 @@ AeadKey derive_message_key(const SecretBytes& agreed, const HpkePublicKey& encap
       concatenate({as_bytes(kBaseMode), kHpke.extract(none, "psk_id_hash", none).reveal(),
                    kHpke.extract(none, "info_hash", as_bytes(context.info)).reveal()});
   const SecretBytes secret = kHpke.extract(shared.reveal(), "secret", none);
-  if (reply_key != nullptr) {  // Context.Export of section 5.3
+  if (reply_key != nullptr) {  // This is Context.Export of section 5.3.
     const SecretBytes exporter = kHpke.expand(secret, "exp", schedule.reveal(), kHashBytes);
     *reply_key = {encapsulated,
                   kHpke.expand(exporter, "sec", as_bytes(context.reply), kReplyNonceBytes)};
@@ -130,7 +131,7 @@ AeadKey derive_message_key(const SecretBytes& agreed, const HpkePublicKey& encap
           .nonce = kHpke.expand(secret, "base_nonce", schedule.reveal(), kAeadNonceBytes)};
 }
 
-// The key of one reply: RFC 9458, section 4.4, with HKDF (RFC 5869).
+// Derives the key of one reply as in RFC 9458, section 4.4, with HKDF (RFC 5869).
 AeadKey derive_reply_key(const HpkeReplyKey& key, ByteView nonce) {
   const SecretBytes salt = concatenate({key.encapsulated, nonce});
   const SecretBytes extracted = hmac_sha256(salt.reveal(), key.secret);
@@ -157,7 +158,7 @@ CipherContext begin_cipher(Direction direction, const AeadKey& key, std::string_
   return context;
 }
 
-// Encrypts or decrypts `in`. `out` has the same size.
+// Encrypts or decrypts `in`. REQUIRES: `out` has room for in.size() bytes.
 void transform(EVP_CIPHER_CTX* context, ByteView in, std::uint8_t* out) {
   ZKP_ASSERT(in.size() <= std::numeric_limits<int>::max());
   int written = 0;
@@ -165,7 +166,7 @@ void transform(EVP_CIPHER_CTX* context, ByteView in, std::uint8_t* out) {
   ZKP_ASSERT(EVP_CipherUpdate(context, out, &written, in.data(), static_cast<int>(in.size())) == 1);
 }
 
-// The head, then the ciphertext and the tag.
+// Returns `head`, followed by the ciphertext and the tag.
 Bytes encrypt(ByteView head, ByteView plain, const AeadKey& key, std::string_view associated) {
   Bytes sealed(head.size() + plain.size() + kAeadTagBytes);
   std::uint8_t* const text = std::ranges::copy(head, sealed.data()).out;
@@ -182,7 +183,7 @@ Error closed() {
   return {ErrorCode::data_loss, "sealed bytes do not open: another key, another owner, or damage"};
 }
 
-// Decrypts a ciphertext with a tag. REQUIRES: `sealed` has at least the tag.
+// Decrypts a ciphertext that ends with its tag. REQUIRES: `sealed` is at least as long as a tag.
 Result<SecretBytes> decrypt(ByteView sealed, const AeadKey& key, std::string_view associated) {
   const ByteView text = sealed.first(sealed.size() - kAeadTagBytes);
   std::array<std::uint8_t, kAeadTagBytes> tag{};

@@ -17,7 +17,7 @@ struct FreePem {
 using PemFile = std::unique_ptr<BIO, FreePem>;
 using PemKey = std::unique_ptr<EVP_PKEY, FreePem>;
 
-// What stands between a BEGIN and its END, decoded.
+// Owns the decoded content between a BEGIN line and its END line.
 struct PemBlock {
   PemBlock() = default;
   PemBlock(const PemBlock&) = delete;
@@ -41,7 +41,7 @@ PemFile open_pem(ByteView pem) {
   return file;
 }
 
-// Instead of a question on the terminal: a key with a password cannot be read.
+// This callback keeps OpenSSL from prompting for a password, so an encrypted key fails to load.
 int no_password(char* /*buffer*/, int /*size*/, int /*writing*/, void* /*unused*/) { return -1; }
 
 }  // namespace
@@ -75,7 +75,7 @@ SecretBytes write_hpke_private_key(const SecretBytes& private_key) {
   ZKP_ASSERT(private_key.size() == kHpkeKeyBytes);
   const PemKey key(EVP_PKEY_new_raw_private_key(EVP_PKEY_X25519, nullptr,
                                                 private_key.reveal().data(), private_key.size()));
-  const PemFile file(BIO_new(BIO_s_secmem()));  // its memory is wiped
+  const PemFile file(BIO_new(BIO_s_secmem()));  // This kind of BIO wipes its memory.
   ZKP_ASSERT(key != nullptr && file != nullptr);
   ZKP_ASSERT(
       PEM_write_bio_PrivateKey(file.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1);

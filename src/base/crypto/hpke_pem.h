@@ -5,11 +5,11 @@
 
 #include "base/crypto/hpke.h"
 
-// Keys of hpke.h as PEM files (RFC 7468, RFC 8410), as `openssl genpkey -algorithm X25519` and
-// `openssl pkey -pubout` write them. Errors are data_loss.
+// Reads and writes the keys of hpke.h as PEM (RFC 7468, RFC 8410), in the format of `openssl
+// genpkey -algorithm X25519` and `openssl pkey -pubout`. All errors are data_loss.
 namespace zkp::base {
 
-// One or more private keys, in the order of the file.
+// Returns one or more private keys, in the order of the file.
 Result<std::vector<SecretBytes>> read_hpke_private_keys(ByteView pem);
 // REQUIRES: private_key.size() == kHpkeKeyBytes.
 SecretBytes write_hpke_private_key(const SecretBytes& private_key);

@@ -9,7 +9,7 @@
 namespace zkp::base::hpke_test {
 namespace {
 
-// Returns these bytes.
+// This generator always returns the bytes that it was constructed with.
 class FixedRandom final : public Random {
  public:
   explicit FixedRandom(Bytes bytes) : bytes_(std::move(bytes)) {}
@@ -29,7 +29,7 @@ void expect_closed(const Result<SecretBytes>& opened) {
   EXPECT_EQ(opened.error().code, ErrorCode::data_loss);
 }
 
-// RFC 9180, appendix A.2.1: base mode, sequence number 0.
+// The values are from RFC 9180, appendix A.2.1: base mode, sequence number 0.
 TEST(Hpke, KnownAnswer) {
   const HpkeContext context{.info = "Ode on a Grecian Urn", .associated = "Count-0"};
   const std::string plain = "Beauty is truth, truth beauty";
@@ -49,7 +49,7 @@ TEST(Hpke, KnownAnswer) {
   EXPECT_EQ(as_text(opened->reveal()), plain);
 }
 
-// RFC 9180, appendix A.2.1.2.
+// The values are from RFC 9180, appendix A.2.1.2.
 TEST(Hpke, ExportsTheRfcsSecrets) {
   const SecretBytes recipient(
       *from_hex("8057991eef8f1f1af18f4a9491d16a1ce333f695d4db8e38da75975c4478e0fb"));
@@ -74,8 +74,8 @@ TEST(Hpke, ExportsTheRfcsSecrets) {
   }
 }
 
-// The vector of RFC 9458 uses AES. This one was calculated with the Python package `cryptography`, for
-// the last of the secrets above.
+// The test vector of RFC 9458 uses AES. This vector was computed with the Python package
+// `cryptography`, for the last of the secrets above.
 TEST(HpkeReply, KnownAnswer) {
   HpkeReplyKey key;
   std::ranges::copy(*from_hex("1afa08d3dec047a643885163f1180476fa7ddb54c6a8029ea33f95796bf2ac4a"),
@@ -158,7 +158,7 @@ TEST(Hpke, KeyContextAndLengthCount) {
   expect_closed(hpke_open(key_of(1), longer, context));
 }
 
-// With such a key, everybody could calculate the shared secret.
+// With such a key, anyone could compute the shared secret.
 TEST(Hpke, RefusesPublicKeysOfSmallOrder) {
   SeededRandom random(1);
   const auto sealed = hpke_seal(HpkePublicKey{}, as_bytes("private"), {}, random);

@@ -39,7 +39,7 @@ Sha256Digest sha256(ByteView bytes) {
 }
 
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
-  // One context for all: to make one takes longer than to hash 32 bytes.
+  // The context is reused, because creating one takes longer than hashing 32 bytes.
   const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
                                                                         EVP_MD_CTX_free);
   ZKP_ASSERT(context && EVP_DigestInit_ex2(context.get(), EVP_sha256(), nullptr) == 1);

@@ -8,18 +8,19 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
+// Computes SHA-256 digests, and converts them to and from text.
 namespace zkp::base {
 
 using Sha256Digest = std::array<std::uint8_t, 32>;
 
 Sha256Digest sha256(ByteView bytes);
 
-// The hash of the hash of ... the bytes. REQUIRES: times > 0.
+// Applies SHA-256 `times` times, each time to the previous digest. REQUIRES: times > 0.
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times);
 
-// "sha256:" and 64 hexadecimal digits. This is the name of an artifact in the whole system.
+// Returns "sha256:" and 64 hexadecimal digits. Stored files are known by this name everywhere.
 std::string digest_name(const Sha256Digest& digest);
-Result<Sha256Digest> parse_digest_name(std::string_view name);  // invalid_argument
+Result<Sha256Digest> parse_digest_name(std::string_view name);
 
 // Computes SHA-256 of bytes that arrive in pieces.
 class Sha256Stream {

@@ -9,7 +9,7 @@ namespace {
 
 std::string hex_of(std::string_view text) { return to_hex(sha256(as_bytes(text))); }
 
-// The examples of FIPS 180-4, as NIST publishes them with the standard.
+// NIST publishes these examples with FIPS 180-4.
 TEST(Sha256, ExamplesOfTheStandard) {
   EXPECT_EQ(hex_of(""), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
   EXPECT_EQ(hex_of("abc"), "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");

@@ -1,4 +1,4 @@
-// Only what ceremonies need.
+// Implements, for WebAssembly, the only function of sha256.h that ceremonies need.
 #include "base/assert.h"
 #include "base/crypto/sha256.h"
 #include "base/os/host.h"

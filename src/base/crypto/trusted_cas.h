@@ -4,8 +4,8 @@
 
 namespace zkp::base {
 
-// Where the certificates of the CAs are that this machine trusts: SSL_CERT_FILE and SSL_CERT_DIR, or
-// the defaults of OpenSSL. Neither has to exist.
+// Says where the certificates of the CAs that this machine trusts are: in SSL_CERT_FILE and
+// SSL_CERT_DIR, or in OpenSSL's default places. Neither the file nor the folder has to exist.
 struct TrustedCas {
   std::string file, folder;
 };

@@ -31,7 +31,7 @@ class Builder final : public nlohmann::json_sax<json> {
     return add(json::binary({text.begin(), text.end()}));
   }
   bool string(string_t& value) override { return add(std::move(value)); }
-  bool binary(binary_t&) override { return false; }  // no such thing in JSON text
+  bool binary(binary_t&) override { return false; }  // JSON text has no binary values.
 
   bool start_object(std::size_t) override { return open(json::object()); }
   bool end_object() override { return close(); }
@@ -50,11 +50,11 @@ class Builder final : public nlohmann::json_sax<json> {
   }
 
  private:
-  // An object or list that is not closed yet. The open ones are nested, and only the innermost one
-  // grows, so pointers to them stay valid.
+  // Describes an object or a list that is not closed yet. Open containers are nested, and only the
+  // innermost one grows, so pointers to them stay valid.
   struct Open {
     json* container;
-    std::string member;  // of an object: the name of the latest member
+    std::string member;  // In an object, this is the name of the latest member.
   };
 
   json& place(json value) {
@@ -131,12 +131,12 @@ void append(std::string text, Out& out) {
   wipe(text.data(), text.size());
 }
 
-// Replaces invalid UTF-8.
+// Serializes the value, and replaces invalid UTF-8.
 std::string text_of(const json& value) {
   return value.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-// Recursive. parse_json() limits the depth.
+// The recursion is bounded, because parse_json() limits the depth.
 void append_value(const json& value, Out& out) {
   if (auto digits = whole_number(value)) return append(*std::move(digits), out);
   if (!value.is_structured()) return append(text_of(value), out);

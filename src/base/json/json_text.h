@@ -9,25 +9,23 @@
 #include "base/result.h"
 #include "base/secret.h"
 
-// Reads and writes JSON without losing digits. nlohmann::json alone rounds whole numbers beyond 64
-// bits.
+// Reads and writes JSON without losing digits. nlohmann::json alone rounds integers above 64 bits.
 namespace zkp::base {
 
 struct JsonLimits {
-  std::size_t max_depth = 32;  // of nested objects and lists
+  std::size_t max_depth = 32;  // This limits the nesting of objects and lists.
 };
 
-// Parses a text. A whole number beyond 64 bits becomes a `binary` value of its characters: read
-// whole numbers with whole_number(). Errors are invalid_argument, with line and column if the text
-// is not JSON in UTF-8, or with a pointer if a member is repeated or a value is nested too deeply.
-// Messages never quote the text.
+// Parses a text. An integer of more than 64 bits becomes a `binary` value with its characters, so
+// read integers with whole_number(). Errors are invalid_argument, and never quote the text. They
+// have a line and a column if the text is not JSON in UTF-8, or a pointer if a member is repeated
+// or a value is nested too deeply.
 Result<nlohmann::json> parse_json(std::string_view text, JsonLimits limits = {});
 
-// The digits of a whole number of any size, with '-' if it is negative. nullopt for all other
-// values.
+// Returns the digits of an integer of any size, after '-' if negative, or nullopt for other values.
 std::optional<std::string> whole_number(const nlohmann::json& value);
 
-// Writes a value of parse_json() with all digits of its whole numbers.
+// Serializes a result of parse_json() with all digits of its integers.
 SecretBytes write_json(const nlohmann::json& value);
 
 }  // namespace zkp::base

@@ -16,7 +16,7 @@ std::string error_of(std::string_view text) {
   return parsed.error().message;
 }
 
-// Lists in each other, `depth` levels.
+// Returns `depth` nested lists.
 std::string nested(std::size_t depth) { return std::string(depth, '[') + std::string(depth, ']'); }
 
 TEST(ParseJson, ReadsWhatNlohmannReads) {

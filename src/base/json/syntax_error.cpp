@@ -11,7 +11,7 @@ namespace {
 constexpr int kNumberOverflow = 406;
 constexpr std::string_view kSpaces = " \t\r\n";
 
-// What is open at the end of a text that is valid so far.
+// Describes which strings and containers are still open at the end of a valid prefix of JSON.
 struct Context {
   bool in_string = false;
   int depth = 0;
@@ -32,7 +32,7 @@ Context context_after(std::string_view text) {
 bool is_in_word(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '+'; }
 bool is_beyond_ascii(char c) { return static_cast<unsigned char>(c) >= 0x80; }
 
-// The parser stops anywhere in a word that is no value, or right after it.
+// Returns the likely cause, or null. The parser stops inside an invalid word, or right after it.
 const char* cause_in_word(std::string_view text, std::size_t at) {
   std::size_t begin = at, end = at;
   while (begin > 0 && is_in_word(text[begin - 1])) --begin;
@@ -86,7 +86,7 @@ const char* cause_at(std::string_view text, std::size_t at) {
 Error json_syntax_error(std::string_view text, JsonFault fault) {
   const std::string_view before = text.substr(0, fault.read_bytes == 0 ? 0 : fault.read_bytes - 1);
   const auto line = std::ranges::count(before, '\n') + 1;
-  const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
+  const std::size_t line_start = before.rfind('\n') + 1;  // Without a line break, npos + 1 gives 0.
   const char* cause = fault.exception_id == kNumberOverflow ? "this number is too large"
                                                             : cause_at(text, before.size());
   return {ErrorCode::invalid_argument,

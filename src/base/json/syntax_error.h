@@ -7,14 +7,14 @@
 
 namespace zkp::base {
 
-// What nlohmann's parser reports to a SAX handler.
+// Holds what nlohmann's parser tells a SAX handler about a syntax error.
 struct JsonFault {
-  std::size_t read_bytes;  // up to and including the one at which it stopped
+  std::size_t read_bytes;  // This includes the byte at which the parser stopped.
   int exception_id;
 };
 
-// invalid_argument with the line, the column and the likely cause, such as a comment or a trailing
-// comma. Unlike the parser's own message, it never quotes the text, which may be secret.
+// Returns invalid_argument with the line, the column and the likely cause, such as a trailing
+// comma. Unlike the parser's own message, this one never quotes the text, which may be secret.
 Error json_syntax_error(std::string_view text, JsonFault fault);
 
 }  // namespace zkp::base

@@ -10,7 +10,7 @@ namespace zkp::base {
 // Overwrites all values. REQUIRES: json is no deeper than parse_json (json_text.h) allows.
 void wipe(nlohmann::json& json);
 
-// Wipes its value in the destructor, by a function `void wipe(T&)`.
+// Owns a value, and wipes it in the destructor by calling `void wipe(T&)`.
 template <class T>
 class Wiped {
  public:

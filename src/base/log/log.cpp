@@ -25,12 +25,12 @@ spdlog::level::level_enum to_spdlog(LogLevel level) {
   return spdlog::level::err;
 }
 
-// The text in JSON, with its quotes, in ASCII. Invalid UTF-8 is replaced.
+// Returns the text as a quoted JSON string in ASCII. Invalid UTF-8 is replaced.
 std::string in_json(std::string_view text) {
   return nlohmann::json(text).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
 }
 
-// A text line: the message and its fields. Values with other characters than those of ids are quoted.
+// Formats the message and its fields as text. Values with spaces or special characters are quoted.
 std::string text_line(std::string_view message, const LogFields& fields) {
   std::string line(message);
   if (has_control_characters(message)) {
@@ -46,7 +46,7 @@ std::string text_line(std::string_view message, const LogFields& fields) {
   return line;
 }
 
-// The members of a JSON object: the message and its fields.
+// Formats the message and its fields as the members of a JSON object.
 std::string json_members(std::string_view message, const LogFields& fields) {
   std::string members = "\"message\":" + in_json(message);
   for (const LogField& field : fields) {
@@ -57,7 +57,7 @@ std::string json_members(std::string_view message, const LogFields& fields) {
   return members;
 }
 
-bool json_lines = false;  // written before other threads start
+bool json_lines = false;  // It is set before other threads start.
 
 }  // namespace
 

@@ -9,6 +9,7 @@
 
 #include "base/result.h"
 
+// Writes the log of a service to standard error, as text or as JSON lines.
 namespace zkp::base {
 
 enum class LogLevel { debug, info, warning, error };
@@ -17,17 +18,16 @@ Result<LogLevel> parse_log_level(std::string_view text);
 
 struct LogOptions {
   LogLevel level = LogLevel::info;
-  bool json = false;      // each line is a JSON object instead of text
-  std::string component;  // printed with each line, such as "coordinator-1"
+  bool json = false;      // If set, each line is a JSON object instead of text.
+  std::string component;  // Each line shows this name, such as "coordinator-1".
 };
 
-// Starts logging to standard error, line by line. Called once, in main(), before other threads
-// start.
+// Starts logging. REQUIRES: it is called once, before other threads start.
 void start_logging(const LogOptions& options);
 
-// What a line is about: {"task_id", "0198..."}, {"status", 202}. In JSON lines, each field is a member of
-// the object, so that logs can be searched for it. In text lines, they follow the message: status=202.
-// Fields with an empty text are left out.
+// Says what a line is about, such as {"status", 202}. In a JSON line, each field is a member of the
+// object, so that logs can be searched for it. In a text line, the fields follow the message, as in
+// status=202. Fields with an empty value are omitted.
 struct LogField {
   LogField(const char* field, std::string_view text) : name(field), value(text) {}
   template <class Number>
@@ -41,7 +41,7 @@ struct LogField {
 };
 using LogFields = std::vector<LogField>;
 
-// Writes one line. Control characters are escaped. Any thread.
+// Writes one line, with control characters escaped. This function is thread-safe.
 void log_line(LogLevel level, std::string_view message, const LogFields& fields = {});
 bool log_enabled(LogLevel level);
 

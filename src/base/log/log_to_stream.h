@@ -4,8 +4,8 @@
 
 namespace zkp::base {
 
-// Writes the log's lines to `stream` from now on, without times: simulations have a time of their
-// own. REQUIRES: no other thread logs; the stream outlives the logging.
+// Redirects the log to `stream`, without timestamps, because a simulation has its own clock.
+// REQUIRES: no other thread logs, and the stream outlives all logging.
 void log_to_stream(std::ostream& stream);
 
 }  // namespace zkp::base

@@ -15,14 +15,14 @@ namespace zkp::base {
 
 struct BackgroundThread::State {
   void run(const std::stop_token& stop);
-  // Then the other members may be locked or awaited for ever.
+  // This is true in the child of a fork(), where using the other members could block forever.
   [[nodiscard]] bool has_lost_thread() const { return process != 0 && process != ::getpid(); }
 
-  std::atomic<pid_t> process = 0;  // that has the thread
+  std::atomic<pid_t> process = 0;  // This is the process in which the thread runs.
   std::mutex mutex;
   std::condition_variable_any changed;
   std::queue<Job> jobs;
-  std::jthread thread;  // last, so that it ends first
+  std::jthread thread;  // It is the last member, so that it is destroyed first.
 };
 
 BackgroundThread::BackgroundThread() : state_(std::make_unique<State>()) {}
@@ -48,11 +48,11 @@ void BackgroundThread::add(Job job) {
 }
 
 void BackgroundThread::State::run(const std::stop_token& stop) {
-  // Not SCHED_IDLE: on a busy machine, the thread would delay the end of a killed process, and so its
-  // successor would find the process's addresses in use.
+  // SCHED_IDLE is not used. On a busy machine, such a thread would delay the exit of a killed
+  // process, and the restarted process would find its addresses still in use.
   constexpr int kLowest = 19;
   constexpr id_t kThisThread = 0;
-  ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // if it fails, the priority is normal
+  ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // On failure, the priority stays normal.
   std::unique_lock lock(mutex);
   while (changed.wait(lock, stop, [this] { return !jobs.empty(); }) && !stop.stop_requested()) {
     const Job job = std::move(jobs.front());

@@ -1,5 +1,5 @@
-// WebAssembly has no thread of a low priority, so jobs are left undone. The host does such work when it
-// is idle: see zkp_wasm_translate().
+// WebAssembly has no low-priority threads, so this implementation drops all jobs. The JavaScript
+// host does such work when it is idle: see zkp_wasm_translate().
 #include "base/os/background_thread.h"
 
 namespace zkp::base {

@@ -16,7 +16,7 @@ namespace zkp::base {
 std::atomic<const FileCalls*> injected_file_calls = nullptr;
 
 Error file_error(const std::filesystem::path& path, const char* step, int number) {
-  // EFBIG: the process may not write larger files.
+  // EFBIG means that the process has reached its limit on the size of a file.
   const bool full = number == ENOSPC || number == EDQUOT || number == EFBIG;
   return {.code = full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
           .message = fmt::format("{}: cannot {}: {}", path.native(), step,
@@ -33,7 +33,7 @@ Status sync_folder(const std::filesystem::path& folder) {
 }
 
 Result<File> File::open(const std::filesystem::path& path) {
-  // O_NONBLOCK: opening a pipe must not wait for a writer.
+  // Without O_NONBLOCK, opening a pipe would wait for a writer.
   Descriptor descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (descriptor.get() < 0) {
     const bool is_missing = errno == ENOENT || errno == ENOTDIR;

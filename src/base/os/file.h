@@ -9,24 +9,24 @@
 #include "base/os/descriptor.h"
 #include "base/result.h"
 
-// Reads files. new_file.h writes them, folder.h makes and locks folders.
+// Reads files. new_file.h writes them, and folder.h creates and locks folders.
 //
 // Errors name the file, the step that failed and the reason: "/data/owner: cannot write: No space
 // left on device". The codes are not_found (there is no file to read), resource_exhausted (the disk
 // is full) and unavailable (all other failures).
 namespace zkp::base {
 
-// A regular file, open for reading. Any thread.
+// Represents a regular file that is open for reading. This class is thread-safe.
 class File {
  public:
-  // invalid_argument if `path` is not a regular file.
+  // Fails with invalid_argument if `path` is not a regular file.
   static Result<File> open(const std::filesystem::path& path);
 
-  // As they were when the file was opened.
+  // These return the values from when the file was opened.
   [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }
   [[nodiscard]] unsigned mode() const { return mode_; }
 
-  // Reads from `offset` on until `out` is full or the file ends. Returns the number of bytes.
+  // Reads at `offset` until `out` is full or the file ends. Returns the number of bytes read.
   [[nodiscard]] Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> out) const;
 
  private:
@@ -43,13 +43,13 @@ class File {
   unsigned mode_;
 };
 
-// The content of a small file. too_large if it has more than `max_bytes`.
+// Returns the content of a small file. Fails with too_large if it has more than `max_bytes`.
 Result<std::string> read_file(const std::filesystem::path& path,
                               std::uint64_t max_bytes = std::uint64_t{64} << 20);
 
-// A file's content, mapped read-only. The view is valid as long as this object. Any thread.
-// REQUIRES: nobody truncates the file. Reading past a new end would end the process. write_file()
-// is safe, because it replaces the file.
+// Maps a file read-only for the lifetime of this object. This class is thread-safe.
+// REQUIRES: nobody truncates the file, because reading past its new end would kill the process.
+// write_file() is safe, because it replaces the file.
 class MappedFile {
  public:
   static Result<MappedFile> open(const std::filesystem::path& path);

@@ -7,10 +7,10 @@
 
 #include "base/result.h"
 
-// What file.cpp, new_file.cpp and folder.cpp share.
+// Declares the low-level functions for code that reads or writes files with system calls.
 namespace zkp::base {
 
-// The system calls that fail if a disk fails.
+// Holds the system calls that fail if a disk fails.
 struct FileCalls {
   ssize_t (*pread)(int file, void* bytes, std::size_t size, off_t offset) = ::pread;
   ssize_t (*write)(int file, const void* bytes, std::size_t size) = ::write;
@@ -18,7 +18,7 @@ struct FileCalls {
   int (*rename)(const char* from, const char* to) = std::rename;
   int (*link)(const char* from, const char* to) = ::link;
 };
-// Tests set these to simulate a failing disk (test_files.h); null: the system's.
+// Tests set this to simulate a failing disk (test_files.h). If it is null, the real calls are used.
 extern std::atomic<const FileCalls*> injected_file_calls;
 inline const FileCalls& file_calls() {
   static constexpr FileCalls kSystemCalls;
@@ -26,10 +26,10 @@ inline const FileCalls& file_calls() {
   return injected == nullptr ? kSystemCalls : *injected;
 }
 
-// `step` is what failed, such as "write"; `number` is the errno.
+// Returns the error for a failed `step`, such as "write". `number` is the value of errno.
 Error file_error(const std::filesystem::path& path, const char* step, int number);
 
-// Forces the names in a folder to disk. Without it, a crash can undo a rename.
+// Flushes the entries of a folder to disk. Without this, a crash can undo a rename.
 Status sync_folder(const std::filesystem::path& folder);
 
 }  // namespace zkp::base

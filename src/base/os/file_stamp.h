@@ -6,7 +6,7 @@
 
 namespace zkp::base {
 
-// A text that changes if one of the files is written or replaced.
+// Returns a text that changes whenever one of the files is written or replaced.
 std::string stamp_of(const std::vector<std::filesystem::path>& files);
 
 }  // namespace zkp::base

@@ -79,7 +79,7 @@ TEST_F(FileTest, WritingReplacesTheWholeFileAndItsMode) {
   ASSERT_TRUE(write_file(path("a"), as_bytes("short"), kPrivateFileMode).ok());
   EXPECT_EQ(mode_of(path("a")), 0600U);
   EXPECT_EQ(files(), (Files{{"a", "short"}}));
-  EXPECT_EQ(as_text(before.bytes()), "long content");  // a reader keeps the old file
+  EXPECT_EQ(as_text(before.bytes()), "long content");  // A reader keeps the old file.
 }
 
 TEST_F(FileTest, IsWrittenIntoTheWorkingFolder) {
@@ -103,7 +103,7 @@ TEST_F(FileTest, AFullDiskHasACodeOfItsOwn) {
   EXPECT_EQ(write_file(path("a"), as_bytes("content")).error().code, ErrorCode::resource_exhausted);
 }
 
-// The name may be lost in a crash, so the caller must know.
+// The file's name may be lost in a crash, so the caller must be told.
 TEST_F(FileTest, AFailedSyncOfTheFolderIsAnError) {
   const FileFault fault = {
       "the folder cannot be synced", "Input/output error", {.fsync = [](int file) {

@@ -14,7 +14,7 @@
 namespace zkp::base {
 namespace {
 
-// The lock file holds the number of the process, for people who read it.
+// The lock file holds the process id only as a hint for people.
 void write_process_id(int file) {
   const std::string text = std::to_string(::getpid()) + "\n";
   if (::ftruncate(file, 0) == 0) (void)!::pwrite(file, text.data(), text.size(), 0);
@@ -30,10 +30,11 @@ std::string read_process_id(int file) {
 }  // namespace
 
 Status make_folder(const std::filesystem::path& folder) {
-  const auto place = std::filesystem::absolute(folder / "").parent_path();  // without a last slash
+  // This removes a trailing slash.
+  const auto place = std::filesystem::absolute(folder / "").parent_path();
   std::error_code error, ignored;
   std::filesystem::create_directories(place.parent_path(), error);
-  // With its mode from the start, so that others cannot open it before the mode is changed.
+  // mkdir() sets the mode at once, so that other users can never open the folder.
   if (!error && ::mkdir(place.c_str(), S_IRWXU) != 0) error.assign(errno, std::generic_category());
   if (!error || std::filesystem::is_directory(place, ignored)) return {};
   return file_error(folder, "make the folder", error.value());

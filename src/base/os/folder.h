@@ -8,20 +8,20 @@
 
 namespace zkp::base {
 
-// Makes a folder if it does not exist, and its parents. Only the owner can open a new folder.
+// Creates a folder and its parents if they do not exist. Only the owner can open a new folder.
 Status make_folder(const std::filesystem::path& folder);
 
-// How the temporary names of NewFile end.
+// The temporary names of NewFile end with this suffix.
 inline constexpr std::string_view kUnfinishedSuffix = ".unfinished";
 
 // Removes the files that killed processes did not finish. REQUIRES: nobody writes into the folder.
 Status remove_unfinished_files(const std::filesystem::path& folder);
 
-// Reserves a folder for one process, with a lock on the file "lock" in it. The system releases the
-// lock when the process ends, also if it is killed.
+// Reserves a folder for one process, by locking the file "lock" in it. The operating system
+// releases the lock when the process ends, even if it is killed.
 class FolderLock {
  public:
-  // Makes the folder if it does not exist. unavailable if it is locked already.
+  // Creates the folder if it does not exist. Fails with unavailable if it is already locked.
   static Result<FolderLock> take(const std::filesystem::path& folder);
 
  private:

@@ -7,8 +7,8 @@
 
 #include "base/bytes.h"
 
-// What stands in for the operating system in WebAssembly. Each program defines these functions: the
-// prover in bindings/wasm, and the commands in cli/node.
+// Declares the JavaScript host, which replaces the operating system in WebAssembly. Each program
+// defines these functions: the prover in bindings/wasm, and the commands in cli/node.
 namespace zkp::base::host {
 
 inline constexpr const char* kOutOfMemory =
@@ -16,13 +16,13 @@ inline constexpr const char* kOutOfMemory =
     "reads. "
     "The program zkp for Linux has no such limit";
 
-// Fills the bytes from the platform's secure generator. False if there is none.
+// Fills `out` from the platform's secure generator. Returns false if there is no such generator.
 bool fill_randomly(std::span<std::uint8_t> out);
 
-// How many threads may calculate at once.
+// Returns how many threads may compute at once.
 unsigned cores();
 
-// JavaScript gets a number, a string, or an array that is this memory.
+// Holds an argument of call(). JavaScript gets a number, a string, or a view of our memory.
 struct Argument {
   enum class Kind : std::uint8_t { number, text, bytes };
   Argument(std::integral auto number) : value(static_cast<double>(number)) {}
@@ -39,8 +39,8 @@ struct Argument {
         size(bytes.size()) {}
 };
 
-// Calls a function of clients/js/src/command/host. Returns its number, or -1 with errno. In the
-// prover, that is always ENOSYS. Any thread.
+// Calls a function in clients/js/src/command/host. Returns its result, or -1 and sets errno. In the
+// prover, every call fails with ENOSYS. This function is thread-safe.
 int call(const char* function, std::initializer_list<Argument> arguments = {});
 
 }  // namespace zkp::base::host

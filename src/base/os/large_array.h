@@ -10,15 +10,15 @@
 
 namespace zkp::base {
 
-// An array of T() in pages of its own. The system provides a page when a thread first uses it, so
-// that threads share this work, and gets all of them back at once. Throws std::bad_alloc.
-// REQUIRES: all bytes of T() are zero.
+// Holds a zeroed array in its own pages. The system provides each page on first use, which spreads
+// that work over the threads, and takes all pages back at once. The constructor can throw
+// std::bad_alloc. REQUIRES: all bytes of T() are zero.
 template <class T>
   requires std::is_trivially_copyable_v<T>
 class LargeArray {
  public:
   explicit LargeArray(std::size_t size) {
-    if (size == 0) return;  // mmap refuses an empty mapping
+    if (size == 0) return;  // mmap() rejects an empty mapping.
     auto pages = Pages::reserve(std::uint64_t{size} * sizeof(T), "an array");
     if (!pages.ok()) throw std::bad_alloc();
     values_ = {reinterpret_cast<T*>(pages->data()), size};

@@ -6,7 +6,7 @@
 
 namespace zkp::base {
 
-// A vector of `size` values T(), in large pages if possible.
+// Returns a vector of `size` values T(), in large pages if possible.
 template <class T>
 std::vector<T> large_vector(std::size_t size) {
   std::vector<T> values;

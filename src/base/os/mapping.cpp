@@ -1,4 +1,4 @@
-// The part of MappedFile that maps.
+// Implements MappedFile (file.h) with mmap(). WebAssembly uses mapping_wasm.cpp instead.
 #include <cerrno>
 #include <unistd.h>
 
@@ -12,7 +12,7 @@ namespace zkp::base {
 
 Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_bytes,
                                    const std::filesystem::path& path) {
-  if (size_bytes == 0) return MappedFile(ByteView{});  // mmap refuses an empty mapping
+  if (size_bytes == 0) return MappedFile(ByteView{});  // mmap() rejects an empty mapping.
   void* memory = ::mmap(nullptr, size_bytes, PROT_READ, MAP_PRIVATE, file.get(), 0);
   if (memory == MAP_FAILED) return file_error(path, "map", errno);
   guard_mapping_end(static_cast<const std::uint8_t*>(memory), size_bytes);

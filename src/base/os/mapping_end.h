@@ -11,8 +11,8 @@
 #endif
 #endif
 
-// A mapping consists of whole pages, so AddressSanitizer would allow an access behind the last byte
-// of a file or an array. In builds without it, these functions do nothing.
+// A mapping consists of full pages, so AddressSanitizer would miss an access just past the end of a
+// file or an array. These functions let it detect that. In other builds, they do nothing.
 namespace zkp::base {
 
 #if defined(ZKP_ADDRESS_SANITIZER)
@@ -26,7 +26,7 @@ inline void guard_mapping_end(const std::uint8_t* start, std::size_t size_bytes)
   __asan_poison_memory_region(start + size_bytes, rest_of_page(size_bytes));
 }
 
-// To be called before munmap, because a later mapping can have the same address.
+// Call this before munmap(), because a later mapping can have the same address.
 inline void unguard_mapping_end(const std::uint8_t* start, std::size_t size_bytes) {
   __asan_unpoison_memory_region(start + size_bytes, rest_of_page(size_bytes));
 }

@@ -40,7 +40,7 @@ Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::
     const ssize_t written = file_calls().write(file.get(), bytes.data(), bytes.size());
     if (written >= 0) {
       bytes = bytes.subspan(static_cast<std::size_t>(written));
-    } else if (errno == EAGAIN) {  // an inherited pipe can have O_NONBLOCK
+    } else if (errno == EAGAIN) {  // An inherited pipe can have O_NONBLOCK.
       pollfd writable{.fd = file.get(), .events = POLLOUT, .revents = 0};
       ::poll(&writable, 1, -1);
     } else if (errno != EINTR) {
@@ -61,7 +61,7 @@ Status remove_file(const std::filesystem::path& path) {
   return sync_folder(folder_of(path));
 }
 
-// Opens the file first, because a sandbox can check that, but not a change of the time by name.
+// The file is opened first, because the sandbox can check open(), but not utimensat() with a path.
 void touch(const std::filesystem::path& path) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (file.get() >= 0) ::futimens(file.get(), nullptr);
@@ -111,7 +111,7 @@ Status NewFile::append(ByteView bytes) {
 
 Result<MappedFile> NewFile::map() const { return MappedFile::map(file_, size_bytes_, path_); }
 
-// A link cannot replace a file, so an unlisted file needs this step before the rename.
+// linkat() cannot replace a file, so a file from O_TMPFILE gets a temporary name before the rename.
 Status NewFile::ensure_temporary_name() {
   if (!temporary_.empty()) return {};
   std::filesystem::path name = temporary_name_for(path_);

@@ -9,10 +9,10 @@
 #include "base/os/file.h"
 #include "base/result.h"
 
+// Writes files so that a crash never leaves a partly written file under its final name.
 namespace zkp::base {
 
-// Modes of new files: for secrets such as keys and witnesses, and for everything else. The umask of
-// the process applies to both.
+// Secrets such as keys and witnesses get the private mode. The umask applies to both modes.
 inline constexpr unsigned kPrivateFileMode = 0600;
 inline constexpr unsigned kPublicFileMode = 0644;
 
@@ -22,34 +22,34 @@ inline constexpr unsigned kPublicFileMode = 0644;
 Status write_file(const std::filesystem::path& path, ByteView bytes,
                   unsigned mode = kPublicFileMode);
 
-// Takes the next piece of a file.
+// This callback receives the next piece of a file.
 using Append = std::function<Status(ByteView)>;
 
-// Writes to an open file, pipe or device. `path` is for errors.
+// Writes all bytes to an open file, pipe or device. `path` is only used in error messages.
 Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::path& path);
 
 // Removes a file durably.
 Status remove_file(const std::filesystem::path& path);
 
-// Sets the time of the last change to now, so that caches know which files are in use. Does nothing if
-// there is no such file.
+// Sets the file's modification time to now, so that caches know which files are in use. Does
+// nothing if there is no such file.
 void touch(const std::filesystem::path& path);
 
-// A file that is written piece by piece, and gets its name only when it is complete. Until then it
-// has a temporary name in the same folder. One thread at a time. Errors are those of file.h.
+// Writes a file piece by piece, under a temporary name in the same folder. The file gets its final
+// name only when it is complete. This class is not thread-safe. Its errors are those of file.h.
 class NewFile {
  public:
-  // The file is removed by the destructor if it was not saved. What a killed process leaves behind,
-  // remove_unfinished_files() (folder.h) removes.
+  // The destructor removes the file unless it was saved. If the process is killed, a later call of
+  // remove_unfinished_files() (folder.h) removes it.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
-  // The same for folders that nobody tidies. The file has no name at all until it is saved, so a
-  // killed process leaves nothing. Without O_TMPFILE or /proc, this is create().
+  // Works like create(), for folders that nobody cleans up. The file has no name until it is saved,
+  // so a killed process leaves nothing behind. Without O_TMPFILE or /proc, it calls create().
   static Result<NewFile> create_unlisted(const std::filesystem::path& path, unsigned mode);
-  // Appends to the file `part`, which may exist already. Without save_as() it remains, so that the
-  // next process can continue.
+  // Appends to the file `part`, which may already exist. Unless save_as() is called, the file stays
+  // there, so that the next process can continue it.
   static Result<NewFile> resume(const std::filesystem::path& part);
-  // A file without a name in `folder`. The system removes it when it is closed, also if the process
-  // is killed. It cannot be saved.
+  // Creates a file without a name in `folder`. It cannot be saved. The system removes it when it is
+  // closed, even if the process is killed.
   static Result<NewFile> create_unnamed(const std::filesystem::path& folder);
 
   NewFile(NewFile&& other) noexcept = default;
@@ -58,14 +58,14 @@ class NewFile {
 
   Status append(ByteView bytes);
   [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }
-  // What was appended until now.
+  // Maps the bytes that have been appended so far.
   [[nodiscard]] Result<MappedFile> map() const;
 
-  // What to do with a file that has the name already.
+  // Says what happens if a file with the final name already exists.
   enum class Existing { replace, keep };
-  // Forces the content to disk, and then gives the file the name of create(). At most once.
+  // Flushes the content to disk, and then gives the file its final name. Call it at most once.
   Status save(Existing existing = Existing::replace) { return save_as(path_, existing); }
-  // The same with another name. REQUIRES: `path` is in the same folder.
+  // Works like save(), with another name. REQUIRES: `path` is in the same folder.
   Status save_as(const std::filesystem::path& path, Existing existing = Existing::replace);
   // Saves files that belong together: all are on disk before the first replaces an old one.
   static Status save_together(std::span<NewFile* const> files);
@@ -78,10 +78,10 @@ class NewFile {
   Status rename_to(const std::filesystem::path& path);
 
   Descriptor file_;
-  std::filesystem::path path_;       // for errors, and for save()
-  std::filesystem::path temporary_;  // the present name; empty: it has none, or was saved
+  std::filesystem::path path_;       // This is the final name, which errors show.
+  std::filesystem::path temporary_;  // It is empty if the file is unnamed or was renamed.
   std::uint64_t size_bytes_ = 0;
-  bool remains_ = false;  // if it is not saved
+  bool remains_ = false;  // If set, the destructor keeps an unsaved file.
 };
 
 }  // namespace zkp::base

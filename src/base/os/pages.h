@@ -9,20 +9,20 @@
 
 namespace zkp::base {
 
-// Pages of zeros for values that may be secret. The system provides each page when it is first
-// written, and clears it before anybody else gets it.
+// Owns zeroed pages for values that may be secret. The system provides each page when it is first
+// written, and clears it before another process gets it.
 class Pages {
  public:
-  // resource_exhausted if this machine has not enough memory. `purpose` is for that error.
+  // Fails with resource_exhausted if there is not enough memory. That error names the `purpose`.
   static Result<Pages> reserve(std::uint64_t size_bytes, std::string_view purpose);
 
-  // The same for pages that grow() can extend.
+  // This overload reserves pages that grow() can extend.
   struct Growth {
     std::uint64_t first_bytes, max_bytes;
   };
   static Result<Pages> reserve(const Growth& growth, std::string_view purpose);
-  // Makes at least this many bytes usable. Only in WebAssembly, which cannot reserve addresses, this
-  // can change data(), or throw std::bad_alloc. REQUIRES: size_bytes <= max_bytes.
+  // Makes at least this many bytes usable. In WebAssembly, which cannot reserve addresses, this can
+  // change data() or throw std::bad_alloc. REQUIRES: size_bytes <= max_bytes.
   void grow(std::uint64_t size_bytes);
 
   Pages(Pages&& other) noexcept

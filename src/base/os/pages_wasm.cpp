@@ -1,3 +1,4 @@
+// Implements Pages on the heap, because WebAssembly has no mmap().
 #include <algorithm>
 #include <cstdlib>
 #include <cstring>
@@ -18,7 +19,7 @@ namespace {
 
 constexpr std::size_t kPageBytes = 4096;
 
-// Writes only where it must: the device need not provide a page as long as nobody writes to it.
+// Skips pages that are already zero, because a page that is never written needs no physical memory.
 void clear_pages(std::uint8_t* begin, const std::uint8_t* end) {
   for (std::uint8_t* page = begin; page < end; page += kPageBytes) {
     const std::span words(reinterpret_cast<const std::uint64_t*>(page), kPageBytes / 8);
@@ -28,14 +29,14 @@ void clear_pages(std::uint8_t* begin, const std::uint8_t* end) {
   }
 }
 
-// Whole pages of the heap. Null if it has not enough.
+// Returns zeroed pages from the heap, or null if there is not enough memory.
 std::uint8_t* allocate_zeros(std::uint64_t size_bytes) {
   if (size_bytes > SIZE_MAX - kPageBytes) return nullptr;
   const std::size_t size = static_cast<std::size_t>(size_bytes + kPageBytes - 1) & -kPageBytes;
   auto* const old_end = static_cast<std::uint8_t*>(::sbrk(0));
   auto* const start = static_cast<std::uint8_t*>(std::aligned_alloc(kPageBytes, size));
   if (start == nullptr) return nullptr;
-  // What the heap has just gained is zero, unless another thread has used it meanwhile.
+  // Memory by which the heap has just grown is zero, unless another thread has used it meanwhile.
   const bool is_alone = usable_resources().cores == 1;
   clear_pages(start, is_alone ? std::min(old_end, start + size) : start + size);
   return start;

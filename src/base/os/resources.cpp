@@ -10,7 +10,7 @@
 namespace zkp::base {
 namespace {
 
-// The first two numbers of a file. 0 for what is missing, and for "max" and -1, which mean no limit.
+// Returns a file's first two numbers. A missing number, "max" and -1 give 0, which means no limit.
 std::pair<std::uint64_t, std::uint64_t> limits_in(const std::filesystem::path& file) {
   std::int64_t first = 0, second = 0;
   std::ifstream(file) >> first >> second;
@@ -43,13 +43,15 @@ Resources of_machine() {
 
 Resources within_cgroups(Resources machine, const std::filesystem::path& root) {
   std::ifstream groups(root / "proc/self/cgroup");
-  std::string number, controllers, group;  // "4:cpu,cpuacct:/docker/ID", or "0::/zkp.service"
+  // A line looks like "4:cpu,cpuacct:/docker/ID" or "0::/zkp.service".
+  std::string number, controllers, group;
   while (std::getline(groups, number, ':') && std::getline(groups, controllers, ':') &&
          std::getline(groups, group)) {
     if (!controllers.empty() && !controllers.starts_with("cpu") && controllers != "memory") {
       continue;
     }
-    // In a container, the top can be the process's own group, whatever its name is.
+    // In a container, the root folder can be the process's own group, whatever that group is
+    // called.
     std::filesystem::path folder = root / "sys/fs/cgroup" / controllers;
     apply_cgroup(folder, machine);
     for (const auto& part : std::filesystem::path(group).relative_path()) {

@@ -11,12 +11,12 @@ struct Resources {
   friend bool operator==(const Resources&, const Resources&) = default;
 };
 
-// What this process may use: the machine's, within its CPU affinity and the limits of its container or
-// systemd unit. As of the first call.
+// Returns the cores and the memory that this process may use, given its CPU affinity and the limits
+// of its container or systemd unit. The values are read only on the first call.
 const Resources& usable_resources();
 
-// Lowers `machine` to the limits of the process's control group and its parents, of version 1 or 2. A
-// part of a core counts as one. `root` contains proc and sys.
+// Lowers `machine` to the limits of the process's control group (version 1 or 2) and its parents. A
+// fraction of a core counts as one core. `root` is the folder that contains proc and sys.
 Resources within_cgroups(Resources machine, const std::filesystem::path& root);
 
 }  // namespace zkp::base

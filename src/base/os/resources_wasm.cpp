@@ -1,3 +1,4 @@
+// Implements usable_resources() in WebAssembly, where the JavaScript host counts the cores.
 #include "base/os/host.h"
 #include "base/os/resources.h"
 

@@ -29,7 +29,7 @@ Result<SecretBytes> read_secret_file(const std::filesystem::path& path) {
   SecretBytes secret(to_size(file.size_bytes()));
   ZKP_TRY(const std::size_t size, file.read(0, secret.reveal_mutable()));
   if (size == secret.size()) return secret;
-  return SecretBytes::copy_of(secret.reveal().first(size));  // it has become shorter meanwhile
+  return SecretBytes::copy_of(secret.reveal().first(size));  // The file has shrunk meanwhile.
 }
 
 Result<SecretBytes> read_or_make_secret_file(const std::filesystem::path& path,

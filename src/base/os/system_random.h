@@ -4,13 +4,13 @@
 
 namespace zkp::base {
 
-// The generator of the operating system. Use it for all secrets. It has no state in the process, so
-// a fork does not repeat its bytes.
+// Returns random bytes from the operating system. Use it for all secrets. It keeps no state in the
+// process, so the child of a fork() does not repeat the parent's bytes.
 class SystemRandom final : public Random {
  public:
-  // False if a sandbox forbids the system call.
+  // Returns false if a sandbox forbids the system call.
   static bool is_available();
-  // REQUIRES: is_available().
+  // REQUIRES: is_available() is true.
   void fill(std::span<std::uint8_t> out) override;
 };
 

@@ -11,7 +11,7 @@ namespace {
 TEST(SystemRandom, FillsEveryByte) {
   SystemRandom random;
   std::vector<std::uint8_t> seen(64, 0);
-  for (int i = 0; i < 20; ++i) {  // a byte that stays zero twenty times: 2^-154
+  for (int i = 0; i < 20; ++i) {  // Some byte stays zero by chance with probability 2^-154.
     std::vector<std::uint8_t> bytes(64);
     random.fill(bytes);
     for (std::size_t j = 0; j < bytes.size(); ++j) seen[j] |= bytes[j];

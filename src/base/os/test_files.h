@@ -14,10 +14,10 @@
 #include "base/os/file_calls.h"
 #include "base/os/new_file.h"
 
-// For tests: temporary folders, and disks that fail.
+// Gives tests temporary folders, and simulates disks that fail.
 namespace zkp::base {
 
-// An empty folder that is removed by the destructor.
+// Creates an empty folder, which the destructor removes.
 class TemporaryFolder {
  public:
   TemporaryFolder() {
@@ -45,8 +45,8 @@ inline MappedFile mapped_file(ByteView content) {
   return file.map().value();
 }
 
-// The content of each file in a folder, by its name. A file is left out if another thread renames
-// or removes it before it is read.
+// Returns the content of each file in a folder, by its name. A file is omitted if another thread
+// renames or removes it before it is read.
 inline std::map<std::string, std::string> files_in(const std::filesystem::path& folder) {
   std::map<std::string, std::string> files;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
@@ -58,10 +58,10 @@ inline std::map<std::string, std::string> files_in(const std::filesystem::path& 
   return files;
 }
 
-// A way in which writing a file can fail.
+// Describes one way in which writing a file can fail.
 struct FileFault {
   const char* name;
-  const char* reason;  // what the error says
+  const char* reason;  // The error message contains this text.
   FileCalls calls;
 };
 
@@ -104,11 +104,10 @@ inline const std::vector<FileFault>& file_faults() {
   return faults;
 }
 
-// The fault happens to all files that this process uses by base/os/file.h and base/os/new_file.h, until
-// the destructor.
+// While this object exists, the fault affects every file that is used through file.h or new_file.h.
 class InjectedFault {
  public:
-  // REQUIRES: `fault` outlives this.
+  // REQUIRES: `fault` outlives this object.
   explicit InjectedFault(const FileFault& fault) { injected_file_calls = &fault.calls; }
   explicit InjectedFault(const FileFault&&) = delete;
   ~InjectedFault() { injected_file_calls = nullptr; }

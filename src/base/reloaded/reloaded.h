@@ -13,8 +13,8 @@
 
 namespace zkp::base {
 
-// A value that is read from files, and again whenever they have changed: a process can get a new
-// certificate without a restart. Any thread.
+// Holds a value that is read from files, and is read again whenever they have changed. This lets a
+// process use a new certificate without a restart. This class is thread-safe.
 template <class T>
 class Reloaded {
  public:
@@ -23,7 +23,7 @@ class Reloaded {
   // Reads the first value. `read` is called by one thread at a time.
   static Result<std::unique_ptr<Reloaded>> open(std::vector<std::filesystem::path> files,
                                                 Read read) {
-    std::string stamp = stamp_of(files);  // before reading, so that no later change is missed
+    std::string stamp = stamp_of(files);  // Taken before reading, it misses no later change.
     ZKP_TRY(T first, read());
     return std::unique_ptr<Reloaded>(
         new Reloaded(std::move(files), std::move(read), std::move(stamp), std::move(first)));
@@ -56,7 +56,7 @@ class Reloaded {
   const std::vector<std::filesystem::path> files_;
   const Read read_;
   std::mutex mutex_;
-  std::string stamp_;  // of the files that were read last, also if that failed
+  std::string stamp_;  // It identifies the files that were read last, even if that failed.
   std::shared_ptr<const T> value_;
 };
 
