@@ -40,9 +40,9 @@ class SignalStop {
 // Tells systemd that the service is ready, and waits for `stop`.
 void serve_until(const std::stop_token& stop, ReadyNotification ready = {});
 
-// Configures malloc to return large blocks to the operating system when they are freed, and small
-// ones once `kept_bytes` of them are free at the end of the heap. A command that soon ends is faster
-// if it keeps them. Call this first in main().
+// Makes malloc return large blocks to the operating system when they are freed, and small ones once
+// `kept_bytes` are free at the end of the heap. A short-lived command is faster if it keeps them.
+// Call this first in main().
 void return_freed_memory(int kept_bytes = 128 << 10);
 
 // Prepares a process that will hold secrets. Raises the limit on open files to the maximum. Unless
