@@ -17,7 +17,7 @@ TEST(Hex, ReadsEitherCase) {
   EXPECT_EQ(*from_hex(""), Bytes{});
 }
 
-TEST(Hex, ComesBack) {
+TEST(Hex, RoundTrips) {
   EXPECT_TRUE(rc::check("round trip",
                         [](const Bytes& bytes) { RC_ASSERT(*from_hex(to_hex(bytes)) == bytes); }));
 }

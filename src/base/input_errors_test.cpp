@@ -28,7 +28,7 @@ TEST(InputErrors, ShowTheFirstOneInTheMessage) {
   EXPECT_EQ(error.details[1].detail, "want a list");
 }
 
-TEST(InputErrors, OfTheWholeInputHaveNoPointerInTheMessage) {
+TEST(InputErrors, OmitAnEmptyPointerFromTheMessage) {
   InputErrors errors;
   errors.add("", "want an object");
   EXPECT_EQ(errors.status().error().message, "want an object");

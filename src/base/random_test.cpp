@@ -16,7 +16,7 @@ TEST(SeededRandom, IsSplitMix64) {
   EXPECT_EQ(random.next_u64(), 9817491932198370423U);
 }
 
-TEST(SeededRandom, RepeatsItselfAndOnlyItself) {
+TEST(SeededRandom, DependsOnlyOnTheSeed) {
   SeededRandom a(1);
   SeededRandom b(1);
   SeededRandom c(2);

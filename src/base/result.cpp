@@ -64,9 +64,9 @@ std::string_view text_after_subject(const Error& error) {
 Error about(Subject subject, Error error) {
   if (error.code == ErrorCode::cancelled) return error;
   if (error.subject == Subject::none) error.subject = subject;
-  const bool is_of_content =
+  const bool is_about_content =
       error.code == ErrorCode::invalid_argument || error.code == ErrorCode::data_loss;
-  if (error.reason == Reason::none && is_of_content) error.reason = Reason::malformed;
+  if (error.reason == Reason::none && is_about_content) error.reason = Reason::malformed;
   return error;
 }
 

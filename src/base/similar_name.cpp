@@ -31,15 +31,15 @@ std::string similar_name(std::string_view word, std::span<const std::string> nam
   if (word.empty() || word.size() > kMaxLetters) return {};
   // Two swapped letters count as two changes.
   std::size_t min = 2 + word.size() / 4;
-  std::string similar;
+  std::string best_name;
   for (const std::string& name : names) {
     if (name.size() > kMaxLetters) continue;
     const std::size_t distance = edit_distance(word, name);
     if (distance >= min || distance >= name.size()) continue;
     min = distance;
-    similar = name;
+    best_name = name;
   }
-  return similar;
+  return best_name;
 }
 
 }  // namespace zkp::base

@@ -30,7 +30,7 @@ TEST(Time, IsReadAsItIsWritten) {
   }
 }
 
-TEST(Time, MillisecondsComeBack) {
+TEST(Time, MillisecondsRoundTrip) {
   for (const std::int64_t ms :
        {std::int64_t{-5}, std::int64_t{0}, std::int64_t{1'795'465'280'123}}) {
     EXPECT_EQ(to_unix_ms(from_unix_ms(ms)), ms);

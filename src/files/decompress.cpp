@@ -17,7 +17,7 @@
 namespace zkp::files {
 namespace {
 
-using Room = std::span<std::uint8_t>;
+using Buffer = std::span<std::uint8_t>;
 
 // This allows twice the window of `zstd --ultra -22` or `zstd --long`, and four times that of xz
 // -9.
@@ -28,27 +28,27 @@ enum class State : std::uint8_t { unfinished, finished, damaged, out_of_memory }
 
 struct Step {
   State state;
-  std::size_t input_left, room_left;
+  std::size_t input_left, output_left;
 };
 
 // The decoders derive from this, because their state must not be copied or moved. Each decoder
 // reads one stream. If it could not be initialized, its first step fails.
-struct Pinned {
-  Pinned() = default;
-  Pinned(const Pinned&) = delete;
-  Pinned& operator=(const Pinned&) = delete;
+struct NonMovable {
+  NonMovable() = default;
+  NonMovable(const NonMovable&) = delete;
+  NonMovable& operator=(const NonMovable&) = delete;
 };
 
-class Gzip : Pinned {
+class Gzip : NonMovable {
  public:
   Gzip() { inflateInit2(&stream_, MAX_WBITS + 16); }  // Adding 16 selects gzip's header.
   ~Gzip() { inflateEnd(&stream_); }
 
-  Step step(base::ByteView input, Room room) {
+  Step step(base::ByteView input, Buffer output) {
     stream_.next_in = input.data();
     stream_.avail_in = static_cast<uInt>(input.size());
-    stream_.next_out = room.data();
-    stream_.avail_out = static_cast<uInt>(room.size());
+    stream_.next_out = output.data();
+    stream_.avail_out = static_cast<uInt>(output.size());
     return {state_of(inflate(&stream_, Z_NO_FLUSH)), stream_.avail_in, stream_.avail_out};
   }
 
@@ -61,16 +61,16 @@ class Gzip : Pinned {
   z_stream stream_{};
 };
 
-class Bzip2 : Pinned {
+class Bzip2 : NonMovable {
  public:
   Bzip2() { BZ2_bzDecompressInit(&stream_, 0, 0); }
   ~Bzip2() { BZ2_bzDecompressEnd(&stream_); }
 
-  Step step(base::ByteView input, Room room) {
+  Step step(base::ByteView input, Buffer output) {
     stream_.next_in = const_cast<char*>(base::as_text(input).data());
     stream_.avail_in = static_cast<unsigned>(input.size());
-    stream_.next_out = reinterpret_cast<char*>(room.data());
-    stream_.avail_out = static_cast<unsigned>(room.size());
+    stream_.next_out = reinterpret_cast<char*>(output.data());
+    stream_.avail_out = static_cast<unsigned>(output.size());
     return {state_of(BZ2_bzDecompress(&stream_)), stream_.avail_in, stream_.avail_out};
   }
 
@@ -83,16 +83,16 @@ class Bzip2 : Pinned {
   bz_stream stream_{};
 };
 
-class Xz : Pinned {
+class Xz : NonMovable {
  public:
   Xz() { std::ignore = lzma_stream_decoder(&stream_, std::uint64_t{1} << kMaxWindowLog, 0); }
   ~Xz() { lzma_end(&stream_); }
 
-  Step step(base::ByteView input, Room room) {
+  Step step(base::ByteView input, Buffer output) {
     stream_.next_in = input.data();
     stream_.avail_in = input.size();
-    stream_.next_out = room.data();
-    stream_.avail_out = room.size();
+    stream_.next_out = output.data();
+    stream_.avail_out = output.size();
     return {state_of(lzma_code(&stream_, LZMA_RUN)), stream_.avail_in, stream_.avail_out};
   }
 
@@ -107,17 +107,17 @@ class Xz : Pinned {
   lzma_stream stream_{};
 };
 
-class Zstd : Pinned {
+class Zstd : NonMovable {
  public:
   Zstd() : context_(ZSTD_createDCtx()) {
     if (context_ != nullptr) ZSTD_DCtx_setParameter(context_, ZSTD_d_windowLogMax, kMaxWindowLog);
   }
   ~Zstd() { ZSTD_freeDCtx(context_); }
 
-  Step step(base::ByteView input, Room room) {
-    if (context_ == nullptr) return {State::out_of_memory, input.size(), room.size()};
+  Step step(base::ByteView input, Buffer output) {
+    if (context_ == nullptr) return {State::out_of_memory, input.size(), output.size()};
     ZSTD_inBuffer in{input.data(), input.size(), 0};
-    ZSTD_outBuffer out{room.data(), room.size(), 0};
+    ZSTD_outBuffer out{output.data(), output.size(), 0};
     const State state = state_of(ZSTD_decompressStream(context_, &out, &in));
     return {state, in.size - in.pos, out.size - out.pos};
   }
@@ -145,29 +145,29 @@ base::Status decode(base::ByteView file, const Sink& sink) {
         .with(base::Reason::damaged_file);
   };
   base::SecretBytes piece(kPieceBytes);
-  Room room = piece.reveal_mutable();
+  Buffer output = piece.reveal_mutable();
   std::optional<Decoder> decoder;
   while (decoder || !file.empty()) {
     if (!decoder) decoder.emplace();
     const base::ByteView input = file.first(std::min(file.size(), kPieceBytes));
-    const auto [state, input_left, room_left] = decoder->step(input, room);
+    const auto [state, input_left, output_left] = decoder->step(input, output);
     if (state == State::damaged) return failure("is damaged: download it again");
     if (state == State::out_of_memory) return failure("needs too much memory: unpack it first");
-    if (state == State::unfinished && input_left == input.size() && room_left == room.size()) {
+    if (state == State::unfinished && input_left == input.size() && output_left == output.size()) {
       return failure("is incomplete: download it again");
     }
     file = file.subspan(input.size() - input_left);
-    room = room.last(room_left);
-    if (room.empty()) {
+    output = output.last(output_left);
+    if (output.empty()) {
       ZKP_CHECK(sink(piece.reveal()));
-      room = piece.reveal_mutable();
+      output = piece.reveal_mutable();
     }
     if (state == State::finished) {
       decoder.reset();
       while (!file.empty() && file.front() == 0) file = file.subspan(1);  // This skips padding.
     }
   }
-  return sink(piece.reveal().first(kPieceBytes - room.size()));
+  return sink(piece.reveal().first(kPieceBytes - output.size()));
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ class UserFileTest : public testing::Test {
   const std::filesystem::path path_ = folder_.path() / "file";
 };
 
-TEST_F(UserFileTest, AnUnpackedKeyCanBeForgottenAndReadAgain) {
+TEST_F(UserFileTest, AnUnpackedKeyCanBeEvictedAndReadAgain) {
   save(piped_through("gzip", "zkey 1"));
   const UserFile file = UserFile::open(path_, Kind::zkey).value();
   base::MappedFile::forget(file.bytes());

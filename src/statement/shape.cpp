@@ -17,7 +17,7 @@ base::Error wrong_id() {
           "circuit id: want a circuit's name, or name/sizes such as merkle_tree/3,2"};
 }
 
-bool may_stand_in_name(char c) {
+bool is_name_character(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
          c == '-' || c == '.';
 }
@@ -34,7 +34,7 @@ base::Result<Shape> Shape::parse(std::string_view id) {
   Shape shape{.circuit_type = std::string(id.substr(0, std::min(slash, kMaxTypeBytes + 1))),
               .sizes = {}};
   if (slash == 0 || slash > kMaxTypeBytes ||
-      !std::ranges::all_of(shape.circuit_type, may_stand_in_name)) {
+      !std::ranges::all_of(shape.circuit_type, is_name_character)) {
     return wrong_id();
   }
   for (std::size_t start = slash + 1; start <= id.size();) {
@@ -43,8 +43,8 @@ base::Result<Shape> Shape::parse(std::string_view id) {
     std::uint32_t size = 0;
     const auto [stop, error] = std::from_chars(digits.data(), digits.data() + digits.size(), size);
     // Leading zeros would give one shape several ids.
-    const bool one_form = digits.size() == 1 || !digits.starts_with('0');
-    if (error != std::errc{} || stop != digits.data() + digits.size() || !one_form ||
+    const bool is_canonical = digits.size() == 1 || !digits.starts_with('0');
+    if (error != std::errc{} || stop != digits.data() + digits.size() || !is_canonical ||
         shape.sizes.size() == kMaxSizes) {
       return wrong_id();
     }

@@ -16,7 +16,7 @@ TEST(ProjectId, CannotBeMistakenForAnotherPartOfACircuitId) {
   }
 }
 
-TEST(CircuitId, OfAShapeIsTheShapesId) {
+TEST(CircuitId, UsesTheIdOfAShape) {
   const CircuitId id(Shape{"merkle_tree", {3, 2}});
   EXPECT_EQ(id.to_string(), "merkle_tree/3,2");
   EXPECT_EQ(id.id_in_project(), "merkle_tree/3,2");
@@ -25,7 +25,7 @@ TEST(CircuitId, OfAShapeIsTheShapesId) {
   EXPECT_EQ(CircuitId::parse("merkle_tree/3,2").value(), id);
 }
 
-TEST(CircuitId, OfARegisteredCircuitNamesItsProject) {
+TEST(CircuitId, NamesTheProjectOfARegisteredCircuit) {
   const CircuitId id(RegisteredCircuit{{{"acme"}, "vote"}, 12});
   EXPECT_EQ(id.to_string(), "acme:vote@12");
   EXPECT_EQ(id.id_in_project(), "vote@12");

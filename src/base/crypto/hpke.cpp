@@ -51,10 +51,10 @@ HpkePublicKey public_key_of(const Key& key) {
 SecretBytes concatenate(std::initializer_list<ByteView> parts) {
   std::size_t size = 0;
   for (const ByteView part : parts) size += part.size();
-  SecretBytes whole(size);
-  auto end = whole.reveal_mutable().begin();
+  SecretBytes result(size);
+  auto end = result.reveal_mutable().begin();
   for (const ByteView part : parts) end = std::ranges::copy(part, end).out;
-  return whole;
+  return result;
 }
 
 SecretBytes hmac_sha256(ByteView key, const SecretBytes& message) {
@@ -78,16 +78,16 @@ struct LabelledHkdf {
     ZKP_ASSERT(size <= kHashBytes);
     const std::array<std::uint8_t, 2> length{0, static_cast<std::uint8_t>(size)};
     const std::array<std::uint8_t, 1> block{1};
-    const SecretBytes whole = hmac_sha256(
+    const SecretBytes result = hmac_sha256(
         key.reveal(),
         concatenate({length, as_bytes("HPKE-v1"), as_bytes(suite), as_bytes(label), info, block}));
-    return SecretBytes::copy_of(whole.reveal().first(size));
+    return SecretBytes::copy_of(result.reveal().first(size));
   }
 };
 
 // Returns the Diffie-Hellman value of our private key and the peer's public key. OpenSSL rejects
 // public keys for which this value is zero.
-Result<SecretBytes> agree(const Key& own, const HpkePublicKey& peer) {
+Result<SecretBytes> diffie_hellman(const Key& own, const HpkePublicKey& peer) {
   const Key peer_key(
       EVP_PKEY_new_raw_public_key(EVP_PKEY_X25519, nullptr, peer.data(), peer.size()));
   const std::unique_ptr<EVP_PKEY_CTX, Free> context(EVP_PKEY_CTX_new(own.get(), nullptr));
@@ -137,8 +137,9 @@ AeadKey derive_reply_key(const HpkeReplyKey& key, ByteView nonce) {
   const SecretBytes extracted = hmac_sha256(salt.reveal(), key.secret);
   const auto expand = [&](std::string_view info, std::size_t size) {
     const std::array<std::uint8_t, 1> block{1};
-    const SecretBytes whole = hmac_sha256(extracted.reveal(), concatenate({as_bytes(info), block}));
-    return SecretBytes::copy_of(whole.reveal().first(size));
+    const SecretBytes result =
+        hmac_sha256(extracted.reveal(), concatenate({as_bytes(info), block}));
+    return SecretBytes::copy_of(result.reveal().first(size));
   };
   return {.key = expand("key", kHpkeKeyBytes), .nonce = expand("nonce", kAeadNonceBytes)};
 }
@@ -179,7 +180,7 @@ Bytes encrypt(ByteView head, ByteView plain, const AeadKey& key, std::string_vie
   return sealed;
 }
 
-Error closed() {
+Error decryption_failed() {
   return {ErrorCode::data_loss, "sealed bytes do not open: another key, another owner, or damage"};
 }
 
@@ -197,14 +198,14 @@ Result<SecretBytes> decrypt(ByteView sealed, const AeadKey& key, std::string_vie
   std::uint8_t nothing = 0;
   if (EVP_CipherFinal_ex(cipher.get(), &nothing, &written) == 1) return plain;
   ERR_clear_error();
-  return closed();
+  return decryption_failed();
 }
 
 Status check_size(ByteView sealed, std::size_t head_bytes) {
-  const std::size_t min = head_bytes + kAeadTagBytes;
-  if (sealed.size() >= min) return {};
+  const std::size_t min_bytes = head_bytes + kAeadTagBytes;
+  if (sealed.size() >= min_bytes) return {};
   return Error{ErrorCode::data_loss,
-               fmt::format("sealed bytes: want at least {}, got {}", min, sealed.size())};
+               fmt::format("sealed bytes: want at least {}, got {}", min_bytes, sealed.size())};
 }
 
 }  // namespace
@@ -219,7 +220,7 @@ Result<Bytes> hpke_seal(const HpkePublicKey& recipient, ByteView plain, const Hp
   random.fill(ephemeral_bytes.reveal_mutable());
   const Key ephemeral = private_key_of(ephemeral_bytes);
   const HpkePublicKey encapsulated = public_key_of(ephemeral);
-  ZKP_TRY(const SecretBytes agreed, agree(ephemeral, recipient));
+  ZKP_TRY(const SecretBytes agreed, diffie_hellman(ephemeral, recipient));
   const AeadKey key = derive_message_key(agreed, encapsulated, recipient, context, reply_key);
   return encrypt(encapsulated, plain, key, context.associated);
 }
@@ -230,8 +231,8 @@ Result<SecretBytes> hpke_open(const SecretBytes& private_key, ByteView sealed,
   ZKP_CHECK(check_size(sealed, encapsulated.size()));
   std::ranges::copy(sealed.first(encapsulated.size()), encapsulated.begin());
   const Key own = private_key_of(private_key);
-  const auto agreed = agree(own, encapsulated);
-  if (!agreed.ok()) return closed();
+  const auto agreed = diffie_hellman(own, encapsulated);
+  if (!agreed.ok()) return decryption_failed();
   const AeadKey key =
       derive_message_key(*agreed, encapsulated, public_key_of(own), context, reply_key);
   return decrypt(sealed.subspan(encapsulated.size()), key, context.associated);

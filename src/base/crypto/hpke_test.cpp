@@ -24,7 +24,7 @@ class FixedRandom final : public Random {
 
 SecretBytes key_of(std::uint8_t byte) { return SecretBytes(Bytes(kHpkeKeyBytes, byte)); }
 
-void expect_closed(const Result<SecretBytes>& opened) {
+void expect_rejected(const Result<SecretBytes>& opened) {
   ASSERT_FALSE(opened.ok());
   EXPECT_EQ(opened.error().code, ErrorCode::data_loss);
 }
@@ -92,7 +92,7 @@ TEST(HpkeReply, KnownAnswer) {
   EXPECT_EQ(as_text(hpke_open_reply(key, sealed).value().reveal()), plain);
 }
 
-TEST(HpkeReply, EveryBitAndTheKeyCount) {
+TEST(HpkeReply, RejectsEveryFlippedBitAndOtherKeys) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7", "reply"};
   const HpkePublicKey recipient = hpke_public_key(key_of(1));
@@ -103,19 +103,19 @@ TEST(HpkeReply, EveryBitAndTheKeyCount) {
   const Bytes sealed = hpke_seal_reply(key, as_bytes("private"), random);
   EXPECT_EQ(sealed.size(), 7U + 48U);
   ASSERT_TRUE(hpke_open_reply(key, sealed).ok());
-  expect_closed(hpke_open_reply(other_message, sealed));
-  expect_closed(hpke_open_reply(other_application, sealed));
+  expect_rejected(hpke_open_reply(other_message, sealed));
+  expect_rejected(hpke_open_reply(other_application, sealed));
   for (std::size_t i = 0; i < sealed.size(); ++i) {
-    expect_closed(hpke_open_reply(key, ByteView(sealed).first(i)));
+    expect_rejected(hpke_open_reply(key, ByteView(sealed).first(i)));
     for (int bit = 0; bit < 8; ++bit) {
       Bytes damaged = sealed;
       damaged[i] ^= static_cast<std::uint8_t>(1 << bit);
-      expect_closed(hpke_open_reply(key, damaged));
+      expect_rejected(hpke_open_reply(key, damaged));
     }
   }
 }
 
-TEST(Hpke, OpensWhatItClosed) {
+TEST(Hpke, OpensWhatItSealed) {
   SeededRandom random(1);
   for (const std::size_t size : {0U, 1U, 15U, 16U, 17U, 1000U}) {
     const Bytes plain(size, 0x5a);
@@ -129,7 +129,7 @@ TEST(Hpke, OpensWhatItClosed) {
   }
 }
 
-TEST(Hpke, EveryBitCounts) {
+TEST(Hpke, RejectsEveryFlippedBit) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7"};
   const Bytes sealed =
@@ -137,25 +137,25 @@ TEST(Hpke, EveryBitCounts) {
   for (std::size_t bit = 0; bit < 8 * sealed.size(); ++bit) {
     Bytes damaged = sealed;
     damaged[bit / 8] ^= static_cast<std::uint8_t>(1 << (bit % 8));
-    expect_closed(hpke_open(key_of(1), damaged, context));
+    expect_rejected(hpke_open(key_of(1), damaged, context));
   }
 }
 
-TEST(Hpke, KeyContextAndLengthCount) {
+TEST(Hpke, RejectsAnotherKeyContextOrLength) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7"};
   const Bytes sealed =
       hpke_seal(hpke_public_key(key_of(1)), as_bytes("private"), context, random).value();
-  expect_closed(hpke_open(key_of(2), sealed, context));
-  expect_closed(hpke_open(key_of(1), sealed, {"test", "task 8"}));
-  expect_closed(hpke_open(key_of(1), sealed, {"text", "task 7"}));
-  expect_closed(hpke_open(key_of(1), sealed, {"test", ""}));
+  expect_rejected(hpke_open(key_of(2), sealed, context));
+  expect_rejected(hpke_open(key_of(1), sealed, {"test", "task 8"}));
+  expect_rejected(hpke_open(key_of(1), sealed, {"text", "task 7"}));
+  expect_rejected(hpke_open(key_of(1), sealed, {"test", ""}));
   for (std::size_t size = 0; size < sealed.size(); ++size) {
-    expect_closed(hpke_open(key_of(1), ByteView(sealed).first(size), context));
+    expect_rejected(hpke_open(key_of(1), ByteView(sealed).first(size), context));
   }
   Bytes longer = sealed;
   longer.push_back(0);
-  expect_closed(hpke_open(key_of(1), longer, context));
+  expect_rejected(hpke_open(key_of(1), longer, context));
 }
 
 // With such a key, anyone could compute the shared secret.
@@ -164,7 +164,7 @@ TEST(Hpke, RefusesPublicKeysOfSmallOrder) {
   const auto sealed = hpke_seal(HpkePublicKey{}, as_bytes("private"), {}, random);
   ASSERT_FALSE(sealed.ok());
   EXPECT_EQ(sealed.error().code, ErrorCode::invalid_argument);
-  expect_closed(hpke_open(key_of(1), Bytes(48), {}));
+  expect_rejected(hpke_open(key_of(1), Bytes(48), {}));
 }
 
 }  // namespace

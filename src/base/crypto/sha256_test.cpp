@@ -19,7 +19,7 @@ TEST(Sha256, ExamplesOfTheStandard) {
             "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0");
 }
 
-TEST(Sha256, PiecesGiveTheDigestOfTheWhole) {
+TEST(Sha256, StreamingGivesTheSameDigest) {
   const std::string text(300, 'x');
   for (std::size_t cut = 0; cut <= text.size(); cut += 37) {
     Sha256Stream stream;

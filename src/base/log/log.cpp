@@ -26,7 +26,7 @@ spdlog::level::level_enum to_spdlog(LogLevel level) {
 }
 
 // Returns the text as a quoted JSON string in ASCII. Invalid UTF-8 is replaced.
-std::string in_json(std::string_view text) {
+std::string json_string(std::string_view text) {
   return nlohmann::json(text).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
 }
 
@@ -34,25 +34,25 @@ std::string in_json(std::string_view text) {
 std::string text_line(std::string_view message, const LogFields& fields) {
   std::string line(message);
   if (has_control_characters(message)) {
-    line = in_json(message);
+    line = json_string(message);
     line = line.substr(1, line.size() - 2);
   }
   for (const LogField& field : fields) {
     if (field.value.empty()) continue;
     const bool is_plain = std::ranges::all_of(
         field.value, [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; });
-    line += fmt::format(" {}={}", field.name, is_plain ? field.value : in_json(field.value));
+    line += fmt::format(" {}={}", field.name, is_plain ? field.value : json_string(field.value));
   }
   return line;
 }
 
 // Formats the message and its fields as the members of a JSON object.
 std::string json_members(std::string_view message, const LogFields& fields) {
-  std::string members = "\"message\":" + in_json(message);
+  std::string members = "\"message\":" + json_string(message);
   for (const LogField& field : fields) {
     if (field.value.empty()) continue;
-    members +=
-        fmt::format(",\"{}\":{}", field.name, field.is_number ? field.value : in_json(field.value));
+    members += fmt::format(",\"{}\":{}", field.name,
+                           field.is_number ? field.value : json_string(field.value));
   }
   return members;
 }

@@ -56,7 +56,7 @@ TEST(Log, KeepsTextFromOutsideInItsLine) {
   EXPECT_EQ(std::ranges::count(text, '\n'), 1);
 }
 
-TEST(Log, WritesTheFieldsBehindTheMessage) {
+TEST(Log, WritesTheFieldsAfterTheMessage) {
   const LogFields fields{{"status", 202}, {"duration_ms", 1.25}, {"trace_id", ""}, {"id", "a-1"}};
   EXPECT_THAT(logged({.component = "fields"}, [&] { log_info(fields, "served {}", 1); }),
               HasSubstr("fields: served 1 status=202 duration_ms=1.25 id=a-1\n"));

@@ -17,23 +17,23 @@ class MappingEnd : public testing::Test {
 #endif
   }
 
-  static std::uint8_t read_behind(ByteView bytes) {
+  static std::uint8_t read_past_end(ByteView bytes) {
     const volatile std::uint8_t* const end = bytes.data() + bytes.size();
     return *end;
   }
 };
 
-TEST_F(MappingEnd, AReadBehindAFileIsFound) {
+TEST_F(MappingEnd, AReadPastAFileIsFound) {
   const MappedFile file = MappedFile::open(source_path("LICENSE")).value();
-  EXPECT_DEATH(read_behind(file.bytes()), "AddressSanitizer: use-after-poison");
+  EXPECT_DEATH(read_past_end(file.bytes()), "AddressSanitizer: use-after-poison");
 }
 
-TEST_F(MappingEnd, AReadBehindALargeArrayIsFound) {
+TEST_F(MappingEnd, AReadPastALargeArrayIsFound) {
   const LargeArray<std::uint8_t> array(5001);
-  EXPECT_DEATH(read_behind(array.values()), "AddressSanitizer: use-after-poison");
+  EXPECT_DEATH(read_past_end(array.values()), "AddressSanitizer: use-after-poison");
 }
 
-TEST_F(MappingEnd, ALaterMappingIsWhole) {
+TEST_F(MappingEnd, ALaterMappingIsFullyReadable) {
   for (const std::size_t size : {1U, 4096U}) {
     const LargeArray<std::uint8_t> array(size);
     EXPECT_EQ(array.values().back(), 0);

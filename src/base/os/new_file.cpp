@@ -88,7 +88,7 @@ Result<NewFile> NewFile::resume(const std::filesystem::path& part) {
   if (file.get() < 0 || ::fstat(file.get(), &status) != 0) return file_error(part, "open", errno);
   NewFile resumed(std::move(file), part, part);
   resumed.size_bytes_ = static_cast<std::uint64_t>(status.st_size);
-  resumed.remains_ = true;
+  resumed.keeps_unsaved_file_ = true;
   return resumed;
 }
 
@@ -100,7 +100,7 @@ Result<NewFile> NewFile::create_unnamed(const std::filesystem::path& folder) {
 
 NewFile::~NewFile() {
   const bool is_moved_from = file_.get() < 0;
-  if (!is_moved_from && !temporary_.empty() && !remains_) ::unlink(temporary_.c_str());
+  if (!is_moved_from && !temporary_.empty() && !keeps_unsaved_file_) ::unlink(temporary_.c_str());
 }
 
 Status NewFile::append(ByteView bytes) {

@@ -81,7 +81,7 @@ class NewFile {
   std::filesystem::path path_;       // This is the final name, which errors show.
   std::filesystem::path temporary_;  // It is empty if the file is unnamed or was renamed.
   std::uint64_t size_bytes_ = 0;
-  bool remains_ = false;  // If set, the destructor keeps an unsaved file.
+  bool keeps_unsaved_file_ = false;  // If set, the destructor keeps an unsaved file.
 };
 
 }  // namespace zkp::base

@@ -30,7 +30,7 @@ void apply_cgroup(const std::filesystem::path& group, Resources& resources) {
       std::min<std::uint64_t>(resources.cores, (quota + period - 1) / period));
 }
 
-Resources of_machine() {
+Resources machine_resources() {
   cpu_set_t allowed;
   const bool is_known = sched_getaffinity(0, sizeof allowed, &allowed) == 0;
   return {.cores = is_known ? static_cast<unsigned>(CPU_COUNT(&allowed))
@@ -62,7 +62,7 @@ Resources within_cgroups(Resources machine, const std::filesystem::path& root) {
 }
 
 const Resources& usable_resources() {
-  static const Resources kUsable = within_cgroups(of_machine(), "/");
+  static const Resources kUsable = within_cgroups(machine_resources(), "/");
   return kUsable;
 }
 
