@@ -1,6 +1,7 @@
 #include "base/result.h"
 
 #include <algorithm>
+#include <array>
 
 namespace zkp::base {
 namespace {
@@ -14,33 +15,13 @@ std::string prefix_of(Subject subject) {
 }  // namespace
 
 const char* name_of(ErrorCode code) {
-  switch (code) {
-    case ErrorCode::invalid_argument:
-      return "invalid_argument";
-    case ErrorCode::not_found:
-      return "not_found";
-    case ErrorCode::conflict:
-      return "conflict";
-    case ErrorCode::too_large:
-      return "too_large";
-    case ErrorCode::resource_exhausted:
-      return "resource_exhausted";
-    case ErrorCode::unavailable:
-      return "unavailable";
-    case ErrorCode::failed_precondition:
-      return "failed_precondition";
-    case ErrorCode::permission_denied:
-      return "permission_denied";
-    case ErrorCode::deadline_exceeded:
-      return "deadline_exceeded";
-    case ErrorCode::cancelled:
-      return "cancelled";
-    case ErrorCode::data_loss:
-      return "data_loss";
-    case ErrorCode::internal:
-      return "internal";
-  }
-  return "internal";
+  static constexpr std::array kNames = {
+      "invalid_argument",    "not_found",          "conflict",
+      "too_large",           "resource_exhausted", "unavailable",
+      "failed_precondition", "permission_denied",  "deadline_exceeded",
+      "cancelled",           "data_loss",          "internal"};
+  static_assert(kNames.size() == static_cast<std::size_t>(ErrorCode::internal) + 1);
+  return kNames.at(static_cast<std::size_t>(code));
 }
 
 Error Error::with(Reason new_reason, Subject new_subject) const {

@@ -11,6 +11,7 @@ namespace zkp::files {
 namespace {
 
 using namespace std::string_view_literals;
+using base::Subject;
 
 struct Signature {
   std::string_view bytes;
@@ -69,33 +70,54 @@ Kind kind_of_text(std::string_view head) {
   return Kind::unknown;
 }
 
-std::string_view advice_for(Kind found) {
-  switch (found) {
-    case Kind::empty:
-      return "make or download it again";
-    case Kind::circom_source:
-      return "compile it with `circom FILE --r1cs --wasm --sym`";
-    case Kind::zip:
-      return "extract the file with `unzip`";
-    case Kind::tar:
-      return "extract the file with `tar -xf`";
-    case Kind::seven_zip:
-      return "extract the file with `7z x`";
-    case Kind::lfs_pointer:
-      return "fetch the file itself with `git lfs pull`";
-    case Kind::web_page:
-      return "the download has failed, or its link leads to a page about the file";
-    case Kind::javascript:
-      return "use the .wasm or JSON file itself";
-    case Kind::executable:
-      return "use the .wasm that `circom --wasm` makes";
-    case Kind::base64:
-      return "decode it with `base64 -d`";
-    case Kind::zkey_chunk:
-      return "use the whole .zkey, as snarkjs itself writes it";
-    default:
-      return "check the names and the order of the files";
-  }
+// Holds what errors say about a kind of file. The advice is for a file that was not wanted.
+struct Facts {
+  Kind kind;
+  std::string_view description;
+  Subject subject = Subject::none;
+  std::string_view advice = "check the names and the order of the files";
+};
+
+constexpr auto kFacts = std::to_array<Facts>({
+    {Kind::unknown, "a file of an unknown kind"},
+    {Kind::empty, "an empty file", Subject::none, "make or download it again"},
+    {Kind::ptau, "a powers of tau file (.ptau)", Subject::ptau},
+    {Kind::zkey, "a proving key (.zkey)", Subject::zkey},
+    {Kind::r1cs, "a constraint system (.r1cs)", Subject::r1cs},
+    {Kind::wtns, "a witness (.wtns)", Subject::wtns},
+    {Kind::wasm, "a witness program (.wasm)", Subject::wasm},
+    {Kind::json, "JSON"},
+    {Kind::sym, "a symbol file (.sym)", Subject::sym},
+    {Kind::circom_source, "circom source code", Subject::none,
+     "compile it with `circom FILE --r1cs --wasm --sym`"},
+    {Kind::solidity, "a Solidity contract"},
+    {Kind::cache, "the cache of a prepared key (.prepared)", Subject::cache},
+    {Kind::gzip, "a file compressed with gzip"},
+    {Kind::zstd, "a file compressed with zstd"},
+    {Kind::xz, "a file compressed with xz"},
+    {Kind::bzip2, "a file compressed with bzip2"},
+    {Kind::encoded_text, "Unicode text"},
+    {Kind::zip, "a zip archive", Subject::none, "extract the file with `unzip`"},
+    {Kind::tar, "a tar archive", Subject::none, "extract the file with `tar -xf`"},
+    {Kind::seven_zip, "a 7z archive", Subject::none, "extract the file with `7z x`"},
+    {Kind::lfs_pointer, "a Git LFS pointer", Subject::none,
+     "fetch the file itself with `git lfs pull`"},
+    {Kind::web_page, "a web page (HTML or XML)", Subject::none,
+     "the download has failed, or its link leads to a page about the file"},
+    {Kind::javascript, "JavaScript", Subject::none, "use the .wasm or JSON file itself"},
+    {Kind::executable, "a native program", Subject::none,
+     "use the .wasm that `circom --wasm` makes"},
+    {Kind::pem, "a certificate or private key (PEM)"},
+    {Kind::base64, "a file encoded in base64", Subject::none, "decode it with `base64 -d`"},
+    {Kind::zkey_chunk, "one chunk of a key that was split (.zkeyb to .zkeyk)", Subject::none,
+     "use the whole .zkey, as snarkjs itself writes it"},
+});
+static_assert(kFacts.size() == static_cast<std::size_t>(Kind::zkey_chunk) + 1);
+
+const Facts& facts_of(Kind kind) {
+  const auto found = std::ranges::find(kFacts, kind, &Facts::kind);
+  ZKP_ASSERT(found != kFacts.end());
+  return *found;
 }
 
 }  // namespace
@@ -110,91 +132,14 @@ Kind kind_of(base::ByteView file) {
   return is_encoded_text(file) ? Kind::encoded_text : kind_of_text(head);
 }
 
-std::string_view describe(Kind kind) {
-  switch (kind) {
-    case Kind::unknown:
-      break;
-    case Kind::empty:
-      return "an empty file";
-    case Kind::ptau:
-      return "a powers of tau file (.ptau)";
-    case Kind::zkey:
-      return "a proving key (.zkey)";
-    case Kind::r1cs:
-      return "a constraint system (.r1cs)";
-    case Kind::wtns:
-      return "a witness (.wtns)";
-    case Kind::wasm:
-      return "a witness program (.wasm)";
-    case Kind::json:
-      return "JSON";
-    case Kind::sym:
-      return "a symbol file (.sym)";
-    case Kind::circom_source:
-      return "circom source code";
-    case Kind::solidity:
-      return "a Solidity contract";
-    case Kind::cache:
-      return "the cache of a prepared key (.prepared)";
-    case Kind::gzip:
-      return "a file compressed with gzip";
-    case Kind::zstd:
-      return "a file compressed with zstd";
-    case Kind::xz:
-      return "a file compressed with xz";
-    case Kind::bzip2:
-      return "a file compressed with bzip2";
-    case Kind::encoded_text:
-      return "Unicode text";
-    case Kind::zip:
-      return "a zip archive";
-    case Kind::tar:
-      return "a tar archive";
-    case Kind::seven_zip:
-      return "a 7z archive";
-    case Kind::lfs_pointer:
-      return "a Git LFS pointer";
-    case Kind::web_page:
-      return "a web page (HTML or XML)";
-    case Kind::javascript:
-      return "JavaScript";
-    case Kind::executable:
-      return "a native program";
-    case Kind::pem:
-      return "a certificate or private key (PEM)";
-    case Kind::base64:
-      return "a file encoded in base64";
-    case Kind::zkey_chunk:
-      return "one chunk of a key that was split (.zkeyb to .zkeyk)";
-  }
-  return "a file of an unknown kind";
-}
+std::string_view describe(Kind kind) { return facts_of(kind).description; }
 
-base::Subject subject_of(Kind kind) {
-  switch (kind) {
-    case Kind::ptau:
-      return base::Subject::ptau;
-    case Kind::zkey:
-      return base::Subject::zkey;
-    case Kind::r1cs:
-      return base::Subject::r1cs;
-    case Kind::wtns:
-      return base::Subject::wtns;
-    case Kind::wasm:
-      return base::Subject::wasm;
-    case Kind::sym:
-      return base::Subject::sym;
-    case Kind::cache:
-      return base::Subject::cache;
-    default:
-      return base::Subject::none;
-  }
-}
+Subject subject_of(Kind kind) { return facts_of(kind).subject; }
 
 base::Error wrong_kind(Kind found, Kind wanted) {
   return {.code = base::ErrorCode::invalid_argument,
           .message = fmt::format("want {}, got {}: {}", describe(wanted), describe(found),
-                                 advice_for(found)),
+                                 facts_of(found).advice),
           .reason = base::Reason::wrong_file,
           .subject = subject_of(wanted)};
 }
