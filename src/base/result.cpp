@@ -1,6 +1,7 @@
 #include "base/result.h"
 
 #include <algorithm>
+#include <array>
 
 namespace zkp::base {
 namespace {
@@ -14,33 +15,13 @@ std::string prefix_of(Subject subject) {
 }  // namespace
 
 const char* name_of(ErrorCode code) {
-  switch (code) {
-    case ErrorCode::invalid_argument:
-      return "invalid_argument";
-    case ErrorCode::not_found:
-      return "not_found";
-    case ErrorCode::conflict:
-      return "conflict";
-    case ErrorCode::too_large:
-      return "too_large";
-    case ErrorCode::resource_exhausted:
-      return "resource_exhausted";
-    case ErrorCode::unavailable:
-      return "unavailable";
-    case ErrorCode::failed_precondition:
-      return "failed_precondition";
-    case ErrorCode::permission_denied:
-      return "permission_denied";
-    case ErrorCode::deadline_exceeded:
-      return "deadline_exceeded";
-    case ErrorCode::cancelled:
-      return "cancelled";
-    case ErrorCode::data_loss:
-      return "data_loss";
-    case ErrorCode::internal:
-      return "internal";
-  }
-  return "internal";
+  static constexpr std::array kNames = {
+      "invalid_argument",    "not_found",          "conflict",
+      "too_large",           "resource_exhausted", "unavailable",
+      "failed_precondition", "permission_denied",  "deadline_exceeded",
+      "cancelled",           "data_loss",          "internal"};
+  static_assert(kNames.size() == static_cast<std::size_t>(ErrorCode::internal) + 1);
+  return kNames.at(static_cast<std::size_t>(code));
 }
 
 Error Error::with(Reason new_reason, Subject new_subject) const {
@@ -55,7 +36,7 @@ Error fault_in(Subject subject, Reason reason, std::string_view text, ErrorCode 
 }
 
 std::string_view text_after_subject(const Error& error) {
-  // By text: this only keeps the subject from standing twice.
+  // By text: this only avoids printing the subject twice.
   const std::string prefix = prefix_of(error.subject);
   const std::string_view text = error.message;
   return text.starts_with(prefix) ? text.substr(prefix.size()) : text;
@@ -64,14 +45,14 @@ std::string_view text_after_subject(const Error& error) {
 Error about(Subject subject, Error error) {
   if (error.code == ErrorCode::cancelled) return error;
   if (error.subject == Subject::none) error.subject = subject;
-  const bool is_of_content =
+  const bool is_about_content =
       error.code == ErrorCode::invalid_argument || error.code == ErrorCode::data_loss;
-  if (error.reason == Reason::none && is_of_content) error.reason = Reason::malformed;
+  if (error.reason == Reason::none && is_about_content) error.reason = Reason::malformed;
   return error;
 }
 
 std::vector<std::string> lines_of(const Error& error) {
-  // By text: this only keeps a line from standing twice.
+  // By text: this only avoids printing a line twice.
   std::vector<std::string> lines = {error.message};
   for (const auto& [pointer, detail] : error.details) {
     // "/zkey" and "zkey: has 3 bytes" name the same place.
@@ -79,7 +60,7 @@ std::vector<std::string> lines_of(const Error& error) {
     const std::string line = names_place ? detail : pointer + ": " + detail;
     if (lines.front().find(line) != std::string::npos) continue;
     if (line.find(lines.front()) != std::string::npos) {
-      lines.front() = line;  // says the same, and where
+      lines.front() = line;  // The line contains the message, and adds the place.
     } else {
       lines.push_back("  " + line);
     }

@@ -11,6 +11,7 @@
 #include "cli/program/command_line.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
+#include "cli/program/released_spellings.h"
 #include "cli/program/version.h"
 #include "prover/backend/kernels.h"
 
@@ -26,7 +27,7 @@ CLI::App* add_command_group(CLI::App& parent, const std::string& name,
 void add_report_option(CLI::App& command) {
   for (CLI::App* below : command.get_subcommands([](CLI::App*) { return true; }))
     add_report_option(*below);
-  // All that `r1cs print` does is to write data to standard output.
+  // `r1cs print` gets no --json, because all it does is write data to standard output.
   if (command.get_require_subcommand_min() > 0 || command.get_name() == "print") return;
   const auto begin = [] {
     begin_report();
@@ -71,17 +72,17 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   }
   const bool is_snarkjs = is_named_snarkjs(argv[0]);
   auto translation = translate_snarkjs({argv + 1, argv + argc}, is_snarkjs);
-  if (is_snarkjs && translation.is_of_snarkjs) {
+  if (is_snarkjs && translation.is_snarkjs_command) {
     speak_as_snarkjs(snarkjs_streams_for(translation.words));
   }
   std::vector<char*> words = {argv[0]};
   for (std::string& word : translation.words) words.push_back(word.data());
   const int count = static_cast<int>(words.size());
   try {
-    app.parse(count, words.data());
+    parse_with_released_spellings(app, count, words.data());
   } catch (const CLI::ParseError& error) {
     // Scripts take the version from the first line of snarkjs' help.
-    if (is_snarkjs && !translation.is_of_snarkjs) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
+    if (is_snarkjs && !translation.is_snarkjs_command) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
     const int status = end_parsing(app, count, words.data(), error);
     return is_snarkjs && status != 0 ? kWrongSnarkjsCommandLine : status;
   }
@@ -89,7 +90,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   for (const std::string& option : translation.ignored) {
     if (!is_snarkjs) warn({option, "this option has no effect"});
   }
-  std::signal(SIGXFSZ, SIG_IGN);  // a file above `ulimit -f` is then an error like a full disk
+  std::signal(SIGXFSZ, SIG_IGN);  // Exceeding `ulimit -f` then fails like a full disk.
   const auto kernels = prover::backend::choose_kernels();
   if (!kernels.ok()) return report_error("zkp", kernels.error());
   base::SystemRandom random;
