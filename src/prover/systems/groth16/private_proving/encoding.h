@@ -24,7 +24,7 @@ base::SecretBytes write_share(const Share& share);
 base::Result<Share> read_share(base::ByteView bytes);
 
 // An answer is A.x, A.y, B.x.c0, B.x.c1, B.y.c0, B.y.c1, C.x, C.y. Infinity is all zeros.
-inline constexpr std::size_t kAnswerBytes = 2 * sizeof(G1Affine) + sizeof(G2Affine);
+inline constexpr std::size_t kAnswerBytes = 2 * sizeof(curve::G1Affine) + sizeof(curve::G2Affine);
 base::SecretBytes write_answer(const Answer& answer);
 // Returns invalid_argument for a wrong size, a number >= q, or a point outside its group.
 base::Result<Answer> read_answer(base::ByteView bytes);
