@@ -5,7 +5,8 @@ import re
 import pytest
 
 pytestmark = pytest.mark.timeout(3600)
-RESERVE = "workers_.reserve(need, reserved, lease_now_);"
+# The scheduler gets here if no worker can take the first task of a queue.
+NO_WORKER = "        return queue;\n      }"
 FAIL_LARGE_TASKS = """
   if (std::ranges::none_of(workers_.all(), [&](auto& w) { return w.second.memory_bytes >= need.memory_bytes; }))
     emit(Fail{latest_attempt(first.task), {task::FailureCode::out_of_memory, "no worker is large enough"}}), queue->head.pop_front();"""
@@ -14,8 +15,8 @@ ONE_QUEUE = """auto order = fair_queuing_.order();
   std::erase_if(order, [&](auto& p) { return queues_.sorted_queues(p).empty(); });
   std::ranges::sort(order, {}, [&](auto& p) { return place_of(queues_.sorted_queues(p)[0]->head[0].task); });"""
 FAULTS = {
-    "a task fails while no worker is large enough": (RESERVE, RESERVE + FAIL_LARGE_TASKS, "no worker is large enough"),
-    "small tasks wait behind a large one": (RESERVE, "return nullptr;", "idles beside"),
+    "a task fails while no worker is large enough": (NO_WORKER, NO_WORKER + FAIL_LARGE_TASKS, "no worker is large enough"),
+    "small tasks wait behind a large one": (NO_WORKER, NO_WORKER + "return nullptr;", "idles beside"),
     "all projects have one queue": (FAIR_ORDER, ONE_QUEUE, "behind the backlog"),
     "a lease ends while the inputs travel": ("options_.delivery(input_bytes_)", "options_.lease()", "do not end|was proved"),
 }
