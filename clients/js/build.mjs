@@ -74,7 +74,7 @@ for (const [file, module] of Object.entries(MODULES)) {
   writeFileSync(`dist/${file.replace(/js$/, "txt")}`, packed); // for service workers
 }
 if (absent) writeFileSync("dist/wasm.missing", `${lack}\n`);
-await build({ ...common, entryPoints: ["src/wasm/worker/main.ts"], minify: true, outfile: "dist/zkp-worker.js" });
+await build({ ...common, entryPoints: ["src/provers/wasm/worker/main.ts"], minify: true, outfile: "dist/zkp-worker.js" });
 const built = { workerScript: readFileSync("dist/zkp-worker.js", "utf8"), whyMissing };
 const constants = Object.entries(built).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`);
 writeFileSync("dist/built.js", constants.join(""));
@@ -94,11 +94,11 @@ const cjs = { ...node, format: "cjs", define: { "import.meta.url": "undefined" }
 const footer = { js: 'module.exports = Object.defineProperty({ ...module.exports }, "__esModule", { value: true });' };
 await build({ ...cjs, footer, outfile: "dist/cjs/node.js" });
 // Libraries look for cli.cjs beside require.resolve("snarkjs").
-await build({ ...cjs, entryPoints: ["src/command/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
-await build({ ...cjs, entryPoints: ["src/command/main.ts"], outfile: "dist/cjs/command.cjs" });
+await build({ ...cjs, entryPoints: ["src/cli/snarkjs.ts"], outfile: "dist/cjs/cli.cjs" });
+await build({ ...cjs, entryPoints: ["src/cli/main.ts"], outfile: "dist/cjs/command.cjs" });
 if (!COMMANDS.some(isAbsent)) {
   for (const name of COMMANDS) cpSync(join(wasmFolder, name), `dist/cjs/${name}`);
-  await build({ ...cjs, entryPoints: ["src/command/zkp.ts"], outfile: "dist/cjs/zkp.cjs" });
+  await build({ ...cjs, entryPoints: ["src/cli/zkp.ts"], outfile: "dist/cjs/zkp.cjs" });
 }
 // Pages load ejs when they first render a contract.
 const forPages = { ...common, platform: "browser", minify: true };

@@ -23,7 +23,7 @@ std::string text_of_source(const std::string& relative) {
 TEST(Reason, EachNameIsThatOfItsEnumeratorAndIsDocumented) {
   const std::string header = text_of_source("src/base/reason.h");
   const std::string guide = text_of_source("docs/guides/errors.md");
-  const std::string client = text_of_source("clients/js/src/errors.ts");
+  const std::string client = text_of_source("clients/js/src/base/errors.ts");
   std::size_t place = 0;
   const auto expect_listed = [&](const std::string& name) {
     place = header.find("\n  " + name + ",", place);

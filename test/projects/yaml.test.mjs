@@ -65,7 +65,7 @@ test("an edit of YAML gives the wanted data and keeps the comments, unless an al
   const folder = mkdtempSync(join(tmpdir(), "zkp-yaml-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const [outfile, path] = [join(folder, "module.cjs"), join(folder, "pnpm-workspace.yaml")];
-  const entryPoints = [join(top, "clients/js/src/command/yaml_file.ts")];
+  const entryPoints = [join(top, "clients/js/src/cli/project/yaml_file.ts")];
   client("esbuild").buildSync({ entryPoints, bundle: true, platform: "node", outfile });
   const { editYaml } = client(outfile);
 

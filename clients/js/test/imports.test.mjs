@@ -22,7 +22,7 @@ test("no module imports itself through others, not even for types", () => {
     for (const imported of importsOf(name)) visit(imported, [...importers, name]);
     checked.add(name);
   };
-  assert.ok(importsOf("api.ts").includes("network.ts"), "the test sees imports of types");
+  assert.ok(importsOf("api.ts").includes("base/connection.ts"), "the test sees imports of types");
   for (const name of readdirSync(source, { recursive: true })) {
     if (name.endsWith(".ts")) visit(name, []);
   }

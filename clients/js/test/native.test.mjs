@@ -19,8 +19,8 @@ import {
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
-const { InProcess } = await load("node/in_process.ts");
-const bytes = await load("node/bytes.ts");
+const { InProcess } = await load("provers/node/in_process.ts");
+const bytes = await load("provers/node/bytes.ts");
 const addon = withAddon.skip ? undefined : interop(addonPath);
 const folder = scratchFolder();
 const { wasm, zkeyBytes } = product;

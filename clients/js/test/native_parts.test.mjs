@@ -5,8 +5,8 @@ import { setImmediate } from "node:timers/promises";
 
 import { load } from "./source.mjs";
 
-const { Queue, MOST_WAITING } = await load("queue.ts");
-const { Cache } = await load("cache.ts");
+const { Queue, MOST_WAITING } = await load("base/queue.ts");
+const { Cache } = await load("provers/cache.ts");
 
 test("a queue starts calls in order, a few at a time, also after failures", async () => {
   const queue = new Queue("proofs", 2);

@@ -20,7 +20,7 @@ import {
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
-const { Program } = await load("node/program.ts");
+const { Program } = await load("provers/node/program.ts");
 const folder = scratchFolder();
 const text = JSON.stringify;
 const AT_ONCE = withAddon.skip ? 1 : 2; // WebAssembly calculates one witness at a time

@@ -18,7 +18,7 @@ import {
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
-const { InProcess } = await load("node/in_process.ts");
+const { InProcess } = await load("provers/node/in_process.ts");
 const snarkjs = interop("snarkjs");
 const addon = withAddon.skip ? undefined : interop(addonPath);
 const OFTEN = addon?.proofsBeforePreparing;

@@ -77,7 +77,7 @@ test("a guess of the witness in A and C", async () => {
 
 // The client that does not encrypt answers relies on the gateways. The best that ada can do against ours is to encrypt
 // with what the client has shared with her.
-const withoutReplyKeys = { "private/prove.ts": [["shares[i].open(fromBase64(answer!))", "fromBase64(answer!)"]] };
+const withoutReplyKeys = { "network/private/prove.ts": [["shares[i].open(fromBase64(answer!))", "fromBase64(answer!)"]] };
 const inClear = (_, answer) => answer;
 
 test("a gateway replaces bob's answer by one for a guessed witness", async () => {
@@ -140,14 +140,14 @@ test("the lengths of messages", async () => {
     return learned;
   }
   const asText = (share) => new BigUint64Array(share.slice().buffer).join();
-  const client = await load("private/envelope.ts", {
-    "private/envelope.ts": [
+  const client = await load("network/private/envelope.ts", {
+    "network/private/envelope.ts": [
       ["seal(inputsKey, share,", "seal(inputsKey, new TextEncoder().encode(new BigUint64Array(share.slice().buffer).join()),"],
     ],
   });
   const learned = await countLearned(client, asText);
   assert.ok(learned > 25, `${learned}`);
-  assert.equal(await countLearned(await load("private/envelope.ts"), (share) => share), 0);
+  assert.equal(await countLearned(await load("network/private/envelope.ts"), (share) => share), 0);
 });
 
 test("a proving key in which one point was changed", async () => {
@@ -188,7 +188,7 @@ test("a published proof is not the unblinded one of a guessed witness", async ()
 
 test("a witness that does not satisfy the circuit", async () => {
   // As if the witness program had a bug: x is another number than in the other wires.
-  const bug = { "witness.ts": [["return { prime, bytes", "values[2 * words] ^= 1; return { prime, bytes"]] };
+  const bug = { "provers/witness/calculate.ts": [["return { prime, bytes", "values[2 * words] ^= 1; return { prime, bytes"]] };
   const { provePrivately } = await careless(bug);
   await assert.rejects(provePrivately(config, "product", votes[0].inputs), { code: "unsatisfied" });
   assert.ok(operators.every(({ requests }) => requests.length === 0));

@@ -8,7 +8,7 @@ import { ORDER, modulo, numbersOf, product, witnessOf } from "./product.mjs";
 import { openMessage, publicBytesOf } from "./receiver.mjs";
 import { load, loadShares } from "./source.mjs";
 
-const { seal } = await load("private/hpke.ts");
+const { seal } = await load("network/private/hpke.ts");
 const { split } = await loadShares();
 
 const hex = (bytes) => Buffer.from(bytes).toString("hex");

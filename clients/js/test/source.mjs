@@ -14,7 +14,7 @@ globalThis.crypto ??= webcrypto; // for Node 18, as src/node/index.ts does
 const folder = fileURLToPath(new URL("../src", import.meta.url));
 
 /**
- * Loads a module of src/. `changes` replace text in its source: { "private/prove.ts": [["text", "other text"]] }.
+ * Loads a module of src/. `changes` replace text in its source: { "network/private/prove.ts": [["text", "other text"]] }.
  * With them, a test shows what happens without a part of the code.
  */
 export async function load(module, changes = {}) {
@@ -44,6 +44,6 @@ export async function load(module, changes = {}) {
 
 /** split() of private proving, for the values of a witness of `product`. */
 export async function loadShares() {
-  const { split } = await load("node/index.ts", { "node/index.ts": [["../api.js", "../private/shares.js"]] });
+  const { split } = await load("node/index.ts", { "node/index.ts": [["../api.js", "../network/private/shares.js"]] });
   return { split: (witness, r1cs = readFileSync(product.r1cs)) => split(r1cs, toWtns(bytesOf(witness))) };
 }

@@ -245,7 +245,7 @@ test("a package without the module, or an engine without SIMD, says so", async (
   const noSnarkjs = { "node/platform.ts": [["  findSnarkjs,", "  findSnarkjs: async () => undefined,"]] };
   const built = 'import { whyMissing } from "#dist/built.js";';
   const withReason = (reason) =>
-    load("node/index.ts", { ...noSnarkjs, "wasm/module.ts": [[built, `const whyMissing = ${text(reason)};`]] });
+    load("node/index.ts", { ...noSnarkjs, "provers/wasm/module.ts": [[built, `const whyMissing = ${text(reason)};`]] });
   const [missing, whole] = [await withReason("it was left out"), await withReason("")];
   await assert.rejects(missing.groth16.fullProve(inputs, wasm, zkey), {
     code: "no_prover",

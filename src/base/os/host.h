@@ -39,7 +39,7 @@ struct Argument {
         size(bytes.size()) {}
 };
 
-// Calls a function of clients/js/src/command/host. Returns its number, or -1 with errno. In the
+// Calls a function of clients/js/src/cli/host. Returns its number, or -1 with errno. In the
 // prover, that is always ENOSYS. Any thread.
 int call(const char* function, std::initializer_list<Argument> arguments = {});
 

@@ -1,4 +1,4 @@
-// zkp.node: the functions of libzkp for JavaScript. clients/js/src/node/addon.ts describes them.
+// zkp.node: the functions of libzkp for JavaScript. clients/js/src/provers/node/addon.ts describes them.
 #include <algorithm>
 #include <array>
 #include <exception>

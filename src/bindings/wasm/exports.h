@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <zkp.h>
 
-// What the WebAssembly module has beside zkp.h, for clients/js/src/wasm. An instance has one thread. So
+// What the WebAssembly module has beside zkp.h, for clients/js/src/provers/wasm. An instance has one thread. So
 // a proof uses several instances, each in a worker: a leader, which has the key, and its helpers
 // (prover/team). They must be started and ended together.
 

@@ -1,5 +1,5 @@
 // The program runs on Node's workers. Its main thread only serves their calls, so it is free for
-// signals: clients/js/src/command/zkp.ts.
+// signals: clients/js/src/cli/zkp.ts.
 #include "base/os/host.h"
 
 #include <cerrno>

@@ -106,7 +106,7 @@ struct Explanation {
 
 // Returns several lines for people, without a line feed at the end. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
-// The type Explanation of clients/js/src/explain.ts describes the result.
+// The type Explanation of clients/js/src/snarkjs/explain.ts describes the result.
 nlohmann::ordered_json to_json(const Explanation& explanation);
 
 }  // namespace zkp::prover::explain

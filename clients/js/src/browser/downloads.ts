@@ -1,7 +1,7 @@
 // Files as streams, and keys that outlast the page in the Cache API, if the browser lets them.
-import { blamed } from "../errors.js";
-import { piecesOf } from "../unpack.js";
-import type { Source } from "../wasm/host.js";
+import { blamed } from "../base/errors.js";
+import { piecesOf } from "../formats/unpack.js";
+import type { Source } from "../provers/wasm/host.js";
 
 const [KEYS, CACHES] = ["zkp-network keys", "zkp-network prepared keys"];
 

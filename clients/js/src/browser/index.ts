@@ -1,11 +1,11 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
-import { lenderOf } from "../borrowed_curve.js";
-import { foundBy } from "../finder.js";
-import { useLenders } from "../global_curve.js";
-import { slicesOf, usePlatform, type Platform } from "../platform.js";
-import { WasmProver } from "../wasm/prover.js";
+import { slicesOf, usePlatform, type Platform } from "../base/platform.js";
+import { WasmProver } from "../provers/wasm/prover.js";
+import { lenderOf } from "../snarkjs/curve/borrowed_curve.js";
+import { foundBy } from "../snarkjs/curve/finder.js";
+import { useLenders } from "../snarkjs/curve/global_curve.js";
 import { downloadBlob } from "./downloads.js";
 import { memory } from "./memory.js";
 import { browserHost, whyNoWasm } from "./wasm.js";

@@ -1,4 +1,4 @@
-import type { Memory } from "../platform.js";
+import type { Memory } from "../base/platform.js";
 
 interface Entry {
   value: string;

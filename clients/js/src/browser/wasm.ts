@@ -1,10 +1,10 @@
 // The WebAssembly module in pages and their workers.
 import { workerScript } from "#dist/built.js";
 
-import { ZkpError } from "../errors.js";
-import { currentSettings } from "../place.js";
-import { WorkerRefused, type StartWorker } from "../wasm/host.js";
-import { notLoaded, whyNoModule, type ModuleHost } from "../wasm/module.js";
+import { ZkpError } from "../base/errors.js";
+import { WorkerRefused, type StartWorker } from "../provers/wasm/host.js";
+import { notLoaded, whyNoModule, type ModuleHost } from "../provers/wasm/module.js";
+import { currentSettings } from "../snarkjs/place.js";
 import { download, keepCache, openCache, openKept } from "./downloads.js";
 
 /** Where the browser does not tell. */

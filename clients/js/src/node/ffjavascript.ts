@@ -7,11 +7,11 @@ import { join, sep } from "node:path";
 import { compileFunction, createContext, runInContext } from "node:vm";
 import { isMainThread } from "node:worker_threads";
 
-import { lenderOf, withThreads } from "../borrowed_curve.js";
-import type { Ffjavascript, Lenders } from "../global_curve.js";
-import type { Untyped } from "../types.js";
-import { machine } from "./limits.js";
-import { findPackage, optionalRequire, startingPoints } from "./packages.js";
+import type { Untyped } from "../base/types.js";
+import { machine } from "../provers/node/limits.js";
+import { findPackage, optionalRequire, startingPoints } from "../provers/node/packages.js";
+import { lenderOf, withThreads } from "../snarkjs/curve/borrowed_curve.js";
+import type { Ffjavascript, Lenders } from "../snarkjs/curve/global_curve.js";
 
 const MAIN = join("build", "main.cjs");
 

@@ -1,7 +1,7 @@
 import { webcrypto } from "node:crypto";
 
-import { useLenders } from "../global_curve.js";
-import { usePlatform } from "../platform.js";
+import { usePlatform } from "../base/platform.js";
+import { useLenders } from "../snarkjs/curve/global_curve.js";
 import { lenders } from "./ffjavascript.js";
 import { node } from "./platform.js";
 

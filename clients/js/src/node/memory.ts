@@ -3,7 +3,7 @@ import { devNull, homedir } from "node:os";
 import { join } from "node:path";
 import { threadId } from "node:worker_threads";
 
-import type { Memory } from "../platform.js";
+import type { Memory } from "../base/platform.js";
 
 // In a folder that only this user can read. A program that may not write there works too, but forgets its tasks when it
 // ends.

@@ -1,8 +1,8 @@
 import { verify, X509Certificate } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 
-import { ZkpError } from "../errors.js";
-import type { Platform } from "../platform.js";
+import { ZkpError } from "../base/errors.js";
+import type { Platform } from "../base/platform.js";
 
 const wrong = (why: string, cause?: unknown) => new ZkpError("wrong_receipt", why, { cause });
 

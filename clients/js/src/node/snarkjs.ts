@@ -1,4 +1,4 @@
-import { findPackage, isOurs, optionalRequire, startingPoints, type Package } from "./packages.js";
+import { findPackage, isOurs, optionalRequire, startingPoints, type Package } from "../provers/node/packages.js";
 
 /** The name of the real snarkjs in projects that call this package snarkjs. */
 export const ORIGINAL = "snarkjs-original";

@@ -5,8 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { BroadcastChannel, getEnvironmentData, setEnvironmentData, threadId } from "node:worker_threads";
 
-import { ZkpError } from "../errors.js";
-import type { Settings } from "../network.js";
+import type { Settings } from "../base/connection.js";
+import { ZkpError } from "../base/errors.js";
 
 /** `memory` has a version, which is odd during a change, the size of a JSON text, and that text. */
 interface Board {

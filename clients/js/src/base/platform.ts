@@ -1,0 +1,187 @@
+import type { Receipt, Settings, SignedProof } from "./connection.js";
+import { ZkpError, type Blame, type Reason } from "./errors.js";
+import type { Log } from "./log.js";
+import type { System } from "./systems.js";
+import type { ProverOptions } from "./types.js";
+
+/** A path, or the bytes of a file. Either may be compressed. */
+export type NativeFile = string | Uint8Array;
+
+/** Both are JSON texts. */
+export interface NativeProof {
+  proof: string;
+  publicSignals: string;
+  /** Only if the key is unsafe: a line for each flaw. */
+  flaws?: string;
+}
+
+/** See PrepareOptions. */
+export interface NativePreparation {
+  r1cs?: NativeFile;
+  wasm?: NativeFile;
+  saveTo?: string;
+  memoryBytes?: number;
+  signal?: AbortSignal;
+  onProgress?: (progress: number) => void;
+}
+
+/**
+ * Makes proofs on this machine. Inputs are JSON texts, and `log` gets the lines of circom's log(). The program refuses a
+ * key of another `system`, while the addon and WebAssembly prove with it.
+ */
+export interface NativeProver {
+  /** The path of the program zkp, or of the addon if there is no program. */
+  readonly program: string;
+  readonly inProcess: boolean;
+  /** Only of the WebAssembly module: among how many threads it divides a proof. */
+  readonly wasmThreads?: number;
+  fullProve(
+    inputs: string,
+    wasm: NativeFile,
+    zkey: NativeFile,
+    log: Log,
+    system: System,
+    options?: ProverOptions,
+  ): Promise<NativeProof>;
+  prove(witness: Uint8Array, zkey: NativeFile, system: System, options?: ProverOptions): Promise<NativeProof>;
+  /** Only in process. Returns a .wtns file. */
+  calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
+  /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
+  verify?(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  /** Only in process. */
+  prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
+  /** Frees what is cached. Calls under way finish, and later ones work. */
+  release(): Promise<void>;
+}
+
+/** See src/bindings/c/for_javascript.h. */
+export type LibraryFunction = `zkp_js_${"complete_key" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
+
+/** The short calls of libzkp, in this process. What the library refuses fails with the code `native`. */
+export interface Library {
+  /** Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
+  verify(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  /** Works on copies of the inputs, and wipes them. */
+  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array>;
+  /** As that of NativeProver. */
+  release(): Promise<void>;
+}
+
+/** A word of a command line. Errors call an input in memory by its `name`. An output is a path, or gets the bytes. */
+export type Word =
+  string | { input: NativeFile; name?: string } | { output: string | ((bytes: Uint8Array) => unknown) };
+
+/** A call of the program zkp. */
+export interface Command {
+  words: Word[];
+  /** Goes to standard input, so that it is never on disk. */
+  secret?: string | Uint8Array;
+  /** For a contribution. Other users of the machine cannot see it. */
+  entropy?: string | Uint8Array;
+  /** These get the lines of standard error. Other lines are those of circom's log() or of a wrapper. They must not throw. */
+  onProgress?: Log;
+  onOther?: Log;
+}
+
+export interface Warning {
+  reason?: Reason;
+  /** A file, an option or an input. */
+  about?: string;
+  message: string;
+}
+
+/** What zkp prints with --json: see src/cli/output/report.h. Some commands add members. */
+export interface Report {
+  messages: string[];
+  warnings: Warning[];
+  hashes?: Record<string, string | undefined>;
+  error?: Blame & { message: string };
+}
+
+export const textOfWarning = ({ about, message }: Warning): string => (about ? `${about}: ${message}` : message);
+
+export function checkReport({ error }: Report): void {
+  if (error) throw new ZkpError("native", `zkp: ${error.message}`, { reason: error.reason, subject: error.subject });
+}
+
+/** A file of which parts can be read, as of a Blob. */
+export interface Ranges {
+  readonly size: number;
+  slice(start: number, end: number): { arrayBuffer(): Promise<ArrayBuffer> };
+}
+
+/** A file that need not be in memory. */
+export type Content = Blob | (Ranges & { path: string });
+
+/** A small store that outlives the process or page. Where there is none, nothing is remembered. */
+export interface Memory {
+  get(name: string): Promise<string | undefined>;
+  /** Has written the value when it returns. */
+  set(name: string, value: string): Promise<void>;
+  remove(name: string): Promise<void>;
+  /** Removes what was set more than `ms` milliseconds ago. */
+  removeOlder(ms: number): Promise<void>;
+}
+
+/** What Node and browsers do differently. */
+export interface Platform {
+  /** Settings from the environment. */
+  setting(name: "ZKP_URL" | "ZKP_API_KEY" | "ZKP_ALLOW_HTTP"): string | undefined;
+  /** Gives the settings to the threads that this one has started or will start. */
+  shareSettings?(settings: Settings): void;
+  /** What the nearest thread above this one has shared. */
+  inheritedSettings?(): Settings | undefined;
+  /** The string that stands for a URL object in the functions below. */
+  pathOf(url: string): string;
+  /** The file as a blob, which need not be in memory. A string is a path in Node, and a URL in browsers. */
+  open(file: string): Promise<Blob>;
+  /** The same for files that are too large for a blob. */
+  rangesOf?(path: string): Promise<Content>;
+  /** Another text if the file has changed. Browsers expect that a file does not change while a page is open. */
+  versionOf(file: string): Promise<string>;
+  write(path: string, bytes: Uint8Array): Promise<void>;
+  /** SHA-256 in hexadecimal digits. A large file is read in pieces. */
+  sha256(content: Ranges, signal?: AbortSignal): Promise<string>;
+  memory: Memory;
+  /** A native build, or else the WebAssembly module. */
+  findNative(): Promise<NativeProver | undefined>;
+  /** The addon, or else the WebAssembly module, wherever proofs are made. */
+  findLibrary(): Promise<Library | undefined>;
+  /** After either of them: why the addon is not used, if it is not. */
+  whyNotInProcess?(): string | undefined;
+  whyNoWasm(): string | undefined;
+  /** Resolves to nothing if there is no program. Fails with the code `native` if the program ends without a report. */
+  runZkp(command: Command): Promise<Report | undefined>;
+  /** As in receipt.ts, but throws at once. */
+  verifyReceipt(proof: SignedProof, ca: string): Receipt;
+  /** The functions of snarkjs, if it is installed. */
+  findSnarkjs(): Promise<any>;
+}
+
+const PIECE_BYTES = 4 * 2 ** 20;
+
+export async function* slicesOf(content: Ranges, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
+  for (let start = 0; start < content.size; start += PIECE_BYTES) {
+    signal?.throwIfAborted();
+    yield new Uint8Array(await content.slice(start, start + PIECE_BYTES).arrayBuffer());
+  }
+}
+
+let current: Platform;
+export function usePlatform(platform: Platform): void {
+  current = platform;
+}
+export function platform(): Platform {
+  return current;
+}
+
+/** Why there is neither the addon nor the module, after a search has found none. */
+export function whyNoLibrary(): string {
+  return [current.whyNotInProcess?.(), current.whyNoWasm()].filter(Boolean).join(", and ");
+}
+
+export async function library(): Promise<Library> {
+  const found = await current.findLibrary();
+  if (found) return found;
+  throw new ZkpError("no_prover", `This needs the addon or WebAssembly: ${whyNoLibrary()}`);
+}

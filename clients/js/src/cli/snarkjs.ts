@@ -1,0 +1,38 @@
+#!/usr/bin/env node
+// The command `snarkjs`: zkp, and the real snarkjs for other curves.
+import { join } from "node:path";
+
+import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";
+import { findCommands } from "../provers/node/command.js";
+import { findPackage, isOurs, type Package } from "../provers/node/packages.js";
+import { endAs, run, type Ending } from "./child.js";
+
+function runSnarkjs({ folder, manifest: { bin } }: Package, args: string[]): Promise<Ending> {
+  const script = typeof bin === "string" ? bin : (bin?.snarkjs ?? "cli.js");
+  return run(process.execPath, [...process.execArgv, join(folder, script), ...args]);
+}
+
+/** The exit status of zkp for a file of another curve: see src/cli/command/snarkjs_name.h. */
+const NEEDS_SNARKJS = 98;
+
+async function main(args: string[]): Promise<Ending> {
+  // In a project that has not replaced snarkjs, this command has only won a clash of names.
+  const ofProject = findPackage("snarkjs", join(process.cwd(), "package.json"));
+  if (ofProject && !isOurs(ofProject)) return runSnarkjs(ofProject, args);
+
+  const [zkp, real] = [await findCommands(), locateSnarkjs()];
+  if (zkp) {
+    // With this variable, zkp prints what snarkjs prints. With "fallback", it is silent about another curve.
+    const ending = await run(zkp, args, { ZKP_SNARKJS_COMMAND: real ? "fallback" : "alone" });
+    if (ending !== NEEDS_SNARKJS) return ending;
+  }
+  if (real) return runSnarkjs(real, args);
+  if (!zkp) console.error("the program zkp is not installed, and this package was built without WebAssembly");
+  console.error(`This \`snarkjs\` is zkp-network's. For the real one, install ${ORIGINAL}@npm:snarkjs@0.7`);
+  return 1;
+}
+
+main(process.argv.slice(2)).then(endAs, (error: Error) => {
+  console.error(`snarkjs: ${error.message}`);
+  endAs(1);
+});

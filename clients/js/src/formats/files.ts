@@ -1,0 +1,74 @@
+// The forms in which snarkjs takes files. Nothing here relies on instanceof: test runners such as Jest give the
+// application classes of its own, while Node's functions return objects of the original ones.
+import { platform } from "../base/platform.js";
+import type { InputFile, MemoryFile, NamedFile, OutputFile, PagedFile, ZKArtifact } from "../base/types.js";
+
+const PAGE_BYTES = 2 ** 22;
+
+const classOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
+const typeOf = (file: unknown): unknown => (file as { type?: unknown } | undefined)?.type;
+
+export const isPaged = (file: InputFile): file is PagedFile => typeOf(file) === "bigMem";
+export const isBlob = (file: unknown): file is Blob => /^(Blob|File)$/.test(classOf(file));
+
+// The same array for the same object, because caches know a file in memory by its array.
+const views = new WeakMap<object, Uint8Array>();
+
+function bytesIn(value: unknown): Uint8Array | undefined {
+  if (value instanceof Uint8Array) return value;
+  if (!/^(Uint8Array|(Shared)?ArrayBuffer)$/.test(classOf(value))) return undefined;
+  const bytes = value as Uint8Array | ArrayBuffer;
+  const { buffer, byteOffset } = ArrayBuffer.isView(bytes) ? bytes : { buffer: bytes, byteOffset: 0 };
+  if (!views.has(bytes)) views.set(bytes, new Uint8Array(buffer, byteOffset, bytes.byteLength));
+  return views.get(bytes);
+}
+
+function joined(pages: unknown): Uint8Array | undefined {
+  if (!Array.isArray(pages)) return undefined;
+  const parts = Array.from(pages, bytesIn);
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  if (parts.length === 1) return parts[0];
+  const bytes = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return bytes;
+}
+
+export function pathIn(file: unknown): string | undefined {
+  if (typeof file === "string") return file;
+  if (classOf(file) === "URL") return platform().pathOf(String(file));
+  if (typeOf(file) !== "file") return undefined;
+  const { fileName } = file as NamedFile;
+  const bytes = bytesIn(fileName);
+  return bytes ? new TextDecoder().decode(bytes) : pathIn(fileName);
+}
+
+/** The path or the bytes of a file. */
+export function artifactOf(file: InputFile): ZKArtifact {
+  const data = (file as MemoryFile | undefined)?.data;
+  const artifact = pathIn(file) ?? bytesIn(file) ?? bytesIn(data) ?? joined(data);
+  if (artifact !== undefined) return artifact;
+  const forms = 'a path, a URL, a Uint8Array, {type: "mem", data}, {type: "bigMem", data} or {type: "file", fileName}';
+  const got = typeof typeOf(file) === "string" ? `{type: "${typeOf(file)}"} without its content` : classOf(file);
+  throw new TypeError(`expected ${forms}, got ${got}`);
+}
+
+const failToWrite = (error: Error): Promise<never> => Promise.reject(Object.assign(error, { reason: "io_error" }));
+
+/** Returns the function that writes the file. A file in memory gets new arrays: earlier ones stay as they are. */
+export function writerOf(file: OutputFile): (bytes: Uint8Array) => unknown {
+  const path = pathIn(file);
+  if (path !== undefined) return (bytes) => platform().write(path, bytes).catch(failToWrite);
+  if (classOf(file) !== "Object" || typeOf(file) === "file") {
+    const forms = 'a path, {type: "mem"}, {type: "bigMem"} or {type: "file", fileName}';
+    throw new TypeError(`expected ${forms} to write to, got ${classOf(file)}`);
+  }
+  if (!isPaged(file)) return (bytes) => ((file as MemoryFile).data = bytes);
+  return (bytes) => {
+    const length = Math.ceil(bytes.length / PAGE_BYTES);
+    file.data = Array.from({ length }, (_, page) => bytes.slice(page * PAGE_BYTES, (page + 1) * PAGE_BYTES));
+  };
+}

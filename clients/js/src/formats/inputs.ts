@@ -1,0 +1,94 @@
+// Reads a circuit's inputs. The rules are those of src/prover/witness/circom/inputs.h. Errors and warnings contain no
+// values, because inputs are private.
+import { blamed } from "../base/errors.js";
+import type { CircuitInputs, InputValue } from "../base/types.js";
+import { SCALAR_ORDER, reduce } from "./field.js";
+import { integerOf } from "./integer.js";
+
+/** Gets a message about a value that may not be what its author meant. */
+export type Warn = (message: string) => void;
+
+export const warnOnConsole: Warn = (message) => console.warn(`zkp-network: ${message}`);
+
+const REDUCED = "a value outside the field, which was reduced modulo its prime";
+const UNSAFE = "a number that may have lost digits, because JavaScript rounds from 2^53 on: use a string or a BigInt";
+
+const wrongInput = (message: string): TypeError =>
+  blamed(new TypeError(message), { reason: "wrong_input", subject: "inputs" });
+
+// An object that converts itself to a number or a text is a value.
+export function isBus(value: unknown): value is Record<string, unknown> {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  if ("then" in value && typeof value.then === "function") return false; // The caller has forgotten an await.
+  if (typeof value.toString !== "function" || typeof value.valueOf !== "function") return true;
+  return value.valueOf() === value && String(value).startsWith("[object ");
+}
+
+/** Reads all values, and keeps their shape. Without a prime, they are not reduced. */
+class InputReader {
+  /** The values by the names that circom gives their signals, such as `tiles[0].size`. */
+  readonly signals = new Map<string, bigint[]>();
+  readonly decimals: CircuitInputs;
+
+  constructor(
+    inputs: CircuitInputs,
+    private readonly prime: bigint | undefined,
+    private readonly warn: Warn,
+  ) {
+    if (typeof inputs !== "object" || inputs === null) throw wrongInput("want an object with the inputs");
+    this.decimals = this.fields("", inputs);
+  }
+
+  private fields(prefix: string, bus: Record<string, unknown>): CircuitInputs {
+    const read = (name: string, value: unknown) =>
+      [value].flat(Infinity).some(isBus) ? this.buses(name, value) : this.signal(name, value);
+    return Object.fromEntries(Object.entries(bus).map(([key, value]) => [key, read(prefix + key, value)]));
+  }
+
+  private buses(name: string, value: unknown): InputValue {
+    if (Array.isArray(value)) return Array.from(value, (element, i) => this.buses(`${name}[${i}]`, element));
+    if (isBus(value)) return this.fields(`${name}.`, value);
+    throw wrongInput(`the input '${name}': want a list of values or a list of buses, got both`);
+  }
+
+  private signal(name: string, nested: unknown): InputValue {
+    if (this.signals.has(name)) throw wrongInput(`the input '${name}' is given twice`);
+    const values: bigint[] = [];
+    const warnings = new Set<string>();
+    const read = (value: unknown): InputValue => {
+      if (Array.isArray(value)) return Array.from(value, read);
+      const integer = typeof value === "boolean" ? BigInt(value) : integerOf(value);
+      if (typeof integer === "string") {
+        throw wrongInput(`the input '${name}' has a value that is not an integer, but ${integer}`);
+      }
+      if (typeof value === "number" && !Number.isSafeInteger(value)) warnings.add(UNSAFE);
+      if (this.prime && integer / this.prime !== 0n) warnings.add(REDUCED);
+      values.push(this.prime ? reduce(integer, this.prime) : integer);
+      return String(values.at(-1));
+    };
+    const decimals = read(nested);
+    this.signals.set(name, values);
+    for (const warning of warnings) this.warn(`the input '${name}' has ${warning}`);
+    return decimals;
+  }
+}
+
+/** A copy of the lists and buses. Callers change their inputs for the next call while this one waits. */
+export function copyOf(inputs: CircuitInputs): CircuitInputs {
+  const fields = (bus: object) => Object.fromEntries(Object.entries(bus).map(([name, value]) => [name, copy(value)]));
+  const copy = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(copy);
+    return isBus(value) ? fields(value) : value;
+  };
+  return typeof inputs === "object" && inputs !== null ? (fields(inputs) as CircuitInputs) : inputs;
+}
+
+/** The values of each signal in row-major order, reduced if there is a prime. Each field of a bus is a signal. */
+export function signalsOf(inputs: CircuitInputs, prime?: bigint, warn = warnOnConsole): Map<string, bigint[]> {
+  return new InputReader(inputs, prime, warn).signals;
+}
+
+/** The inputs in their own shape, as decimal numbers below r, which JSON can hold. */
+export function toDecimals(inputs: CircuitInputs, warn = warnOnConsole): CircuitInputs {
+  return new InputReader(inputs, SCALAR_ORDER, warn).decimals;
+}

@@ -1,0 +1,188 @@
+// Many tasks in few requests. The gateway answers a repeated request with the tasks that it has accepted before, and
+// tries the others again.
+import { orAborted, pause } from "../base/abort.js";
+import type { NetworkProof } from "../base/connection.js";
+import { ZkpError } from "../base/errors.js";
+import { platform } from "../base/platform.js";
+import { forEach } from "../base/queue.js";
+import type { CircuitInputs } from "../base/types.js";
+import { toDecimals } from "../formats/inputs.js";
+import { JSON_HEADERS, errorOfProblem, type Gateway, type Problem } from "./gateway.js";
+import { PendingTask } from "./pending.js";
+import {
+  failureOf,
+  proofOf,
+  taskOptions,
+  taskPath,
+  waitForEnd,
+  warnOfKeyOf,
+  type ProveOptions,
+  type Task,
+  type TaskOptions,
+} from "./tasks.js";
+
+const MOST_TASKS = 1000;
+const USUAL_BYTES = 2 ** 20; // of a request
+const REQUESTS_AT_ONCE = 8;
+/** How often in a row the network may have no room for any of the tasks, with a second between. */
+const MOST_REFUSALS = 15;
+
+export interface ProofRequest extends TaskOptions {
+  circuit: string;
+  inputs: CircuitInputs;
+}
+
+/** `priority` and `deadlineSeconds` are for requests that have none. `onProgress` gets the part that has ended. */
+export type BatchOptions = Omit<ProveOptions, "onUpload">;
+export type Outcome = PromiseSettledResult<NetworkProof>;
+
+interface Item {
+  place: number;
+  json: string;
+  /** From when the network has accepted it. */
+  taskId?: string;
+  outcome?: Outcome;
+}
+
+const rejected = (reason: unknown): Outcome => ({ status: "rejected", reason });
+
+function itemOf(request: ProofRequest, place: number, options: BatchOptions): Item {
+  try {
+    const { circuit, priority = options.priority, deadlineSeconds = options.deadlineSeconds } = request;
+    const inputs = toDecimals(request.inputs, options.onWarning);
+    const task = { circuit_type: circuit, inputs, options: taskOptions({ priority, deadlineSeconds }) };
+    return { place, json: JSON.stringify(task) };
+  } catch (error) {
+    return { place, json: "", outcome: rejected(error) };
+  }
+}
+
+/** The items of each request. */
+function groupsOf(items: Item[]): Item[][] {
+  const groups: Item[][] = [];
+  let bytes = Infinity;
+  for (const item of items) {
+    bytes += item.json.length;
+    if (bytes > USUAL_BYTES || groups.at(-1)!.length === MOST_TASKS) {
+      groups.push([]);
+      bytes = item.json.length;
+    }
+    groups.at(-1)!.push(item);
+  }
+  return groups;
+}
+
+class Batch {
+  /** The groups with items that the network has neither accepted nor refused for good. */
+  private readonly groups: Item[][];
+  private ended: number;
+  /** The last request that makes tasks. */
+  private submission: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly gateway: Gateway,
+    private readonly items: Item[],
+    private readonly idempotencyKey: string,
+    private readonly options: BatchOptions,
+  ) {
+    this.groups = groupsOf(items.filter(({ outcome }) => !outcome));
+    this.ended = items.filter(({ outcome }) => outcome).length;
+  }
+
+  async run(): Promise<void> {
+    const { signal } = this.options;
+    for (let refusals = 0; this.groups.length > 0;) {
+      signal?.throwIfAborted();
+      const noRoom = await orAborted((this.submission = this.submitWhatFits()), signal);
+      const accepted = this.accepted();
+      await forEach(accepted, { atOnce: REQUESTS_AT_ONCE, signal }, async (item, signal) => {
+        const task = await waitForEnd(this.gateway, { task_id: item.taskId, status: "pending" } as Task, { signal });
+        this.end(item, task.result ? { status: "fulfilled", value: proofOf(task) } : rejected(failureOf(task)));
+      });
+      refusals = noRoom && accepted.length === 0 ? refusals + 1 : 0;
+      if (refusals > MOST_REFUSALS) for (const item of this.groups.splice(0).flat()) this.end(item, rejected(noRoom));
+      else if (refusals > 0) await pause(1000, signal);
+    }
+  }
+
+  async cancel(): Promise<void> {
+    await this.submission.catch(() => {});
+    await forEach(this.accepted(), { atOnce: REQUESTS_AT_ONCE }, ({ taskId }) =>
+      this.gateway.discard(taskPath(taskId!)),
+    );
+  }
+
+  private accepted(): Item[] {
+    return this.items.filter(({ taskId, outcome }) => taskId && !outcome);
+  }
+
+  private end(item: Item, outcome: Outcome): void {
+    if (item.outcome) return;
+    item.outcome = outcome;
+    this.options.onProgress?.(++this.ended / this.items.length);
+  }
+
+  /** Returns the refusal if a queue, quota or rate has no room for more. */
+  private async submitWhatFits(): Promise<ZkpError | undefined> {
+    while (this.groups.length > 0 && !this.options.signal?.aborted) {
+      const [group] = this.groups;
+      try {
+        const noRoom = await this.submit(group);
+        if (noRoom) return noRoom;
+        this.groups.shift();
+      } catch (error) {
+        if (!(error instanceof ZkpError) || error.status !== 413) throw error;
+        const half = group.length >> 1;
+        this.groups.splice(0, 1, ...(half > 0 ? [group.slice(0, half), group.slice(half)] : []));
+        if (half === 0) this.end(group[0], rejected(error));
+      }
+    }
+    return undefined;
+  }
+
+  private async submit(group: Item[]): Promise<ZkpError | undefined> {
+    const key = `${this.idempotencyKey}:${group[0].place}+${group.length}`;
+    const { results } = await this.gateway.call<{ results: { task?: Task; problem?: Problem }[] }>("/api/v1/proofs", {
+      method: "POST",
+      headers: { ...JSON_HEADERS, "Idempotency-Key": key },
+      body: `{"tasks":[${group.map(({ json }) => json).join()}]}`,
+    });
+    let noRoom;
+    for (const [i, { task, problem }] of results.entries()) {
+      if (task) warnOfKeyOf(task, this.options.onWarning);
+      if (task) group[i].taskId = task.task_id;
+      else if (problem!.status === 429) noRoom = errorOfProblem(problem!);
+      else this.end(group[i], rejected(errorOfProblem(forOneTask(problem!))));
+    }
+    return noRoom;
+  }
+}
+
+/** The caller does not know the task's place in its request. */
+function forOneTask(problem: Problem): Problem {
+  const shorter = (text: string) => text.replace(/^\/tasks\/\d+(: )?/, "");
+  const errors = problem.errors?.map(({ pointer, detail }) => ({ pointer: shorter(pointer), detail }));
+  return { ...problem, detail: shorter(problem.detail), errors };
+}
+
+export async function proveMany(gateway: Gateway, requests: ProofRequest[], options: BatchOptions): Promise<Outcome[]> {
+  const items = Array.from(requests, (request, place) => itemOf(request, place, options));
+  const { idempotencyKey, signal } = options;
+  const identity = [gateway.url, "many", ...items.map(({ json }) => `${json}\n`)];
+  const pending = idempotencyKey === undefined ? await PendingTask.find(identity) : undefined;
+  const key = pending?.idempotencyKey ?? (await platform().sha256(new Blob([idempotencyKey!]))); // leaves room for more
+  const batch = new Batch(gateway, items, key, options);
+  try {
+    await batch.run();
+    await pending?.forget();
+    return items.map(({ outcome }) => outcome!);
+  } catch (error) {
+    if (signal?.aborted) {
+      await pending?.forget();
+      void batch.cancel();
+    }
+    throw error;
+  } finally {
+    pending?.release();
+  }
+}

@@ -1,0 +1,164 @@
+import { orAborted } from "../base/abort.js";
+import type { Connection, NetworkProof } from "../base/connection.js";
+import { reading, type Subject } from "../base/errors.js";
+import { warnOnce } from "../base/log.js";
+import { platform, type Content } from "../base/platform.js";
+import type { CircuitInputs, InputFile, UploadOptions } from "../base/types.js";
+import { contentOf, toBlob } from "../formats/artifact.js";
+import { toDecimals } from "../formats/inputs.js";
+import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
+import { Gateway, withJson } from "./gateway.js";
+import { proofOf, runTask, taskOptions, type ProveOptions, type Task } from "./tasks.js";
+import { MOST_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
+import { readUsage, type Usage, type UsageOptions } from "./usage.js";
+
+export interface RegisterOptions extends UploadOptions {
+  /** The constraints. The gateway checks that the key belongs to them, and workers prepare the key better. */
+  r1cs?: InputFile | Blob;
+  /** Gives the inputs their names. */
+  sym?: InputFile | Blob;
+}
+
+export interface DeletedCircuit {
+  /** The versions, such as `vote@1`. */
+  deleted: string[];
+  /** What the project's quota has gained. */
+  freedBytes: number;
+}
+
+const circuitPath = (name: string) => `/api/v1/circuits/${encodeURIComponent(name)}`;
+
+// A gateway unpacks a witness of up to this size, but only if it comes in one request.
+const MOST_PACKED_BYTES = 32 * 2 ** 20;
+
+async function needsUpload(kind: "witness" | "share", content: Content): Promise<boolean> {
+  if (content.size <= MOST_INLINE_BYTES) return false;
+  if (kind === "share" || content.size > MOST_PACKED_BYTES) return true;
+  return new TextDecoder().decode(await content.slice(0, 4).arrayBuffer()) === "wtns";
+}
+
+/** A client for the HTTP API of a network. */
+export class Client {
+  readonly url: string;
+  private readonly gateway: Gateway;
+
+  constructor(connection: Connection) {
+    this.gateway = new Gateway(connection);
+    this.url = this.gateway.url;
+  }
+
+  /**
+   * Proves a circuit: a name such as `vote`, a version such as `vote@2`, or the SHA-256 of a key, `sha256:...`.
+   *
+   * A call that was interrupted can be repeated: it then waits for the same task. Rejects with a ZkpError.
+   */
+  async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
+    const decimals = toDecimals(inputs, options.onWarning);
+    const request = withJson({ circuit_type: circuit, inputs: decimals, options: taskOptions(options) });
+    return proofOf(await runTask(this.gateway, [request.body], options, (submit) => submit(request)));
+  }
+
+  /** The same with a witness (.wtns). A large one is read and sent in parts, and a repeated call sends what is missing. */
+  async proveWitness(circuit: string, witness: InputFile | Blob, options: ProveOptions = {}): Promise<NetworkProof> {
+    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options));
+  }
+
+  /**
+   * Has this network prove an encrypted share of a witness, and returns its encrypted answer in base64: see
+   * provePrivately(). `circuit` is the SHA-256 of a key. Nothing is remembered for a call after a crash.
+   */
+  async proveShare(
+    circuit: string,
+    share: Uint8Array,
+    options: ProveOptions & { idempotencyKey: string },
+  ): Promise<string | undefined> {
+    return (await this.proveFile(circuit, "share", await contentOf(share), options)).result!.answer;
+  }
+
+  /**
+   * Submits any number of tasks in few requests, and returns their outcomes in the same order, as Promise.allSettled()
+   * does. Rejects only if it is cancelled, or if the server refuses or does not answer a whole request.
+   */
+  proveMany(requests: ProofRequest[], options: BatchOptions = {}): Promise<Outcome[]> {
+    return proveMany(this.gateway, requests, options);
+  }
+
+  /**
+   * Registers the files of a circuit, unless they are registered. Returns the version, such as `vote@1`. The API key
+   * needs the role `register`. Large files are read and sent in parts, and a repeated call sends what is missing.
+   */
+  async register(
+    name: string,
+    wasm: InputFile | Blob,
+    zkey: InputFile | Blob,
+    settings?: RegisterOptions | AbortSignal,
+  ): Promise<string> {
+    const options: RegisterOptions = settings && "aborted" in settings ? { signal: settings } : (settings ?? {});
+    const { signal, r1cs, sym } = options;
+    const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
+    const files = await Promise.all(
+      given.map(async ([kind, file]) => ({
+        kind: kind as FileToUpload["kind"],
+        content: await reading(kind as Subject, contentOf(file!)),
+      })),
+    );
+    const large: FileToUpload[] = [];
+    for (const file of files.filter(({ content }) => content.size > MOST_INLINE_BYTES)) {
+      large.push({ ...file, sha256: await platform().sha256(file.content, signal) });
+    }
+    const put = async (ids: string[]): Promise<string> => {
+      const body = new FormData();
+      for (const { kind, content } of files) {
+        const id = ids[large.findIndex((file) => file.kind === kind)];
+        if (id) body.append(`${kind}_upload`, id);
+        else body.append(kind, await toBlob(content));
+      }
+      type Answer = { circuit: string; key_warnings?: string[] };
+      const answer = await this.gateway.call<Answer>(circuitPath(name), { method: "PUT", body, signal });
+      answer.key_warnings?.forEach((warning) => warnOnce(warning));
+      return answer.circuit;
+    };
+    return (large.length > 0 && (await orAborted(withUploads(this.gateway, large, options, put), signal))) || put([]);
+  }
+
+  /** Whether a built-in circuit or one of this project has the name. */
+  async hasCircuit(name: string): Promise<boolean> {
+    return (await this.gateway.find(circuitPath(name))) !== undefined;
+  }
+
+  /**
+   * Deletes a version such as `vote@1`, or all versions of `vote`. The API key needs the role `register`. Fails with the
+   * code `conflict` while tasks need it, and for the current version while there are others.
+   */
+  async deleteCircuit(name: string, signal?: AbortSignal): Promise<DeletedCircuit> {
+    type Answer = { deleted: string[]; freed_bytes: number };
+    const { deleted, freed_bytes } = await this.gateway.call<Answer>(circuitPath(name), { method: "DELETE", signal });
+    return { deleted, freedBytes: freed_bytes };
+  }
+
+  /** What the project has used of each circuit. It includes tasks and circuits that were deleted. */
+  usage(options: UsageOptions = {}): Promise<Usage> {
+    return readUsage(this.gateway, options);
+  }
+
+  private async proveFile(
+    circuit: string,
+    kind: "witness" | "share",
+    content: Content,
+    options: ProveOptions,
+  ): Promise<Task> {
+    const task = { circuit_type: circuit, options: taskOptions(options) };
+    const sha256 = await platform().sha256(content, options.signal);
+    return runTask(this.gateway, [JSON.stringify(task), sha256], options, async (submit) => {
+      const submitUpload = ([id]: string[]) => submit(withJson({ ...task, upload_id: id }), id);
+      const submitted =
+        (await needsUpload(kind, content)) &&
+        (await withUploads(this.gateway, [{ kind, content, sha256, circuit }], options, submitUpload));
+      if (submitted) return submitted;
+      const body = new FormData();
+      body.append("task", new Blob([JSON.stringify(task)], { type: "application/json" }));
+      body.append(kind, await toBlob(content));
+      return submit({ body });
+    });
+  }
+}

@@ -1,0 +1,96 @@
+import { pause } from "../base/abort.js";
+import type { Connection } from "../base/connection.js";
+import { ZkpError, type Blame, type InputError } from "../base/errors.js";
+
+const RETRIES_AFTER_MS = [100, 300, 1000, 2000, 4000, 8000];
+const PASSING_STATUSES = [408, 429, 502, 503, 504];
+
+/** An error as the API describes it. */
+export interface Problem extends Blame {
+  type: string;
+  status: number;
+  detail: string;
+  errors?: InputError[];
+  request_id?: string;
+}
+
+// By text: gateways up to release 3 send no reasons.
+function reasonInRelease({ status, detail }: Problem): Blame["reason"] {
+  if (status === 404 && detail?.startsWith("no such path")) return "unknown_route";
+  return status === 409 && detail?.endsWith("another request has used this upload") ? "upload_lost" : undefined;
+}
+
+export function errorOfProblem(problem: Problem): ZkpError {
+  const { type, status, detail, errors, request_id: requestId, reason = reasonInRelease(problem), subject } = problem;
+  const code = String(type).replace("urn:zkp:problem:", "");
+  return new ZkpError(code, detail, { reason, subject, errors, status, requestId });
+}
+
+async function errorOf(response: Response): Promise<ZkpError> {
+  const { status, url } = response;
+  const text = await response.text();
+  try {
+    return errorOfProblem({ ...JSON.parse(text), status });
+  } catch {
+    return new ZkpError("unreachable", `${url}: status ${status}`, { status });
+  }
+}
+
+export const JSON_HEADERS = { "Content-Type": "application/json" };
+export const withJson = (value: unknown) => ({ body: JSON.stringify(value), headers: JSON_HEADERS });
+
+/** Sends requests to the HTTP API. */
+export class Gateway {
+  readonly url: string;
+  private readonly key: Connection["key"];
+
+  constructor({ url, key, allowHttp }: Connection) {
+    const { href, protocol, hostname } = new URL(url, globalThis.location?.href);
+    if (protocol === "http:" && !allowHttp && !/^(localhost|127\..*|\[::1\])$/.test(hostname)) {
+      const reason = `everybody between here and ${hostname} could read the inputs`;
+      throw new ZkpError("invalid_argument", `${reason}: use https://, or allowHttp if the network is encrypted`);
+    }
+    this.url = href.replace(/\/+$/, "");
+    this.key = key;
+  }
+
+  /**
+   * Repeats a request that did not arrive, or whose answer was lost. All requests may be repeated: those that submit a
+   * task have an Idempotency-Key.
+   */
+  async call<Answer = void>(path: string, init: RequestInit = {}): Promise<Answer> {
+    for (let attempt = 0; ; ++attempt) {
+      const key = typeof this.key === "function" ? await this.key() : this.key;
+      const headers = { ...init.headers, ...(key && { Authorization: `Bearer ${key}` }) };
+      let error: ZkpError;
+      let wait = RETRIES_AFTER_MS[attempt];
+      try {
+        const response = await fetch(this.url + path, { ...init, headers });
+        if (response.ok) return await response.json();
+        error = await errorOf(response);
+        if (!PASSING_STATUSES.includes(response.status)) throw error;
+        wait = Math.max(wait, 1000 * (Number(response.headers.get("Retry-After")) || 0));
+      } catch (cause) {
+        if (cause instanceof ZkpError || init.signal?.aborted) throw cause;
+        error = new ZkpError("unreachable", `${this.url} does not answer`, { cause });
+      }
+      if (attempt === RETRIES_AFTER_MS.length) throw error;
+      await pause(wait, init.signal);
+    }
+  }
+
+  /** The same as a GET, which returns nothing for what does not exist. */
+  async find<Answer>(path: string): Promise<Answer | undefined> {
+    try {
+      return await this.call<Answer>(path);
+    } catch (error) {
+      if (error instanceof ZkpError && error.code === "not_found") return undefined;
+      throw error;
+    }
+  }
+
+  /** Deletes something for which nobody waits. */
+  discard(path: string): Promise<void> {
+    return this.call(path, { method: "DELETE" }).catch(() => {});
+  }
+}

@@ -1,0 +1,31 @@
+// Splitting a witness and combining the answers: src/prover/systems/groth16/private_proving/client.h does both.
+import { ZkpError } from "../../base/errors.js";
+import { library } from "../../base/platform.js";
+import type { Groth16Proof, VerificationKey } from "../../base/types.js";
+import { usedPartOf } from "../../provers/verify.js";
+
+const OPERATORS = 3;
+const POINTS_BYTES = 256; // of an answer. A receipt may follow them.
+
+/**
+ * New shares of a .wtns file, one for each operator. One share is uniformly random. Two reveal the witness.
+ * Fails with `unsatisfied` if the witness is no solution, since that would look like wrong answers later. The error does
+ * not name the constraint, because this depends on the inputs.
+ */
+export async function split(r1cs: Uint8Array, wtns: Uint8Array): Promise<Uint8Array[]> {
+  const all = await (await library()).call("zkp_js_split", [r1cs, wtns]);
+  if (all.length === 0) {
+    const message = "the inputs do not satisfy the circuit's constraints";
+    throw new ZkpError("unsatisfied", message, { reason: "unsatisfied", subject: "inputs" });
+  }
+  const size = all.length / OPERATORS;
+  return Array.from({ length: OPERATORS }, (_, i) => all.subarray(i * size, (i + 1) * size));
+}
+
+/** Makes a valid proof of the decrypted answers of operators 1, 2 and 3, and blinds it. Fails if they are wrong. */
+export async function combine(answers: Uint8Array[], key: VerificationKey, signals: string[]): Promise<Groth16Proof> {
+  const texts = [usedPartOf(key, signals), signals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
+  const points = answers.map((answer) => answer.subarray(0, POINTS_BYTES));
+  const proof = await (await library()).call("zkp_js_combine", [...texts, ...points]);
+  return JSON.parse(new TextDecoder().decode(proof));
+}

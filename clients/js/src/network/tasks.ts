@@ -1,0 +1,123 @@
+// A task from its submission to its end.
+import { orAborted } from "../base/abort.js";
+import type { NetworkProof } from "../base/connection.js";
+import { ZkpError, type Blame } from "../base/errors.js";
+import { warnOnce } from "../base/log.js";
+import type { ProofResult, UploadOptions } from "../base/types.js";
+import type { Gateway } from "./gateway.js";
+import { PendingTask } from "./pending.js";
+
+export interface TaskOptions {
+  /** 0 to 9; higher ones come first. */
+  priority?: number;
+  /** The task fails if it takes longer. */
+  deadlineSeconds?: number;
+}
+
+export interface ProveOptions extends TaskOptions, UploadOptions {
+  /** Cancels the task, and rejects with the signal's reason. */
+  signal?: AbortSignal;
+  /** Gets numbers from 0 to 1. */
+  onProgress?: (progress: number) => void;
+  /**
+   * Calls with the same key and inputs get the same proof, also from other machines. Without a key, only a call after a
+   * crash or reload gets the proof of the call before.
+   */
+  idempotencyKey?: string;
+  /** Gets messages about inputs that may not be what was meant, such as reduced ones, and about an insecure key. Default: `console.warn`. */
+  onWarning?: (message: string) => void;
+}
+
+/** A task as the API describes it. */
+export interface Task {
+  task_id: string;
+  status: "pending" | "assigned" | "running" | "completed" | "failed" | "cancelled";
+  circuit: string;
+  progress: number;
+  /** For a share, only `answer`. */
+  result?: { proof: ProofResult["proof"]; public_signals: string[]; answer?: string; receipt?: string };
+  error?: Blame & { code: string; message: string };
+  /** Why a pending task has no worker. */
+  waiting?: { code: string; message: string };
+  /** Only in the answer to a submission. */
+  warnings?: { pointer: string; detail: string }[];
+}
+
+/** Passes on the flaws of the task's key. The client has given the warnings about inputs itself. */
+export function warnOfKeyOf({ warnings = [] }: Task, onWarning = warnOnce): void {
+  for (const { pointer, detail } of warnings) if (pointer.endsWith("/circuit_type")) onWarning(detail);
+}
+
+export const taskPath = (id: string): string => `/api/v1/proof/${id}`;
+
+// Tokens of browsers may not send options, not even an empty object.
+export function taskOptions({ priority, deadlineSeconds }: TaskOptions) {
+  return priority === undefined && deadlineSeconds === undefined
+    ? undefined
+    : { priority, deadline_s: deadlineSeconds };
+}
+
+export function proofOf({ result, circuit, task_id }: Task): NetworkProof {
+  const { proof, public_signals: publicSignals, receipt } = result!;
+  return { proof, publicSignals, circuit, taskId: task_id, ...(receipt && { receipt }) };
+}
+
+export function failureOf({ error, task_id: taskId }: Task): ZkpError {
+  const { code = "cancelled", message = "the task was cancelled", reason, subject } = error ?? {};
+  return new ZkpError(code, message, { reason, subject, taskId });
+}
+
+export async function waitForEnd(gateway: Gateway, task: Task, { signal, onProgress }: ProveOptions): Promise<Task> {
+  while (["pending", "assigned", "running"].includes(task.status)) {
+    onProgress?.(task.progress);
+    task = await gateway.call<Task>(`${taskPath(task.task_id)}?wait=${onProgress ? "500ms" : "30s"}`, { signal });
+  }
+  return task;
+}
+
+/** Sends the request that makes the task. `taskId` is its id, if that is known beforehand. */
+export type Submit = (request: RequestInit, taskId?: string) => Promise<Task>;
+
+/**
+ * Returns the completed task. `begin` is not called if an interrupted call with the same `identity` has left a task.
+ */
+export async function runTask(
+  gateway: Gateway,
+  identity: BlobPart[],
+  options: ProveOptions,
+  begin: (submit: Submit) => Promise<Task>,
+): Promise<Task> {
+  const { signal, onProgress, idempotencyKey } = options;
+  const pending = idempotencyKey === undefined ? await PendingTask.find([gateway.url, ...identity]) : undefined;
+  const submit: Submit = async (request, taskId) => {
+    if (taskId) await pending?.setTask(taskId);
+    const headers = { ...request.headers, "Idempotency-Key": idempotencyKey ?? pending!.idempotencyKey };
+    // Without the signal, because the response says which task to cancel.
+    return gateway.call("/api/v1/proof", { ...request, method: "POST", headers });
+  };
+  const findOrBegin = async () =>
+    (pending?.taskId && (await gateway.find<Task>(taskPath(pending.taskId)))) || begin(submit);
+  let submitted: Promise<Task> | undefined;
+  try {
+    signal?.throwIfAborted();
+    submitted = findOrBegin();
+    const accepted = await orAborted(submitted, signal);
+    await pending?.setTask(accepted.task_id);
+    warnOfKeyOf(accepted, options.onWarning);
+    const task = await waitForEnd(gateway, accepted, options);
+    await pending?.forget();
+    if (!task.result) throw failureOf(task);
+    onProgress?.(1);
+    return task;
+  } catch (error) {
+    if (signal?.aborted) {
+      await pending?.forget();
+      submitted?.then(({ task_id }) => gateway.discard(taskPath(task_id))).catch(() => {});
+    } else if (!pending?.taskId && error instanceof ZkpError && error.status! < 500) {
+      await pending?.forget(); // the server refused the request
+    }
+    throw error;
+  } finally {
+    pending?.release();
+  }
+}

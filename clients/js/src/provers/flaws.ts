@@ -1,0 +1,53 @@
+// Warnings about unsafe keys. libzkp finds their flaws: see src/prover/judge/judge_key.h.
+import { warnOnce } from "../base/log.js";
+import { platform } from "../base/platform.js";
+import type { Logger, Untyped } from "../base/types.js";
+
+export interface Flaw {
+  /** The key had no ceremony. Such a key is made for proving, so only exports warn about it. */
+  isDevelopment: boolean;
+  text: string;
+}
+
+const MAX_REMEMBERED_KEYS = 64;
+const UNJUDGED =
+  "neither the addon nor WebAssembly has read the key, so this does not check whether the key is safe. Run `zkp audit`";
+
+/** Without a logger, the console gets each text once. */
+export function warnOfKey(texts: Iterable<string>, logger?: Logger | null): void {
+  for (const text of texts) (logger?.warn?.bind(logger) ?? warnOnce)(text);
+}
+
+export function warnOfUnjudgedKey(logger?: Logger | null): void {
+  warnOfKey([UNJUDGED], logger);
+}
+
+/**
+ * `key` is a verification key as JSON. For a .zkey, `contributions` is its section 10, which is empty except for Groth16. Returns
+ * nothing if there is no library, or if that cannot read the key. The caller's own use of the key then says what is wrong with it.
+ */
+export async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
+  const library = await platform().findLibrary();
+  const json = new TextEncoder().encode(key);
+  const call = contributions
+    ? library?.call("zkp_js_judge_zkey", [json, contributions])
+    : library?.call("zkp_js_judge_key", [json]);
+  const lines = await call?.catch(() => undefined);
+  if (!lines) return undefined;
+  const found = new TextDecoder().decode(lines).matchAll(/^(\w+) (.*)$/gm);
+  return Array.from(found, ([, kind, text]) => ({ isDevelopment: kind === "development", text }));
+}
+
+const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
+
+/** Judges each key once, because a server verifies many proofs with it. Returns undefined if it cannot judge the key. */
+export async function flawsOfVerificationKey(given: Untyped): Promise<string[] | undefined> {
+  const key = JSON.stringify(given);
+  // Groth16 accepts a damaged point in IC as long as its signal is 0. The other points can still be judged.
+  const withoutSignals = () => judge(JSON.stringify({ ...given, nPublic: 0, IC: given.IC?.slice(0, 1) }));
+  const flaws = ofVerificationKeys.get(key) ?? judge(key).then((found) => found ?? withoutSignals());
+  ofVerificationKeys.delete(key);
+  ofVerificationKeys.set(key, flaws);
+  if (ofVerificationKeys.size > MAX_REMEMBERED_KEYS) ofVerificationKeys.delete(ofVerificationKeys.keys().next().value!);
+  return (await flaws)?.map(({ text }) => text);
+}

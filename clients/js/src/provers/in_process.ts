@@ -1,0 +1,38 @@
+// What the two provers in this process share: the addon and the WebAssembly module.
+import { blamed, blameOf, ZkpError, type Subject } from "../base/errors.js";
+import { warnOnce } from "../base/log.js";
+import type { NativeFile } from "../base/platform.js";
+
+export const MOST_FILES = 128;
+export const MOST_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
+
+export type FileKind = "key" | "program";
+
+export const nameOf = (kind: FileKind, file: NativeFile): string =>
+  typeof file === "string" ? file : `the ${kind === "key" ? ".zkey" : ".wasm"} in memory`;
+
+/** The text, its points, and the tables for pairings. */
+export const sizeOfVerifier = (json: string): number => 2 * json.length + 2 ** 16;
+
+export const subjectOf = (kind: FileKind): Subject => (kind === "key" ? "zkey" : "wasm");
+
+/**
+ * Makes the error of a step name the file that it is about, once. One with a code of its own keeps its message. `subject`
+ * is for errors that have none.
+ */
+export async function about<Result>(name: string, step: () => Promise<Result>, subject?: Subject): Promise<Result> {
+  try {
+    return await step();
+  } catch (error) {
+    const own = blameOf(error);
+    const blame = { reason: own.reason, subject: own.subject ?? (own.reason && subject) };
+    if (error instanceof ZkpError && error.code !== "native") throw blamed(error, blame);
+    const { message } = error as Error;
+    // By text: this only keeps the name from standing twice.
+    throw new ZkpError("native", message.includes(name) ? message : `${name}: ${message}`, blame);
+  }
+}
+
+export function warnOfCache(problem: string): void {
+  warnOnce(`${problem}. It is ignored; prepareKey() or \`zkp zkey prepare\` makes a new one`);
+}

@@ -1,0 +1,110 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+import type { Log } from "../../base/log.js";
+import type { LibraryFunction, NativeProof } from "../../base/platform.js";
+import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
+import { optionalRequire } from "./packages.js";
+
+const INTERFACE_VERSION = 4;
+
+/** Stands for something in the memory of the addon. */
+export interface Handle<Kind extends string = string> {
+  readonly kind: Kind;
+}
+export type Bytes = Handle<"bytes">;
+
+/**
+ * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
+ * Errors have the message of libzkp. `log` and `onPercent` must not throw.
+ */
+export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => Promise<Bytes>> {
+  readonly interfaceVersion: number;
+  readonly proofsBeforePreparing: number;
+
+  allocate(size: number): Bytes;
+  copyIn(bytes: Bytes, offset: number, from: Uint8Array): void;
+  copyOut(bytes: Bytes, offset: number, to: Uint8Array): void;
+  equals(bytes: Bytes, offset: number, other: Uint8Array): boolean;
+  /** The memory that it holds, in bytes. */
+  sizeOf(handle: Handle<"bytes" | "key" | "program">): number;
+  /** The calls that use the handle finish first. */
+  free(handle: Handle): Promise<unknown>;
+
+  /** The key points into the bytes, and keeps them. */
+  loadKey(file: string | Bytes): Promise<Handle<"key">>;
+  loadProgram(file: string | Bytes): Promise<Handle<"program">>;
+  loadVerifier(json: string): Promise<Handle<"verifier">>;
+
+  /** For one preparation. It need not be freed. */
+  newStop(): Handle<"stop">;
+  requestStop(stop: Handle<"stop">): void;
+  prepare(
+    key: Handle<"key">,
+    stop: Handle<"stop">,
+    memoryBytes: number,
+    r1cs: Bytes | undefined,
+    program: Handle<"program"> | undefined,
+    onPercent: Log,
+  ): Promise<unknown>;
+  /** With the lowest priority, and pauses while the process has other calls. Does not keep the event loop alive. */
+  prepareInIdleTime(key: Handle<"key">, stop: Handle<"stop">, memoryBytes: number): Promise<unknown>;
+  /** Whether the key has a cache, or why it has ignored or dropped one. */
+  checkCache(key: Handle<"key">): boolean | Error;
+  /** An error has a line for each flaw of an unsafe key. */
+  checkSafety(key: Handle<"key">): true | Error;
+  saveCache(key: Handle<"key">, path: string): Promise<unknown>;
+
+  calculateWitness(program: Handle<"program">, inputs: string, log: Log): Promise<Bytes>;
+  prove(key: Handle<"key">, witness: Bytes): Promise<NativeProof>;
+  fullProve(key: Handle<"key">, program: Handle<"program">, inputs: string, log: Log): Promise<NativeProof>;
+  verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
+}
+
+// Something that require() finds, and the way from there to an addon that was built from source.
+const BUILT_FROM_SOURCE = [
+  ["./zkp.node", "."], // this is dist/node.js
+  ["../cjs/node.js", "../../zkp.node"], // or dist/cjs/node.js
+  ["zkp-network/package.json", "../dist/zkp.node"], // or the bundle of an application
+];
+
+function* addonFiles(): Generator<string | undefined> {
+  for (const [known, way] of BUILT_FROM_SOURCE) {
+    try {
+      yield optionalRequire().resolve(join(optionalRequire().resolve(known), way));
+    } catch {
+      // not here
+    }
+  }
+  yield findNativeFile("lib/node/zkp.node");
+}
+
+/** Why the installation from a git URL could not build it. */
+function failureOfBuild(): string | undefined {
+  for (const place of ["./zkp.node.missing", "../zkp.node.missing"]) {
+    try {
+      return readFileSync(optionalRequire().resolve(place), "utf8").trim();
+    } catch {
+      // not here
+    }
+  }
+  return undefined;
+}
+
+/** The first addon that loads. Otherwise, the reason why there is none. */
+export function findAddon(): { addon: Addon; path: string } | string {
+  let reason;
+  for (const path of addonFiles()) {
+    if (!path) continue;
+    try {
+      const addon: Addon = optionalRequire()(path);
+      if (addon.interfaceVersion === INTERFACE_VERSION) return { addon, path };
+      reason ??= `${path} belongs to another version of zkp-network`;
+    } catch (error) {
+      reason ??= `${path} does not load: ${(error as Error).message}`;
+    }
+  }
+  reason ??= failureOfBuild();
+  if (isInUsualPlace("zkp.node")) reason ??= `${NATIVE_PACKAGE} is installed, but in no node_modules above this script`;
+  return reason ?? `there is no zkp.node: ${NATIVE_PACKAGE} is missing or too old, and the addon was not built from source`;
+}

@@ -1,0 +1,210 @@
+import { access, constants, readFile } from "node:fs/promises";
+import { dirname } from "node:path";
+
+import { blameOf, ZkpError } from "../../base/errors.js";
+import { logging, type Log } from "../../base/log.js";
+import type {
+  Library,
+  LibraryFunction,
+  NativeFile,
+  NativePreparation,
+  NativeProof,
+  NativeProver,
+} from "../../base/platform.js";
+import { Queue } from "../../base/queue.js";
+import type { System } from "../../base/systems.js";
+import type { ProverOptions } from "../../base/types.js";
+import { Cache, type Lease } from "../cache.js";
+import { about, MOST_FILES, MOST_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
+import type { Addon, Bytes, Handle } from "./addon.js";
+import { copyIn, moveOut } from "./bytes.js";
+import { anchored } from "./files.js";
+import { IdlePreparation } from "./idle_preparation.js";
+import type { Limits } from "./limits.js";
+import { wantedFile, wantedVerifier, type LoadedFile, type LoadedVerifier } from "./loaded.js";
+
+type Files = Partial<Record<FileKind, NativeFile>>;
+type Handles<Given extends Files> = { [Kind in keyof Given]: Handle<Kind & FileKind> };
+
+/** Proves with the addon. Files are read when it is a call's turn, so a call that waits holds only its arguments. */
+export class InProcess implements NativeProver, Library {
+  readonly inProcess = true;
+  private readonly proofs: Queue;
+  private readonly witnesses: Queue;
+  private readonly verifications: Queue;
+  private readonly preparations = new Queue("preparations", 1);
+  private readonly files: Cache<LoadedFile>;
+  private readonly verifiers = new Cache<LoadedVerifier>(MOST_VERIFIERS);
+  private readonly idle: IdlePreparation;
+
+  constructor(
+    private readonly addon: Addon,
+    readonly program: string,
+    private readonly limits: Limits,
+  ) {
+    this.proofs = new Queue("proofs", limits.proofsAtOnce);
+    this.witnesses = new Queue("witnesses", limits.proofsAtOnce);
+    this.verifications = new Queue("verifications", limits.verificationsAtOnce);
+    this.files = new Cache({ entries: MOST_FILES, bytes: limits.cacheBytes });
+    this.idle = new IdlePreparation(addon, () => this.files.freeBytes());
+  }
+
+  fullProve(
+    inputs: string,
+    wasm: NativeFile,
+    zkey: NativeFile,
+    log: Log,
+    _system?: System,
+    options?: ProverOptions,
+  ): Promise<NativeProof> {
+    return this.run(this.proofs, { program: wasm, key: zkey }, ({ key, program }) => {
+      options?.signal?.throwIfAborted();
+      return logging(log, (safeLog) =>
+        about(nameOf("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog)),
+      ).then((proof) => this.proved(key, proof));
+    });
+  }
+
+  prove(witness: Uint8Array, zkey: NativeFile, _system?: System, options?: ProverOptions): Promise<NativeProof> {
+    return this.run(this.proofs, { key: zkey }, ({ key }) => {
+      options?.signal?.throwIfAborted();
+      return about(`the witness for ${nameOf("key", zkey)}`, async () => {
+        const copy = await copyIn(this.addon, witness);
+        try {
+          return this.proved(key, await this.addon.prove(key, copy));
+        } finally {
+          await this.addon.free(copy);
+        }
+      });
+    });
+  }
+
+  calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
+    return this.run(this.witnesses, { program: wasm }, ({ program }) =>
+      logging(log, (safeLog) =>
+        about(nameOf("program", wasm), async () =>
+          moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog)),
+        ),
+      ),
+    );
+  }
+
+  verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
+    return this.verifications.run(() =>
+      about("the verification key", async () => {
+        const lease = await this.verifiers.lease(wantedVerifier(this.addon, key));
+        try {
+          return await this.addon.verify(lease.value.handle, publicSignals, proof);
+        } finally {
+          await lease.end();
+          await this.verifiers.trim();
+        }
+      }),
+    );
+  }
+
+  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array> {
+    return this.verifications.run(async () => {
+      const copies: Bytes[] = [];
+      try {
+        for (const input of inputs) copies.push(await copyIn(this.addon, input));
+        return await moveOut(this.addon, await this.addon[name](...copies));
+      } catch (error) {
+        throw new ZkpError("native", (error as Error).message, blameOf(error));
+      } finally {
+        for (const copy of copies) await this.addon.free(copy);
+      }
+    });
+  }
+
+  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
+    const { wasm, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
+    const [r1cs, saveTo] = [anchored(preparation.r1cs), anchored(preparation.saveTo)];
+    const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
+    const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
+    return this.run(this.preparations, files, async ({ key, program }) => {
+      if (saveTo !== undefined) await about(saveTo, () => access(dirname(saveTo), constants.W_OK)); // before the work
+      const stop = this.addon.newStop();
+      const requestStop = () => this.addon.requestStop(stop);
+      const constraints = r1cs === undefined ? undefined : await this.copyOfConstraints(r1cs);
+      try {
+        signal?.throwIfAborted();
+        signal?.addEventListener("abort", requestStop);
+        this.idle.stop(key);
+        await logging(report, (safeReport) =>
+          about(nameOf("key", zkey), () =>
+            this.addon.prepare(key, stop, memoryBytes, constraints, program, safeReport),
+          ),
+        );
+      } finally {
+        signal?.removeEventListener("abort", requestStop);
+        if (constraints) await this.addon.free(constraints);
+      }
+      signal?.throwIfAborted();
+      if (saveTo !== undefined) await about(saveTo, () => this.addon.saveCache(key, saveTo));
+    });
+  }
+
+  async release(): Promise<void> {
+    await Promise.all([this.files.clear(), this.verifiers.clear()]);
+  }
+
+  private copyOfConstraints(r1cs: NativeFile): Promise<Bytes> {
+    if (typeof r1cs !== "string") return about("the .r1cs in memory", () => copyIn(this.addon, r1cs));
+    return about(r1cs, async () => copyIn(this.addon, await readFile(r1cs)), "r1cs");
+  }
+
+  private proved(key: Handle<"key">, proof: NativeProof): NativeProof {
+    const cache = this.addon.checkCache(key);
+    if (typeof cache !== "boolean") warnOfCache(cache.message);
+    // A preparation that was asked for may make a better cache, which must not be replaced.
+    if (cache !== true && this.limits.preparesUnasked && this.preparations.isIdle) this.idle.count(key);
+    const safety = this.addon.checkSafety(key);
+    return safety === true ? proof : { ...proof, flaws: safety.message };
+  }
+
+  // The cache is trimmed when a call has its files, and when no call is left. Between two calls, it would lose a key
+  // that is too large for it, which the next one may need.
+  private async run<Given extends Files, Result>(
+    queue: Queue,
+    files: Given,
+    call: (handles: Handles<Given>) => Promise<Result>,
+  ): Promise<Result> {
+    const wanted = Object.entries(files)
+      .filter(([, file]) => file !== undefined)
+      .map(([kind, file]) => [kind as FileKind, anchored<NativeFile>(file)] as const);
+    try {
+      return await queue.run(async () => {
+        const leases = await Promise.allSettled(wanted.map(([kind, file]) => this.lease(kind, file)));
+        try {
+          await this.files.trim();
+          this.idle.makeRoom();
+          const handles = leases.map((lease, index) => {
+            if (lease.status === "rejected") throw lease.reason;
+            return [wanted[index][0], lease.value.value.handle];
+          });
+          return await call(Object.fromEntries(handles));
+        } finally {
+          for (const lease of leases) if (lease.status === "fulfilled") await lease.value.end();
+        }
+      });
+    } finally {
+      if (this.proofs.isIdle && this.witnesses.isIdle) await this.files.trim();
+    }
+  }
+
+  private lease(kind: FileKind, file: NativeFile): Promise<Lease<LoadedFile>> {
+    return about(nameOf(kind, file), async () => {
+      const wanted = await wantedFile(this.addon, kind, file);
+      const load = async (): Promise<LoadedFile> => {
+        const loaded = await wanted.load();
+        const free = () => {
+          this.idle.stop(loaded.handle);
+          return loaded.free();
+        };
+        return { ...loaded, free };
+      };
+      return this.files.lease({ ...wanted, load });
+    });
+  }
+}

@@ -1,0 +1,45 @@
+import os from "node:os";
+
+import { ZkpError } from "../../base/errors.js";
+
+/** Each thread of JavaScript has these for itself. */
+export interface Limits {
+  /** Each proof uses all cores. A second one fills the gaps of the first, and lets short proofs pass a long one. */
+  proofsAtOnce: number;
+  verificationsAtOnce: number;
+  cacheBytes: number;
+  preparesUnasked: boolean;
+}
+
+function setting(name: string, least: number): number | undefined {
+  const text = process.env[name];
+  if (!text) return undefined;
+  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
+  throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${least}`);
+}
+
+function isOn(name: string, byDefault: boolean): boolean {
+  const text = process.env[name] || String(byDefault);
+  if (text === "true" || text === "false") return text === "true";
+  throw new ZkpError("invalid_argument", `${name} is '${text}', want true or false`);
+}
+
+/** Whether to use WebAssembly even where there is a native build. */
+export const wantsWasm = (): boolean => isOn("ZKP_WASM", false);
+
+/** What this process may use. Early versions of Node 18 lack two of the functions. */
+export const machine = (): { cores: number; memoryBytes: number } => ({
+  cores: os.availableParallelism?.() ?? os.cpus().length,
+  memoryBytes: Math.min(os.totalmem(), process.constrainedMemory?.() || Infinity),
+});
+
+export function readLimits(): Limits {
+  const { cores, memoryBytes } = machine();
+  const cacheMb = setting("ZKP_CACHE_MB", 0);
+  return {
+    proofsAtOnce: setting("ZKP_PROOFS_AT_ONCE", 1) ?? 2,
+    verificationsAtOnce: Math.max(2, cores),
+    cacheBytes: cacheMb === undefined ? memoryBytes / 4 : cacheMb * 2 ** 20,
+    preparesUnasked: isOn("ZKP_AUTO_PREPARE", true),
+  };
+}

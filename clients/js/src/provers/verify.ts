@@ -1,0 +1,124 @@
+// Verification, always on this machine.
+import { blamed, blameOf, needsOtherCurve } from "../base/errors.js";
+import { platform } from "../base/platform.js";
+import { expectSystem, type ProofOf, type System } from "../base/systems.js";
+import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
+import { namesBn254 } from "../formats/field.js";
+import { isBus } from "../formats/inputs.js";
+import { integerOf } from "../formats/integer.js";
+import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
+import { zkp } from "./zkp.js";
+
+const isAboutClaim = (error: unknown): boolean => ["proof", "public_signals"].includes(blameOf(error).subject!);
+const isAboutKey = (error: unknown): boolean => blameOf(error).subject === "verification_key";
+
+/** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
+async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
+  const parts = [{ ...key, protocol }, publicSignals, { ...proof, protocol }];
+  const [keyText, signalsText, proofText] = parts.map((part) => JSON.stringify(part));
+  const library = await platform().findLibrary();
+  if (library) return library.verify(keyText, signalsText, proofText);
+
+  const file = (name: string, text: string) => ({ input: new TextEncoder().encode(text), name });
+  const files = [file("the verification key", keyText), file("the signals", signalsText), file("the proof", proofText)];
+  try {
+    await zkp([protocol, "verify", ...files]);
+    return true;
+  } catch (error) {
+    if (isAboutClaim(error)) return false;
+    throw error;
+  }
+}
+
+/** Whether the proof and its signals are well-formed for Groth16. Without the library, that is not known. */
+async function isWellFormed(publicSignals: unknown, proof: object): Promise<boolean> {
+  const texts = [proof, publicSignals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
+  try {
+    await (await platform().findLibrary())?.call("zkp_js_check_proof", texts);
+    return true;
+  } catch (error) {
+    if (isAboutClaim(error)) return false;
+    throw error;
+  }
+}
+
+/** A copy of lists that are `depth` deep, with decimal texts in them. What is something else becomes null. */
+function decimals(value: unknown, depth: number): Untyped {
+  if (depth === 0) {
+    const integer = integerOf(value);
+    return typeof integer === "bigint" ? String(integer) : null;
+  }
+  if (!Array.isArray(value) && !ArrayBuffer.isView(value)) return null;
+  return Array.from(value as ArrayLike<unknown>, (part) => decimals(part, depth - 1));
+}
+
+const INFINITY = ["0", "0"];
+
+const pointsOf = (key: VerificationKey): VerificationKey =>
+  ({
+    vk_alpha_1: decimals(key.vk_alpha_1 ?? (key as Untyped).vk_alfa_1, 1), // the name of snarkjs 0.1
+    vk_beta_2: decimals(key.vk_beta_2, 2),
+    vk_gamma_2: decimals(key.vk_gamma_2, 2),
+    vk_delta_2: decimals(key.vk_delta_2, 2),
+    IC: decimals(key.IC, 2),
+  }) as VerificationKey;
+
+/** What a proof with these decimal signals uses of a key: not the points of signals that are 0, which may be wrong. */
+export function usedPartOf(key: VerificationKey, signals: string[]): VerificationKey {
+  const points = pointsOf(key);
+  return { ...points, IC: points.IC?.map((point, i) => (signals[i - 1] === "0" ? INFINITY : point)) };
+}
+
+/** A key that is wrong is an error, but only if the proof is well-formed and uses the wrong part. */
+async function isValidGroth16(given: VerificationKey, publicSignals: PublicSignals, of: Groth16Proof): Promise<boolean> {
+  if (!given.IC) {
+    const error = new TypeError("want the content of a verification key, got something without IC");
+    throw blamed(error, { reason: "wrong_file", subject: "verification_key" });
+  }
+  if (publicSignals.length + 1 !== given.IC.length) return false;
+  const [key, signals] = [pointsOf(given), decimals(Array.from(publicSignals), 1)];
+  const proof = { pi_a: decimals(of?.pi_a, 1), pi_b: decimals(of?.pi_b, 2), pi_c: decimals(of?.pi_c, 1) };
+  const withKey = (points: object) => isValid("groth16", points, signals, proof);
+  try {
+    return await withKey(key); // the same for all signals, so it stays loaded
+  } catch (error) {
+    if (!isAboutKey(error)) throw error;
+  }
+  return (await isWellFormed(signals, proof)) && withKey(usedPartOf(key, signals));
+}
+
+/** A copy in which all numbers are decimal texts. */
+export function withDecimals(value: unknown): Untyped {
+  if (Array.isArray(value)) return Array.from(value, withDecimals);
+  if (isBus(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withDecimals(part)]));
+  const integer = integerOf(value);
+  return typeof integer === "bigint" ? String(integer) : (value ?? null);
+}
+
+function isValidPlonkish(system: System, key: Untyped, publicSignals: unknown, proof: unknown): Promise<boolean> {
+  const sizes = { nPublic: Number(key.nPublic), power: Number(key.power) };
+  return isValid(system, { ...withDecimals(key), ...sizes }, withDecimals(publicSignals), withDecimals(proof));
+}
+
+/** Its result is false for a proof that is invalid or malformed. */
+export function verifierOf<Name extends System>(system: Name) {
+  return async (
+    key: Untyped,
+    publicSignals: PublicSignals,
+    proof: ProofOf[Name],
+    logger?: Logger | null,
+  ): Promise<boolean> => {
+    expectSystem(system, key.protocol, "verification_key");
+    if (!namesBn254(key.curve ?? "bn128")) throw needsOtherCurve(`a proof on ${key.curve}`, "verification_key");
+    const valid = await (system === "groth16"
+      ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
+      : isValidPlonkish(system, key, publicSignals, proof));
+    const points = system === "groth16" ? pointsOf(key) : withDecimals(key);
+    const flaws = await flawsOfVerificationKey({ ...points, protocol: system });
+    if (flaws) warnOfKey(flaws, logger);
+    else if (valid) warnOfUnjudgedKey(logger);
+    if (valid) logger?.info?.("OK!");
+    else logger?.error?.("Invalid proof");
+    return valid;
+  };
+}

@@ -1,0 +1,152 @@
+import { ZkpError } from "../../base/errors.js";
+import type { Log } from "../../base/log.js";
+import type { NativeFile } from "../../base/platform.js";
+import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
+import { about, MOST_FILES, nameOf, subjectOf, warnOfCache, type FileKind } from "../in_process.js";
+import { sourceOf, type Host, type Source } from "./host.js";
+import { megabytes, type Held } from "./messages.js";
+import type { Team } from "./team.js";
+import type { CallOptions, Thread } from "./thread.js";
+
+/** An instance has 4 GiB, and a proof needs memory beside its key and cache. */
+export const MOST_HELD_BYTES = 3 * 2 ** 30;
+
+const CALLS = {
+  key: { holds: "holdsKey", free: "freeKey" },
+  program: { holds: "holdsProgram", free: "freeProgram" },
+} as const;
+
+export interface LoadedFile extends Loaded {
+  thread: Thread;
+  held: Held;
+  /** The file from which a key has its cache. */
+  cacheName?: string;
+  /** Its cache has given an invalid proof. */
+  isRefuted?: boolean;
+}
+
+/** Where to load a file, and who wants to know of it. */
+export interface Request {
+  kind: FileKind;
+  file: NativeFile;
+  thread: Thread;
+  /** As soon as something is known. */
+  onSize?: Log<number>;
+  onProgress?: Log<number>;
+}
+
+export function tooLarge(name: string, sizeBytes: number | undefined, why: string): ZkpError {
+  return new ZkpError(
+    "too_large",
+    `${name}${sizeBytes ? ` (${megabytes(sizeBytes)})` : ""} is too large for this device: ${why}. Prove on a network: ` +
+      "with configure({url}), or with provePrivately() if the inputs must stay secret",
+  );
+}
+
+async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>): AsyncGenerator<Uint8Array> {
+  let readBytes = 0;
+  for await (const piece of pieces) {
+    readBytes += piece.length;
+    if (sizeBytes) onProgress?.(Math.min(1, readBytes / sizeBytes));
+    yield piece;
+  }
+}
+
+/** The keys and witness programs that a team has loaded. They go from their source straight into a worker's memory. */
+export class Files {
+  readonly cache: Cache<LoadedFile>;
+  private readonly mostBytes: number;
+  /** Of the loaded programs that are not yet translated. */
+  private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
+
+  constructor(
+    private readonly host: Host,
+    private readonly team: Team,
+  ) {
+    this.cache = new Cache({ entries: MOST_FILES, bytes: host.cacheBytes });
+    this.mostBytes = Math.min(MOST_HELD_BYTES, host.memoryBytes / 2);
+  }
+
+  lease(request: Request): Promise<Lease<LoadedFile>> {
+    const { kind, file } = request;
+    return about(nameOf(kind, file), async () => this.cache.lease(await this.wanted(request)), subjectOf(kind));
+  }
+
+  countWitness({ held }: LoadedFile): void {
+    const program = this.witnesses.get(held);
+    if (program) program.count += 1;
+  }
+
+  async translate({ thread, held }: Pick<LoadedFile, "thread" | "held">, options?: CallOptions): Promise<void> {
+    if (this.witnesses.delete(held)) held.memoryBytes = await thread.run("translate", [held.id], options);
+  }
+
+  /** For idle time. Not after the first witness: a page that needs only one would pay for nothing. */
+  translateOftenUsed(): void {
+    for (const [held, { thread, count }] of this.witnesses) {
+      if (count >= 2) this.translate({ thread, held }, { inBackground: true }).catch(() => {}); // the team has ended
+    }
+  }
+
+  private async wanted(request: Request): Promise<Wanted<LoadedFile>> {
+    const { kind, file, thread } = request;
+    const place = `${kind} in thread ${thread.id}`;
+    const load = () => this.load(request);
+    if (typeof file === "string") return this.host.wanted(`${place} at ${file}`, file, load);
+    const holds = ({ held }: LoadedFile) =>
+      thread.offer(sourceOf(file, nameOf(kind, file)), (remote) => thread.run(CALLS[kind].holds, [held.id, remote]));
+    return {
+      name: `${place} of ${file.length} bytes`,
+      compare: async (loaded) => ((await holds(loaded)) ? "same" : "other"),
+      load,
+    };
+  }
+
+  private async load({ kind, file, thread, onSize, onProgress }: Request): Promise<LoadedFile> {
+    const { host, mostBytes } = this;
+    const reading = new AbortController();
+    const stop = () => reading.abort();
+    this.team.signal.addEventListener("abort", stop);
+    try {
+      const open = (kind === "key" && host.openKey) || host.open;
+      const source = typeof file === "string" ? await open(file, reading.signal) : sourceOf(file, nameOf(kind, file));
+      const { name, sizeBytes = 0 } = source;
+      if (sizeBytes > mostBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(mostBytes)}`);
+      onSize?.(sizeBytes);
+      const held = await thread.offer({ ...source, pieces: counted(source, onProgress) }, (remote) =>
+        kind === "key" ? thread.run("loadKey", [remote, mostBytes]) : thread.run("loadProgram", [remote]),
+      );
+      const loaded: LoadedFile = {
+        thread,
+        held,
+        sizeBytes: () => held.memoryBytes,
+        free: () => {
+          this.witnesses.delete(held);
+          return thread.run(CALLS[kind].free, [held.id]).catch(() => {}); // the team has ended
+        },
+      };
+      if (kind === "program") this.witnesses.set(held, { thread, count: 0 });
+      if (kind === "key" && typeof file === "string") await this.useCache(loaded, file);
+      return loaded;
+    } catch (error) {
+      stop();
+      throw error;
+    } finally {
+      this.team.signal.removeEventListener("abort", stop);
+    }
+  }
+
+  private async useCache(key: LoadedFile, keyPath: string): Promise<void> {
+    const { thread, held } = key;
+    const source = await this.host.openCache(keyPath);
+    if (!source) return;
+    const use = () => thread.offer(source, (remote) => thread.run("useCache", [held.id, remote]));
+    try {
+      held.memoryBytes = await about(source.name, use);
+      key.cacheName = source.name;
+    } catch (error) {
+      this.team.signal.throwIfAborted();
+      warnOfCache((error as Error).message);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+import { ZkpError } from "../../base/errors.js";
+import type { Loaded, Wanted } from "../cache.js";
+import type { FromWorker, Post, ToWorker } from "./messages.js";
+
+/** A file that is read once. Its reader may transfer the pieces. */
+export interface Source {
+  /** For errors. */
+  name: string;
+  /** As it is stored or sent, which may be compressed. */
+  sizeBytes?: number;
+  pieces: AsyncIterable<Uint8Array>;
+}
+
+export interface RunningWorker {
+  post: Post<ToWorker>;
+  /** Whether it keeps the process alive. */
+  setBusy?(isBusy: boolean): void;
+  terminate(): unknown;
+}
+
+/** A policy or the engine forbids workers. */
+export class WorkerRefused extends ZkpError {}
+
+/** `onFailure` says that the worker has not started, or has ended. */
+export type StartWorker = (
+  onMessage: (message: FromWorker) => void,
+  onFailure: (error: Error) => void,
+) => RunningWorker;
+
+/** What the module needs of Node or a browser. A path is a URL in browsers. */
+export interface Host {
+  cores: number;
+  /** Of the device. */
+  memoryBytes: number;
+  /** For the files that stay loaded. */
+  cacheBytes: number;
+  /** None where there are no workers, as in a service worker. */
+  startWorker?: StartWorker;
+  /** Takes a module that is compressed with gzip, in base64. */
+  compile(packed: string): Promise<WebAssembly.Module>;
+
+  /** The same file after the working directory or the page's address has changed. */
+  anchored(path: string): string;
+  /** How a cache recognises what `load` makes of the file. */
+  wanted<Value extends Loaded>(name: string, path: string, load: () => Promise<Value>): Promise<Wanted<Value>>;
+  open(path: string, signal: AbortSignal): Promise<Source>;
+  /** The same, but may keep the file for later pages. */
+  openKey?(path: string, signal: AbortSignal): Promise<Source>;
+  /** The cache of the prepared key at `keyPath`, if there is one. */
+  openCache(keyPath: string): Promise<Source | undefined>;
+  /** May keep the cache for openCache(). */
+  keepCache?(keyPath: string, exportCache: () => Promise<Uint8Array>): Promise<void>;
+  /** The function that writes a cache to `path`. Fails now if it is clear that this will not work. */
+  saverOf(path: string): Promise<(cache: Uint8Array) => Promise<void>>;
+}
+
+export const PIECE_BYTES = 2 ** 20;
+
+/** Copies a piece when it is asked for, so the event loop runs between the pieces of a large array. */
+export function sourceOf(array: Uint8Array, name: string): Source {
+  const sizeBytes = array.length;
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    for (let offset = 0; offset < sizeBytes; offset += PIECE_BYTES) {
+      if (array.length !== sizeBytes) throw new Error("it was transferred or resized during the call");
+      yield new Uint8Array(array.subarray(offset, offset + PIECE_BYTES));
+    }
+  }
+  return { name, sizeBytes, pieces: pieces() };
+}

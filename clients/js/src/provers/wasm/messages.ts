@@ -1,0 +1,58 @@
+// What a thread and its worker say to each other. Arrays in messages are transferred, not copied.
+import type { Blame } from "../../base/errors.js";
+
+/** A file that the worker pulls, piece by piece. It may be compressed. */
+export interface RemoteFile {
+  id: number;
+  name: string;
+  /** What to expect. The file may turn out shorter or longer. */
+  sizeBytes?: number;
+}
+
+/** A key or a witness program that a worker has loaded. */
+export interface Held {
+  id: number;
+  fileBytes: number;
+  /** Grows with a key's cache, and with a program's translation. */
+  memoryBytes: number;
+}
+
+/** A ZkpError. Anything else has the code `crashed`. */
+export interface Failure extends Blame {
+  code: string;
+  message: string;
+}
+
+export type ToWorker =
+  | { type: "start"; module: WebAssembly.Module }
+  | { type: "call"; id: number; operation: string; args: unknown[] }
+  /** One for each `pull`. After the file's end, it has no bytes. */
+  | { type: "piece"; file: number; bytes?: Uint8Array; failure?: Failure };
+
+export type FromWorker =
+  | { type: "result"; id: number; result?: unknown; failure?: Failure }
+  | { type: "pull"; file: number }
+  | { type: "progress"; fraction: number }
+  | { type: "log"; line: string };
+
+/** A request of the leader, or a helper's answer. */
+export interface TeamMessage {
+  /** Counts the leader's proofs. */
+  proof: number;
+  bytes?: Uint8Array;
+  failure?: Failure;
+}
+
+export type Post<Message> = (message: Message, transfer?: Transferable[]) => void;
+
+/** The list for postMessage(). */
+export const transferOf = (value: unknown): Transferable[] =>
+  ArrayBuffer.isView(value) ? [value.buffer as ArrayBuffer] : [];
+
+export const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
+
+export const NO_RANDOMNESS = "A proof needs secure random numbers, and crypto.getRandomValues is missing or fails";
+
+/** Some engines refuse to compile the module, and others to instantiate it. */
+export const refusalOf = (cause: unknown): string =>
+  `The prover's WebAssembly does not run. A Content-Security-Policy needs 'wasm-unsafe-eval' in script-src. ${cause}`;

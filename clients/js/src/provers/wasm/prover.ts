@@ -1,0 +1,261 @@
+import { orAborted } from "../../base/abort.js";
+import { ZkpError } from "../../base/errors.js";
+import { logging, type Log } from "../../base/log.js";
+import type { NativeFile, NativePreparation, NativeProof, NativeProver } from "../../base/platform.js";
+import { Queue } from "../../base/queue.js";
+import type { System } from "../../base/systems.js";
+import type { ProverOptions } from "../../base/types.js";
+import type { Lease } from "../cache.js";
+import { about, nameOf, warnOfCache } from "../in_process.js";
+import { Files, MOST_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
+import { sourceOf, type Host, type Source } from "./host.js";
+import { WasmLibrary } from "./library.js";
+import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
+import { Team } from "./team.js";
+
+const MOST_HELPERS = 16;
+const DEVICE_BYTES_PER_HELPER = 2 ** 29;
+/** Of a proof's progress. */
+const SHARE_OF_LOADING = 0.2;
+const IDLE_AFTER_MS = 200;
+
+/** What a call has while it is its turn. */
+interface Turn {
+  team: Team;
+  files: Files;
+  /** The file stays loaded until the turn ends. */
+  load(request: Request): Promise<LoadedFile>;
+}
+
+/** Like Promise.all(), but leaves nothing running, and so has the same error each time. */
+async function both<A, B>(first: Promise<A>, second: Promise<B>): Promise<[A, B]> {
+  await Promise.allSettled([first, second]);
+  return [await first, await second];
+}
+
+/** Gives the array away. */
+function sourceOfOwn(bytes: Uint8Array, name: string): Source {
+  async function* pieces() {
+    yield bytes;
+  }
+  return { name, sizeBytes: bytes.length, pieces: pieces() };
+}
+
+/**
+ * Proves with the WebAssembly module. Proofs, witnesses and preparations take turns on one team. To cancel one is to
+ * end the team, and the next call starts another.
+ */
+export class WasmProver implements NativeProver {
+  readonly program = "WebAssembly";
+  readonly inProcess = true;
+  readonly wasmThreads: number;
+  readonly library: WasmLibrary;
+  private readonly helpers: number;
+  private readonly turns = new Queue("proofs", 1);
+  private current?: { team: Team; files: Files };
+  private idleTimer?: ReturnType<typeof setTimeout>;
+
+  constructor(private readonly host: Host) {
+    const most = Math.min(host.cores, MOST_HELPERS, Math.floor(host.memoryBytes / DEVICE_BYTES_PER_HELPER));
+    this.helpers = host.startWorker && most > 1 ? most : 0;
+    this.wasmThreads = Math.max(1, this.helpers);
+    this.library = new WasmLibrary(host);
+  }
+
+  fullProve(
+    inputs: string,
+    wasm: NativeFile,
+    zkey: NativeFile,
+    log: Log,
+    _system: System,
+    options: ProverOptions = {},
+  ): Promise<NativeProof> {
+    const program = this.anchored(wasm);
+    return this.proveWith(this.anchored(zkey), nameOf("program", program), options, async (turn, helpers) =>
+      sourceOfOwn(await this.witness(turn, helpers, inputs, program, log), "the witness"),
+    ).catch((error: ZkpError) => {
+      // The caller has given no witness, so its program or its inputs are at fault.
+      if (error?.subject === "wtns") Reflect.set(error, "subject", error.reason === "mismatch" ? "wasm" : "inputs");
+      throw error;
+    });
+  }
+
+  prove(witness: Uint8Array, zkey: NativeFile, _system: System, options: ProverOptions = {}): Promise<NativeProof> {
+    const key = this.anchored(zkey);
+    const name = `the witness for ${nameOf("key", key)}`;
+    return this.proveWith(key, name, options, async () => sourceOf(witness, name));
+  }
+
+  calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
+    const program = this.anchored(wasm);
+    const work = (turn: Turn) => this.witness(turn, this.helpers, inputs, program, log);
+    return this.inTurn(nameOf("program", program), undefined, work);
+  }
+
+  verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
+    return this.library.verify(key, publicSignals, proof);
+  }
+
+  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
+    const file = this.anchored(zkey);
+    const [r1cs, wasm] = [this.anchored(preparation.r1cs), this.anchored(preparation.wasm)];
+    const anchored = { ...preparation, r1cs, wasm, saveTo: this.anchored(preparation.saveTo) };
+    return this.inTurn(nameOf("key", file), preparation.signal, async (turn) => {
+      await both(this.makeCache(turn, file, anchored), this.translate(turn, wasm));
+    }).catch((error: ZkpError) => {
+      if (error?.code === "too_large") error.message += ". If only the preparation is too large, lower memoryBytes";
+      throw error;
+    });
+  }
+
+  async release(): Promise<void> {
+    await Promise.all([this.turns.run(async () => this.current?.team.end()), this.library.release()]);
+  }
+
+  private anchored<File extends NativeFile | undefined>(file: File): File | string {
+    return typeof file === "string" ? this.host.anchored(file) : file;
+  }
+
+  private async makeCache({ team, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<void> {
+    const { host } = this;
+    const { r1cs, wasm, saveTo, onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
+    const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
+    const thread = team.leader();
+    const key = await load({ kind: "key", file, thread });
+    // A page asks on each visit, since it cannot know what was kept.
+    if (host.keepCache && key.cacheName && !key.isRefuted) return onProgress(1);
+
+    const handleOf = async (file: NativeFile) => {
+      const { held } = await load({ kind: "program", file, thread });
+      return about(nameOf("program", file), () => thread.run("handleOfProgram", [held.id]));
+    };
+    const program = save && wasm ? await handleOf(wasm) : 0; // only the addon takes a translation from a cache
+    const mostBytes = Math.min(memoryBytes, MOST_HELD_BYTES - key.held.fileBytes);
+    const prepare = (constraints?: RemoteFile) =>
+      logging(onProgress, (onProgress) =>
+        about(nameOf("key", file), () =>
+          thread.run("prepare", [key.held.id, constraints, program, mostBytes], { onProgress }),
+        ),
+      );
+    const constraints =
+      typeof r1cs === "string"
+        ? await about(r1cs, () => host.open(r1cs, team.signal), "r1cs")
+        : r1cs && sourceOf(r1cs, "the .r1cs in memory");
+    key.held.memoryBytes = await (constraints ? thread.offer(constraints, prepare) : prepare());
+    key.cacheName = undefined;
+
+    const exportCache = () => thread.run("exportCache", [key.held.id]);
+    if (save) await about(saveTo!, async () => save(await exportCache()));
+    if (typeof file === "string") await host.keepCache?.(file, exportCache);
+  }
+
+  private async translate({ team, files, load }: Turn, file?: NativeFile): Promise<void> {
+    if (file === undefined) return;
+    const program = await load({ kind: "program", file, thread: team.makerOfWitnesses(this.helpers) });
+    await about(nameOf("program", file), () => files.translate(program));
+  }
+
+  private async witness(turn: Turn, helpers: number, inputs: string, file: NativeFile, log: Log): Promise<Uint8Array> {
+    const program = await turn.load({ kind: "program", file, thread: turn.team.makerOfWitnesses(helpers) });
+    turn.files.countWitness(program);
+    return logging(log, (onLog) =>
+      about(nameOf("program", file), () =>
+        program.thread.run("calculateWitness", [program.held.id, inputs], { onLog }),
+      ),
+    );
+  }
+
+  // The workers start, the module compiles and the files arrive at the same time. The witness is made while the leader
+  // checks the key. `blamed` is named if the witness does not fit.
+  private async proveWith(
+    file: NativeFile,
+    blamed: string,
+    { signal, onProgress, singleThread }: ProverOptions,
+    makeWitness: (turn: Turn, helpers: number) => Promise<Source>,
+  ): Promise<NativeProof> {
+    if (typeof globalThis.crypto?.getRandomValues !== "function") {
+      throw new ZkpError("no_prover", NO_RANDOMNESS);
+    }
+    const helpers = singleThread ? 0 : this.helpers;
+    const whileLoading = (fraction: number) => onProgress?.(SHARE_OF_LOADING * fraction);
+    const whileProving = (fraction: number) => onProgress?.(SHARE_OF_LOADING + (1 - SHARE_OF_LOADING) * fraction);
+    return this.inTurn(nameOf("key", file), signal, async (turn) => {
+      const thread = turn.team.leader();
+      turn.team.connect(helpers);
+      const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading });
+      // The witness of such a key would take long, and much memory.
+      loading.catch((error: ZkpError) => (error.code === "too_large" ? turn.team.end(error) : undefined));
+      const [key, witness] = await both(loading, makeWitness(turn, helpers));
+      whileLoading(1);
+      const prove = (remote: RemoteFile) =>
+        thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
+      const { cacheProblem, ...proof } = await about(blamed, () => thread.offer(witness, prove));
+      key.isRefuted = cacheProblem !== undefined;
+      if (cacheProblem) warnOfCache(`${key.cacheName ?? "the cache in memory"}: ${cacheProblem}`);
+      return proof;
+    });
+  }
+
+  /** `name` is the file that is too large if memory runs out. */
+  private async inTurn<Result>(
+    name: string,
+    signal: AbortSignal | undefined,
+    work: (turn: Turn) => Promise<Result>,
+  ): Promise<Result> {
+    signal?.throwIfAborted();
+    let sizeBytes = 0;
+    const onSize = (bytes: number) => (sizeBytes = Math.max(sizeBytes, bytes));
+    const attempt = async (): Promise<Result> => {
+      signal?.throwIfAborted();
+      const isFresh = !this.current?.team.isAlive;
+      try {
+        return await this.onTeam(signal, onSize, work);
+      } catch (error) {
+        if (!(error instanceof ZkpError && error.code === "out_of_memory")) throw error;
+        if (isFresh) throw tooLarge(name, sizeBytes, error.message);
+        return attempt(); // without the files of earlier calls
+      }
+    };
+    const result = this.turns.run(attempt).finally(() => this.whenIdle());
+    return orAborted(result, signal);
+  }
+
+  private async onTeam<Result>(
+    signal: AbortSignal | undefined,
+    onSize: Log<number>,
+    work: (turn: Turn) => Promise<Result>,
+  ): Promise<Result> {
+    clearTimeout(this.idleTimer);
+    if (!this.current?.team.isAlive) {
+      const team = new Team(this.host);
+      this.current = { team, files: new Files(this.host, team) };
+    }
+    const { team, files } = this.current;
+    const leases: Lease<LoadedFile>[] = [];
+    const load = async (request: Request) => {
+      const lease = await files.lease({ ...request, onSize });
+      leases.push(lease);
+      onSize(lease.value.held.fileBytes);
+      return lease.value;
+    };
+    const cancel = () => void team.end(new ZkpError("cancelled", "the call was cancelled"));
+    signal?.addEventListener("abort", cancel);
+    try {
+      return await orAborted(work({ team, files, load }), team.signal);
+    } finally {
+      signal?.removeEventListener("abort", cancel);
+      await files.cache.trim();
+      for (const lease of leases) await lease.end();
+    }
+  }
+
+  private whenIdle(): void {
+    if (!this.turns.isIdle || !this.current?.team.isAlive) return;
+    const { team, files } = this.current;
+    // An instance never shrinks. Only its end gives back the memory of a key that is too large to stay.
+    if (files.cache.freeBytes() < 0) return void team.end();
+    clearTimeout(this.idleTimer);
+    this.idleTimer = setTimeout(() => files.translateOftenUsed(), IDLE_AFTER_MS);
+    this.idleTimer.unref?.(); // a number in browsers
+  }
+}

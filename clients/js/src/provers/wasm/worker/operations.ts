@@ -1,0 +1,188 @@
+import { ZkpError } from "../../../base/errors.js";
+import type { LibraryFunction, NativeProof } from "../../../base/platform.js";
+import { transferOf, type Held, type RemoteFile, type TeamMessage } from "../messages.js";
+import { INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, UNSAFE_KEY, type Block, type Instance } from "./instance.js";
+import { isSame, receive, type Read } from "./pieces.js";
+
+// By text: the library has one name for all caches, and the caller puts the right one in its place.
+const withoutCacheName = ({ message }: LibraryError): string => message.replace(/^the cache in memory: /, "");
+
+export interface Proved extends NativeProof {
+  /** Why the key has dropped its cache. */
+  cacheProblem?: string;
+}
+
+/** What a worker does with its instance. The leader makes one proof at a time. A key's id is its handle. */
+export class Operations {
+  /** A key points into its bytes. */
+  private readonly keys = new Map<number, Block>();
+  private readonly helpers: MessagePort[] = [];
+  private proofs = 0;
+  private onAnswer?: (helper: number, answer: TeamMessage) => void;
+
+  constructor(
+    private readonly instance: Instance,
+    private readonly read: Read,
+  ) {}
+
+  // --- keys ---
+
+  async loadKey(file: RemoteFile, mostBytes: number): Promise<Held> {
+    const bytes = await receive(this.instance, this.read, file, mostBytes);
+    try {
+      const [id] = this.instance.call("zkp_key_borrow", [bytes, 0], 1);
+      this.keys.set(id, bytes);
+      return { id, fileBytes: bytes.size, memoryBytes: this.sizeOf(id) };
+    } catch (error) {
+      this.instance.free(bytes);
+      throw error;
+    }
+  }
+
+  holdsKey(key: number, file: RemoteFile): Promise<boolean> {
+    return isSame(this.read(file), () => this.instance.view(this.keys.get(key)!));
+  }
+
+  freeKey(key: number): void {
+    this.instance.exports.zkp_key_free(key);
+    this.instance.free(this.keys.get(key)!);
+    this.keys.delete(key);
+  }
+
+  /** `program` is a handle, or 0. Returns the key's new size. */
+  async prepare(key: number, r1cs: RemoteFile | undefined, program: number, memoryBytes: number): Promise<number> {
+    const { instance } = this;
+    const prepare = (constraints: Block = { pointer: 0, size: 0 }) => {
+      instance.exports.zkp_job_set_preparation_memory(instance.job, BigInt(Math.max(1, Math.floor(memoryBytes))));
+      instance.call("zkp_key_prepare", [key, constraints, program, instance.job]);
+    };
+    await (r1cs ? this.withFile(r1cs, prepare) : prepare());
+    return this.sizeOf(key);
+  }
+
+  /** Returns the key's new size. */
+  async useCache(key: number, cache: RemoteFile): Promise<number> {
+    try {
+      await this.withFile(cache, (bytes) => this.instance.call("zkp_key_use_cache", [key, bytes, 0]));
+    } catch (error) {
+      if (error instanceof LibraryError) error.message = withoutCacheName(error);
+      throw error;
+    }
+    return this.sizeOf(key);
+  }
+
+  exportCache(key: number): Uint8Array {
+    return this.instance.output("zkp_key_export_cache", [key]);
+  }
+
+  // --- proofs ---
+
+  /** The module's import. */
+  send(helper: number, bytes: Uint8Array): void {
+    this.helpers[helper].postMessage({ proof: this.proofs, bytes }, transferOf(bytes));
+  }
+
+  addHelper(port: MessagePort): void {
+    const helper = this.helpers.push(port) - 1;
+    // Others belong to a proof that has failed.
+    port.onmessage = ({ data }: MessageEvent<TeamMessage>) =>
+      data.proof === this.proofs && this.onAnswer?.(helper, data);
+  }
+
+  help(port: MessagePort): void {
+    port.onmessage = ({ data: { proof, bytes: request } }: MessageEvent<TeamMessage>) => {
+      try {
+        const { pointer, size } = this.instance.moveIn(request!); // the call frees it
+        const bytes = this.instance.output("zkp_wasm_help", [pointer, size]);
+        port.postMessage({ proof, bytes }, transferOf(bytes));
+      } catch (error) {
+        // The leader no longer knows what this helper holds.
+        const { code, message } = this.instance.failureOf(error);
+        port.postMessage({ proof, failure: { code: code === "out_of_memory" ? code : "crashed", message } });
+      }
+    };
+  }
+
+  async prove(key: number, witness: RemoteFile, helpers: number): Promise<Proved> {
+    const { instance } = this;
+    this.proofs += 1;
+    let made = await this.withFile(witness, (wtns) => instance.call("zkp_wasm_begin_proof", [key, wtns, helpers], 2));
+    if (made[0] === 0) made = await this.takeAnswers();
+    const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));
+    return { proof, publicSignals, ...this.flawsOf(key), cacheProblem: this.problemOfCache(key) };
+  }
+
+  // --- short calls ---
+
+  loadVerifier(json: string): number {
+    return this.instance.call("zkp_verifier_from_memory", [json], 1)[0];
+  }
+
+  freeVerifier(verifier: number): void {
+    this.instance.exports.zkp_verifier_free(verifier);
+  }
+
+  verify(verifier: number, publicSignals: string, proof: string): boolean {
+    try {
+      this.instance.call("zkp_verify", [verifier, proof, publicSignals]);
+      return true;
+    } catch (error) {
+      if (!(error instanceof LibraryError)) throw error;
+      if (error.number === INVALID_PROOF || error.number === INVALID_ARGUMENT) return false;
+      throw new ZkpError("internal", error.message);
+    }
+  }
+
+  call(name: LibraryFunction, inputs: Uint8Array[]): Uint8Array {
+    return this.instance.output(name, inputs);
+  }
+
+  private takeAnswers(): Promise<number[]> {
+    return new Promise<number[]>((resolve, reject) => {
+      this.onAnswer = (helper, { bytes, failure }) => {
+        try {
+          if (failure) throw new ZkpError(failure.code, failure.message);
+          const made = this.instance.call("zkp_wasm_take_answer", [helper, bytes!], 2);
+          if (made[0] === 0) return;
+          resolve(made);
+        } catch (error) {
+          reject(error);
+        }
+        this.onAnswer = undefined;
+      };
+    });
+  }
+
+  private flawsOf(key: number): Pick<NativeProof, "flaws"> {
+    try {
+      this.instance.call("zkp_key_check_safety", [key]);
+      return {};
+    } catch (error) {
+      if (!(error instanceof LibraryError)) throw error;
+      return error.number === UNSAFE_KEY ? { flaws: error.message } : {};
+    }
+  }
+
+  private problemOfCache(key: number): string | undefined {
+    try {
+      this.instance.call("zkp_key_check_cache", [key]);
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof LibraryError)) throw error;
+      return error.number === NOT_FOUND ? undefined : withoutCacheName(error);
+    }
+  }
+
+  private sizeOf(key: number): number {
+    return Number(this.instance.exports.zkp_key_memory_bytes(key));
+  }
+
+  private async withFile<Result>(file: RemoteFile, use: (bytes: Block) => Result): Promise<Result> {
+    const bytes = await receive(this.instance, this.read, file);
+    try {
+      return use(bytes);
+    } finally {
+      this.instance.free(bytes);
+    }
+  }
+}

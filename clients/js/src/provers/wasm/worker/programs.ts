@@ -1,0 +1,91 @@
+import type { Log } from "../../../base/log.js";
+import { SCALAR_ORDER } from "../../../formats/field.js";
+import { calculateWitness, toWtns } from "../../witness/calculate.js";
+import type { Held, RemoteFile } from "../messages.js";
+import { discard } from "./discard.js";
+import type { Instance } from "./instance.js";
+import { isSame, type Read } from "./pieces.js";
+
+interface Program {
+  bytes: Uint8Array<ArrayBuffer>;
+  /** For the engine, until the program is translated. */
+  compiled?: WebAssembly.Module;
+  /** Of the library, once it has read the program. */
+  handle?: number;
+}
+
+/**
+ * The witness programs of a worker. The engine runs them: it needs half the library's time for a first witness, and
+ * need not wait for the module. The library runs those that it has translated, and says why a witness has failed.
+ */
+export class Programs {
+  private readonly programs = new Map<number, Program>();
+
+  constructor(
+    private readonly started: Promise<Instance>,
+    private readonly read: Read,
+    private readonly log: Log,
+  ) {}
+
+  async loadProgram(file: RemoteFile): Promise<Held> {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of this.read(file)) pieces.push(piece);
+    const bytes = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
+    let offset = 0;
+    for (const piece of pieces) {
+      bytes.set(piece, offset);
+      offset += piece.length;
+      discard(piece);
+    }
+    const program: Program = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
+    if (!program.compiled) await this.handleOf(program);
+    this.programs.set(file.id, program);
+    return { id: file.id, fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
+  }
+
+  holdsProgram(id: number, file: RemoteFile): Promise<boolean> {
+    return isSame(this.read(file), () => this.programs.get(id)!.bytes);
+  }
+
+  async freeProgram(id: number): Promise<void> {
+    const { handle } = this.programs.get(id)!;
+    this.programs.delete(id);
+    if (handle) (await this.started).exports.zkp_program_free(handle);
+  }
+
+  /** Returns a .wtns file. */
+  async calculateWitness(id: number, inputs: string): Promise<Uint8Array> {
+    const program = this.programs.get(id)!;
+    const { compiled } = program;
+    if (compiled) {
+      const witness = await calculateWitness(JSON.parse(inputs), compiled, { log: this.log }).catch(() => {});
+      if (witness?.prime === SCALAR_ORDER) {
+        const file = toWtns(witness);
+        discard(witness.values);
+        return file;
+      }
+    }
+    const instance = await this.started;
+    const job = compiled ? 0 : instance.job; // no line is logged twice
+    return instance.output("zkp_calculate_witness", [await this.handleOf(program), inputs, job]);
+  }
+
+  /** Makes later witnesses many times faster. Returns the program's new size. */
+  async translate(id: number): Promise<number> {
+    const program = this.programs.get(id)!;
+    const [{ exports }, handle] = [await this.started, await this.handleOf(program)];
+    exports.zkp_wasm_translate(handle);
+    program.compiled = undefined;
+    return program.bytes.length + Number(exports.zkp_program_memory_bytes(handle));
+  }
+
+  /** For zkp_key_prepare(). */
+  handleOfProgram(id: number): Promise<number> {
+    return this.handleOf(this.programs.get(id)!);
+  }
+
+  private async handleOf(program: Program): Promise<number> {
+    const instance = await this.started;
+    return (program.handle ??= instance.call("zkp_program_from_memory", [program.bytes.slice(), 0], 1)[0]);
+  }
+}

@@ -1,0 +1,131 @@
+// Ceremonies and setups are calls of the program zkp. This turns snarkjs' arguments into its words, and its answers into
+// snarkjs' results.
+import { hexToBytes } from "@noble/hashes/utils.js";
+
+import { INSTALL_SNARKJS, ZkpError, blameOf, needsOtherCurve, type Reason } from "../base/errors.js";
+import { logging, warnOnce, type Log } from "../base/log.js";
+import { checkReport, platform, textOfWarning, type Command, type Report, type Word } from "../base/platform.js";
+import type { InputFile, Logger, OutputFile, Untyped } from "../base/types.js";
+import { namesBn254 } from "../formats/field.js";
+import { artifactOf, pathIn, writerOf } from "../formats/files.js";
+import { warnOnConsole } from "../formats/inputs.js";
+
+const MOST_NAME_LENGTH = 64;
+
+export const input = (file: InputFile): Word => ({ input: artifactOf(file) });
+export const output = (file: OutputFile): Word => ({ output: pathIn(file) ?? writerOf(file) });
+
+/** snarkjs cuts a long name, where zkp would refuse it. */
+export const named = (name?: string): Word[] => (name ? [`--name=${String(name).slice(0, MOST_NAME_LENGTH)}`] : []);
+
+/** `curve` is what `curves` returns, or its name. */
+export function curveName(curve: Untyped): Word {
+  const name = curve?.name ?? curve;
+  if (typeof name !== "string") throw new TypeError('want a curve, such as await curves.getCurveFromName("bn128")');
+  if (!namesBn254(name)) throw needsOtherCurve(`the curve ${name}`);
+  return "bn128";
+}
+
+interface Options extends Pick<Command, "secret" | "entropy"> {
+  /** Gets the flaws of an unsafe key, which the logger then does not get. */
+  onFlaw?: Log;
+}
+
+/** Returns the program's report, also if it has an error. The logger gets its messages and warnings. */
+export async function reportOf(words: Word[], logger?: Logger | null, { onFlaw, ...secrets }: Options = {}): Promise<Report> {
+  const tell = ([level, line]: [keyof Logger, string]) => logger?.[level]?.(line);
+  const report = await logging(tell, (safeTell) => {
+    const [onProgress, onOther] = (["debug", "warn"] as const).map((level) => (line: string) => safeTell([level, line]));
+    return platform().runZkp({ words, ...secrets, onProgress, onOther });
+  });
+  if (!report) {
+    const name = words.filter((word) => typeof word === "string" && /^[a-z]/.test(word)).slice(0, 2);
+    const message =
+      `\`${name.join(" ")}\` needs Node, and there the program zkp or this package's files for WebAssembly. On Linux, install the ` +
+      `package @zkp-network/linux-CPU, or put zkp on the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
+    throw new ZkpError("no_prover", message);
+  }
+  const { error, warnings, messages } = report;
+  if (error?.reason === "unsupported_curve") throw needsOtherCurve(`zkp: ${error.message}\nThis call`, error.subject);
+  for (const warning of warnings) {
+    if (onFlaw && warning.reason === "unsafe_key") onFlaw(warning.message);
+    else (logger?.warn?.bind(logger) ?? warnOnce)(textOfWarning(warning));
+  }
+  for (const message of messages) logger?.info?.(message);
+  return report;
+}
+
+/** The same, but an error is thrown. It has the code `no_prover` if only snarkjs can help. */
+export async function zkp(words: Word[], logger?: Logger | null, options?: Options): Promise<Report> {
+  const report = await reportOf(words, logger, options);
+  checkReport(report);
+  return report;
+}
+
+/** A hash of 64 bytes. */
+export const hashIn = ({ hashes }: Report, name: "circuit" | "contribution" | "response" | "next_challenge"): Uint8Array =>
+  hexToBytes(hashes![name]!);
+
+/** What a command writes to its last argument. */
+export async function jsonFrom(words: Word[], logger?: Logger | null, options?: Options): Promise<Untyped> {
+  let json: unknown;
+  await zkp([...words, { output: (bytes) => (json = JSON.parse(new TextDecoder().decode(bytes))) }], logger, options);
+  return json;
+}
+
+/** With these, a command has read its files, and refuses what they say. */
+const VERDICTS: Reason[] = [
+  "malformed",
+  "mismatch",
+  "unsatisfied",
+  "invalid_ceremony",
+  "unsafe_key",
+  "too_few_powers",
+  "unprepared_powers",
+  "truncated_powers",
+];
+
+/** The verdict of a command that checks files. If it could not read them, that is an error. */
+export async function verdictOf(call: Promise<unknown>, logger?: Logger | null): Promise<boolean> {
+  try {
+    await call;
+    return true;
+  } catch (error) {
+    const { reason } = blameOf(error);
+    if (!VERDICTS.includes(reason!)) throw error;
+    const { message } = error as Error;
+    // snarkjs accepts an unsafe key, so without a reason this would look like a fault of the client.
+    if (reason === "unsafe_key") tellRefusal(message, logger);
+    else logger?.error?.(message);
+    return false;
+  }
+}
+
+// Few callers look at these results, so the console gets the reason if there is no logger.
+const tellRefusal = (reason: string, logger?: Logger | null) => (logger ? logger.error?.(reason) : warnOnConsole(reason));
+
+/** For catch(). snarkjs answers some faults with a result, and not with an error. */
+export function refusal<Result>(reasons: Reason[], result: Result, logger?: Logger | null): (error: unknown) => Result {
+  return (error) => {
+    if (!reasons.includes(blameOf(error).reason!)) throw error;
+    tellRefusal((error as Error).message, logger);
+    return result;
+  };
+}
+
+/** Runs `zkp GROUP beacon`. Returns its report, or false. */
+export async function addBeacon(
+  group: string,
+  files: Word[],
+  value: string,
+  exponent: number | string,
+  logger?: Logger | null,
+) {
+  const iterations = parseInt(String(exponent));
+  if (!/^([0-9a-f]{2}){1,255}$/i.test(value) || !(iterations >= 10 && iterations <= 63)) {
+    tellRefusal("a beacon needs 1 to 255 bytes in hexadecimal digits without 0x, and an exponent from 10 to 63", logger);
+    return false;
+  }
+  const isTruncated = refusal(["truncated_powers"], false as const, logger);
+  return zkp([group, "beacon", ...files, value, `${iterations}`], logger).catch(isTruncated);
+}

@@ -1,0 +1,41 @@
+// The real snarkjs, for what this package lacks. It is loaded when it is first needed.
+import { ZkpError, needsOtherCurve, type Subject } from "../base/errors.js";
+import { platform } from "../base/platform.js";
+import { keepingRealCurve, offerCurve } from "./curve/global_curve.js";
+
+export type Snarkjs = Record<string, Record<string, <Result>(...args: unknown[]) => Promise<Result>>>;
+
+let found: Promise<Snarkjs | undefined> | undefined;
+
+export function findSnarkjs(): Promise<Snarkjs | undefined> {
+  // An alias can make this package its own snarkjs.
+  found ??= keepingRealCurve(platform().findSnarkjs).then((module) => (module?.zkpNetwork ? undefined : module));
+  return found;
+}
+
+/** Returns snarkjs for another curve than BN254. Without it, the error says that `what` needs it. */
+export async function loadSnarkjs(what: string, subject?: Subject): Promise<Snarkjs> {
+  const module = await findSnarkjs();
+  if (module) return module;
+  throw needsOtherCurve(what, subject);
+}
+
+type Functions = Record<string, (...args: never[]) => Promise<unknown>>;
+
+/** The same functions. Where one fails with the code `no_prover`, its namesake in snarkjs gets the call. */
+export function orSnarkjs<Ours extends Functions>(namespace: string, functions: Ours): Ours {
+  const call = async (name: string, args: never[]) => {
+    try {
+      return await functions[name](...args);
+    } catch (error) {
+      const snarkjs = error instanceof ZkpError && error.code === "no_prover" && (await findSnarkjs());
+      if (!snarkjs) throw error;
+      return await snarkjs[namespace][name](...args);
+    } finally {
+      await offerCurve();
+    }
+  };
+  return Object.fromEntries(
+    Object.keys(functions).map((name) => [name, (...args: never[]) => call(name, args)]),
+  ) as Ours;
+}

@@ -1,0 +1,174 @@
+// prove() and fullProve() of all proof systems, in all places.
+import { orAborted } from "../base/abort.js";
+import { blameOf, reading } from "../base/errors.js";
+import { logging } from "../base/log.js";
+import type { NativeProof, NativeProver } from "../base/platform.js";
+import { expectSystem, type ProofOf, type System } from "../base/systems.js";
+import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "../base/types.js";
+import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "../formats/artifact.js";
+import { SCALAR_ORDER } from "../formats/field.js";
+import { artifactOf } from "../formats/files.js";
+import { copyOf, signalsOf, toDecimals, warnOnConsole } from "../formats/inputs.js";
+import { kindOf, publicFlawsOf, type KeyKind } from "../formats/zkey.js";
+import type { Client } from "../network/client.js";
+import { describeKey, withCircuit } from "../network/registration.js";
+import { warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
+import { asErrorOfSnarkjs } from "../provers/witness/calculate.js";
+import { offerCurve } from "./curve/global_curve.js";
+import { namingMissing } from "./explain.js";
+import { loadSnarkjs, type Snarkjs } from "./original.js";
+import { chooseProver } from "./place.js";
+import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
+
+type Result = ProofResult<ProofOf[System]>;
+
+/** A proof, and how it is made in each place. */
+interface Job {
+  zkey: InputFile;
+  wasm?: InputFile;
+  natively(native: NativeProver, zkey: ZKArtifact, options: ProverOptions): Promise<NativeProof>;
+  onServer(client: Client, circuit: string, options: ProverOptions): Promise<Result>;
+  withSnarkjs(snarkjs: Snarkjs | Promise<Snarkjs>): Promise<Result>;
+}
+
+const kindOfKey = oncePerFile(kindOf);
+
+async function inPlace(system: System, job: Job, options: ProverOptions, logger?: Logger | null): Promise<Result> {
+  const prover = await chooseProver();
+  const isWasm = prover.place === "native" && prover.native.wasmThreads !== undefined;
+  logger?.debug?.(`zkp-network: ${isWasm ? "wasm" : prover.place}`);
+  if (prover.place === "snarkjs") {
+    warnOfUnjudgedKey(logger);
+    return job.withSnarkjs(prover.snarkjs);
+  }
+  const zkey = artifactOf(job.zkey);
+  const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381", "zkey"));
+
+  if (prover.place === "native") {
+    try {
+      const { proof, publicSignals, flaws } = await job.natively(prover.native, zkey, options);
+      warnOfKey(flaws?.split("\n") ?? [], logger);
+      return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
+    } catch (error) {
+      // Only now, so that other keys are not read for it. For a page, that is another download.
+      if (options.signal?.aborted || (isWasm && blameOf(error).reason !== "unsupported_curve")) throw error;
+      const kind = await kindOfKey(zkey).catch((): KeyKind => ({}));
+      expectSystem(system, kind.system);
+      if (kind.isBls12381) return onOtherCurve();
+      throw error;
+    }
+  }
+
+  const onServer = async (circuit: string) => {
+    const { proof, publicSignals } = await job.onServer(prover.client, circuit, options);
+    return { proof, publicSignals };
+  };
+  const named = typeof zkey === "string" ? prover.circuits[zkey] : undefined;
+  if (named) return onServer(named);
+  const kind = await reading("zkey", describeKey(zkey));
+  expectSystem(system, kind.system);
+  if (kind.isBls12381) return onOtherCurve();
+  const [result] = await Promise.all([
+    withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, options, onServer),
+    publicFlawsOf(zkey).then((flaws) => warnOfKey(flaws, logger)),
+  ]);
+  return result;
+}
+
+async function run(system: System, job: Job, given: unknown, logger?: Logger | null): Promise<Result> {
+  const { singleThread, signal, onProgress, onUpload } = (given ?? {}) as ProverOptions;
+  signal?.throwIfAborted();
+  let reached = -1;
+  const grow = (fraction: number) => fraction > reached && !signal?.aborted && onProgress?.((reached = fraction));
+  const result = await logging(grow, async (report) => {
+    // A place that cannot stop, or tells no progress, still ends like the others.
+    const options = { singleThread, signal, onProgress: onProgress && report, onUpload };
+    const made = await orAborted(inPlace(system, job, options, logger), signal).finally(() => orAborted(offerCurve(), signal));
+    report(1);
+    return made;
+  });
+  expectSystem(system, result.proof.protocol); // the addon and servers go by the key
+  return result;
+}
+
+async function fullProve(
+  system: System,
+  input: CircuitInputs,
+  wasmFile: InputFile,
+  zkeyFileName: InputFile,
+  logger?: Logger | null,
+  wtnsCalcOptions?: unknown,
+  proverOptions?: unknown,
+): Promise<Result> {
+  const inputs = copyOf(input);
+  const options = wtnsCalcOptions as WitnessOptions | undefined;
+  // They wait for the end, because it depends on the curve which values are reduced.
+  const warnings = new Set<string>();
+  const warn = (warning: string) => void warnings.add(warning);
+  const job: Job = {
+    zkey: zkeyFileName,
+    wasm: wasmFile,
+    async natively(native, zkey, control) {
+      const wasm = artifactOf(wasmFile);
+      if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system, control);
+      const json = JSON.stringify(toDecimals(inputs, warn));
+      return native.fullProve(json, wasm, zkey, printLog, system, control).catch(namingMissing(inputs, wasm));
+    },
+    onServer: (client, circuit, control) => client.prove(circuit, inputs, { ...control, onWarning: warn }),
+    async withSnarkjs(snarkjs) {
+      warnings.clear();
+      const functions = (await snarkjs)[system];
+      const signals = Object.fromEntries(signalsOf(inputs, undefined, warn));
+      const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
+      const result = await functions.fullProve<Result>(signals, ...files, logger, options, proverOptions);
+      if (result.proof.curve === "bn128") signalsOf(inputs, SCALAR_ORDER, warn);
+      return result;
+    },
+  };
+  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
+  return result.finally(() => {
+    for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
+  });
+}
+
+async function prove(
+  system: System,
+  zkeyFileName: InputFile,
+  witnessFileName: InputFile,
+  logger?: Logger | null,
+  options?: unknown,
+): Promise<Result> {
+  const witness = artifactOf(witnessFileName); // at once: the caller may put the next witness into the same object
+  const job: Job = {
+    zkey: zkeyFileName,
+    natively: async (native, zkey, control) => native.prove(await reading("wtns", bytesOf(witness)), zkey, system, control),
+    onServer: async (client, circuit, control) =>
+      client.proveWitness(circuit, await reading("wtns", plainFileOf(witness)), control),
+    async withSnarkjs(snarkjs) {
+      const functions = (await snarkjs)[system];
+      return functions.prove(...(await Promise.all([zkeyFileName, witness].map(forSnarkjs))), logger, options);
+    },
+  };
+  return run(system, job, options, logger);
+}
+
+export interface Provers<Proof> {
+  fullProve(
+    input: CircuitInputs,
+    wasmFile: InputFile,
+    zkeyFileName: InputFile,
+    logger?: Logger | null,
+    wtnsCalcOptions?: unknown,
+    proverOptions?: ProverOptions | object | null,
+  ): Promise<ProofResult<Proof>>;
+  prove(
+    zkeyFileName: InputFile,
+    witnessFileName: InputFile,
+    logger?: Logger | null,
+    options?: ProverOptions | object | null,
+  ): Promise<ProofResult<Proof>>;
+}
+
+export function proversOf<Name extends System>(system: Name): Provers<ProofOf[Name]> {
+  return { fullProve: fullProve.bind(null, system), prove: prove.bind(null, system) } as Provers<ProofOf[Name]>;
+}
