@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 #include "files/about_file.h"
 
 namespace zkp::bindings {

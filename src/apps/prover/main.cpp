@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "base/os/core_dumps.h"
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"

@@ -48,7 +48,8 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
 }
 
 // `flaws` is null if the handle `name` is.
-zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name, base::Subject subject) {
+zkp_error* flaws_to_error(const prover::judge::Flaws* flaws, const char* name,
+                          base::Subject subject) {
   namespace judge = prover::judge;
   const auto is_development = [](const judge::Flaw& flaw) {
     return flaw.kind == judge::Flaw::Kind::development;
@@ -70,8 +71,8 @@ base::Subject subject_of_handle(Kind kind) {
 }
 
 template <class Handle>
-zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
-                     Handle** handle) {
+zkp_error* load_from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
+                          Handle** handle) {
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(HeldFile file, about(subject_of_handle(kind), HeldFile::read(path, kind)));
@@ -82,7 +83,7 @@ zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_j
   return call(ZKP_INVALID_ARGUMENT, work, handle);
 }
 
-struct InMemory {
+struct MemorySource {
   const void* data;
   std::size_t size_bytes;
   Kind kind;
@@ -90,8 +91,8 @@ struct InMemory {
 };
 
 template <class Handle>
-zkp_error* from_memory(const InMemory& source, Load<Handle> load, const zkp_job* job,
-                       Handle** handle) {
+zkp_error* load_from_memory(const MemorySource& source, Load<Handle> load, const zkp_job* job,
+                            Handle** handle) {
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(source.data, "the pointer to the file"));
     ZKP_TRY(HeldFile file,
@@ -122,11 +123,11 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
 }
 
 zkp_error* zkp_key_from_memory(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
-  return from_memory({zkey, size, Kind::zkey, HeldFile::copy}, load_key, job, key);
+  return load_from_memory({zkey, size, Kind::zkey, HeldFile::copy}, load_key, job, key);
 }
 
 zkp_error* zkp_key_borrow(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
-  return from_memory({zkey, size, Kind::zkey}, load_key, job, key);
+  return load_from_memory({zkey, size, Kind::zkey}, load_key, job, key);
 }
 
 zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json) {
@@ -139,7 +140,8 @@ zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json
 }
 
 zkp_error* zkp_key_check_safety(const zkp_key* key) {
-  return error_for(key == nullptr ? nullptr : &key->held.flaws, "key", zkp::base::Subject::zkey);
+  return flaws_to_error(key == nullptr ? nullptr : &key->held.flaws, "key",
+                        zkp::base::Subject::zkey);
 }
 
 uint64_t zkp_key_memory_bytes(const zkp_key* key) {
@@ -149,12 +151,12 @@ uint64_t zkp_key_memory_bytes(const zkp_key* key) {
 void zkp_key_free(zkp_key* key) { delete key; }
 
 zkp_error* zkp_program_open(const char* path, const zkp_job* job, zkp_program** program) {
-  return from_path(path, Kind::wasm, load_program, job, program);
+  return load_from_path(path, Kind::wasm, load_program, job, program);
 }
 
 zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job* job,
                                    zkp_program** program) {
-  return from_memory({wasm, size, Kind::wasm}, load_program, job, program);
+  return load_from_memory({wasm, size, Kind::wasm}, load_program, job, program);
 }
 
 uint64_t zkp_program_memory_bytes(const zkp_program* program) {
@@ -164,16 +166,16 @@ uint64_t zkp_program_memory_bytes(const zkp_program* program) {
 void zkp_program_free(zkp_program* program) { delete program; }
 
 zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier) {
-  return from_path(path, Kind::json, load_verifier, nullptr, verifier);
+  return load_from_path(path, Kind::json, load_verifier, nullptr, verifier);
 }
 
 zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier** verifier) {
-  return from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
+  return load_from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
 }
 
 zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier) {
-  return error_for(verifier == nullptr ? nullptr : &verifier->flaws, "verifier",
-                   zkp::base::Subject::verification_key);
+  return flaws_to_error(verifier == nullptr ? nullptr : &verifier->flaws, "verifier",
+                        zkp::base::Subject::verification_key);
 }
 
 void zkp_verifier_free(zkp_verifier* verifier) { delete verifier; }

@@ -15,7 +15,7 @@ namespace {
 namespace groth16 = prover::groth16;
 namespace private_proving = prover::private_proving;
 
-base::ByteView range(const void* data, std::size_t size_bytes) {
+base::ByteView byte_view(const void* data, std::size_t size_bytes) {
   return {static_cast<const std::uint8_t*>(data), size_bytes};
 }
 
@@ -27,10 +27,10 @@ base::Result<private_proving::Attempt> split_files(base::ByteView r1cs, base::By
   return private_proving::split(system, witness, options.random);
 }
 
-std::unique_ptr<zkp_buffer> shares_of(const private_proving::Attempt& attempt) {
-  const std::size_t each_bytes = attempt.shares[0].reveal().size_bytes();
+std::unique_ptr<zkp_buffer> serialize_shares(const private_proving::Attempt& attempt) {
+  const std::size_t share_bytes = attempt.shares[0].reveal().size_bytes();
   auto buffer = std::make_unique<zkp_buffer>(
-      zkp_buffer{base::SecretBytes(attempt.shares.size() * each_bytes + 1)});
+      zkp_buffer{base::SecretBytes(attempt.shares.size() * share_bytes + 1)});
   auto next = buffer->bytes.reveal_mutable().begin();
   for (const private_proving::Share& share : attempt.shares) {
     const base::SecretBytes bytes = private_proving::write_share(share);
@@ -55,7 +55,7 @@ using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has n
 zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer** completed_json) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(const auto key,
-            groth16::read_verification_key_json(zkp::base::as_text(range(key_json, key_size))));
+            groth16::read_verification_key_json(zkp::base::as_text(byte_view(key_json, key_size))));
     ZKP_CHECK(groth16::check_key_points(key));
     *completed_json =
         buffer_of(zkp::base::as_bytes(groth16::write_verification_key_json(key))).release();
@@ -65,24 +65,24 @@ zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer
 }
 
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
-                              size_t public_size, zkp_buffer** nothing) {
+                              size_t public_size, zkp_buffer** empty) {
   const auto work = [&]() -> zkp::base::Status {
     using zkp::base::as_text;
-    ZKP_CHECK(zkp::prover::formats::read_public_json(as_text(range(public_json, public_size))));
-    ZKP_TRY(const auto proof, groth16::read_proof_json(as_text(range(proof_json, proof_size))));
+    ZKP_CHECK(zkp::prover::formats::read_public_json(as_text(byte_view(public_json, public_size))));
+    ZKP_TRY(const auto proof, groth16::read_proof_json(as_text(byte_view(proof_json, proof_size))));
     if (!groth16::has_valid_points(proof)) {
       return fault_in(zkp::base::Subject::proof, zkp::base::Reason::malformed,
                       "a point is not in its group");
     }
-    *nothing = buffer_of({}).release();
+    *empty = buffer_of({}).release();
     return {};
   };
-  return call(ZKP_INVALID_ARGUMENT, work, nothing);
+  return call(ZKP_INVALID_ARGUMENT, work, empty);
 }
 
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines) {
   const auto work = [&] {
-    return list_flaws({.verification_key_json = zkp::base::as_text(range(key_json, key_size))},
+    return list_flaws({.verification_key_json = zkp::base::as_text(byte_view(key_json, key_size))},
                       lines);
   };
   return call(ZKP_INVALID_ARGUMENT, work, lines);
@@ -91,8 +91,8 @@ zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** 
 zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
                              size_t contributions_size, zkp_buffer** lines) {
   const auto work = [&] {
-    return list_flaws({.verification_key_json = zkp::base::as_text(range(key_json, key_size)),
-                       .contributions = range(contributions, contributions_size),
+    return list_flaws({.verification_key_json = zkp::base::as_text(byte_view(key_json, key_size)),
+                       .contributions = byte_view(contributions, contributions_size),
                        .is_thorough = contributions_size == 0},
                       lines);
   };
@@ -102,11 +102,11 @@ zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* 
 zkp_error* zkp_js_split(const void* r1cs, size_t r1cs_size, const void* wtns, size_t wtns_size,
                         zkp_buffer** shares) {
   const auto work = [&]() -> zkp::base::Status {
-    const auto attempt = split_files(range(r1cs, r1cs_size), range(wtns, wtns_size));
+    const auto attempt = split_files(byte_view(r1cs, r1cs_size), byte_view(wtns, wtns_size));
     if (!attempt.ok() && attempt.error().code != zkp::base::ErrorCode::failed_precondition) {
       return attempt.error();
     }
-    *shares = (attempt.ok() ? shares_of(*attempt) : buffer_of({})).release();
+    *shares = (attempt.ok() ? serialize_shares(*attempt) : buffer_of({})).release();
     return {};
   };
   return call(ZKP_INTERNAL, work, shares);
@@ -120,14 +120,14 @@ zkp_error* zkp_js_combine(const void* key_json, size_t key_size, const void* pub
     using zkp::base::as_text;
     ZKP_TRY(const auto options, default_options());
     ZKP_TRY(const auto key,
-            groth16::read_verification_key_json(as_text(range(key_json, key_size))));
+            groth16::read_verification_key_json(as_text(byte_view(key_json, key_size))));
     ZKP_TRY(const auto signals,
-            zkp::prover::formats::read_public_json(as_text(range(public_json, public_size))));
+            zkp::prover::formats::read_public_json(as_text(byte_view(public_json, public_size))));
     ZKP_TRY(const auto proof,
-            private_proving::combine(
-                key, signals,
-                {range(answer_1, size_1), range(answer_2, size_2), range(answer_3, size_3)},
-                options.random));
+            private_proving::combine(key, signals,
+                                     {byte_view(answer_1, size_1), byte_view(answer_2, size_2),
+                                      byte_view(answer_3, size_3)},
+                                     options.random));
     *proof_json = buffer_of(zkp::base::as_bytes(groth16::write_proof_json(proof))).release();
     return {};
   };

@@ -8,12 +8,12 @@ namespace {
 using base::ErrorCode;
 
 // Stands for the error that there is no memory for an error. Only its address is used.
-zkp_error* no_memory() {
+zkp_error* out_of_memory_error() {
   alignas(zkp_error) static char place = 0;
   return reinterpret_cast<zkp_error*>(&place);
 }
 
-zkp_code code_of(ErrorCode code, zkp_code unmet) {
+zkp_code code_of(ErrorCode code, zkp_code precondition_code) {
   switch (code) {
     case ErrorCode::invalid_argument:
     case ErrorCode::conflict:
@@ -25,7 +25,7 @@ zkp_code code_of(ErrorCode code, zkp_code unmet) {
     case ErrorCode::permission_denied:
       return ZKP_IO_ERROR;
     case ErrorCode::failed_precondition:
-      return unmet;
+      return precondition_code;
     case ErrorCode::cancelled:
       return ZKP_CANCELLED;
     case ErrorCode::too_large:
@@ -41,13 +41,14 @@ zkp_code code_of(ErrorCode code, zkp_code unmet) {
 
 }  // namespace
 
-zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept {
+zkp_error* to_handle(const base::Status& status, zkp_code precondition_code) noexcept {
   if (status.ok()) return nullptr;
   try {
     const base::Error& error = status.error();
-    return new zkp_error{code_of(error.code, unmet), text_of(error), error.reason, error.subject};
+    return new zkp_error{code_of(error.code, precondition_code), text_of(error), error.reason,
+                         error.subject};
   } catch (const std::exception&) {
-    return no_memory();
+    return out_of_memory_error();
   }
 }
 
@@ -102,25 +103,28 @@ zkp_stage stage_of(prover::Stage stage) {
 const char* zkp_version() { return ZKP_VERSION; }
 
 zkp_code zkp_error_code(const zkp_error* error) {
-  if (error == zkp::bindings::no_memory()) return ZKP_OUT_OF_MEMORY;
+  if (error == zkp::bindings::out_of_memory_error()) return ZKP_OUT_OF_MEMORY;
   return error == nullptr ? ZKP_OK : error->code;
 }
 
 const char* zkp_error_message(const zkp_error* error) {
-  if (error == zkp::bindings::no_memory()) return "out of memory";
+  if (error == zkp::bindings::out_of_memory_error()) return "out of memory";
   return error == nullptr ? "" : error->message.c_str();
 }
 
 const char* zkp_error_reason(const zkp_error* error) {
-  return error == nullptr || error == zkp::bindings::no_memory() ? "" : name_of(error->reason);
+  return error == nullptr || error == zkp::bindings::out_of_memory_error() ? ""
+                                                                           : name_of(error->reason);
 }
 
 const char* zkp_error_subject(const zkp_error* error) {
-  return error == nullptr || error == zkp::bindings::no_memory() ? "" : name_of(error->subject);
+  return error == nullptr || error == zkp::bindings::out_of_memory_error()
+             ? ""
+             : name_of(error->subject);
 }
 
 void zkp_error_free(zkp_error* error) {
-  if (error != zkp::bindings::no_memory()) delete error;
+  if (error != zkp::bindings::out_of_memory_error()) delete error;
 }
 
 const char* zkp_buffer_data(const zkp_buffer* buffer) {

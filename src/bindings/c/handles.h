@@ -4,7 +4,7 @@
 #include <string>
 #include <zkp.h>
 
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 
 // What the handles of zkp.h are, and how its functions take arguments and return errors.
 
@@ -46,12 +46,12 @@ struct zkp_verifier {
 
 namespace zkp::bindings {
 
-// `unmet` is what failed_precondition means for the function.
-zkp_error* to_handle(const base::Status& status, zkp_code unmet) noexcept;
+// `precondition_code` is what failed_precondition means for the function.
+zkp_error* to_handle(const base::Status& status, zkp_code precondition_code) noexcept;
 
 // The body of a function of zkp.h. `work` sets the outputs last.
 template <class Work, class... Handles>
-zkp_error* call(zkp_code unmet, const Work& work, Handles**... outputs) {
+zkp_error* call(zkp_code precondition_code, const Work& work, Handles**... outputs) {
   const auto clear = [](auto** output) {
     if (output != nullptr) *output = nullptr;
   };
@@ -63,7 +63,7 @@ zkp_error* call(zkp_code unmet, const Work& work, Handles**... outputs) {
     }
     return work();
   };
-  return to_handle(without_exceptions(checked), unmet);
+  return to_handle(without_exceptions(checked), precondition_code);
 }
 
 // The caller's bytes, unpacked if they need it. The second function is for JSON.

@@ -75,7 +75,7 @@ class Job : public testing::Test {
  private:
   static void progress(void* context, zkp_stage stage, double fraction) {
     Job& self = *static_cast<Job*>(context);
-    self.alone([&] {
+    self.run_exclusively([&] {
       self.steps.push_back({stage, fraction});
       self.on_progress({stage, fraction});
     });
@@ -83,12 +83,12 @@ class Job : public testing::Test {
   static void log(void* context, const char* line, std::size_t size) {
     Job& self = *static_cast<Job*>(context);
     EXPECT_EQ(line[size], '\0');
-    self.alone([&] {
+    self.run_exclusively([&] {
       self.lines.emplace_back(line, size);
       self.on_line();
     });
   }
-  void alone(const std::function<void()>& callback) {
+  void run_exclusively(const std::function<void()>& callback) {
     ASSERT_FALSE(in_callback_.exchange(true)) << "two callbacks at once";
     threads.insert(std::this_thread::get_id());
     callback();
@@ -147,7 +147,7 @@ TEST_F(Job, AProgramCanBeFreedDuringItsTranslation) {
   }
 }
 
-TEST_F(Job, CallbacksCanBeTakenBack) {
+TEST_F(Job, CallbacksCanBeRemoved) {
   zkp_job_set_progress(job, nullptr, nullptr);
   zkp_job_set_log(job, nullptr, nullptr);
   EXPECT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
@@ -159,7 +159,7 @@ TEST_F(Job, ACallbackCanUseTheLibrary) {
   EXPECT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
 }
 
-TEST_F(Job, OneThreadIsTheCallers) {
+TEST_F(Job, ASingleThreadedJobRunsOnTheCallingThread) {
   zkp_job_set_threads(job, 1);
   for (int i = 0; i < 10; ++i) ASSERT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
   EXPECT_THAT(threads, ElementsAre(std::this_thread::get_id()));

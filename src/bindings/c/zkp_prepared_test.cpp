@@ -20,12 +20,12 @@ class Prepared : public testing::Test {
   Outcome prepare(const zkp_job* with_job = nullptr) const {
     return finish(zkp_key_prepare(key, r1cs.data(), r1cs.size(), program, with_job));
   }
-  static Outcome check(const zkp_key* some) { return finish(zkp_key_check_cache(some)); }
-  static Outcome use(zkp_key* some, std::string_view cache, const zkp_job* with_job = nullptr) {
-    return finish(zkp_key_use_cache(some, cache.data(), cache.size(), with_job));
+  static Outcome check(const zkp_key* handle) { return finish(zkp_key_check_cache(handle)); }
+  static Outcome use(zkp_key* handle, std::string_view cache, const zkp_job* with_job = nullptr) {
+    return finish(zkp_key_use_cache(handle, cache.data(), cache.size(), with_job));
   }
-  testing::AssertionResult proves(const zkp_key* some) const {
-    return proves_product(prove(some, wtns));
+  testing::AssertionResult proves(const zkp_key* handle) const {
+    return proves_product(prove(handle, wtns));
   }
 
   // A job whose callback records the fractions, and then calls on_progress.
@@ -60,9 +60,9 @@ TEST_F(Prepared, AKeyHasNoCacheUntilItIsAskedFor) {
 TEST_F(Prepared, ProvesWithAndWithoutConstraintsAndProgram) {
   const std::uint64_t plain_bytes = zkp_key_memory_bytes(key);
   for (const std::string& constraints : {std::string(), r1cs, piped_through("gzip", r1cs)}) {
-    for (const zkp_program* some : {program.handle.get(), static_cast<zkp_program*>(nullptr)}) {
+    for (const zkp_program* handle : {program.handle.get(), static_cast<zkp_program*>(nullptr)}) {
       const char* const data = constraints.empty() ? nullptr : constraints.data();
-      ASSERT_EQ(finish(zkp_key_prepare(key, data, constraints.size(), some, nullptr)), ZKP_OK);
+      ASSERT_EQ(finish(zkp_key_prepare(key, data, constraints.size(), handle, nullptr)), ZKP_OK);
       EXPECT_TRUE(proves_product(full_prove(key, program, kProductInputs)));
       EXPECT_EQ(check(key), ZKP_OK);
       EXPECT_GE(zkp_key_memory_bytes(key), plain_bytes + export_cache(key).bytes.size());
@@ -70,7 +70,7 @@ TEST_F(Prepared, ProvesWithAndWithoutConstraintsAndProgram) {
   }
 }
 
-TEST_F(Prepared, TheCacheGoesToOtherKeysAsBytesOrAsAFile) {
+TEST_F(Prepared, TheCacheCanBeCopiedToOtherKeysAsBytesOrAsAFile) {
   ASSERT_EQ(prepare(), ZKP_OK);
   const std::string cache = export_cache(key).bytes;
   const TemporaryFile file("an earlier cache");
@@ -164,7 +164,7 @@ TEST_F(Prepared, RefusesTheFilesOfAnotherCircuit) {
   EXPECT_EQ(check(key), ZKP_NOT_FOUND);
 }
 
-TEST_F(Prepared, SavingReplacesNoFileOfACircuit) {
+TEST_F(Prepared, SavingNeverOverwritesCircuitFiles) {
   ASSERT_EQ(prepare(), ZKP_OK);
   for (const std::string& content : {zkey, piped_through("gzip", zkey), r1cs}) {
     const TemporaryFile file(content);

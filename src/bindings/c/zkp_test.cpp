@@ -30,9 +30,9 @@ class Library : public testing::Test {
 };
 
 // A read-only copy that ends where unreadable memory begins.
-class Fenced {
+class GuardedCopy {
  public:
-  explicit Fenced(std::string_view content) : size_(content.size()) {
+  explicit GuardedCopy(std::string_view content) : size_(content.size()) {
     void* const pages =
         ::mmap(nullptr, 2 * kHalf, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     pages_ = static_cast<char*>(pages);
@@ -40,9 +40,9 @@ class Fenced {
     EXPECT_EQ(::mprotect(pages_, kHalf, PROT_READ), 0);
     EXPECT_EQ(::mprotect(pages_ + kHalf, kHalf, PROT_NONE), 0);
   }
-  ~Fenced() { ::munmap(pages_, 2 * kHalf); }
-  Fenced(const Fenced&) = delete;
-  Fenced& operator=(const Fenced&) = delete;
+  ~GuardedCopy() { ::munmap(pages_, 2 * kHalf); }
+  GuardedCopy(const GuardedCopy&) = delete;
+  GuardedCopy& operator=(const GuardedCopy&) = delete;
 
   operator std::string_view() const { return {pages_ + kHalf - size_, size_}; }
 
@@ -103,11 +103,11 @@ TEST_F(Library, ProofsAreRandomAndNameTheirProtocolAndCurve) {
 TEST_F(Library, TakesTheProofSystemFromTheKey) {
   for (const std::string name : {"plonk", "fflonk"}) {
     const auto other = open_key(kProduct + "product_" + name + ".zkey");
-    const auto its_verifier = open_verifier(kProduct + name + "_verification_key.json");
+    const auto other_verifier = open_verifier(kProduct + name + "_verification_key.json");
     const Proof made = full_prove(other, program, kProductInputs);
-    EXPECT_EQ(verify(its_verifier, made.proof, made.signals), ZKP_OK);
-    EXPECT_EQ(verify(its_verifier, made.proof, R"(["179"])"), ZKP_INVALID_PROOF);
-    EXPECT_EQ(verify(its_verifier, proof, signals), ZKP_INVALID_ARGUMENT);
+    EXPECT_EQ(verify(other_verifier, made.proof, made.signals), ZKP_OK);
+    EXPECT_EQ(verify(other_verifier, made.proof, R"(["179"])"), ZKP_INVALID_PROOF);
+    EXPECT_EQ(verify(other_verifier, proof, signals), ZKP_INVALID_ARGUMENT);
     EXPECT_EQ(verify(verifier, made.proof, made.signals), ZKP_INVALID_ARGUMENT);
   }
 }
@@ -153,19 +153,19 @@ TEST_F(Library, FilesMayChangeOrDisappearAfterLoading) {
   EXPECT_EQ(after([](auto& file) { ::unlink(file.path()); }), ZKP_OK);
 }
 
-// Each Fenced is unmapped at the end of its line.
+// Each GuardedCopy is unmapped at the end of its line.
 TEST_F(Library, ReadsOnlyTheGivenBytesAndKeepsNoPointerToThem) {
-  const auto copied_key = key_from(Fenced(zkey));
-  const auto copied_program = program_from(Fenced(wasm));
-  const auto copied_verifier = verifier_from(Fenced(verification_key));
-  EXPECT_EQ(calculate(copied_program, Fenced(kProductInputs)).bytes, wtns);
-  EXPECT_TRUE(proves_product(full_prove(copied_key, copied_program, Fenced(kProductInputs))));
-  EXPECT_TRUE(proves_product(prove(copied_key, Fenced(wtns))));
-  EXPECT_EQ(verify(copied_verifier, Fenced(proof), Fenced(signals)), ZKP_OK);
+  const auto copied_key = key_from(GuardedCopy(zkey));
+  const auto copied_program = program_from(GuardedCopy(wasm));
+  const auto copied_verifier = verifier_from(GuardedCopy(verification_key));
+  EXPECT_EQ(calculate(copied_program, GuardedCopy(kProductInputs)).bytes, wtns);
+  EXPECT_TRUE(proves_product(full_prove(copied_key, copied_program, GuardedCopy(kProductInputs))));
+  EXPECT_TRUE(proves_product(prove(copied_key, GuardedCopy(wtns))));
+  EXPECT_EQ(verify(copied_verifier, GuardedCopy(proof), GuardedCopy(signals)), ZKP_OK);
 }
 
 TEST_F(Library, BorrowsAKeyWithoutWritingToIt) {
-  const Fenced bytes(zkey);
+  const GuardedCopy bytes(zkey);
   const auto borrowed = borrow_key(bytes);
   EXPECT_TRUE(proves_product(prove(borrowed, wtns)));
   EXPECT_EQ(export_verification_key(borrowed).bytes, export_verification_key(key).bytes);
@@ -353,12 +353,13 @@ TEST_F(Library, NullArgumentsAreErrors) {
 }
 
 // Calls `use` with parts of the file, which it must refuse, and with changed copies.
-void damage(const std::string& file, const std::function<Outcome(std::string_view)>& use) {
+void try_damaged_copies(const std::string& file,
+                        const std::function<Outcome(std::string_view)>& use) {
   constexpr int kRounds = 100;
   std::mt19937 random(28);
   for (int round = 0; round < kRounds; ++round) {
     const std::size_t size = round < 30 ? static_cast<std::size_t>(round) : random();
-    EXPECT_EQ(use(Fenced(file.substr(0, size % file.size()))), ZKP_INVALID_ARGUMENT)
+    EXPECT_EQ(use(GuardedCopy(file.substr(0, size % file.size()))), ZKP_INVALID_ARGUMENT)
         << size % file.size() << " bytes";
 
     // Most sizes and counts are at the start.
@@ -366,12 +367,12 @@ void damage(const std::string& file, const std::function<Outcome(std::string_vie
     const std::size_t span = round % 2 == 0 ? file.size() : std::min<std::size_t>(file.size(), 150);
     const std::size_t place = random() % span;
     changed[place] = static_cast<char>(round % 3 == 0 ? 0xff : random());
-    EXPECT_NE(use(Fenced(changed)), ZKP_OUT_OF_MEMORY) << "byte " << place;
+    EXPECT_NE(use(GuardedCopy(changed)), ZKP_OUT_OF_MEMORY) << "byte " << place;
   }
 }
 
 TEST_F(Library, ADamagedKeyGivesAnErrorOrAValidProof) {
-  damage(zkey, [&](std::string_view bytes) -> Outcome {
+  try_damaged_copies(zkey, [&](std::string_view bytes) -> Outcome {
     const auto damaged = borrow_key(bytes);
     if (damaged != ZKP_OK) return damaged;
     const Proof made = prove(damaged, wtns);
@@ -390,14 +391,15 @@ TEST_F(Library, ADamagedWitnessGivesAnErrorOrAValidProof) {
     EXPECT_TRUE(made != ZKP_OK || proves_product(made));
     return made;
   };
-  damage(wtns, use);
-  for (const char* tool : {"gzip", "zstd", "xz", "bzip2"}) damage(piped_through(tool, wtns), use);
+  try_damaged_copies(wtns, use);
+  for (const char* tool : {"gzip", "zstd", "xz", "bzip2"})
+    try_damaged_copies(piped_through(tool, wtns), use);
 }
 
 TEST_F(Library, ADamagedProgramGivesAnErrorOrAValidProof) {
   const auto job = new_job();
   zkp_job_set_witness_time_ms(job, 100);
-  damage(wasm, [&](std::string_view bytes) -> Outcome {
+  try_damaged_copies(wasm, [&](std::string_view bytes) -> Outcome {
     const auto damaged = program_from(bytes, job);
     if (damaged != ZKP_OK) return damaged;
     const Proof made = full_prove(key, damaged, kProductInputs, job);
@@ -411,10 +413,11 @@ TEST_F(Library, DamagedJsonGivesAnErrorOrAnAnswer) {
     EXPECT_THAT(outcome.code, AnyOf(ZKP_OK, ZKP_INVALID_ARGUMENT, ZKP_INVALID_PROOF)) << outcome;
     return outcome;
   };
-  damage(std::string(kProductInputs), [&](auto json) { return checked(calculate(program, json)); });
-  damage(proof, [&](auto json) { return checked(verify(verifier, json, signals)); });
-  damage(signals, [&](auto json) { return checked(verify(verifier, proof, json)); });
-  damage(verification_key, [&](auto json) {
+  try_damaged_copies(std::string(kProductInputs),
+                     [&](auto json) { return checked(calculate(program, json)); });
+  try_damaged_copies(proof, [&](auto json) { return checked(verify(verifier, json, signals)); });
+  try_damaged_copies(signals, [&](auto json) { return checked(verify(verifier, proof, json)); });
+  try_damaged_copies(verification_key, [&](auto json) {
     const auto damaged = verifier_from(json);
     return checked(damaged == ZKP_OK ? verify(damaged, proof, signals) : Outcome(damaged));
   });

@@ -38,14 +38,14 @@ Outcome outcome_of(zkp_error* error) {
 
 // `load(&handle)` is a function of the library.
 template <typename T>
-Outcome loaded(const auto& load, auto free) {
+Outcome load_resource(const auto& load, auto free) {
   T* handle = nullptr;
   if (zkp_error* error = load(&handle)) return failure_of(error);
   return Resource(std::shared_ptr<T>(handle, std::move(free)));
 }
 
 // `make(&proof, &public_signals)` is a function of the library.
-Outcome proved(const auto& make) {
+Outcome make_proof(const auto& make) {
   zkp_buffer* proof = nullptr;
   zkp_buffer* signals = nullptr;
   if (zkp_error* error = make(&proof, &signals)) return failure_of(error);
@@ -54,7 +54,7 @@ Outcome proved(const auto& make) {
 }
 
 napi_value start(const Arguments& arguments, Work work, const CallOptions& options = {}) {
-  return arguments.ok() ? Runner::of(arguments.env()).run(std::move(work), options) : nullptr;
+  return arguments.ok() ? Runner::for_env(arguments.env()).run(std::move(work), options) : nullptr;
 }
 
 // --- memory ---
@@ -118,7 +118,8 @@ napi_value size_of(Arguments& arguments) {
 napi_value free_handle(Arguments& arguments) {
   Resource* resource = arguments.handle(0);
   if (resource == nullptr) return nullptr;
-  return start(arguments, [last = std::exchange(*resource, {})](const zkp_job*) { return true; });
+  return start(arguments,
+               [reference = std::exchange(*resource, {})](const zkp_job*) { return true; });
 }
 
 // --- circuits ---
@@ -127,11 +128,11 @@ napi_value load_key(Arguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
       const auto load = [&](zkp_key** key) { return zkp_key_open(path.c_str(), job, key); };
-      return loaded<zkp_key>(load, zkp_key_free);
+      return load_resource<zkp_key>(load, zkp_key_free);
     });
   }
   return start(arguments, [bytes = arguments.resource<Bytes>(0)](const zkp_job* job) {
-    return loaded<zkp_key>(
+    return load_resource<zkp_key>(
         [&](zkp_key** key) { return zkp_key_borrow(bytes->data(), bytes->size(), job, key); },
         [borrowed = bytes](zkp_key* key) { zkp_key_free(key); });
   });
@@ -140,7 +141,7 @@ napi_value load_key(Arguments& arguments) {
 napi_value load_program(Arguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
-      return loaded<zkp_program>(
+      return load_resource<zkp_program>(
           [&](zkp_program** program) { return zkp_program_open(path.c_str(), job, program); },
           zkp_program_free);
     });
@@ -149,7 +150,7 @@ napi_value load_program(Arguments& arguments) {
     const auto load = [&](zkp_program** program) {
       return zkp_program_from_memory(bytes->data(), bytes->size(), job, program);
     };
-    return loaded<zkp_program>(load, zkp_program_free);
+    return load_resource<zkp_program>(load, zkp_program_free);
   });
 }
 
@@ -158,7 +159,7 @@ napi_value load_verifier(Arguments& arguments) {
     const auto load = [&](zkp_verifier** verifier) {
       return zkp_verifier_from_memory(json->data(), json->size(), verifier);
     };
-    return loaded<zkp_verifier>(load, zkp_verifier_free);
+    return load_resource<zkp_verifier>(load, zkp_verifier_free);
   });
 }
 
@@ -238,7 +239,7 @@ napi_value calculate_witness(Arguments& arguments) {
 napi_value prove(Arguments& arguments) {
   return start(arguments, [key = arguments.resource<zkp_key>(0),
                            wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
-    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+    return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
       return zkp_prove(key.get(), wtns->data(), wtns->size(), job, proof, signals);
     });
   });
@@ -247,7 +248,7 @@ napi_value prove(Arguments& arguments) {
 napi_value full_prove(Arguments& arguments) {
   auto work = [key = arguments.resource<zkp_key>(0), program = arguments.resource<zkp_program>(1),
                inputs = arguments.text(2)](const zkp_job* job) {
-    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+    return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
       return zkp_full_prove(key.get(), program.get(), inputs->data(), inputs->size(), job, proof,
                             signals);
     });
@@ -278,10 +279,10 @@ napi_value with_ranges(Arguments& arguments) {
   for (std::size_t i = 0; i < kCount; ++i) inputs[i] = arguments.resource<Bytes>(i);
   return start(arguments, [inputs](const zkp_job*) -> Outcome {
     zkp_buffer* output = nullptr;
-    const auto words = [&](const auto&... bytes) {
+    const auto flatten = [&](const auto&... bytes) {
       return std::tuple_cat(std::pair(bytes->data(), bytes->size())..., std::tuple(&output));
     };
-    if (zkp_error* error = std::apply(function, std::apply(words, inputs)))
+    if (zkp_error* error = std::apply(function, std::apply(flatten, inputs)))
       return failure_of(error);
     return Resource(std::make_shared<Bytes>(view_of(Buffer(output, zkp_buffer_free))));
   });

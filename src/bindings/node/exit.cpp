@@ -16,15 +16,15 @@ struct ExitActions {
 // exit() destroys the thread-local objects of its caller first. A function of atexit() would run
 // only after the statics that were made later than it was registered.
 ExitActions& exit_actions() {
-  thread_local ExitActions of_this_thread;
-  return of_this_thread;
+  thread_local ExitActions actions;
+  return actions;
 }
 
 }  // namespace
 
 BeforeExit::BeforeExit(std::function<void()> action)
-    : place_(exit_actions().actions.insert(exit_actions().actions.end(), std::move(action))) {}
+    : position_(exit_actions().actions.insert(exit_actions().actions.end(), std::move(action))) {}
 
-BeforeExit::~BeforeExit() { exit_actions().actions.erase(place_); }
+BeforeExit::~BeforeExit() { exit_actions().actions.erase(position_); }
 
 }  // namespace zkp::bindings::node

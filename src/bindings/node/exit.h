@@ -17,7 +17,7 @@ class BeforeExit {
   ~BeforeExit();
 
  private:
-  std::list<std::function<void()>>::iterator place_;
+  std::list<std::function<void()>>::iterator position_;
 };
 
 }  // namespace zkp::bindings::node

@@ -17,9 +17,9 @@ void wake_waiting() {
 
 }  // namespace
 
-Busy::Busy() { ++busy_count; }
+BusyScope::BusyScope() { ++busy_count; }
 
-Busy::~Busy() {
+BusyScope::~BusyScope() {
   if (--busy_count == 0) wake_waiting();
 }
 

@@ -8,12 +8,12 @@
 namespace zkp::bindings::node {
 
 // There is no idle time while one of these exists.
-class Busy {
+class BusyScope {
  public:
-  Busy();
-  Busy(const Busy&) = delete;
-  Busy& operator=(const Busy&) = delete;
-  ~Busy();
+  BusyScope();
+  BusyScope(const BusyScope&) = delete;
+  BusyScope& operator=(const BusyScope&) = delete;
+  ~BusyScope();
 };
 
 // Also returns after a stop request.

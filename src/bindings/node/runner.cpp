@@ -33,18 +33,18 @@ class Runner::Thread {
     stop_ = options.stop;
     sends_progress_ = options.listens_to_progress;
     sent_percent_ = -1;
-    change([&] { work_ = std::move(work); });
+    update_and_notify([&] { work_ = std::move(work); });
   }
 
   void cancel() {
     stop_.request_stop();
-    change([&] { cancelled_ = true; });
+    update_and_notify([&] { cancelled_ = true; });
   }
 
   // Null if there is none.
   std::unique_ptr<Bytes> take_line() {
     std::unique_ptr<Bytes> line;
-    change([&] {
+    update_and_notify([&] {
       if (lines_.empty()) return;
       line = std::move(lines_.front());
       lines_.pop_front();
@@ -68,7 +68,7 @@ class Runner::Thread {
     return {job, zkp_job_free};
   }
 
-  void change(const auto& action) {
+  void update_and_notify(const auto& action) {
     {
       const std::lock_guard lock(mutex_);
       action();
@@ -105,7 +105,7 @@ class Runner::Thread {
       zkp_job_set_threads(job.get(), 1);
       return work(job.get());
     }
-    const Busy busy;
+    const BusyScope busy;
     return work(job.get());
   }
 
@@ -161,8 +161,8 @@ bool Runner::install(napi_env env) {
   if (napi_set_instance_data(env, owned.get(), destroy, nullptr) != napi_ok) return false;
   Runner* runner = owned.release();
 
-  const auto on_signal = [](napi_env living, napi_value, void* self, void* thread) {
-    if (living == nullptr || static_cast<Runner*>(self)->stopped_) return;
+  const auto on_signal = [](napi_env current_env, napi_value, void* self, void* thread) {
+    if (current_env == nullptr || static_cast<Runner*>(self)->stopped_) return;
     static_cast<Runner*>(self)->receive(*static_cast<Thread*>(thread));
   };
   const auto on_end = [](void* self) { static_cast<Runner*>(self)->stop(); };
@@ -175,7 +175,7 @@ bool Runner::install(napi_env env) {
          napi_add_env_cleanup_hook(env, on_end, runner) == napi_ok;
 }
 
-Runner& Runner::of(napi_env env) {
+Runner& Runner::for_env(napi_env env) {
   void* runner = nullptr;
   napi_get_instance_data(env, &runner);
   return *static_cast<Runner*>(runner);
@@ -183,20 +183,20 @@ Runner& Runner::of(napi_env env) {
 
 napi_value Runner::run(Work work, const CallOptions& options) {
   if (stopped_) return nullptr;
-  std::vector<Thread*>& free = unused(options.in_idle_time);
-  if (free.empty()) {
-    free.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
-    free.push_back(
+  std::vector<Thread*>& available = available_threads(options.in_idle_time);
+  if (available.empty()) {
+    available.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
+    available.push_back(
         threads_.emplace_back(std::make_unique<Thread>(signal_, options.in_idle_time)).get());
   }
-  Thread& thread = *free.back();
+  Thread& thread = *available.back();
   napi_value promise = nullptr;
   if (napi_create_promise(env_, &thread.promise, &promise) != napi_ok) return nullptr;
   if (options.listener != nullptr) {
     napi_create_reference(env_, options.listener, 1, &thread.listener);
   }
-  if (!options.in_idle_time && ++awaited_ == 1) napi_ref_threadsafe_function(env_, signal_);
-  free.pop_back();
+  if (!options.in_idle_time && ++awaited_calls_ == 1) napi_ref_threadsafe_function(env_, signal_);
+  available.pop_back();
   thread.start(std::move(work), options);
   return promise;
 }
@@ -219,14 +219,15 @@ void Runner::receive(Thread& thread) {
   if (thread.listener != nullptr) {
     napi_delete_reference(env_, std::exchange(thread.listener, nullptr));
   }
-  unused(thread.is_for_idle_time).push_back(&thread);
-  if (!thread.is_for_idle_time && --awaited_ == 0) napi_unref_threadsafe_function(env_, signal_);
+  available_threads(thread.is_for_idle_time).push_back(&thread);
+  if (!thread.is_for_idle_time && --awaited_calls_ == 0)
+    napi_unref_threadsafe_function(env_, signal_);
 }
 
 void Runner::stop() {
   stopped_ = true;
   for (const auto& thread : threads_) thread->cancel();
-  for (auto& stack : unused_) stack.clear();
+  for (auto& stack : available_threads_) stack.clear();
   threads_.clear();
 }
 

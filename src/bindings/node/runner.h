@@ -32,7 +32,7 @@ struct CallOptions {
 class Runner {
  public:
   [[nodiscard]] static bool install(napi_env env);
-  static Runner& of(napi_env env);
+  static Runner& for_env(napi_env env);
 
   explicit Runner(napi_env env);
   ~Runner();
@@ -44,15 +44,18 @@ class Runner {
  private:
   class Thread;
 
-  std::vector<Thread*>& unused(bool for_idle_time) { return unused_[for_idle_time ? 1 : 0]; }
+  std::vector<Thread*>& available_threads(bool for_idle_time) {
+    return available_threads_[for_idle_time ? 1 : 0];
+  }
   void receive(Thread& thread);
   void stop();
 
   napi_env env_;
   napi_threadsafe_function signal_ = nullptr;  // a thread has a line, or its outcome
   std::vector<std::unique_ptr<Thread>> threads_;
-  std::vector<Thread*> unused_[2];  // stacks: few threads do the work, so few have heaps that grow
-  std::size_t awaited_ = 0;         // calls that keep the event loop alive
+  std::vector<Thread*>
+      available_threads_[2];       // stacks: few threads do the work, so few have heaps that grow
+  std::size_t awaited_calls_ = 0;  // calls that keep the event loop alive
   bool stopped_ = false;
   BeforeExit before_exit_{[this] { stop(); }};
 };

@@ -1,6 +1,6 @@
 #include "bindings/rapidsnark/compact_proof.h"
 
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 #include "prover/formats/wtns.h"
 #include "prover/systems/groth16/formats/zkey.h"
 

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <rapidsnark/prover.h>
 
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "files/about_file.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -32,7 +32,7 @@ void copy_text(std::string_view text, char* buffer, Size size) {
 
 // The body of a function of prover.h. `work` may choose the code of its error.
 template <class Work>
-int answer(char* message, Size message_size, const Work& work) {
+int run_call(char* message, Size message_size, const Work& work) {
   int code = PROVER_ERROR;
   const Status status = without_exceptions([&] { return work(code); });
   if (status.ok()) return PROVER_OK;
@@ -45,7 +45,7 @@ Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
   return base::ByteView(static_cast<const std::uint8_t*>(data), size);
 }
 
-Result<HeldKey> key_of_file(const char* path) {
+Result<HeldKey> open_groth16_key(const char* path) {
   ZKP_CHECK(require(path, "the key's path"));
   ZKP_TRY(const auto options, default_options());
   ZKP_TRY(HeldKey held, HeldKey::open(path, options));
@@ -55,7 +55,7 @@ Result<HeldKey> key_of_file(const char* path) {
   return held;
 }
 
-Result<HeldKey> key_of_bytes(HeldFile file) {
+Result<HeldKey> load_groth16_key(HeldFile file) {
   ZKP_TRY(HeldKey held, HeldKey::load(std::move(file)));
   ZKP_CHECK(require_groth16(*held.key));
   return held;
@@ -123,7 +123,7 @@ void groth16_proof_size(Size* proof_size) {
 
 int groth16_public_size_for_zkey_buf(const void* zkey, Size zkey_size, Size* public_size,
                                      char* error, Size error_size) {
-  return answer(error, error_size, [&](int&) -> Status {
+  return run_call(error, error_size, [&](int&) -> Status {
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     return find_public_size(bytes, public_size);
   });
@@ -131,7 +131,7 @@ int groth16_public_size_for_zkey_buf(const void* zkey, Size zkey_size, Size* pub
 
 int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, char* error,
                                       Size error_size) {
-  return answer(error, error_size, [&](int&) -> Status {
+  return run_call(error, error_size, [&](int&) -> Status {
     ZKP_CHECK(require(zkey_path, "the key's path"));
     // Mapped, because only a few pages of it are read.
     ZKP_TRY(const auto file, zkp::base::MappedFile::open(zkey_path));
@@ -142,11 +142,11 @@ int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, 
 
 int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char* error,
                           Size error_size) {
-  return answer(error, error_size, [&](int&) -> Status {
+  return run_call(error, error_size, [&](int&) -> Status {
     ZKP_CHECK(require(static_cast<const void*>(prover), "the place for the prover"));
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     ZKP_TRY(HeldFile file, HeldFile::copy(bytes, Kind::zkey));
-    ZKP_TRY(HeldKey key, key_of_bytes(std::move(file)));
+    ZKP_TRY(HeldKey key, load_groth16_key(std::move(file)));
     *prover = new HeldKey(std::move(key));
     return {};
   });
@@ -154,9 +154,9 @@ int groth16_prover_create(void** prover, const void* zkey, Size zkey_size, char*
 
 int groth16_prover_create_zkey_file(void** prover, const char* zkey_path, char* error,
                                     Size error_size) {
-  return answer(error, error_size, [&](int&) -> Status {
+  return run_call(error, error_size, [&](int&) -> Status {
     ZKP_CHECK(require(static_cast<const void*>(prover), "the place for the prover"));
-    ZKP_TRY(HeldKey key, key_of_file(zkey_path));
+    ZKP_TRY(HeldKey key, open_groth16_key(zkey_path));
     *prover = new HeldKey(std::move(key));
     return {};
   });
@@ -167,7 +167,7 @@ void groth16_prover_destroy(void* prover) { delete static_cast<HeldKey*>(prover)
 int groth16_prover_prove(void* prover, const void* wtns, Size wtns_size, char* proof_json,
                          Size* proof_size, char* public_json, Size* public_size, char* error,
                          Size error_size) {
-  return answer(error, error_size, [&](int& code) -> Status {
+  return run_call(error, error_size, [&](int& code) -> Status {
     ZKP_CHECK(require(prover, "the prover"));
     return prove_into(*static_cast<const HeldKey*>(prover),
                       {wtns, wtns_size, proof_json, proof_size, public_json, public_size}, code);
@@ -177,10 +177,10 @@ int groth16_prover_prove(void* prover, const void* wtns, Size wtns_size, char* p
 int groth16_prover(const void* zkey, Size zkey_size, const void* wtns, Size wtns_size,
                    char* proof_json, Size* proof_size, char* public_json, Size* public_size,
                    char* error, Size error_size) {
-  return answer(error, error_size, [&](int& code) -> Status {
+  return run_call(error, error_size, [&](int& code) -> Status {
     ZKP_TRY(const auto bytes, view_of(zkey, zkey_size, "the key"));
     ZKP_TRY(HeldFile file, HeldFile::borrow(bytes, Kind::zkey));
-    ZKP_TRY(const HeldKey key, key_of_bytes(std::move(file)));
+    ZKP_TRY(const HeldKey key, load_groth16_key(std::move(file)));
     return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
                       code);
   });
@@ -189,8 +189,8 @@ int groth16_prover(const void* zkey, Size zkey_size, const void* wtns, Size wtns
 int groth16_prover_zkey_file(const char* zkey_path, const void* wtns, Size wtns_size,
                              char* proof_json, Size* proof_size, char* public_json,
                              Size* public_size, char* error, Size error_size) {
-  return answer(error, error_size, [&](int& code) -> Status {
-    ZKP_TRY(const HeldKey key, key_of_file(zkey_path));
+  return run_call(error, error_size, [&](int& code) -> Status {
+    ZKP_TRY(const HeldKey key, open_groth16_key(zkey_path));
     return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
                       code);
   });

@@ -8,7 +8,7 @@
 #include <rapidsnark/prover.h>
 
 #include "bindings/c/test_calls.h"
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 
 namespace zkp::bindings::calls {
 namespace {
@@ -44,7 +44,7 @@ int call(Function function, Buffers& out, Arguments... arguments) {
 using Prover = std::unique_ptr<void, decltype(&groth16_prover_destroy)>;
 
 // Each way from the bytes of a key and a witness to a proof.
-struct Way {
+struct EntryPoint {
   const char* name;
   int (*prove)(std::string_view zkey, std::string_view wtns, Buffers& out);
 };
@@ -54,7 +54,7 @@ int prove_and_destroy(void* object, std::string_view wtns, Buffers& out) {
   return call(groth16_prover_prove, out, object, wtns.data(), wtns.size());
 }
 
-const Way kWays[] = {
+const EntryPoint kEntryPoints[] = {
     {"prover",
      [](std::string_view zkey, std::string_view wtns, Buffers& out) {
        return call(groth16_prover, out, zkey.data(), zkey.size(), wtns.data(), wtns.size());
@@ -100,12 +100,12 @@ class Rapidsnark : public testing::Test {
   Buffers out;
 };
 
-class RapidsnarkProof : public Rapidsnark, public testing::WithParamInterface<Way> {
+class RapidsnarkProof : public Rapidsnark, public testing::WithParamInterface<EntryPoint> {
  protected:
   int prove() { return GetParam().prove(zkey, wtns, out); }
 };
-INSTANTIATE_TEST_SUITE_P(, RapidsnarkProof, testing::ValuesIn(kWays),
-                         [](const auto& way) { return way.param.name; });
+INSTANTIATE_TEST_SUITE_P(, RapidsnarkProof, testing::ValuesIn(kEntryPoints),
+                         [](const auto& test) { return test.param.name; });
 
 TEST_P(RapidsnarkProof, IsCompactJsonWithAZeroThatTheSizeDoesNotCount) {
   ASSERT_EQ(prove(), PROVER_OK) << out.message.text();
@@ -139,7 +139,7 @@ TEST_P(RapidsnarkProof, AShortBufferGetsBothSizesWithTheirZerosAndNoBytes) {
 }
 
 // The numbers of the next proof may have more digits.
-TEST_P(RapidsnarkProof, FitsTheSizesThatAShortBufferGot) {
+TEST_P(RapidsnarkProof, FitsTheSizesReturnedForAShortBuffer) {
   for (int i = 0; i < 10; ++i) {
     out.proof.size = out.signals.size = 0;
     ASSERT_EQ(prove(), PROVER_ERROR_SHORT_BUFFER);
@@ -223,17 +223,19 @@ TEST_F(Rapidsnark, AdvisesFourBytesAnd82ForEachPublicSignal) {
   const std::pair<std::string, Size> cases[] = {
       {zkey, 86}, {piped_through("gzip", zkey), 86}, {read(kCount + ".zkey"), 4}};
   for (const auto& [key, expected] : cases) {
-    Size of_bytes = 0, of_file = 0;
-    EXPECT_EQ(groth16_public_size_for_zkey_buf(key.data(), key.size(), &of_bytes, nullptr, 0),
-              PROVER_OK);
-    EXPECT_EQ(groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &of_file, nullptr, 0),
-              PROVER_OK);
-    EXPECT_EQ(of_bytes, expected);
-    EXPECT_EQ(of_file, expected);
+    Size size_from_bytes = 0, size_from_file = 0;
+    EXPECT_EQ(
+        groth16_public_size_for_zkey_buf(key.data(), key.size(), &size_from_bytes, nullptr, 0),
+        PROVER_OK);
+    EXPECT_EQ(
+        groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &size_from_file, nullptr, 0),
+        PROVER_OK);
+    EXPECT_EQ(size_from_bytes, expected);
+    EXPECT_EQ(size_from_file, expected);
   }
 }
 
-TEST_F(Rapidsnark, AdvisesNothingForAPartOfAKey) {
+TEST_F(Rapidsnark, AdvisesNoSizeForATruncatedKey) {
   for (const std::size_t size : {std::size_t{0}, std::size_t{30}, zkey.size() - 1}) {
     Buffers bytes, file;
     EXPECT_EQ(groth16_public_size_for_zkey_buf(zkey.data(), size, &bytes.signals.size,
@@ -305,7 +307,7 @@ TEST_F(Rapidsnark, AKeyFromAPathUsesOnlyAValidCacheBesideIt) {
   }
 }
 
-TEST_F(Rapidsnark, ManyThreadsShareAProverAlsoAfterErrors) {
+TEST_F(Rapidsnark, ManyThreadsShareAProverEvenAfterErrors) {
   void* object = nullptr;
   ASSERT_EQ(groth16_prover_create(&object, zkey.data(), zkey.size(), nullptr, 0), PROVER_OK);
   const Prover prover(object, groth16_prover_destroy);

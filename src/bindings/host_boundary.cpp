@@ -1,4 +1,4 @@
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 
 #include <fmt/format.h>
 
@@ -20,12 +20,12 @@ base::Result<prover::engine::Options> default_options() {
   if (!kernels.ok()) return base::Error{base::ErrorCode::invalid_argument, kernels.error().message};
   if (!base::SystemRandom::is_available()) {
 #if defined(__wasm__)
-    constexpr const char* kLack =
+    constexpr const char* kMessage =
         "the platform gives no random numbers: crypto.getRandomValues() is missing";
 #else
-    constexpr const char* kLack = "the system gives no random numbers: allow the call getrandom";
+    constexpr const char* kMessage = "the system gives no random numbers: allow the call getrandom";
 #endif
-    return base::Error{base::ErrorCode::unavailable, kLack};
+    return base::Error{base::ErrorCode::unavailable, kMessage};
   }
   return prover::engine::Options{.kernels = **kernels, .random = random};
 }
