@@ -10,35 +10,35 @@
 #include "prover/engine/prove.h"
 #include "prover/judge/judge_key.h"
 
-// What the bindings share. They are guests in another program: no exception leaves them, and they
-// rely on nothing that a main() of ours would have set up. Any thread.
+// The boundary between a host program and the engine, which all bindings share. No exception may
+// cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.
 namespace zkp::bindings {
 
-// Calls `work`, which returns a Status, and turns exceptions into errors. Their messages are so
-// short that they need no allocation.
+// Calls `work`, which returns a Status, and turns exceptions into errors. The messages are short
+// enough to need no allocation.
 template <class Work>
 base::Status without_exceptions(const Work& work) {
   try {
     return work();
   } catch (const std::bad_alloc&) {
     return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
-  } catch (const std::length_error&) {  // more than a container can have, in WebAssembly 2 GiB
+  } catch (const std::length_error&) {  // A container is too large (2 GiB in WebAssembly).
     return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
-  } catch (const std::runtime_error&) {  // of tbb, if it cannot start a thread
+  } catch (const std::runtime_error&) {  // oneTBB could not start a thread.
     return base::Error{base::ErrorCode::resource_exhausted, "out of threads"};
-  } catch (const std::exception&) {  // its text could quote an input
+  } catch (const std::exception&) {  // The exception's text could quote a secret input.
     return base::Error{base::ErrorCode::internal, "internal error"};
   }
 }
 
-// invalid_argument if the pointer is null.
+// Returns invalid_argument if the pointer is null.
 base::Status require(const void* pointer, const char* name);
 
-// With the kernels for this CPU and the system's random numbers. invalid_argument for a wrong
-// ZKP_KERNELS; unavailable without random numbers.
+// Returns options with the kernels for this CPU and the system's random number generator. Fails
+// with invalid_argument if ZKP_KERNELS is wrong, and with unavailable if there is no generator.
 base::Result<prover::engine::Options> default_options();
 
-// A key, its bytes, its cache and its flaws.
+// A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
   // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
@@ -50,7 +50,7 @@ struct HeldKey {
   prover::judge::Flaws flaws;
 };
 
-// The message and the details, in one text.
+// Returns the error's message and its details, one on each line.
 std::string text_of(const base::Error& error);
 
 }  // namespace zkp::bindings

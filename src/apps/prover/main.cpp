@@ -1,4 +1,4 @@
-// prover: has the arguments, files and exit status of rapidsnark's program of this name.
+// The program `prover`, which has the arguments, files and exit status of rapidsnark's `prover`.
 #include <cstdlib>
 
 #include <fmt/format.h>
@@ -33,7 +33,8 @@ void warn_if_unused(const bindings::KeyCache& cache) {
 }
 
 base::Status prove(const Arguments& arguments) {
-  ZKP_TRY(const auto options, bindings::default_options());  // here, its errors name no file
+  // Check the options first, so that their errors are not blamed on a file.
+  ZKP_TRY(const auto options, bindings::default_options());
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
                             {arguments.zkey, arguments.witness}, {}));

@@ -1,4 +1,4 @@
-// zkp.h: keys, witness programs and verifiers
+// Implements the functions of zkp.h for keys, witness programs and verifiers.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -28,7 +28,7 @@ Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
 Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   ZKP_CHECK(options_of(job));
   auto background = std::make_unique<base::BackgroundThread>();
-  // Not after the first witness: a host that needs only one would pay for nothing.
+  // Translation starts with the second witness, because a host that needs only one gains nothing.
   ZKP_TRY(auto program,
           prover::engine::Program::read(
               file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,
@@ -47,7 +47,8 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
 }
 
-// `flaws` is null if the handle `name` is.
+// Returns the flaws as an error, or null if there are none. `flaws` is null if the caller has
+// passed null for the handle, whose parameter is called `name`.
 zkp_error* flaws_to_error(const prover::judge::Flaws* flaws, const char* name,
                           base::Subject subject) {
   namespace judge = prover::judge;

@@ -7,7 +7,7 @@ namespace {
 
 using base::ErrorCode;
 
-// Stands for the error that there is no memory for an error. Only its address is used.
+// Returns the sentinel that is used when a zkp_error cannot be allocated. It is never dereferenced.
 zkp_error* out_of_memory_error() {
   alignas(zkp_error) static char place = 0;
   return reinterpret_cast<zkp_error*>(&place);

@@ -6,7 +6,7 @@
 
 #include "bindings/host_boundary.h"
 
-// What the handles of zkp.h are, and how its functions take arguments and return errors.
+// Defines the opaque handles of zkp.h, and the conversion of its arguments and errors.
 
 struct zkp_error {
   zkp_code code;
@@ -16,13 +16,13 @@ struct zkp_error {
 };
 
 struct zkp_buffer {
-  zkp::base::SecretBytes bytes;  // and a zero
+  zkp::base::SecretBytes bytes;  // The last byte is a terminating zero.
 };
 
 struct zkp_job {
   unsigned threads = 0;
   zkp::prover::witness::Limits limits = {};
-  std::uint64_t preparation_memory_bytes = 0;  // 0: the default
+  std::uint64_t preparation_memory_bytes = 0;  // Zero selects the default.
   zkp_progress_callback progress = nullptr;
   void* progress_context = nullptr;
   zkp_log_callback log = nullptr;
@@ -46,10 +46,12 @@ struct zkp_verifier {
 
 namespace zkp::bindings {
 
-// `precondition_code` is what failed_precondition means for the function.
+// Converts a status to a zkp_error, or to null if it is OK. The meaning of failed_precondition
+// depends on the function, so the caller passes the code for it.
 zkp_error* to_handle(const base::Status& status, zkp_code precondition_code) noexcept;
 
-// The body of a function of zkp.h. `work` sets the outputs last.
+// Runs `work` as the body of a function of zkp.h: checks and clears the outputs, catches exceptions
+// and converts the status. `work` must set the outputs only when it can no longer fail.
 template <class Work, class... Handles>
 zkp_error* call(zkp_code precondition_code, const Work& work, Handles**... outputs) {
   const auto clear = [](auto** output) {
@@ -66,7 +68,8 @@ zkp_error* call(zkp_code precondition_code, const Work& work, Handles**... outpu
   return to_handle(without_exceptions(checked), precondition_code);
 }
 
-// The caller's bytes, unpacked if they need it. The second function is for JSON.
+// These functions wrap the caller's bytes without a copy, unless the bytes need decompression or
+// decoding. `name` names the parameter in errors.
 base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
                                      const char* name);
 base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_bytes,
@@ -74,10 +77,11 @@ base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_byt
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 
+// Copies the two texts of a proof to new buffers for the caller.
 base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
                      zkp_buffer** public_json);
 
-// `job` may be null. cancelled if it was.
+// Returns the job's options, or the defaults for null. Fails with cancelled after zkp_job_cancel().
 base::Result<prover::engine::Options> options_of(const zkp_job* job);
 
 zkp_stage stage_of(prover::Stage stage);

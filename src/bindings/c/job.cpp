@@ -1,4 +1,4 @@
-// zkp.h: jobs
+// Implements the functions of zkp.h for jobs.
 #include <algorithm>
 
 #include "bindings/c/handles.h"
@@ -28,7 +28,8 @@ void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context) {
 }
 
 void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms) {
-  constexpr std::uint64_t kMaxMs = std::uint64_t{1} << 40;  // 35 years: a deadline cannot overflow
+  // A limit of 35 years keeps deadlines from overflowing.
+  constexpr std::uint64_t kMaxMs = std::uint64_t{1} << 40;
   if (job == nullptr) return;
   job->limits.time = time_ms == 0 ? zkp::prover::witness::Limits{}.time
                                   : std::chrono::milliseconds(std::min(time_ms, kMaxMs));

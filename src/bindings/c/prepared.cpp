@@ -1,4 +1,4 @@
-// zkp.h: prepared keys
+// Implements the functions of zkp.h for prepared keys.
 #include <optional>
 
 #include <fmt/format.h>
@@ -18,14 +18,15 @@ base::Result<std::shared_ptr<const KeyCache::InUse>> cache_of(const zkp_key* key
   return key->held.cache->in_use();
 }
 
-// The path of a key differs from that of its cache only by a suffix, which is easy to forget.
+// Refuses to overwrite a circuit's file. The paths of a key and its cache differ only by a suffix,
+// which is easy to leave out.
 base::Status check_replaceable(const char* path) {
   using files::Kind;
   const auto file = base::File::open(path);
   if (!file.ok()) {
     return file.error().code == base::ErrorCode::not_found ? base::Status{} : file.error();
   }
-  std::vector<std::uint8_t> head(std::size_t{1} << 20);  // bzip2 unpacks only whole blocks
+  std::vector<std::uint8_t> head(std::size_t{1} << 20);  // bzip2 needs a complete block.
   ZKP_TRY(const std::size_t size_bytes, file->read(0, head));
   const Kind kind = files::kind_of_content({head.data(), size_bytes});
   if (kind != Kind::zkey && kind != Kind::r1cs && kind != Kind::wasm && kind != Kind::ptau) {

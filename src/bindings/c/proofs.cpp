@@ -1,4 +1,4 @@
-// zkp.h: witnesses, proofs and their verification
+// Implements the functions of zkp.h for witnesses, proofs and verification.
 #include "bindings/c/handles.h"
 #include "prover/formats/wtns.h"
 
@@ -12,7 +12,7 @@ base::Result<prover::witness::Inputs> read_inputs(const char* json, std::size_t 
   return prover::witness::read_inputs_json(file.text());
 }
 
-// Gives the program its translation, if it needs one and the key's cache has it.
+// Loads the program's faster translated form from the key's cache, if the program still needs it.
 void offer_cache(const zkp_key& key, const engine::Program& program) {
   const auto [steps, trust] = program.code().unrolled();
   if (steps || trust == prover::witness::Program::Trust::refuted) return;

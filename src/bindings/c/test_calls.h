@@ -16,16 +16,16 @@
 
 #include "base/test_source_path.h"
 
-// For tests: the calls of zkp.h with C++ values. Uses nothing else of the project, like a user.
-// Each call also checks what holds for all of them: see finish().
+// Wraps the functions of zkp.h with C++ values for tests. Like a user's code, it needs only the
+// public header. Each wrapper also checks the rules that hold for all calls: see finish().
 namespace zkp::bindings::calls {
 
-// z = x * x * y + 3, where z is public.
+// The folder of the circuit z = x * x * y + 3, where z is public.
 inline const std::string kProduct = base::source_path("src/prover/testdata/");
 inline constexpr std::string_view kProductInputs = R"({"x": "5", "y": "7"})";
-// Logs "b is B", and asserts b < 256.
+// This circuit logs "b is B", and asserts b < 256.
 inline const std::string kWeigh = base::source_path("src/prover/witness/testdata/weigh");
-// Logs, and can loop for ever or trap. Has no public signals.
+// This circuit logs, can loop forever or trap, and has no public signals.
 inline const std::string kCount = base::source_path("src/bindings/c/testdata/count");
 
 inline std::string read(const std::string& path) {
@@ -45,7 +45,7 @@ class TemporaryFile {
   TemporaryFile(const TemporaryFile&) = delete;
   TemporaryFile& operator=(const TemporaryFile&) = delete;
 
-  // In place, so that a mapping of the file would change too.
+  // Overwrites the file in place, so that a mapping of it would change too.
   void write(std::string_view content) const { std::ofstream(path_, std::ios::binary) << content; }
   [[nodiscard]] const char* path() const { return path_.c_str(); }
 
@@ -53,7 +53,7 @@ class TemporaryFile {
   std::string path_ = std::filesystem::temp_directory_path() / "zkp-test-XXXXXX";
 };
 
-// A temporary key, and a file beside it.
+// A temporary key file with a cache file beside it.
 struct KeyWithCache {
   KeyWithCache(std::string_view zkey, std::string_view cache) : key(zkey) {
     std::ofstream(cache_path, std::ios::binary) << cache;
@@ -64,7 +64,7 @@ struct KeyWithCache {
   const std::string cache_path = std::string(key.path()) + ".prepared";
 };
 
-// What a shell command, such as "gzip", makes of this content.
+// Returns the output of a shell command, such as "gzip", for this input.
 inline std::string piped_through(const std::string& command, std::string_view content) {
   const TemporaryFile in(content), out("");
   EXPECT_EQ(std::system((command + " <" + in.path() + " >" + out.path()).c_str()), 0) << command;
@@ -94,13 +94,14 @@ struct Outcome {
   }
 };
 
-// An output of a call. It is not null before, so that a test sees whether the call sets it.
+// An output parameter. It starts as non-null, so that a test sees whether the call sets it.
 template <typename T>
 struct Output {
   T* pointer = reinterpret_cast<T*>(this);
 };
 
-// Frees the error. An error has a code and a message, and its outputs are null; otherwise none is.
+// Frees the error and returns its content. Checks that an error has a code and a message, and that
+// the outputs are null exactly if the call has failed.
 template <typename... T>
 Outcome finish(zkp_error* error, Output<T>&... outputs) {
   const Owned<zkp_error> owned(error);
@@ -113,7 +114,7 @@ Outcome finish(zkp_error* error, Output<T>&... outputs) {
   return outcome;
 }
 
-// Frees the buffer.
+// Frees the buffer and returns its content.
 inline std::string bytes_of(Output<zkp_buffer>& output) {
   const Owned<zkp_buffer> buffer(output.pointer);
   if (!buffer) return {};
@@ -123,7 +124,7 @@ inline std::string bytes_of(Output<zkp_buffer>& output) {
   return {data, size};
 }
 
-// Converts to the handle, which is null after an error.
+// The outcome of loading a handle. It converts to that handle, which is null after an error.
 template <typename T>
 struct Loaded : Outcome {
   Owned<T> handle;
@@ -182,7 +183,7 @@ inline std::string cache_of(std::string_view zkey) {
   return export_cache(key).bytes;
 }
 
-// What is no cache of kProduct's key, by name.
+// Returns files that are not valid caches for the key of kProduct, each with a description.
 inline std::map<std::string, std::string> wrong_caches() {
   const std::string cache = cache_of(read(kProduct + "product.zkey"));
   std::string damaged = cache;
@@ -228,7 +229,7 @@ inline std::string without_spaces(std::string json) {
   return json;
 }
 
-// Whether this proves z for the circuit kProduct, under the verification key that snarkjs wrote.
+// Checks that this proves z for the circuit kProduct, under the verification key from snarkjs.
 inline testing::AssertionResult proves_product(const Proof& made, int z = 178) {
   if (made != ZKP_OK) return testing::AssertionFailure() << made;
   if (without_spaces(made.signals) != "[\"" + std::to_string(z) + "\"]") {

@@ -1,5 +1,5 @@
-// The library changes no state of its host, and works whatever that state is. What happens only
-// when it is loaded, or in a new process, is left to test/library.
+// Tests that the library changes no state of its host process, and works in any such state.
+// test/library covers what happens only when the library is loaded or a process starts.
 #include <cfenv>
 #include <clocale>
 #include <csignal>
@@ -75,7 +75,7 @@ TEST(Host, SeesNoOutput) {
   EXPECT_EQ(testing::internal::GetCapturedStdout() + errors, "");
 }
 
-// The kernels avx2fma calculate with floating-point numbers.
+// The avx2fma kernels calculate with floating-point numbers.
 TEST(Host, MayHaveAnyRoundingMode) {
   for (const int mode : {FE_UPWARD, FE_DOWNWARD, FE_TOWARDZERO, FE_TONEAREST}) {
     ASSERT_EQ(std::fesetround(mode), 0);
@@ -118,7 +118,7 @@ TEST(Host, KeepsItsLimitOfTbbEvenDuringAProof) {
       EXPECT_EQ(limit_of_tbb(), *static_cast<std::size_t*>(expected));
     };
     zkp_job_set_progress(job, check, &limit);
-    // oneTBB warns there if it is asked for more threads than it may start.
+    // oneTBB warns on stderr if it is asked for more threads than it may start.
     testing::internal::CaptureStderr();
     EXPECT_TRUE(proves_product(prove(key, read(kProduct + "product.wtns"), job)));
     EXPECT_EQ(testing::internal::GetCapturedStderr(), "");
@@ -126,7 +126,7 @@ TEST(Host, KeepsItsLimitOfTbbEvenDuringAProof) {
   }
 }
 
-// oneTBB skips the loops below a cancelled one, which must not leave a result half calculated.
+// oneTBB skips loops that are nested in a cancelled loop. That must not leave a result incomplete.
 TEST(Host, MayCallFromItsOwnCancelledLoopOfTbb) {
   tbb::task_group_context loop;
   const auto body = [&](int) {

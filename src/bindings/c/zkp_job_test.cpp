@@ -1,4 +1,4 @@
-// Progress, log lines, limits, cancellation and threads of zkp.h.
+// Tests progress, log lines, limits, cancellation and threads in zkp.h.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -34,7 +34,7 @@ class Job : public testing::Test {
     zkp_job_set_log(job, log, this);
   }
 
-  // The stages so far. Each must have grown from 0 to 1.
+  // Returns the stages so far, and checks that the progress of each has grown from 0 to 1.
   std::vector<zkp_stage> stages() const {
     std::vector<zkp_stage> result;
     for (auto first = steps.begin(); first != steps.end();) {
@@ -49,7 +49,7 @@ class Job : public testing::Test {
     return result;
   }
 
-  // Calculates without a job until the program is translated.
+  // Calculates witnesses without a job until the program has been translated to its faster form.
   static void translate(const zkp_program* slow, std::string_view inputs) {
     const std::uint64_t before = zkp_program_memory_bytes(slow);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(5);
@@ -262,7 +262,7 @@ TEST_F(Job, CancellingEndsAllCallsThatShareTheJob) {
   for (auto& result : results) EXPECT_EQ(result.get(), ZKP_CANCELLED);
 }
 
-// The program is translated meanwhile.
+// The program is translated in the background during this test.
 TEST_F(Job, ManyThreadsShareAKeyAProgramAVerifierAndAJob) {
   const auto shared_job = new_job();
   const auto shared_key = open_key(kProduct + "product.zkey");

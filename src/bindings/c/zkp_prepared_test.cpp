@@ -1,4 +1,4 @@
-// Prepared keys of zkp.h.
+// Tests the functions of zkp.h for prepared keys.
 #include <algorithm>
 #include <atomic>
 #include <functional>
@@ -28,7 +28,7 @@ class Prepared : public testing::Test {
     return proves_product(prove(handle, wtns));
   }
 
-  // A job whose callback records the fractions, and then calls on_progress.
+  // Returns a job whose callback records the fractions, and then calls on_progress.
   const zkp_job* watched_job() {
     const auto progress = [](void* self, zkp_stage stage, double fraction) {
       EXPECT_EQ(stage, ZKP_STAGE_PREPARATION);
@@ -134,7 +134,7 @@ TEST_F(Prepared, AWrongCacheBesideTheKeyIsIgnoredAndTheKeySaysWhy) {
 }
 
 TEST_F(Prepared, ACacheThatGivesAnInvalidProofIsDroppedAndTheKeySaysSo) {
-  // The points of another key, with the digest of this one and a checksum that fits.
+  // The forged cache has the points of another key, this key's digest, and a matching checksum.
   constexpr std::size_t kChecksumAt = 16, kKeyAt = 32, kDigestBytes = 16;
   std::string forged = cache_of(read(kProduct + "product_0000.zkey"));
   forged.replace(kKeyAt, kDigestBytes, cache_of(zkey), kKeyAt, kDigestBytes);

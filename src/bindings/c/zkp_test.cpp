@@ -1,4 +1,4 @@
-// Circuits, proofs, verification and errors of zkp.h.
+// Tests the functions of zkp.h for circuits, proofs, verification and errors.
 #include <algorithm>
 #include <functional>
 #include <random>
@@ -132,7 +132,7 @@ TEST_F(Library, TellsAnInvalidProofFromAMalformedOne) {
   const auto rejected = AnyOf(ZKP_INVALID_PROOF, ZKP_INVALID_ARGUMENT);
   EXPECT_THAT(verify(verifier, off_the_curve, signals).code, rejected);
   for (const char* other :
-       {"[]", R"(["178", "0"])",  // and 178 + r:
+       {"[]", R"(["178", "0"])",  // The last signal is 178 + r.
         R"(["21888242871839275222246405745257275088548364400416034343698204186575808495795"])"}) {
     EXPECT_THAT(verify(verifier, proof, other).code, rejected) << other;
   }
@@ -352,7 +352,7 @@ TEST_F(Library, NullArgumentsAreErrors) {
   EXPECT_THAT(outcomes, testing::Each(ZKP_INVALID_ARGUMENT));
 }
 
-// Calls `use` with parts of the file, which it must refuse, and with changed copies.
+// Calls `use` with truncated copies of the file, which it must refuse, and with corrupted copies.
 void try_damaged_copies(const std::string& file,
                         const std::function<Outcome(std::string_view)>& use) {
   constexpr int kRounds = 100;

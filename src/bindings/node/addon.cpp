@@ -1,4 +1,5 @@
-// zkp.node: the functions of libzkp for JavaScript. clients/js/src/provers/node/addon.ts describes them.
+// Implements zkp.node, the addon that makes libzkp available to Node. The functions are documented
+// in clients/js/src/provers/node/addon.ts.
 #include <algorithm>
 #include <array>
 #include <exception>
@@ -15,7 +16,7 @@
 namespace zkp::bindings::node {
 namespace {
 
-// Grows when the functions change, because the addon and its client are in two packages.
+// Increment this when the functions change: the addon and its client are in different packages.
 constexpr std::uint32_t kInterfaceVersion = 4;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
@@ -36,7 +37,7 @@ Outcome outcome_of(zkp_error* error) {
   return true;
 }
 
-// `load(&handle)` is a function of the library.
+// Calls `load(&handle)`, and returns the handle as a resource that `free` releases.
 template <typename T>
 Outcome load_resource(const auto& load, auto free) {
   T* handle = nullptr;
@@ -44,7 +45,7 @@ Outcome load_resource(const auto& load, auto free) {
   return Resource(std::shared_ptr<T>(handle, std::move(free)));
 }
 
-// `make(&proof, &public_signals)` is a function of the library.
+// Calls `make(&proof, &public_signals)`, and returns the two texts.
 Outcome make_proof(const auto& make) {
   zkp_buffer* proof = nullptr;
   zkp_buffer* signals = nullptr;
@@ -65,7 +66,7 @@ napi_value allocate(Arguments& arguments) {
   return to_javascript(arguments.env(), Resource(std::make_shared<Bytes>(size)));
 }
 
-// For the arguments (bytes, offset, array): the array, and as many bytes from the offset on.
+// Two ranges of equal size: a JavaScript array, and the part of a Bytes that begins at an offset.
 struct Piece {
   std::span<char> array;
   std::span<char> bytes;
@@ -174,13 +175,14 @@ napi_value request_stop(Arguments& arguments) {
   return nullptr;
 }
 
-// For the arguments (key, stop, memoryBytes, r1cs, program).
+// Starts to prepare a key. The arguments are (key, stop, memoryBytes, r1cs, program).
 napi_value start_preparation(Arguments& arguments, CallOptions options) {
   if (const auto stop = arguments.resource<std::stop_source>(1)) options.stop = *stop;
   auto work = [key = arguments.resource<zkp_key>(0), memory_bytes = arguments.size(2),
                r1cs = arguments.optional_resource<Bytes>(3),
                program = arguments.optional_resource<zkp_program>(4)](zkp_job* job) {
-    zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));  // 0: the default
+    // Zero would select the default limit.
+    zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));
     return outcome_of(zkp_key_prepare(key.get(), r1cs ? r1cs->data() : nullptr,
                                       r1cs ? r1cs->size() : 0, program.get(), job));
   };
@@ -272,7 +274,7 @@ napi_value verify(Arguments& arguments) {
 
 // --- for_javascript.h ---
 
-// For a function with `kCount` ranges, and as many handles of bytes.
+// Calls a function of for_javascript.h that takes `kCount` byte ranges, with handles of Bytes.
 template <auto function, std::size_t kCount>
 napi_value with_ranges(Arguments& arguments) {
   std::array<std::shared_ptr<Bytes>, kCount> inputs;
@@ -290,7 +292,8 @@ napi_value with_ranges(Arguments& arguments) {
 
 // --- the module ---
 
-// The standard library throws if there is no memory or no thread left.
+// Wraps a function as a method of the addon. C++ exceptions, which mean that memory or threads have
+// run out, become JavaScript errors.
 template <napi_value (*function)(Arguments&)>
 napi_property_descriptor method(const char* name) {
   const napi_callback call = [](napi_env env, napi_callback_info info) -> napi_value {

@@ -7,17 +7,17 @@
 
 namespace zkp::bindings::node {
 
-// Memory that JavaScript cannot change, move or free. It may be secret, so it is wiped in the end.
+// A buffer that JavaScript cannot change, move or free. It may hold secrets, so it is wiped.
 class Bytes {
  public:
-  // Touches no page, so that it is quick for any size.
+  // Leaves the memory uninitialized, so this is fast for any size.
   explicit Bytes(std::size_t size) : data_(new char[size + 1]), size_(size) {}
   explicit Bytes(std::string_view text) : Bytes(text.size()) { std::ranges::copy(text, data()); }
   Bytes(const Bytes&) = delete;
   Bytes& operator=(const Bytes&) = delete;
   ~Bytes() { explicit_bzero(data(), size_); }
 
-  // Has room for a terminating zero, which Node-API writes.
+  // The buffer has one extra byte for the terminating zero that Node-API writes.
   char* data() const { return data_.get(); }
   std::size_t size() const { return size_; }
 

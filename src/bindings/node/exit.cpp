@@ -13,8 +13,8 @@ struct ExitActions {
   }
 };
 
-// exit() destroys the thread-local objects of its caller first. A function of atexit() would run
-// only after the statics that were made later than it was registered.
+// The list is thread-local because exit() destroys its caller's thread-local objects first. An
+// atexit() handler would run too late for statics that were created after its registration.
 ExitActions& exit_actions() {
   thread_local ExitActions actions;
   return actions;

@@ -1,5 +1,5 @@
-// process.exit() runs neither Node's cleanup hooks nor finalizers. It destroys the statics of the
-// library at once, also if other threads still use them. So those threads have to end before.
+// Stops threads before the process exits. process.exit() runs neither Node's cleanup hooks nor
+// finalizers, and destroys the library's statics even while other threads still use them.
 #pragma once
 
 #include <functional>

@@ -1,13 +1,12 @@
-// Idle time is when no call of the addon is under way in the whole process, except those that wait
-// for it. There is no lock, because a thread of the lowest priority could hold one for long.
-// Any thread.
+// Lets background work wait for idle time, in which the process runs no other call of the addon.
+// This is thread-safe without locks, because a low-priority thread could hold a lock for long.
 #pragma once
 
 #include <stop_token>
 
 namespace zkp::bindings::node {
 
-// There is no idle time while one of these exists.
+// Marks the process as busy for the lifetime of the object.
 class BusyScope {
  public:
   BusyScope();
@@ -16,10 +15,10 @@ class BusyScope {
   ~BusyScope();
 };
 
-// Also returns after a stop request.
+// Blocks until the process is idle or a stop is requested.
 void await_idle_time(const std::stop_token& stop);
 
-// Of the calling thread, for good.
+// Permanently gives the calling thread the lowest scheduling priority.
 void take_lowest_priority();
 
 }  // namespace zkp::bindings::node

@@ -12,10 +12,11 @@
 
 namespace zkp::bindings::node {
 
-// Runs one call at a time. It signals once for each line, and then once for the outcome.
+// A thread that runs one call at a time. It signals the JavaScript thread once for each line of log
+// or progress, and then once for the outcome.
 class Runner::Thread {
  public:
-  // Only the thread of JavaScript uses these.
+  // Only the JavaScript thread uses these two members.
   napi_deferred promise = nullptr;
   napi_ref listener = nullptr;
 
@@ -41,7 +42,7 @@ class Runner::Thread {
     update_and_notify([&] { cancelled_ = true; });
   }
 
-  // Null if there is none.
+  // Returns the oldest line, or null if there is none.
   std::unique_ptr<Bytes> take_line() {
     std::unique_ptr<Bytes> line;
     update_and_notify([&] {
@@ -52,13 +53,13 @@ class Runner::Thread {
     return line;
   }
 
-  // REQUIRES: its signal has arrived.
+  // REQUIRES: the signal for the outcome has arrived.
   Outcome take_outcome() { return std::exchange(outcome_, false); }
 
  private:
   using Job = std::unique_ptr<zkp_job, decltype(&zkp_job_free)>;
 
-  // A circuit that logs more waits for JavaScript.
+  // When this many lines are queued, the circuit's log() blocks until JavaScript has taken one.
   static constexpr std::size_t kMaxLines = 256;
 
   static Job new_job() {
@@ -137,19 +138,19 @@ class Runner::Thread {
 
   napi_threadsafe_function signal_;
 
-  // Of the current call.
+  // The state of the current call.
   std::stop_source stop_;
   bool sends_progress_ = false;
   int sent_percent_ = -1;
   Outcome outcome_;
 
-  std::mutex mutex_;  // for the next three
+  std::mutex mutex_;  // The mutex guards the next three members.
   Work work_;
   std::deque<std::unique_ptr<Bytes>> lines_;
   bool cancelled_ = false;
   std::condition_variable changed_;
 
-  std::thread thread_;  // last, because it uses the others
+  std::thread thread_;  // This comes last, because the thread uses the other members.
 };
 
 Runner::Runner(napi_env env) : env_(env) {}
@@ -167,7 +168,7 @@ bool Runner::install(napi_env env) {
   };
   const auto on_end = [](void* self) { static_cast<Runner*>(self)->stop(); };
   napi_value name = nullptr;
-  // Hooks run in reverse order, so the threads end before Node closes the function that they call.
+  // Cleanup hooks run in reverse order, so the threads end before Node closes `signal_`.
   return napi_create_string_utf8(env, "zkp", NAPI_AUTO_LENGTH, &name) == napi_ok &&
          napi_create_threadsafe_function(env, nullptr, nullptr, name, 0, 1, nullptr, nullptr,
                                          runner, on_signal, &runner->signal_) == napi_ok &&
@@ -185,7 +186,7 @@ napi_value Runner::run(Work work, const CallOptions& options) {
   if (stopped_) return nullptr;
   std::vector<Thread*>& available = available_threads(options.in_idle_time);
   if (available.empty()) {
-    available.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
+    available.reserve(threads_.size() + 1);  // Then receive() never has to allocate.
     available.push_back(
         threads_.emplace_back(std::make_unique<Thread>(signal_, options.in_idle_time)).get());
   }
@@ -201,7 +202,7 @@ napi_value Runner::run(Work work, const CallOptions& options) {
   return promise;
 }
 
-// In a worker that is being terminated, functions of Node-API fail. Nobody waits for them then.
+// Node-API calls fail while a worker thread terminates. Nothing awaits the results then.
 void Runner::receive(Thread& thread) {
   if (const auto line = thread.take_line()) {
     napi_value listener = nullptr;

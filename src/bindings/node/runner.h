@@ -1,5 +1,5 @@
-// Runs the blocking calls of libzkp on threads of its own: libuv has only four, for files and DNS.
-// Each call starts at once, so JavaScript decides how many threads there are.
+// Runs the blocking calls of libzkp on dedicated threads, because libuv has only four, for files
+// and DNS. Each call starts at once, so the JavaScript code controls the number of threads.
 #pragma once
 
 #include <functional>
@@ -14,21 +14,21 @@
 
 namespace zkp::bindings::node {
 
-// Runs on another thread, and is destroyed there.
+// The body of a call. It runs on one of the runner's threads, and is destroyed there.
 using Work = std::function<Outcome(zkp_job* job)>;
 
 struct CallOptions {
-  // A function that gets each line that the job logs, or else its progress, as a text of whole
-  // percents. It must not throw.
+  // A callback that gets each line that the job logs or, with `listens_to_progress`, the percentage
+  // as a string. It must not throw.
   napi_value listener = nullptr;
   bool listens_to_progress = false;
   std::stop_source stop = {};
-  // On one thread of the lowest priority, which pauses outside of idle time (idle_time.h).
+  // If set, the call runs on one low-priority thread, and pauses during other calls (idle_time.h).
   bool in_idle_time = false;
 };
 
-// Each environment (the main thread, or a worker) has one, which only its thread uses. When the
-// environment or the process ends, the calls under way are cancelled and waited for.
+// Each Node environment (the main thread or a worker thread) has one Runner, which is not
+// thread-safe. When the environment or the process ends, it cancels and awaits the running calls.
 class Runner {
  public:
   [[nodiscard]] static bool install(napi_env env);
@@ -37,8 +37,8 @@ class Runner {
   explicit Runner(napi_env env);
   ~Runner();
 
-  // Returns a promise, and keeps the event loop alive until that settles, unless the call is for
-  // idle time. The listener is called only before.
+  // Starts a call and returns its promise. The listener is not called after the promise settles.
+  // Until then, the call keeps the event loop alive, unless it runs in idle time.
   napi_value run(Work work, const CallOptions& options);
 
  private:
@@ -51,11 +51,12 @@ class Runner {
   void stop();
 
   napi_env env_;
-  napi_threadsafe_function signal_ = nullptr;  // a thread has a line, or its outcome
+  // Threads call this when they have a line or an outcome.
+  napi_threadsafe_function signal_ = nullptr;
   std::vector<std::unique_ptr<Thread>> threads_;
-  std::vector<Thread*>
-      available_threads_[2];       // stacks: few threads do the work, so few have heaps that grow
-  std::size_t awaited_calls_ = 0;  // calls that keep the event loop alive
+  // These are stacks, so that the same few threads are reused and only their heaps grow.
+  std::vector<Thread*> available_threads_[2];
+  std::size_t awaited_calls_ = 0;  // These calls keep the event loop alive.
   bool stopped_ = false;
   BeforeExit before_exit_{[this] { stop(); }};
 };

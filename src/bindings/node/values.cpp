@@ -13,10 +13,11 @@ struct Handle {
   explicit Handle(Resource held) : resource(std::move(held)) {}
 
   Resource resource;
-  BeforeExit before_exit{[this] { resource = {}; }};  // a program has a thread that translates it
+  // Freeing a program stops its background thread.
+  BeforeExit before_exit{[this] { resource = {}; }};
 };
 
-// The address tells apart two versions of the addon in one process.
+// The tag contains an address, to distinguish two versions of the addon in one process.
 const napi_type_tag kHandleTag = {0x7a6b'702e'6e6f'6465,
                                   reinterpret_cast<std::uintptr_t>(&kHandleTag)};
 

@@ -1,4 +1,4 @@
-// Values on their way from JavaScript and back. Only the thread of `env` calls these functions.
+// Converts values between JavaScript and C++. Only the thread of `env` may call these functions.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@
 
 namespace zkp::bindings::node {
 
-// What a handle stands for; nothing once it is freed. The calls that use it share it.
+// The object behind a JavaScript handle, or monostate once it is freed. Running calls co-own it.
 using Resource = std::variant<std::monostate, std::shared_ptr<Bytes>, std::shared_ptr<zkp_key>,
                               std::shared_ptr<zkp_program>, std::shared_ptr<zkp_verifier>,
                               std::shared_ptr<std::stop_source>>;
@@ -33,11 +33,11 @@ struct Failure {
 
 using Outcome = std::variant<bool, Resource, Proof, Failure>;
 
-// A boolean, a handle, {proof, publicSignals} or an Error. Null if `env` is ending.
+// Returns a boolean, a handle, {proof, publicSignals} or an Error, or null if `env` is ending.
 napi_value to_javascript(napi_env env, Outcome outcome);
 
-// The arguments of one call. One that is not as wanted throws a TypeError in JavaScript and gives
-// an empty value, and ok() is false from then on.
+// Reads the arguments of one call. If an argument has the wrong type, its accessor throws a
+// TypeError in JavaScript and returns an empty value, and ok() becomes false.
 class Arguments {
  public:
   Arguments(napi_env env, napi_callback_info info);
@@ -51,7 +51,7 @@ class Arguments {
   std::string path(std::size_t index);
   std::size_t size(std::size_t index);
   napi_value function(std::size_t index);
-  // Of a Uint8Array. Valid only until JavaScript runs again.
+  // Returns the bytes of a Uint8Array, which stay valid only until JavaScript runs again.
   std::span<char> array(std::size_t index);
   Resource* handle(std::size_t index);
 
@@ -62,7 +62,7 @@ class Arguments {
     return nullptr;
   }
 
-  // Null for `undefined`.
+  // Returns null if the argument is `undefined`.
   template <typename T>
   std::shared_ptr<T> optional_resource(std::size_t index) {
     return has_type(index, napi_undefined) ? nullptr : resource<T>(index);

@@ -16,7 +16,7 @@ base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base:
   ZKP_TRY(const auto witness, prover::formats::read_wtns(wtns));
   ZKP_TRY(statement::Proof proof, prover::engine::prove(key, witness, options));
   const auto is_space = [](char letter) { return letter == ' ' || letter == '\n'; };
-  std::erase_if(proof.proof_json, is_space);  // none of its strings contains one
+  std::erase_if(proof.proof_json, is_space);  // No string in a proof contains white space.
   std::erase_if(proof.public_signals_json, is_space);
   return proof;
 }

@@ -2,13 +2,13 @@
 
 #include "prover/systems/proof_system.h"
 
+// Makes proofs in rapidsnark's format, for its library interface and for the program `prover`.
 namespace zkp::bindings {
 
-// rapidsnark's interface and its buffers are for Groth16 alone. invalid_argument.
+// Returns invalid_argument unless the key is for Groth16, the only proof system of rapidsnark.
 base::Status require_groth16(const prover::LoadedKey& key);
 
-// A proof from the bytes of a .wtns, in JSON without white space, as rapidsnark writes it.
-// Errors: see engine::prove().
+// Proves a witness (.wtns) with engine::prove(), and returns JSON without white space.
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns);
 
 }  // namespace zkp::bindings

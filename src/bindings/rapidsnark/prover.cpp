@@ -1,3 +1,4 @@
+// Implements rapidsnark's C interface, include/rapidsnark/prover.h, with our engine.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -19,9 +20,9 @@ using files::HeldFile;
 using files::Kind;
 using Size = unsigned long long;
 
-// The sizes that rapidsnark asks for. Callers have built them into their programs.
+// The buffer sizes that rapidsnark advises. Existing callers have them compiled in.
 constexpr Size kProofBytes = 810, kSignalBytes = 82, kListBytes = 4;
-// The longest proof: eight numbers of 77 digits, and the rest of its JSON with a zero.
+// The longest proof has eight numbers of 77 digits, the rest of the JSON, and a terminating zero.
 constexpr Size kLongestProofBytes = 8 * 77 + 112;
 static_assert(kLongestProofBytes <= kProofBytes);
 
@@ -30,7 +31,7 @@ void copy_text(std::string_view text, char* buffer, Size size) {
   buffer[text.copy(buffer, size - 1)] = '\0';
 }
 
-// The body of a function of prover.h. `work` may choose the code of its error.
+// Runs `work` as the body of a function of prover.h. `work` may change the code for its error.
 template <class Work>
 int run_call(char* message, Size message_size, const Work& work) {
   int code = PROVER_ERROR;
@@ -133,7 +134,7 @@ int groth16_public_size_for_zkey_file(const char* zkey_path, Size* public_size, 
                                       Size error_size) {
   return run_call(error, error_size, [&](int&) -> Status {
     ZKP_CHECK(require(zkey_path, "the key's path"));
-    // Mapped, because only a few pages of it are read.
+    // The file is mapped, because only a few of its pages are read.
     ZKP_TRY(const auto file, zkp::base::MappedFile::open(zkey_path));
     const Status found = find_public_size(file.bytes(), public_size);
     return found.ok() ? found : zkp::files::about_file(zkey_path, found.error());

@@ -1,4 +1,5 @@
-// The numbers and the rules for buffers are those of rapidsnark 81eddf1a.
+// Tests rapidsnark's interface. The codes and the rules for buffers are those of its commit
+// 81eddf1a.
 #include <algorithm>
 #include <functional>
 #include <thread>
@@ -16,7 +17,7 @@ namespace {
 using Size = unsigned long long;
 using testing::HasSubstr;
 
-// A caller's buffer. `size` is what the caller says of it, and may be less than there is.
+// A caller's buffer. `size` is the size that the caller declares, and may be below the real size.
 struct Buffer {
   static constexpr char kUntouched = '~';
   std::string bytes = std::string(2000, kUntouched);
@@ -43,7 +44,7 @@ int call(Function function, Buffers& out, Arguments... arguments) {
 
 using Prover = std::unique_ptr<void, decltype(&groth16_prover_destroy)>;
 
-// Each way from the bytes of a key and a witness to a proof.
+// One way to get from the bytes of a key and a witness to a proof.
 struct EntryPoint {
   const char* name;
   int (*prove)(std::string_view zkey, std::string_view wtns, Buffers& out);
@@ -86,7 +87,7 @@ const EntryPoint kEntryPoints[] = {
 
 class Rapidsnark : public testing::Test {
  protected:
-  // Nothing is written but a message, and the sizes stay.
+  // Checks that only the error message was written, and that the sizes are unchanged.
   static void expect_only_a_message(const Buffers& after) {
     EXPECT_EQ(after.proof.written() + after.signals.written(), 0U);
     EXPECT_EQ(after.proof.size, Buffer().size);
@@ -300,7 +301,7 @@ TEST_F(Rapidsnark, AKeyFromAPathUsesOnlyAValidCacheBesideIt) {
 
     void* object = nullptr;
     ASSERT_EQ(groth16_prover_create_zkey_file(&object, files.key.path(), nullptr, 0), PROVER_OK);
-    // The interface has no function that tells.
+    // rapidsnark's interface cannot tell whether a cache is in use.
     EXPECT_EQ(static_cast<HeldKey*>(object)->cache->in_use().ok(), name == "valid");
     EXPECT_EQ(prove_and_destroy(object, wtns, loaded), PROVER_OK);
     EXPECT_TRUE(proves_product(loaded.made()));

@@ -1,4 +1,4 @@
-// exports.h: memory, jobs and programs
+// Implements the functions of exports.h for memory, jobs and witness programs.
 #include "bindings/wasm/exports.h"
 
 #include <cstdlib>
@@ -11,7 +11,7 @@ void* zkp_wasm_allocate(std::size_t size) { return std::malloc(size); }
 
 void* zkp_wasm_resize(void* bytes, std::size_t size, std::size_t new_size) {
   if (new_size > size) {
-    // realloc() would move the block before it asks for more memory behind it.
+    // Grow the heap first. Otherwise realloc() would move the last block instead of extending it.
     void* const volatile room = std::malloc(new_size - size + 1);
     std::free(room);
   }
@@ -35,7 +35,7 @@ const char* zkp_wasm_kernels() {
   return kernels.ok() ? (*kernels)->name : "";
 }
 
-// If it fails, the program remains interpreted.
+// If the translation fails, the program is still interpreted.
 void zkp_wasm_translate(const zkp_program* program) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{256} << 20;
   static_cast<void>(zkp::bindings::without_exceptions([program]() -> zkp::base::Status {

@@ -3,13 +3,13 @@
 #include <cstddef>
 #include <zkp.h>
 
-// What the WebAssembly module has beside zkp.h, for clients/js/src/provers/wasm. An instance has one thread. So
-// a proof uses several instances, each in a worker: a leader, which has the key, and its helpers
-// (prover/team). They must be started and ended together.
+// The imports and exports of the WebAssembly module in addition to zkp.h, for
+// clients/js/src/provers/wasm. An instance has one thread, so a proof uses several instances in web
+// workers: a dispatcher holds the key, and executors compute MSMs. They start and end together.
 
 extern "C" {
 
-// Copies the request, and has this helper call zkp_wasm_help() with it.
+// Copies the request, and has the given executor call zkp_wasm_help() with it.
 [[clang::import_module("host"), clang::import_name("send")]]
 void zkp_host_send(unsigned helper, const void* request, std::size_t size);
 [[clang::import_module("host"), clang::import_name("progress")]]
@@ -17,30 +17,30 @@ void zkp_host_progress(double fraction);
 [[clang::import_module("host"), clang::import_name("log")]]
 void zkp_host_log(const char* line, std::size_t size);
 
-// Null if there is no memory.
+// Allocates a block, or returns null if there is no memory.
 void* zkp_wasm_allocate(std::size_t size);
-// For a key whose length is unknown: the last block grows in place. Null if there is no memory, and then
-// the block stays.
+// Resizes a block, for reading a key of unknown length. The last block of the heap grows in place.
+// Returns null and keeps the block if there is no memory.
 void* zkp_wasm_resize(void* bytes, std::size_t size, std::size_t new_size);
-// Overwrites the bytes.
+// Wipes and frees a block.
 void zkp_wasm_free(void* bytes, std::size_t size);
 
-// A job whose callbacks are the host's progress() and log(). Null if there is no memory.
+// Returns a job that calls the host's progress() and log(), or null if there is no memory.
 zkp_job* zkp_wasm_new_job();
-// The name of the backend.
+// Returns the name of the backend whose kernels are in use.
 const char* zkp_wasm_kernels();
-// Does at once what zkp.h leaves to a thread of the lowest priority.
+// Translates a witness program into its faster form, which native builds do in the background.
 void zkp_wasm_translate(const zkp_program* program);
 
-// The leader's zkp_prove(), with so many helpers, or none. The outputs stay null until the proof is
-// complete; until then the key must stay. A new proof or an error ends the previous one, whose
-// answers must then be dropped.
+// These functions run zkp_prove() in steps on the dispatcher, with zero or more executors. The
+// outputs stay null until the proof is complete, and the key must live until then. A new proof or
+// an error ends the previous proof, and the caller must drop any further answers for it.
 zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,
                                 unsigned helpers, zkp_buffer** proof_json,
                                 zkp_buffer** public_json);
 zkp_error* zkp_wasm_take_answer(unsigned helper, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json);
 
-// A helper's work. Frees the request, which is from zkp_wasm_allocate().
+// Answers a request on an executor. Frees the request, which must come from zkp_wasm_allocate().
 zkp_error* zkp_wasm_help(void* request, std::size_t size, zkp_buffer** answer);
 }

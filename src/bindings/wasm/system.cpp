@@ -1,4 +1,5 @@
-// The system of the prover: one thread, no files and no environment. So it imports nothing of WASI.
+// Replaces the operating system for the prover in WebAssembly, which has one thread, no files and
+// no environment. As a result, the module imports no WASI functions.
 #include <cerrno>
 
 #include <wasi/api.h>
@@ -10,7 +11,7 @@ extern "C" {
 // Returns 0 if the platform has no secure generator.
 [[clang::import_module("host"), clang::import_name("random")]] int host_random(void* bytes,
                                                                                std::size_t size);
-// As performance.now().
+// Returns the value of performance.now().
 [[clang::import_module("host"), clang::import_name("now")]] double host_now_ms();
 
 __wasi_errno_t __wasi_clock_time_get(__wasi_clockid_t, __wasi_timestamp_t,
