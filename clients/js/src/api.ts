@@ -1,4 +1,3 @@
-import { exportVerificationKey } from "./formats/zkey.js";
 import { verifierOf } from "./provers/verify.js";
 import { explain } from "./snarkjs/explain.js";
 import * as ceremony from "./snarkjs/key_ceremony.js";
@@ -7,8 +6,9 @@ import { orSnarkjs } from "./snarkjs/original.js";
 import * as powers from "./snarkjs/powers_of_tau.js";
 import { proversOf } from "./snarkjs/proving.js";
 import * as constraints from "./snarkjs/r1cs.js";
-import { fflonkSetup, newZKey, plonkSetup } from "./snarkjs/setup.js";
+import { fflonkSetup, newZKey, setupOf } from "./snarkjs/setup.js";
 import { exportSolidityVerifier, fflonkCallData, groth16CallData, plonkCallData, renderVerifier } from "./snarkjs/solidity.js";
+import { exportVerificationKey } from "./snarkjs/verification_key.js";
 import { calculate, check, debug, exportJson } from "./snarkjs/wtns.js";
 
 export type { BatchOptions, Outcome, ProofRequest } from "./network/batch.js";
@@ -39,7 +39,7 @@ export const groth16 = lenient({
 });
 export const plonk = lenient({
   ...proversOf("plonk"),
-  ...orSnarkjs("plonk", { setup: plonkSetup, verify: verifierOf("plonk") }),
+  ...orSnarkjs("plonk", { setup: setupOf("plonk"), verify: verifierOf("plonk") }),
   exportSolidityCallData: plonkCallData,
 });
 export const fflonk = lenient({

@@ -75,21 +75,37 @@ test("a wrong point of a key is an error only if a well-formed proof uses it", i
   }
 });
 
-test("Jacobian coordinates give the verdict and the call data of affine ones", inProcess, async () => {
-  const { proof, publicSignals } = await groth16.fullProve(inputs, wasm, zkey);
-  const { G1, G2 } = await snarkjs.curves.getCurveFromName("bn128");
-  // 2 P - P, which ffjavascript does not normalise.
-  const jacobian = (group, point) => {
-    const affine = group.fromObject(point.map((part) => (Array.isArray(part) ? part.map(BigInt) : BigInt(part))));
-    return group.toObject(group.sub(group.double(affine), affine));
-  };
-  const other = { pi_a: jacobian(G1, proof.pi_a), pi_b: jacobian(G2, proof.pi_b), pi_c: jacobian(G1, proof.pi_c) };
-  assert.ok(other.pi_a[2] > 1n && other.pi_b[2][1] > 0n);
-  assert.equal(await groth16.verify(key, publicSignals, other), true);
-  assert.equal(
-    await groth16.exportSolidityCallData(other, publicSignals),
-    await snarkjs.groth16.exportSolidityCallData(proof, publicSignals),
-  );
+for (const system of ["groth16", "plonk", "fflonk"]) {
+  test(`${system}: Jacobian coordinates give the verdict and the call data of affine ones`, inProcess, async () => {
+    const file = system === "groth16" ? zkey : testdata(`product_${system}.zkey`);
+    const { proof, publicSignals } = await zkp[system].fullProve(inputs, wasm, file);
+    const { G1, G2 } = await snarkjs.curves.getCurveFromName("bn128");
+    // Each point becomes 2 P - P, which ffjavascript does not normalise, in BigInts.
+    const jacobian = (value) => {
+      if (typeof value === "string") return value;
+      if (!Array.isArray(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, jacobian(part)]));
+      const group = Array.isArray(value[0]) ? G2 : G1;
+      const affine = group.fromObject(value.map((part) => (group === G2 ? part.map(BigInt) : BigInt(part))));
+      const point = group.toObject(group.sub(group.double(affine), affine));
+      assert.ok([point[2]].flat()[0] > 1n);
+      return point;
+    };
+    const other = { ...jacobian(proof), protocol: undefined };
+    assert.equal(await zkp[system].verify(await zKey.exportVerificationKey(file), publicSignals, other), true);
+    const callData = (library, ...args) => library[system].exportSolidityCallData(...(system === "fflonk" ? args.reverse() : args));
+    assert.equal(await callData(zkp, other, ["0x17"]), await callData(snarkjs, proof, publicSignals));
+  });
+}
+
+test("a key with a point at infinity, which no prover accepts, is exported as by snarkjs", inProcess, async () => {
+  const GAMMA_AT = 12 + 16 + 12 + 84 + 2 * 64 + 128;
+  const unsafe = new Uint8Array(zkeyBytes).fill(0, GAMMA_AT, GAMMA_AT + 128);
+  const warnings = [];
+  const exported = await zKey.exportVerificationKey(unsafe, { warn: (line) => warnings.push(line) });
+  assert.equal(JSON.stringify(exported), JSON.stringify(await snarkjs.zKey.exportVerificationKey(unsafe)));
+  assert.match(warnings.join(), /gamma is infinity/);
+  const withoutBeta = new Uint8Array(zkeyBytes).fill(0, GAMMA_AT - 128, GAMMA_AT);
+  await assert.rejects(zKey.exportVerificationKey(withoutBeta), { code: "native", reason: "malformed", subject: "zkey" });
 });
 
 test("errors name the file, and are not cached", inProcess, async () => {

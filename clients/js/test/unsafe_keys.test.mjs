@@ -4,10 +4,10 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { dist, inProcess, program, runScript, scratchFolder, testdata } from "./native.mjs";
+import { dist, inProcess, interop, program, runScript, scratchFolder, testdata } from "./native.mjs";
 import { withAddon, withCommands, withProgram, withWasm } from "./native.mjs";
 
-const [firstKey, witness, r1cs, ptau] = ["_0000.zkey", ".wtns", ".r1cs", ".ptau"].map((ending) =>
+const [firstKey, plonkKey, witness, r1cs, ptau] = ["_0000.zkey", "_plonk.zkey", ".wtns", ".r1cs", ".ptau"].map((ending) =>
   JSON.stringify(testdata(`product${ending}`)),
 );
 
@@ -47,7 +47,7 @@ test("zKey.verifyFromR1cs says why it refuses a key with only a beacon, and a va
   assert.equal(succeeding(script, { env: { ...env, ZKP_ALLOW_INSECURE_SETUP: "true" } }).stdout, "true\n");
 });
 
-test("without the addon and WebAssembly, exports ask the program, or say that they have not judged", withProgram, () => {
+test("without the addon and WebAssembly, exports ask the program, or else snarkjs", withProgram, () => {
   const folder = scratchFolder();
   cpSync(join(dist, "cjs"), join(folder, "cjs"), { recursive: true, filter: (path) => !/wasm|zkp\.cjs$/.test(path) });
   const main = join(folder, "cjs/node.js");
@@ -56,15 +56,22 @@ test("without the addon and WebAssembly, exports ask the program, or say that th
   const asked = run(script, { ZKP_PROGRAM: program });
   assert.match(asked.stdout, /^\/\/ WARNING: phase 2 has no contribution/);
   assert.equal(countOfWarnings(asked), 1);
-  const alone = run(`await zkp.zKey.exportVerificationKey(${JSON.stringify(testdata("product_plonk.zkey"))});`);
-  assert.match(alone.stderr, /does not check whether the key is safe/);
+  const jacobian = '{ pi_a: [4, 16, 2], pi_b: [[0, 0], [1, 0], [0, 0]], pi_c: [1, 2] }';
+  const callData = run(`console.log(await zkp.groth16.exportSolidityCallData(${jacobian}, [7n]));`, { ZKP_PROGRAM: program });
+  assert.deepEqual(JSON.parse(`[${callData.stdout}]`).flat(2).map(Number), [1, 2, 0, 0, 0, 0, 1, 2, 7]);
+
+  const exporting = `await zkp.zKey.exportVerificationKey(${plonkKey})`;
+  assert.equal(run(`console.log(${exporting}.catch((error) => error.code));`).stdout, "no_prover\n");
+  const env = { NODE_PATH: join(interop.resolve("snarkjs"), "../../..") };
+  const { stderr } = succeeding(`${exporting}; await curve_bn128.terminate();`, { main, env });
+  assert.match(stderr, /does not check whether the key is safe/);
 });
 
-test("exports say that they have not judged if the WebAssembly does not load", withWasm, () => {
+test("exports ask the program if the WebAssembly does not load", withWasm, () => {
   const folder = scratchFolder();
   cpSync(dist, folder, { recursive: true, filter: (path) => !/zkp-wasm|\.node$/.test(path) });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  const script = `await zkp.zKey.exportSolidityVerifier(${JSON.stringify(testdata("product_plonk.zkey"))}, { plonk: "" });`;
-  const { stderr } = succeeding(script, { main: join(folder, "cjs/node.js"), env: { ZKP_WASM: "true" } });
-  assert.match(stderr, /does not check whether the key is safe/);
+  const script = `console.log(await zkp.zKey.exportSolidityVerifier(${plonkKey}, { plonk: "<%= protocol %>" }));`;
+  const { stdout } = succeeding(script, { main: join(folder, "cjs/node.js"), env: { ZKP_WASM: "true" } });
+  assert.equal(stdout, "plonk\n");
 });

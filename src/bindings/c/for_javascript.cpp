@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "bindings/c/handles.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/systems/groth16/formats/json.h"
@@ -12,11 +13,21 @@
 namespace zkp::bindings {
 namespace {
 
+namespace engine = prover::engine;
 namespace groth16 = prover::groth16;
 namespace private_proving = prover::private_proving;
 
 base::ByteView byte_view(const void* data, std::size_t size_bytes) {
   return {static_cast<const std::uint8_t*>(data), size_bytes};
+}
+
+std::string_view text_view(const void* data, std::size_t size_bytes) {
+  return {static_cast<const char*>(data), size_bytes};
+}
+
+base::Status output_text(std::string_view text, zkp_buffer** output) {
+  *output = buffer_of(base::as_bytes(text)).release();
+  return {};
 }
 
 // The constraints and the witness are freed before the shares are copied.
@@ -39,12 +50,11 @@ std::unique_ptr<zkp_buffer> serialize_shares(const private_proving::Attempt& att
   return buffer;
 }
 
-zkp::base::Status list_flaws(const zkp::prover::judge::Evidence& evidence, zkp_buffer** lines) {
-  ZKP_TRY(const auto flaws, zkp::prover::judge::judge_key(evidence));
+base::Status list_flaws(const prover::judge::Evidence& evidence, zkp_buffer** lines) {
+  ZKP_TRY(const auto flaws, prover::judge::judge_key(evidence));
   std::string text;
   for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
-  *lines = buffer_of(zkp::base::as_bytes(text)).release();
-  return {};
+  return output_text(text, lines);
 }
 
 }  // namespace
@@ -52,38 +62,43 @@ zkp::base::Status list_flaws(const zkp::prover::judge::Evidence& evidence, zkp_b
 
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
-zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer** completed_json) {
+zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json) {
   const auto work = [&]() -> zkp::base::Status {
-    ZKP_TRY(const auto key,
-            groth16::read_verification_key_json(zkp::base::as_text(byte_view(key_json, key_size))));
-    ZKP_CHECK(groth16::check_key_points(key));
-    *completed_json =
-        buffer_of(zkp::base::as_bytes(groth16::write_verification_key_json(key))).release();
-    return {};
+    const auto zkey = byte_view(excerpt, size);
+    ZKP_TRY(const auto json, engine::system_of_key(zkey).verification_key_json_from_excerpt(zkey));
+    return output_text(json, key_json);
   };
-  return call(ZKP_INVALID_ARGUMENT, work, completed_json);
+  return call(ZKP_INVALID_ARGUMENT, work, key_json);
+}
+
+zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
+                           size_t public_size, zkp_buffer** calldata) {
+  const auto work = [&]() -> zkp::base::Status {
+    const zkp::statement::Proof proof{std::string(text_view(proof_json, proof_size)),
+                                      std::string(text_view(public_json, public_size))};
+    ZKP_TRY(const auto text, engine::system_of_json(proof.proof_json).solidity_calldata(proof));
+    return output_text(text, calldata);
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, calldata);
 }
 
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
                               size_t public_size, zkp_buffer** empty) {
   const auto work = [&]() -> zkp::base::Status {
-    using zkp::base::as_text;
-    ZKP_CHECK(zkp::prover::formats::read_public_json(as_text(byte_view(public_json, public_size))));
-    ZKP_TRY(const auto proof, groth16::read_proof_json(as_text(byte_view(proof_json, proof_size))));
+    ZKP_CHECK(zkp::prover::formats::read_public_json(text_view(public_json, public_size)));
+    ZKP_TRY(const auto proof, groth16::read_proof_json(text_view(proof_json, proof_size)));
     if (!groth16::has_valid_points(proof)) {
       return fault_in(zkp::base::Subject::proof, zkp::base::Reason::malformed,
                       "a point is not in its group");
     }
-    *empty = buffer_of({}).release();
-    return {};
+    return output_text("", empty);
   };
   return call(ZKP_INVALID_ARGUMENT, work, empty);
 }
 
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines) {
   const auto work = [&] {
-    return list_flaws({.verification_key_json = zkp::base::as_text(byte_view(key_json, key_size))},
-                      lines);
+    return list_flaws({.verification_key_json = text_view(key_json, key_size)}, lines);
   };
   return call(ZKP_INVALID_ARGUMENT, work, lines);
 }
@@ -91,7 +106,7 @@ zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** 
 zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
                              size_t contributions_size, zkp_buffer** lines) {
   const auto work = [&] {
-    return list_flaws({.verification_key_json = zkp::base::as_text(byte_view(key_json, key_size)),
+    return list_flaws({.verification_key_json = text_view(key_json, key_size),
                        .contributions = byte_view(contributions, contributions_size),
                        .is_thorough = contributions_size == 0},
                       lines);
@@ -117,19 +132,16 @@ zkp_error* zkp_js_combine(const void* key_json, size_t key_size, const void* pub
                           const void* answer_2, size_t size_2, const void* answer_3, size_t size_3,
                           zkp_buffer** proof_json) {
   const auto work = [&]() -> zkp::base::Status {
-    using zkp::base::as_text;
     ZKP_TRY(const auto options, default_options());
-    ZKP_TRY(const auto key,
-            groth16::read_verification_key_json(as_text(byte_view(key_json, key_size))));
+    ZKP_TRY(const auto key, groth16::read_verification_key_json(text_view(key_json, key_size)));
     ZKP_TRY(const auto signals,
-            zkp::prover::formats::read_public_json(as_text(byte_view(public_json, public_size))));
+            zkp::prover::formats::read_public_json(text_view(public_json, public_size)));
     ZKP_TRY(const auto proof,
             private_proving::combine(key, signals,
                                      {byte_view(answer_1, size_1), byte_view(answer_2, size_2),
                                       byte_view(answer_3, size_3)},
                                      options.random));
-    *proof_json = buffer_of(zkp::base::as_bytes(groth16::write_proof_json(proof))).release();
-    return {};
+    return output_text(groth16::write_proof_json(proof), proof_json);
   };
   return call(ZKP_INVALID_ARGUMENT, work, proof_json);
 }

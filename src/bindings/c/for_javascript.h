@@ -14,10 +14,14 @@
 
 extern "C" {
 
-// A verification key of Groth16 as snarkjs writes it, with vk_alphabeta_12. Each point must be in
-// its group, and not infinity.
-ZKP_FOR_JAVASCRIPT(zkp_js_complete_key)
-zkp_error* zkp_js_complete_key(const void* key_json, size_t key_size, zkp_buffer** completed_json);
+// See ProofSystem::verification_key_json_from_excerpt().
+ZKP_FOR_JAVASCRIPT(zkp_js_verification_key)
+zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json);
+
+// See ProofSystem::solidity_calldata(). The proof's "protocol" selects the proof system.
+ZKP_FOR_JAVASCRIPT(zkp_js_calldata)
+zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
+                           size_t public_size, zkp_buffer** calldata);
 
 // Fails unless a Groth16 proof and its public signals are well-formed. The output is empty.
 ZKP_FOR_JAVASCRIPT(zkp_js_check_proof)

@@ -2,7 +2,8 @@
 #include <cstdlib>
 #include <string_view>
 #include <vector>
-#include <zkp.h>
+
+#include "bindings/c/for_javascript.h"
 
 namespace {
 
@@ -44,7 +45,9 @@ void prove(std::string_view zkey, std::string_view wtns, const zkp_job* job) {
     require(succeeds(zkp_verify(verifier, zkp_buffer_data(proof), zkp_buffer_size(proof),
                                 zkp_buffer_data(signals), zkp_buffer_size(signals))));
   }
-  for (zkp_buffer* buffer : {proof, signals, json}) zkp_buffer_free(buffer);
+  zkp_buffer* excerpt_json = nullptr;
+  succeeds(zkp_js_verification_key(zkey.data(), zkey.size(), &excerpt_json));
+  for (zkp_buffer* buffer : {proof, signals, json, excerpt_json}) zkp_buffer_free(buffer);
   zkp_verifier_free(verifier);
   zkp_key_free(key);
 }

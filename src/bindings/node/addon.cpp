@@ -17,7 +17,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 4;
+constexpr std::uint32_t kInterfaceVersion = 5;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -340,7 +340,8 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<prove>("prove"),
       method<full_prove>("fullProve"),
       method<verify>("verify"),
-      method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
+      method<with_ranges<zkp_js_verification_key, 1>>("zkp_js_verification_key"),
+      method<with_ranges<zkp_js_calldata, 2>>("zkp_js_calldata"),
       method<with_ranges<zkp_js_check_proof, 2>>("zkp_js_check_proof"),
       method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),
       method<with_ranges<zkp_js_judge_zkey, 2>>("zkp_js_judge_zkey"),

@@ -135,6 +135,9 @@ class ProofSystem {
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
   // From the beginning of a key, without the checks of the rest. invalid_argument.
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;
+  // Reads the verification key from a .zkey that lacks all sections which it does not need. The
+  // JavaScript client passes such an excerpt, because a key may not fit into its memory.
+  virtual base::Result<std::string> verification_key_json_from_excerpt(base::ByteView) const = 0;
 
   // invalid_argument: this is not a verification key.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(

@@ -1,4 +1,4 @@
-import { warnOnConsole } from "../formats/inputs.js";
+export const warnOnConsole = (message: string): void => console.warn(`zkp-network: ${message}`);
 
 const warnings = new Set<string>();
 

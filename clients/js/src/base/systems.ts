@@ -1,3 +1,4 @@
+// The proof systems. A new one needs an entry in ProofOf and in SYSTEMS, and its export in api.ts.
 import { ZkpError, type Subject } from "./errors.js";
 import type { FflonkProof, Groth16Proof, PlonkProof } from "./types.js";
 
@@ -10,13 +11,23 @@ export interface ProofOf {
 /** A proof system, as the `protocol` of keys and proofs and the commands of zkp name it. */
 export type System = keyof ProofOf;
 
-const TITLES = new Map<unknown, string>([
-  ["groth16", "Groth16"],
-  ["plonk", "PLONK"],
-  ["fflonk", "FFLONK"],
-]);
+interface SystemFacts {
+  title: string;
+  /** The number in section 1 of a .zkey. */
+  zkeyProtocol: number;
+  /** The sections of a .zkey that hold the verification key. */
+  keySections: number[];
+  contributionsSection?: number;
+}
 
-export const titleOf = (protocol: unknown): string | undefined => TITLES.get(protocol);
+export const SYSTEMS: Record<System, SystemFacts> = {
+  groth16: { title: "Groth16", zkeyProtocol: 1, keySections: [1, 2, 3], contributionsSection: 10 },
+  plonk: { title: "PLONK", zkeyProtocol: 2, keySections: [1, 2] },
+  fflonk: { title: "FFLONK", zkeyProtocol: 10, keySections: [1, 2] },
+};
+
+export const titleOf = (protocol: unknown): string | undefined =>
+  Object.entries(SYSTEMS).find(([name]) => name === protocol)?.[1].title;
 
 /** Throws if `protocol` is that of another system. */
 export function expectSystem(system: System, protocol: unknown, subject: Subject = "zkey"): void {

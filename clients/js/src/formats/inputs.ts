@@ -1,14 +1,14 @@
 // Reads a circuit's inputs. The rules are those of src/prover/witness/circom/inputs.h. Errors and warnings contain no
 // values, because inputs are private.
+import { BN254 } from "../base/curves.js";
 import { blamed } from "../base/errors.js";
+import { warnOnConsole } from "../base/log.js";
 import type { CircuitInputs, InputValue } from "../base/types.js";
-import { SCALAR_ORDER, reduce } from "./field.js";
+import { reduce } from "./field.js";
 import { integerOf } from "./integer.js";
 
 /** Gets a message about a value that may not be what its author meant. */
 export type Warn = (message: string) => void;
-
-export const warnOnConsole: Warn = (message) => console.warn(`zkp-network: ${message}`);
 
 const REDUCED = "a value outside the field, which was reduced modulo its prime";
 const UNSAFE = "a number that may have lost digits, because JavaScript rounds from 2^53 on: use a string or a BigInt";
@@ -90,5 +90,5 @@ export function signalsOf(inputs: CircuitInputs, prime?: bigint, warn = warnOnCo
 
 /** The inputs in their own shape, as decimal numbers below r, which JSON can hold. */
 export function toDecimals(inputs: CircuitInputs, warn = warnOnConsole): CircuitInputs {
-  return new InputReader(inputs, SCALAR_ORDER, warn).decimals;
+  return new InputReader(inputs, BN254.r, warn).decimals;
 }

@@ -23,7 +23,7 @@ export class Reader {
   }
 
   /** `size` is a multiple of 8. */
-  integer(size = 32): bigint {
+  integer(size: number): bigint {
     const start = this.skip(size);
     let value = 0n;
     for (let at = start + size - 8; at >= start; at -= 8) value = (value << 64n) | this.view.getBigUint64(at, true);
@@ -90,6 +90,16 @@ export class Sections {
 
   async reader(number: number): Promise<Reader> {
     return new Reader(await this.section(number), `section ${number} of the .${this.type} file`, this.type);
+  }
+
+  /** Returns a file of version 1 that has only these sections. */
+  async excerpt(numbers: number[]): Promise<Uint8Array> {
+    const parts: BlobPart[] = [this.type, Uint32Array.of(1, numbers.length)];
+    for (const number of numbers) {
+      const section = await this.section(number);
+      parts.push(Uint32Array.of(number), BigUint64Array.of(BigInt(section.byteLength)), section);
+    }
+    return new Uint8Array(await new Blob(parts).arrayBuffer());
   }
 
   async section(number: number): Promise<ArrayBuffer> {

@@ -1,7 +1,9 @@
 // Warnings about unsafe keys. libzkp finds their flaws: see src/prover/judge/judge_key.h.
 import { warnOnce } from "../base/log.js";
-import { platform } from "../base/platform.js";
+import { library, platform } from "../base/platform.js";
 import type { Logger, Untyped } from "../base/types.js";
+import { oncePerFile } from "../formats/artifact.js";
+import { excerptOf, type KeyExcerpt } from "../formats/zkey.js";
 
 export interface Flaw {
   /** The key had no ceremony. Such a key is made for proving, so only exports warn about it. */
@@ -26,7 +28,7 @@ export function warnOfUnjudgedKey(logger?: Logger | null): void {
  * `key` is a verification key as JSON. For a .zkey, `contributions` is its section 10, which is empty except for Groth16. Returns
  * nothing if there is no library, or if that cannot read the key. The caller's own use of the key then says what is wrong with it.
  */
-export async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
+async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
   const library = await platform().findLibrary();
   const json = new TextEncoder().encode(key);
   const call = contributions
@@ -37,6 +39,23 @@ export async function judge(key: string, contributions?: Uint8Array): Promise<Fl
   const found = new TextDecoder().decode(lines).matchAll(/^(\w+) (.*)$/gm);
   return Array.from(found, ([, kind, text]) => ({ isDevelopment: kind === "development", text }));
 }
+
+/** Returns the verification key of a .zkey as JSON, and the key's flaws unless the library cannot tell them. */
+export async function inspectKey({ sections, contributions }: KeyExcerpt): Promise<{ json: string; flaws?: Flaw[] }> {
+  const json = new TextDecoder().decode(await (await library()).call("zkp_js_verification_key", [sections]));
+  return { json, flaws: await judge(json, contributions) };
+}
+
+/** Returns the flaws that a prover warns about. It finds none in a damaged file, which the prover itself refuses. */
+export const publicFlawsOf = oncePerFile(async (zkey): Promise<string[]> => {
+  try {
+    const excerpt = await excerptOf(zkey);
+    const flaws = (excerpt && (await inspectKey(excerpt)).flaws) ?? [];
+    return flaws.filter(({ isDevelopment }) => !isDevelopment).map(({ text }) => text);
+  } catch {
+    return [];
+  }
+});
 
 const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
 

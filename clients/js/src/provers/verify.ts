@@ -1,9 +1,9 @@
 // Verification, always on this machine.
+import { BN254, curveNamed } from "../base/curves.js";
 import { blamed, blameOf, needsOtherCurve } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
-import { namesBn254 } from "../formats/field.js";
 import { isBus } from "../formats/inputs.js";
 import { integerOf } from "../formats/integer.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
@@ -109,7 +109,7 @@ export function verifierOf<Name extends System>(system: Name) {
     logger?: Logger | null,
   ): Promise<boolean> => {
     expectSystem(system, key.protocol, "verification_key");
-    if (!namesBn254(key.curve ?? "bn128")) throw needsOtherCurve(`a proof on ${key.curve}`, "verification_key");
+    if (!curveNamed(key.curve ?? BN254.name)) throw needsOtherCurve(`a proof on ${key.curve}`, "verification_key");
     const valid = await (system === "groth16"
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));

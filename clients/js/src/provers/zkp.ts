@@ -2,13 +2,12 @@
 // snarkjs' results.
 import { hexToBytes } from "@noble/hashes/utils.js";
 
+import { curveNamed } from "../base/curves.js";
 import { INSTALL_SNARKJS, ZkpError, blameOf, needsOtherCurve, type Reason } from "../base/errors.js";
-import { logging, warnOnce, type Log } from "../base/log.js";
+import { logging, warnOnce, warnOnConsole, type Log } from "../base/log.js";
 import { checkReport, platform, textOfWarning, type Command, type Report, type Word } from "../base/platform.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "../base/types.js";
-import { namesBn254 } from "../formats/field.js";
 import { artifactOf, pathIn, writerOf } from "../formats/files.js";
-import { warnOnConsole } from "../formats/inputs.js";
 
 const MOST_NAME_LENGTH = 64;
 
@@ -22,8 +21,9 @@ export const named = (name?: string): Word[] => (name ? [`--name=${String(name).
 export function curveName(curve: Untyped): Word {
   const name = curve?.name ?? curve;
   if (typeof name !== "string") throw new TypeError('want a curve, such as await curves.getCurveFromName("bn128")');
-  if (!namesBn254(name)) throw needsOtherCurve(`the curve ${name}`);
-  return "bn128";
+  const known = curveNamed(name);
+  if (!known) throw needsOtherCurve(`the curve ${name}`);
+  return known.name;
 }
 
 interface Options extends Pick<Command, "secret" | "entropy"> {

@@ -1,18 +1,18 @@
 // prove() and fullProve() of all proof systems, in all places.
 import { orAborted } from "../base/abort.js";
+import { curveNamed } from "../base/curves.js";
 import { blameOf, reading } from "../base/errors.js";
-import { logging } from "../base/log.js";
+import { logging, warnOnConsole } from "../base/log.js";
 import type { NativeProof, NativeProver } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
 import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "../base/types.js";
 import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "../formats/artifact.js";
-import { SCALAR_ORDER } from "../formats/field.js";
 import { artifactOf } from "../formats/files.js";
-import { copyOf, signalsOf, toDecimals, warnOnConsole } from "../formats/inputs.js";
-import { kindOf, publicFlawsOf, type KeyKind } from "../formats/zkey.js";
+import { copyOf, signalsOf, toDecimals } from "../formats/inputs.js";
+import { kindOf, type KeyKind } from "../formats/zkey.js";
 import type { Client } from "../network/client.js";
 import { describeKey, withCircuit } from "../network/registration.js";
-import { warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
+import { publicFlawsOf, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
 import { asErrorOfSnarkjs } from "../provers/witness/calculate.js";
 import { offerCurve } from "./curve/global_curve.js";
 import { namingMissing } from "./explain.js";
@@ -121,7 +121,8 @@ async function fullProve(
       const signals = Object.fromEntries(signalsOf(inputs, undefined, warn));
       const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
       const result = await functions.fullProve<Result>(signals, ...files, logger, options, proverOptions);
-      if (result.proof.curve === "bn128") signalsOf(inputs, SCALAR_ORDER, warn);
+      const curve = curveNamed(result.proof.curve);
+      if (curve) signalsOf(inputs, curve.r, warn);
       return result;
     },
   };

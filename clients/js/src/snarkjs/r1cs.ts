@@ -1,8 +1,8 @@
 // Constraint systems as objects: https://github.com/iden3/r1csfile/blob/master/doc/r1cs_bin_format.md
+import { curveWithOrder } from "../base/curves.js";
 import { faultIn, needsOtherCurve, reading } from "../base/errors.js";
 import type { InputFile, Logger, R1CSInfoType, Untyped } from "../base/types.js";
 import { rangesOf } from "../formats/artifact.js";
-import { SCALAR_ORDER } from "../formats/field.js";
 import { Sections, type Reader } from "../formats/sections.js";
 import { curves } from "./curve/curves.js";
 
@@ -50,13 +50,14 @@ async function readCustomGates(file: Sections, areUsed: boolean, number: ReadNum
 /** Coefficients are elements of `F`. Most callers want only the sizes, so `constraints` is made at its first use. */
 export async function info(r1csName: InputFile, logger?: Logger | null): Promise<R1CSInfoType> {
   const { file, header } = await open(r1csName);
-  if (header.prime !== SCALAR_ORDER) throw needsOtherCurve("a circuit on another curve than BN254", "r1cs");
+  const parameters = curveWithOrder(header.prime);
+  if (!parameters) throw needsOtherCurve("a circuit on another curve than BN254", "r1cs");
   const curve = await curves.getCurveFromR(header.prime);
   const element: ReadNumber = (reader) => curve.Fr.e(reader.integer(header.n8));
   const reader = await file.reader(CONSTRAINTS);
   const customGates = await readCustomGates(file, header.useCustomGates, element);
 
-  logger?.info?.("Curve: bn-128");
+  logger?.info?.(`Curve: ${parameters.title}`);
   const sizes = {
     Wires: header.nVars,
     Constraints: header.nConstraints,

@@ -18,9 +18,9 @@ export async function newZKey(...args: Setup): Promise<Untyped> {
   return setup("groth16", ...args).then((report) => hashIn(report, "circuit"), refusal(UNSUITED, -1, args[3]));
 }
 
-/** Returns nothing, or -1 if the powers do not suit the circuit. */
-export async function plonkSetup(...args: Setup): Promise<Untyped> {
-  return setup("plonk", ...args).then(() => undefined, refusal(UNSUITED, -1, args[3]));
+/** The function returns nothing, or -1 if the powers do not suit the circuit. */
+export function setupOf(system: System): (...args: Setup) => Promise<Untyped> {
+  return async (...args) => setup(system, ...args).then(() => undefined, refusal(UNSUITED, -1, args[3]));
 }
 
 /** Fails if the powers do not suit the circuit. */

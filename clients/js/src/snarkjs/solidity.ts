@@ -1,49 +1,67 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
+import { BN254, curveNamed } from "../base/curves.js";
 import { ZkpError, needsOtherCurve } from "../base/errors.js";
-import type { System } from "../base/systems.js";
+import { platform, type Report } from "../base/platform.js";
+import type { ProofOf, System } from "../base/systems.js";
 import type { FflonkProof, Groth16Proof, InputFile, Logger, PlonkProof, PublicSignals, Untyped } from "../base/types.js";
-import { namesBn254 } from "../formats/field.js";
-import { exportKey } from "../formats/zkey.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
 import { withDecimals } from "../provers/verify.js";
-import { Fr } from "./curve/montgomery.js";
-import { toAffine } from "./jacobian.js";
+import { zkp } from "../provers/zkp.js";
+import { Field } from "./curve/montgomery.js";
+import { exportKey } from "./verification_key.js";
 
+/** Returns the function that gets call data from the library, or else from the program zkp. */
+export function callDataOf<Name extends System>(protocol: Name) {
+  return async (proof: ProofOf[Name], pub: PublicSignals): Promise<string> => {
+    const parts = [{ ...withDecimals(proof), protocol }, withDecimals(pub)];
+    const texts = parts.map((part) => new TextEncoder().encode(JSON.stringify(part)));
+    const library = await platform().findLibrary();
+    if (library) return new TextDecoder().decode(await library.call("zkp_js_calldata", texts));
+    const files = [{ input: texts[1], name: "the signals" }, { input: texts[0], name: "the proof" }];
+    return ((await zkp(["zkey", "export", "soliditycalldata", ...files])) as Report & { calldata: string }).calldata;
+  };
+}
+
+// Affine points, which all provers write, only have to be printed. The functions below do that themselves, so that it
+// works for any curve, and a page that proves on a server need not download WebAssembly.
+const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
-const xy = (point: string[]): string[] => toAffine(point).slice(0, 2);
+const xy = (point: string[]): string[] => point.slice(0, 2);
 const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join(",")}]`;
 
 export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
-  const [x, y] = toAffine(proof.pi_b).map(([real, imaginary]) => [imaginary, real]);
+  if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isAffine)) return callDataOf("groth16")(proof, pub);
+  const [x, y] = proof.pi_b.slice(0, 2).map(([real, imaginary]) => [imaginary, real]);
   const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
   return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
 }
 
 export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Promise<string> {
   const { A, B, C, Z, T1, T2, T3, Wxi, Wxiw, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw } = proof;
-  const points = [A, B, C, Z, T1, T2, T3, Wxi, Wxiw].flatMap(xy);
-  return `${listOf([...points, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw].map(quoted))}[${pub.map(quoted)}]`;
+  const points = [A, B, C, Z, T1, T2, T3, Wxi, Wxiw];
+  if (!points.every(isAffine)) return callDataOf("plonk")(proof, pub);
+  const evaluations = [eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw];
+  return `${listOf([...points.flatMap(xy), ...evaluations].map(quoted))}[${pub.map(quoted)}]`;
 }
 
 /** Here the public signals come first. */
 export async function fflonkCallData(pub: PublicSignals, proof: FflonkProof): Promise<string> {
   const { C1, C2, W1, W2 } = proof.polynomials;
+  if (![C1, C2, W1, W2].every(isAffine)) return callDataOf("fflonk")(proof, pub);
   const { ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv } = proof.evaluations;
   const evaluations = [ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv];
   return `${listOf([...[C1, C2, W1, W2].flatMap(xy), ...evaluations].map(word))},[${pub.map(word)}]`;
 }
 
 /** Texts in EJS, which get the fields of the verification key. They run as code. */
-export interface Templates {
-  groth16?: string;
-  plonk?: string;
-  fflonk?: string;
-}
+export type Templates = Partial<Record<System, string>>;
 
 // Templates for FFLONK also get powers of the roots of unity: w4_3 is w4^3.
 function powersOfRoots(key: Untyped): Record<string, string> {
-  if (!namesBn254(key.curve ?? "bn128")) throw needsOtherCurve(`a contract for FFLONK on ${key.curve}`, "zkey");
+  const curve = curveNamed(key.curve ?? BN254.name);
+  if (!curve) throw needsOtherCurve(`a contract for FFLONK on ${key.curve}`, "zkey");
+  const Fr = new Field(curve.r);
   const powers: Record<string, string> = {};
   for (const order of [3, 4, 8]) {
     for (let i = 1; i < order; ++i) powers[`w${order}_${i}`] = Fr.toString(Fr.exp(Fr.e(key[`w${order}`]), i));

@@ -1,10 +1,11 @@
 import { blameOf, faultIn, reading } from "../base/errors.js";
+import { warnOnConsole } from "../base/log.js";
 import { checkReport, platform } from "../base/platform.js";
 import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "../base/types.js";
 import { blobOf, bytesOf } from "../formats/artifact.js";
 import { fromWords } from "../formats/field.js";
 import { artifactOf, writerOf } from "../formats/files.js";
-import { copyOf, toDecimals, warnOnConsole } from "../formats/inputs.js";
+import { copyOf, toDecimals } from "../formats/inputs.js";
 import { Sections } from "../formats/sections.js";
 import { asErrorOfSnarkjs, calculateWitness, toWtns } from "../provers/witness/calculate.js";
 import { verdictOf } from "../provers/zkp.js";

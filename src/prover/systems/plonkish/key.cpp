@@ -162,6 +162,14 @@ base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   return key;
 }
 
+base::Result<VerifyingKey> Key::read_excerpt(base::ByteView zkey, const Dialect& dialect) {
+  ZKP_TRY(formats::Container container, formats::Container::parse(zkey, formats::kZkeyFile));
+  ZKP_CHECK(formats::check_zkey_protocol(container, dialect.zkey_protocol));
+  Key key{.file = std::move(container)};
+  ZKP_CHECK(parse_header(dialect, key));
+  return std::move(key.verifying);
+}
+
 base::Status Key::check_elements(const Dialect& dialect,
                                  const std::function<void(base::ByteView)>& forget) const {
   ZKP_CHECK(check_wires(*this));

@@ -36,6 +36,8 @@ using FixedCoefficients = std::array<Elements, kFixedCount>;
 struct Key {
   // Reads the header, and checks the size of each section. invalid_argument.
   static base::Result<Key> parse(base::ByteView zkey, const Dialect& dialect);
+  // Reads only sections 1 and 2.
+  static base::Result<VerifyingKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
   // Checks each number and point by itself, on the threads of the calling tbb arena, and that proofs
   // will hide their witness. `forget`: see KeyFiles. invalid_argument.
   [[nodiscard]] base::Status check_elements(

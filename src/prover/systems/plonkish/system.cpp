@@ -163,6 +163,11 @@ Result<std::string> System::verification_key_json(base::ByteView zkey) const {
   return write_verification_key_json(key.verifying, dialect_);
 }
 
+Result<std::string> System::verification_key_json_from_excerpt(base::ByteView zkey) const {
+  ZKP_TRY(const VerifyingKey key, Key::read_excerpt(zkey, dialect_));
+  return write_verification_key_json(key, dialect_);
+}
+
 Result<std::shared_ptr<const Verifier>> System::verifier(std::string_view verification_key_json,
                                                          const VerifierOptions& options) const {
   ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json, dialect_));

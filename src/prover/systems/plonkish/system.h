@@ -37,6 +37,7 @@ class System : public ProofSystem {
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const final;
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;
   base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
+  base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const final;
   base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const final;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;

@@ -1,11 +1,13 @@
 // Splitting a witness and combining the answers: src/prover/systems/groth16/private_proving/client.h does both.
+import { BN254 } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
 import { library } from "../../base/platform.js";
 import type { Groth16Proof, VerificationKey } from "../../base/types.js";
 import { usedPartOf } from "../../provers/verify.js";
 
 const OPERATORS = 3;
-const POINTS_BYTES = 256; // of an answer. A receipt may follow them.
+/** An answer begins with two points of G1 and one of G2. A receipt may follow them. */
+const POINTS_BYTES = 8 * BN254.coordinateBytes;
 
 /**
  * New shares of a .wtns file, one for each operator. One share is uniformly random. Two reveal the witness.

@@ -3,7 +3,7 @@ import { checkReport, textOfWarning } from "../../base/platform.js";
 import type { Command, NativeFile, NativeProof, NativeProver, Report, Word } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
-import { publicFlawsOf } from "../../formats/zkey.js";
+import { publicFlawsOf } from "../flaws.js";
 import { anchoredCommand, execute, OldProgram, withJsonOption } from "./command.js";
 import type { Limits } from "./limits.js";
 

@@ -1,6 +1,6 @@
 // The curves of snarkjs. Without snarkjs there is only BN254, whose groups need ffjavascript.
+import { BN254, curveNamed } from "../../base/curves.js";
 import type { Untyped } from "../../base/types.js";
-import { FIELD_ORDER, SCALAR_ORDER, namesBn254 } from "../../formats/field.js";
 import { integerOf } from "../../formats/integer.js";
 import { findSnarkjs, loadSnarkjs } from "../original.js";
 import { offerCurve, realCurve, standIn } from "./global_curve.js";
@@ -18,7 +18,7 @@ function getCurve(functionName: string, isBn254: (which: unknown) => boolean): G
 }
 
 export const curves = {
-  getCurveFromName: getCurve("getCurveFromName", namesBn254),
-  getCurveFromR: getCurve("getCurveFromR", (r) => integerOf(r) === SCALAR_ORDER),
-  getCurveFromQ: getCurve("getCurveFromQ", (q) => integerOf(q) === FIELD_ORDER),
+  getCurveFromName: getCurve("getCurveFromName", (name) => curveNamed(name) === BN254),
+  getCurveFromR: getCurve("getCurveFromR", (r) => integerOf(r) === BN254.r),
+  getCurveFromQ: getCurve("getCurveFromQ", (q) => integerOf(q) === BN254.q),
 };

@@ -7,10 +7,10 @@
 // 2. else null, before the first proof and after terminate(), as with snarkjs;
 // 3. else the stand-in, which borrows its arithmetic from the application's ffjavascript;
 // 4. but null if a library has loaded ffjavascript and there is no curve to borrow.
+import { BN254 } from "../../base/curves.js";
 import { needsSnarkjs } from "../../base/errors.js";
 import { platform } from "../../base/platform.js";
-import { FIELD_ORDER, SCALAR_ORDER } from "../../formats/field.js";
-import { F1, Fr, type Field } from "./montgomery.js";
+import { Field } from "./montgomery.js";
 
 export interface Curve {
   name: string;
@@ -59,6 +59,7 @@ const BORROWED_MEMBERS = [
   ...["Fr", "F1", "F2", "F6", "F12", "G1", "G2", "Gt", "tm", "prePSize", "preQSize", "array2buffer", "buffer2array"],
   ...["pairing", "pairingEq", "prepareG1", "prepareG2", "millerLoop", "finalExponentiation"],
 ];
+const PRIME_FIELDS = { Fr: new Field(BN254.r), F1: new Field(BN254.q) };
 const globals = globalThis as { [NAME]?: Curve | null; [shared: symbol]: State | undefined };
 
 // An application can load this package twice, with import and with require().
@@ -126,7 +127,7 @@ async function terminate(): Promise<void> {
 
 function memberOfCurve(name: string): unknown {
   borrowed ??= findLender()?.buildAtOnce(threaded);
-  const curve = borrowed ?? { Fr, F1 };
+  const curve = borrowed ?? PRIME_FIELDS;
   if (borrowed || name in curve) return Reflect.get(curve, name);
   const error = needsSnarkjs(`${name} of a curve`);
   error.message += ". Or install ffjavascript, which a page must import before it proves or verifies";
@@ -137,7 +138,7 @@ function memberOfCurve(name: string): unknown {
  * BN254. Without ffjavascript, it has only its prime fields. Its terminate() frees the loaded circuits, unless a proof
  * follows soon.
  */
-export const standIn = { name: "bn128", q: FIELD_ORDER, r: SCALAR_ORDER, terminate } as Curve;
+export const standIn = { name: BN254.name, q: BN254.q, r: BN254.r, terminate } as Curve;
 for (const name of BORROWED_MEMBERS) {
   const enumerable = name === "Fr" || name === "F1"; // reading the others may throw
   Object.defineProperty(standIn, name, {

@@ -30,7 +30,21 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
   return layout;
 }
 
-base::Status ZkeyLayout::parse_header() {
+base::Result<VerifyingKey> ZkeyLayout::read_excerpt(base::ByteView bytes) {
+  ZKP_TRY(formats::Container container, formats::Container::parse(bytes, formats::kZkeyFile));
+  ZkeyLayout layout(std::move(container));
+  ZKP_CHECK(layout.parse_header(kMaxDomainLog + 1));  // snarkjs also makes keys of this size.
+  const std::uint64_t ic_count = std::uint64_t{layout.public_count} + 1;
+  ZKP_TRY(layout.ic, layout.file.section(zkey_section::kIc, ic_count * sizeof(G1Affine)));
+  ZKP_TRY(ProvingKeyHeader header, layout.read_header(formats::PointChecks::none));
+  const auto is_valid = [](const auto& p) { return !p.is_infinity() && curve::is_in_subgroup(p); };
+  if (!is_valid(header.verifying.alpha1) || !is_valid(header.verifying.beta2)) {
+    return layout.file.error("alpha1 or beta2 is infinity, or is not a point of its group");
+  }
+  return std::move(header.verifying);
+}
+
+base::Status ZkeyLayout::parse_header(std::uint32_t max_domain_log) {
   ZKP_CHECK(formats::check_zkey_protocol(file, formats::kGroth16Key));
   ZKP_TRY(const base::ByteView header,
           formats::header_section<Fq>(file, zkey_section::kHeader, kZkeyHeaderBytes));
@@ -43,9 +57,9 @@ base::Status ZkeyLayout::parse_header() {
     return file.error(fmt::format("header has {} wires, want more than its {} public signals",
                                   wire_count, public_count));
   }
-  if (!std::has_single_bit(domain_size) || domain_size >> kMaxDomainLog > 1) {
+  if (!std::has_single_bit(domain_size) || domain_size >> max_domain_log > 1) {
     return file.error(fmt::format("header has a domain of {}, want a power of two, at most 2^{}",
-                                  domain_size, kMaxDomainLog));
+                                  domain_size, max_domain_log));
   }
   domain_log = static_cast<std::uint32_t>(std::countr_zero(domain_size));
   return {};

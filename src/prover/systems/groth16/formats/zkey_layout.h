@@ -34,6 +34,8 @@ struct ZkeyTerm {
 // allocates nothing else. Holds views into the file's bytes.
 struct ZkeyLayout {
   static base::Result<ZkeyLayout> parse(base::ByteView bytes);
+  // Reads only sections 1 to 3. It checks alpha and beta, which get paired, but no other point.
+  static base::Result<VerifyingKey> read_excerpt(base::ByteView bytes);
 
   formats::Container file;
   std::uint32_t wire_count = 0, public_count = 0, domain_log = 0, coefficient_count = 0;
@@ -51,7 +53,7 @@ struct ZkeyLayout {
 
  private:
   explicit ZkeyLayout(formats::Container container) : file(std::move(container)) {}
-  base::Status parse_header();
+  base::Status parse_header(std::uint32_t max_domain_log = kMaxDomainLog);
   base::Status find_sections();
   base::Status check_contributions() const;
 };

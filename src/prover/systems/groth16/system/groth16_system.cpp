@@ -5,6 +5,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"
 #include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/system/groth16_key.h"
 #include "prover/systems/groth16/system/groth16_verifier.h"
 
@@ -40,6 +41,11 @@ class Groth16System final : public ProofSystem {
 
   base::Result<std::string> verification_key_json(base::ByteView zkey) const override {
     ZKP_TRY(const VerifyingKey key, read_zkey_verifying_key(zkey));
+    return write_verification_key_json(key);
+  }
+
+  base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const override {
+    ZKP_TRY(const VerifyingKey key, ZkeyLayout::read_excerpt(zkey));
     return write_verification_key_json(key);
   }
 

@@ -1,5 +1,5 @@
+import { curveWithOrder } from "../../../base/curves.js";
 import type { Log } from "../../../base/log.js";
-import { SCALAR_ORDER } from "../../../formats/field.js";
 import { calculateWitness, toWtns } from "../../witness/calculate.js";
 import type { Held, RemoteFile } from "../messages.js";
 import { discard } from "./discard.js";
@@ -59,7 +59,7 @@ export class Programs {
     const { compiled } = program;
     if (compiled) {
       const witness = await calculateWitness(JSON.parse(inputs), compiled, { log: this.log }).catch(() => {});
-      if (witness?.prime === SCALAR_ORDER) {
+      if (witness && curveWithOrder(witness.prime)) {
         const file = toWtns(witness);
         discard(witness.values);
         return file;

@@ -1,0 +1,35 @@
+// The curves that the addon, WebAssembly and zkp support. No other file of the client has a constant of a curve.
+
+export interface CurveParameters {
+  /** The curve's name in JSON files and in commands. */
+  name: string;
+  /** Matches all names that snarkjs accepts, once their punctuation is removed. */
+  aliases: RegExp;
+  /** The name that r1cs.info() logs. */
+  title: string;
+  /** The order of the scalar field. */
+  r: bigint;
+  /** The order of the field of coordinates. */
+  q: bigint;
+  coordinateBytes: number;
+}
+
+/** The curve of circom's default prime, and of JSON files that name no curve. */
+export const BN254: CurveParameters = {
+  name: "bn128",
+  aliases: /^(alt)?bn(128|254)$/i,
+  title: "bn-128",
+  r: 21888242871839275222246405745257275088548364400416034343698204186575808495617n,
+  q: 21888242871839275222246405745257275088696311157297823662689037894645226208583n,
+  coordinateBytes: 32,
+};
+
+export const CURVES = [BN254];
+
+/** Keys with coordinates of this size are on BLS12-381, so snarkjs makes their proofs. */
+export const BLS12_381_COORDINATE_BYTES = 48;
+
+export const curveNamed = (name: unknown): CurveParameters | undefined =>
+  CURVES.find(({ aliases }) => aliases.test(String(name).replace(/\W|_/g, "")));
+
+export const curveWithOrder = (order?: bigint): CurveParameters | undefined => CURVES.find(({ r }) => r === order);

@@ -1,0 +1,58 @@
+// Exports the verification key of a .zkey. The library reads it, or else the program zkp, or else snarkjs.
+import { reading, type ZkpError } from "../base/errors.js";
+import { platform } from "../base/platform.js";
+import type { InputFile, Logger, Untyped } from "../base/types.js";
+import { forSnarkjs, rangesOf } from "../formats/artifact.js";
+import { excerptOf, type KeyExcerpt } from "../formats/zkey.js";
+import { inspectKey, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
+import { input, jsonFrom } from "../provers/zkp.js";
+import { offerCurve } from "./curve/global_curve.js";
+import { findSnarkjs, loadSnarkjs } from "./original.js";
+
+interface ExportedKey {
+  key: Untyped;
+  flaws: string[];
+}
+
+async function exportWithLibrary(excerpt: KeyExcerpt, logger?: Logger | null): Promise<ExportedKey> {
+  const { json, flaws } = await inspectKey(excerpt);
+  if (!flaws) warnOfUnjudgedKey(logger);
+  return { key: JSON.parse(json), flaws: flaws?.map(({ text }) => text) ?? [] };
+}
+
+/** Throws `whyNoLibrary`, or else its own error, if neither the program nor snarkjs is there. */
+async function exportWithoutLibrary(zkey: InputFile, logger?: Logger | null, whyNoLibrary?: Error): Promise<ExportedKey> {
+  const flaws: string[] = [];
+  const onFlaw = (flaw: string) => void flaws.push(flaw);
+  const withSnarkjs = async (error: ZkpError) => {
+    if (error.code !== "no_prover") throw error;
+    const snarkjs = await findSnarkjs();
+    if (!snarkjs) throw whyNoLibrary ?? error;
+    warnOfUnjudgedKey(logger);
+    return snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey));
+  };
+  const key = await jsonFrom(["zkey", "export", "verificationkey", input(zkey)], logger, { onFlaw }).catch(withSnarkjs);
+  return { key, flaws };
+}
+
+/** Reads only what the verification key needs, and warns about the flaws that it returns. */
+export async function exportKey(zkey: InputFile, logger?: Logger | null): Promise<ExportedKey> {
+  const excerpt = await excerptOf(await reading("zkey", rangesOf(zkey)));
+  if (!excerpt) {
+    const snarkjs = await loadSnarkjs("a key on another curve than BN254", "zkey");
+    return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey), logger), flaws: [] };
+  }
+  await offerCurve();
+  const ifNotLoaded = (error: ZkpError) =>
+    error.code === "no_prover" ? exportWithoutLibrary(zkey, logger, error) : Promise.reject(error);
+  const exported = (await platform().findLibrary())
+    ? await exportWithLibrary(excerpt, logger).catch(ifNotLoaded)
+    : await exportWithoutLibrary(zkey, logger);
+  warnOfKey(exported.flaws, logger);
+  return exported;
+}
+
+/** Returns snarkjs' verification_key.json, of any proof system. */
+export async function exportVerificationKey(zkeyName: InputFile, logger?: Logger | null): Promise<Untyped> {
+  return (await exportKey(zkeyName, logger)).key;
+}
