@@ -5,7 +5,7 @@ import { setImmediate } from "node:timers/promises";
 
 import { load } from "./source.mjs";
 
-const { Queue, MOST_WAITING } = await load("base/queue.ts");
+const { Queue, MAX_WAITING } = await load("base/queue.ts");
 const { Cache } = await load("provers/cache.ts");
 
 test("a queue starts calls in order, a few at a time, also after failures", async () => {
@@ -33,7 +33,7 @@ test("a queue starts calls in order, a few at a time, also after failures", asyn
 
 test("a full queue refuses a call, and finishes the others", async () => {
   const queue = new Queue("proofs", 1);
-  const calls = Array.from({ length: MOST_WAITING + 1 }, () => queue.run(async () => 1));
+  const calls = Array.from({ length: MAX_WAITING + 1 }, () => queue.run(async () => 1));
   const refused = queue.run(async () => 1);
   await assert.rejects(refused, { name: "ZkpError", code: "queue_full", message: /^100000 proofs are waiting/ });
   assert.equal((await Promise.all(calls)).length, 100_001);

@@ -1,6 +1,6 @@
 import { ZkpError } from "./errors.js";
 
-export const MOST_WAITING = 100_000;
+export const MAX_WAITING = 100_000;
 
 interface Waiting {
   start(): void;
@@ -35,8 +35,8 @@ export class Queue {
   }
 
   private turn(): Promise<void> {
-    if (this.waiting === MOST_WAITING) {
-      const message = `${MOST_WAITING} ${this.what} are waiting, which is the limit: await some before you start more`;
+    if (this.waiting === MAX_WAITING) {
+      const message = `${MAX_WAITING} ${this.what} are waiting, which is the limit: await some before you start more`;
       throw new ZkpError("queue_full", message);
     }
     this.waiting += 1;

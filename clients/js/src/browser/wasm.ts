@@ -120,7 +120,7 @@ export function browserHost(): ModuleHost {
     startWorker: typeof Worker === "function" ? startWorker : undefined,
     compile,
     fetchModule: "ServiceWorkerGlobalScope" in globalThis ? fetchModule : undefined,
-    anchored(url) {
+    absolutePath(url) {
       try {
         return new URL(url, globalThis.document?.baseURI ?? globalThis.location?.href).href;
       } catch {

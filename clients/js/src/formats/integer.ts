@@ -1,13 +1,13 @@
 // Integers as users of snarkjs write them. The rules are those of src/prover/field/integer.h.
 
 /** A round number has at most so many digits before its trailing zeros. */
-const MOST_ROUND_DIGITS = 12;
+const MAX_ROUND_DIGITS = 12;
 
 function ofNumber(value: number): bigint | string {
   if (!Number.isFinite(value)) return "NaN or Infinity";
   if (!Number.isInteger(value)) return "a fraction";
   const exact = BigInt(value);
-  const isRound = String(exact).replace(/^-|0+$/g, "").length <= MOST_ROUND_DIGITS;
+  const isRound = String(exact).replace(/^-|0+$/g, "").length <= MAX_ROUND_DIGITS;
   if (Number.isSafeInteger(value) || isRound) return exact;
   return "a floating-point number that has lost digits: use a string or a BigInt";
 }

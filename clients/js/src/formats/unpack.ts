@@ -1,8 +1,8 @@
 // Files as users bring them. src/files does the same for the program zkp and the network.
 import { ZkpError } from "../base/errors.js";
 
-const MOST_UNPACKED_BYTES = 2 ** 32 - 1; // of a Blob in Node
-const MOST_WRAPPINGS = 3;
+const MAX_UNPACKED_BYTES = 2 ** 32 - 1; // of a Blob in Node
+const MAX_WRAPPINGS = 3;
 export const HEAD_BYTES = 512;
 
 const GZIP = "\x1f\x8b";
@@ -77,10 +77,10 @@ export async function* unpacked(
       yield* { [Symbol.asyncIterator]: () => rest };
     };
     if (!isPacked(Uint8Array.from(head), name)) return yield* whole();
-    if (removed === MOST_WRAPPINGS) {
+    if (removed === MAX_WRAPPINGS) {
       throw new ZkpError(
         "invalid_argument",
-        `${name} is compressed more than ${MOST_WRAPPINGS} times: unpack it first`,
+        `${name} is compressed more than ${MAX_WRAPPINGS} times: unpack it first`,
         { reason: "wrong_file" },
       );
     }
@@ -97,8 +97,8 @@ export async function unpack(file: Blob, name: string): Promise<Blob> {
   let size = 0;
   for await (const piece of unpacked(piecesOf(file.stream()), name)) {
     size += piece.length;
-    if (size > MOST_UNPACKED_BYTES) {
-      throw new ZkpError("too_large", `unpacked, ${name} exceeds the limit of ${MOST_UNPACKED_BYTES} bytes`);
+    if (size > MAX_UNPACKED_BYTES) {
+      throw new ZkpError("too_large", `unpacked, ${name} exceeds the limit of ${MAX_UNPACKED_BYTES} bytes`);
     }
     pieces.push(piece as BlobPart);
   }

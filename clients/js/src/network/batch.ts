@@ -21,11 +21,11 @@ import {
   type TaskOptions,
 } from "./tasks.js";
 
-const MOST_TASKS = 1000;
+const MAX_TASKS = 1000;
 const USUAL_BYTES = 2 ** 20; // of a request
 const REQUESTS_AT_ONCE = 8;
 /** How often in a row the network may have no room for any of the tasks, with a second between. */
-const MOST_REFUSALS = 15;
+const MAX_REFUSALS = 15;
 
 export interface ProofRequest extends TaskOptions {
   circuit: string;
@@ -63,7 +63,7 @@ function groupsOf(items: Item[]): Item[][] {
   let bytes = Infinity;
   for (const item of items) {
     bytes += item.json.length;
-    if (bytes > USUAL_BYTES || groups.at(-1)!.length === MOST_TASKS) {
+    if (bytes > USUAL_BYTES || groups.at(-1)!.length === MAX_TASKS) {
       groups.push([]);
       bytes = item.json.length;
     }
@@ -100,7 +100,7 @@ class Batch {
         this.end(item, task.result ? { status: "fulfilled", value: proofOf(task) } : rejected(failureOf(task)));
       });
       refusals = noRoom && accepted.length === 0 ? refusals + 1 : 0;
-      if (refusals > MOST_REFUSALS) for (const item of this.groups.splice(0).flat()) this.end(item, rejected(noRoom));
+      if (refusals > MAX_REFUSALS) for (const item of this.groups.splice(0).flat()) this.end(item, rejected(noRoom));
       else if (refusals > 0) await pause(1000, signal);
     }
   }

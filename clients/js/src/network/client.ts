@@ -9,7 +9,7 @@ import { toDecimals } from "../formats/inputs.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
 import { Gateway, withJson } from "./gateway.js";
 import { proofOf, runTask, taskOptions, type ProveOptions, type Task } from "./tasks.js";
-import { MOST_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
+import { MAX_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
 import { readUsage, type Usage, type UsageOptions } from "./usage.js";
 
 export interface RegisterOptions extends UploadOptions {
@@ -32,7 +32,7 @@ const circuitPath = (name: string) => `/api/v1/circuits/${encodeURIComponent(nam
 const MOST_PACKED_BYTES = 32 * 2 ** 20;
 
 async function needsUpload(kind: "witness" | "share", content: Content): Promise<boolean> {
-  if (content.size <= MOST_INLINE_BYTES) return false;
+  if (content.size <= MAX_INLINE_BYTES) return false;
   if (kind === "share" || content.size > MOST_PACKED_BYTES) return true;
   return new TextDecoder().decode(await content.slice(0, 4).arrayBuffer()) === "wtns";
 }
@@ -103,7 +103,7 @@ export class Client {
       })),
     );
     const large: FileToUpload[] = [];
-    for (const file of files.filter(({ content }) => content.size > MOST_INLINE_BYTES)) {
+    for (const file of files.filter(({ content }) => content.size > MAX_INLINE_BYTES)) {
       large.push({ ...file, sha256: await platform().sha256(file.content, signal) });
     }
     const put = async (ids: string[]): Promise<string> => {

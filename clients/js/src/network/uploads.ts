@@ -7,12 +7,12 @@ import type { UploadOptions } from "../base/types.js";
 import { withJson, type Gateway } from "./gateway.js";
 
 /** A file of up to this size goes into the request that uses it. */
-export const MOST_INLINE_BYTES = 8 * 2 ** 20;
+export const MAX_INLINE_BYTES = 8 * 2 ** 20;
 const PARTS_AT_ONCE = 2;
 /** How often a call sends its files, if the gateway loses them before they are used. */
-const MOST_ROUNDS = 3;
+const MAX_ROUNDS = 3;
 /** Processes with the same witness share an upload, and in each round only one of them gets it. */
-const MOST_LOST_RACES = 64;
+const MAX_LOST_RACES = 64;
 
 export interface FileToUpload {
   kind: "witness" | "share" | "zkey" | "r1cs" | "wasm" | "sym";
@@ -128,8 +128,8 @@ export function withUploads<Result>(
         await sendMissing(gateway, files, uploads, options);
         return await use(uploads.map(({ upload_id }) => upload_id));
       } catch (error) {
-        if (round < MOST_LOST_RACES && hasLostRace(error)) continue;
-        if (round < MOST_ROUNDS && (await isLost(gateway, uploads, error))) continue;
+        if (round < MAX_LOST_RACES && hasLostRace(error)) continue;
+        if (round < MAX_ROUNDS && (await isLost(gateway, uploads, error))) continue;
         const useless = uploads.filter((_, i) => !isWorthKeeping(files[i], error, signal));
         await Promise.all(useless.map((upload) => gateway.discard(pathOf(upload))));
         throw error;

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { ZkpError } from "../base/errors.js";
 import { slicesOf, type Platform } from "../base/platform.js";
 import { runZkp } from "../provers/node/command.js";
-import { anchored, readRange } from "../provers/node/files.js";
+import { absolutePath, readRange } from "../provers/node/files.js";
 import { findLibrary, findNative, whyNotInProcess } from "../provers/node/native.js";
 import { whyNoModule } from "../provers/wasm/module.js";
 import { memory } from "./memory.js";
@@ -27,7 +27,7 @@ export const node: Platform = {
     return blob;
   },
   async rangesOf(given) {
-    const path = anchored(given);
+    const path = absolutePath(given);
     const { size } = await stat(path);
     return { path, size, slice: (start: number, end: number) => ({ arrayBuffer: () => readRange(path, start, end) }) };
   },

@@ -26,20 +26,20 @@ type KeyMessage = { question: string; url?: string } | { answerTo: string; key?:
 const NAME = "zkp-network boards 1";
 const [VERSION, SIZE] = [0, 1];
 const HEAD_BYTES = 8;
-const MOST_BYTES = 2 ** 20;
+const MAX_BYTES = 2 ** 20;
 const KEY_SECONDS = 60;
 
 // Of this thread, of its parent, and so on. A thread can load the package twice, with import and with require().
 const boards = (getEnvironmentData(NAME) as Board[] | undefined) ?? [];
 if (boards[0]?.threadId !== threadId) {
   const Memory = globalThis.SharedArrayBuffer ?? ArrayBuffer; // the pages of Electron have no shared memory
-  boards.unshift({ threadId, memory: new Memory(HEAD_BYTES + MOST_BYTES) });
+  boards.unshift({ threadId, memory: new Memory(HEAD_BYTES + MAX_BYTES) });
   setEnvironmentData(NAME, boards);
 }
 
 function write({ memory }: Board, notice: Notice): void {
   const text = Buffer.from(JSON.stringify(notice));
-  if (text.length > MOST_BYTES) return write({ threadId, memory }, { problem: `exceed ${MOST_BYTES} bytes` });
+  if (text.length > MAX_BYTES) return write({ threadId, memory }, { problem: `exceed ${MAX_BYTES} bytes` });
   const head = new Int32Array(memory, 0, 2);
   Atomics.add(head, VERSION, 1);
   Atomics.store(head, SIZE, text.length);

@@ -33,7 +33,7 @@ export class Cache<Value extends Loaded> {
   private readonly entries = new Set<Entry<Value>>();
   private clock = 0;
 
-  constructor(private readonly most: { bytes: number; entries: number }) {}
+  constructor(private readonly limits: { bytes: number; entries: number }) {}
 
   /** Calls that want the same share one load. A load that fails is forgotten. */
   async lease({ name, compare, load }: Wanted<Value>): Promise<Lease<Value>> {
@@ -64,12 +64,12 @@ export class Cache<Value extends Loaded> {
 
   /** Negative if the limit is exceeded. */
   freeBytes(): number {
-    return [...this.entries].reduce((free, { value }) => free - (value?.sizeBytes() ?? 0), this.most.bytes);
+    return [...this.entries].reduce((free, { value }) => free - (value?.sizeBytes() ?? 0), this.limits.bytes);
   }
 
   /** Keeps the most recent values that fit. So one that is larger than the cache displaces no other. */
   async trim(): Promise<void> {
-    const room = { ...this.most };
+    const room = { ...this.limits };
     const unwanted: Entry<Value>[] = [];
     for (const entry of [...this.entries].sort((a, b) => b.usedAt - a.usedAt)) {
       const size = entry.value?.sizeBytes() ?? 0;

@@ -3,8 +3,8 @@ import { blamed, blameOf, ZkpError, type Subject } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import type { NativeFile } from "../base/platform.js";
 
-export const MOST_FILES = 128;
-export const MOST_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
+export const MAX_FILES = 128;
+export const MAX_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
 
 export type FileKind = "key" | "program";
 

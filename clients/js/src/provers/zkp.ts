@@ -9,13 +9,13 @@ import { checkReport, platform, textOfWarning, type Command, type Report, type W
 import type { InputFile, Logger, OutputFile, Untyped } from "../base/types.js";
 import { artifactOf, pathIn, writerOf } from "../formats/files.js";
 
-const MOST_NAME_LENGTH = 64;
+const MAX_NAME_LENGTH = 64;
 
 export const input = (file: InputFile): Word => ({ input: artifactOf(file) });
 export const output = (file: OutputFile): Word => ({ output: pathIn(file) ?? writerOf(file) });
 
 /** snarkjs cuts a long name, where zkp would refuse it. */
-export const named = (name?: string): Word[] => (name ? [`--name=${String(name).slice(0, MOST_NAME_LENGTH)}`] : []);
+export const named = (name?: string): Word[] => (name ? [`--name=${String(name).slice(0, MAX_NAME_LENGTH)}`] : []);
 
 /** `curve` is what `curves` returns, or its name. */
 export function curveName(curve: Untyped): Word {

@@ -7,14 +7,14 @@ import { Sections, type Reader } from "../formats/sections.js";
 import { curves } from "./curve/curves.js";
 
 const [HEADER, CONSTRAINTS, LABELS, GATES, USES_OF_GATES] = [1, 2, 3, 4, 5];
-const MOST_NUMBER_BYTES = 128;
+const MAX_NUMBER_BYTES = 128;
 
 async function open(r1cs: InputFile) {
   const file = await Sections.open(await reading("r1cs", rangesOf(r1cs)), "r1cs");
   const reader = await file.reader(HEADER);
   const n8 = reader.uint32();
-  if (n8 === 0 || n8 % 8 !== 0 || n8 > MOST_NUMBER_BYTES) {
-    const message = `the numbers of the .r1cs file have ${n8} bytes, want a multiple of 8 up to ${MOST_NUMBER_BYTES}`;
+  if (n8 === 0 || n8 % 8 !== 0 || n8 > MAX_NUMBER_BYTES) {
+    const message = `the numbers of the .r1cs file have ${n8} bytes, want a multiple of 8 up to ${MAX_NUMBER_BYTES}`;
     throw faultIn("r1cs", "malformed", message);
   }
   const header = {

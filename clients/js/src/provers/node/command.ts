@@ -10,12 +10,12 @@ import { ZkpError } from "../../base/errors.js";
 import { warnOnce } from "../../base/log.js";
 import type { Command, Report, Word } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
-import { anchored } from "./files.js";
+import { absolutePath } from "./files.js";
 import { readLimits, wantsWasm } from "./limits.js";
 import { findNativeFile } from "./native_package.js";
 import { findPackage, isOurs, optionalRequire } from "./packages.js";
 
-const MOST_ERROR_LINES = 100;
+const MAX_ERROR_LINES = 100;
 const WRONG_COMMAND_LINE = 2; // an exit status
 
 async function isProgram(path: string): Promise<boolean> {
@@ -103,7 +103,7 @@ async function run(program: string, args: string[], files: FileHandle[], command
   createInterface({ input: child.stderr! }).on("line", (line) => {
     const event = objectIn(line) as { type: string; message: string } | undefined;
     if (event?.type) (event.type === "progress" ? onProgress : onOther)?.(event.message);
-    else if (foreign.push(line) > MOST_ERROR_LINES) foreign.splice(0, 1).forEach((first) => onOther?.(first));
+    else if (foreign.push(line) > MAX_ERROR_LINES) foreign.splice(0, 1).forEach((first) => onOther?.(first));
   });
   child.stdin!.on("error", () => {}); // it ended early, and says why
   child.stdin!.end(secret);
@@ -184,14 +184,14 @@ async function runIn(folder: string, program: string, command: Command): Promise
   }
 }
 
-function anchoredWord(word: Word): Word {
+function withAbsolutePath(word: Word): Word {
   if (typeof word === "string") return word;
-  if ("input" in word) return { ...word, input: anchored(word.input) };
-  return typeof word.output === "string" ? { output: anchored(word.output) } : word;
+  if ("input" in word) return { ...word, input: absolutePath(word.input) };
+  return typeof word.output === "string" ? { output: absolutePath(word.output) } : word;
 }
 
 /** The same command after a chdir(). None of its paths looks like an option. */
-export const anchoredCommand = (command: Command): Command => ({ ...command, words: command.words.map(anchoredWord) });
+export const withAbsolutePaths = (command: Command): Command => ({ ...command, words: command.words.map(withAbsolutePath) });
 
 export const withJsonOption = (command: Command): Command => ({ ...command, words: [...command.words, "--json"] });
 
@@ -204,7 +204,7 @@ export async function execute(program: string, command: Command): Promise<Report
 let commands: Queue | undefined;
 
 export function runZkp(given: Command): Promise<Report | undefined> {
-  const [command, found] = [withJsonOption(anchoredCommand(given)), findCommands()];
+  const [command, found] = [withJsonOption(withAbsolutePaths(given)), findCommands()];
   commands ??= new Queue("commands", readLimits().verificationsAtOnce);
   return commands.run(async () => {
     const program = await found;

@@ -15,10 +15,10 @@ import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
 import type { ProverOptions } from "../../base/types.js";
 import { Cache, type Lease } from "../cache.js";
-import { about, MOST_FILES, MOST_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
+import { about, MAX_FILES, MAX_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
-import { anchored } from "./files.js";
+import { absolutePath } from "./files.js";
 import { IdlePreparation } from "./idle_preparation.js";
 import type { Limits } from "./limits.js";
 import { wantedFile, wantedVerifier, type LoadedFile, type LoadedVerifier } from "./loaded.js";
@@ -34,7 +34,7 @@ export class InProcess implements NativeProver, Library {
   private readonly verifications: Queue;
   private readonly preparations = new Queue("preparations", 1);
   private readonly files: Cache<LoadedFile>;
-  private readonly verifiers = new Cache<LoadedVerifier>(MOST_VERIFIERS);
+  private readonly verifiers = new Cache<LoadedVerifier>(MAX_VERIFIERS);
   private readonly idle: IdlePreparation;
 
   constructor(
@@ -45,7 +45,7 @@ export class InProcess implements NativeProver, Library {
     this.proofs = new Queue("proofs", limits.proofsAtOnce);
     this.witnesses = new Queue("witnesses", limits.proofsAtOnce);
     this.verifications = new Queue("verifications", limits.verificationsAtOnce);
-    this.files = new Cache({ entries: MOST_FILES, bytes: limits.cacheBytes });
+    this.files = new Cache({ entries: MAX_FILES, bytes: limits.cacheBytes });
     this.idle = new IdlePreparation(addon, () => this.files.freeBytes());
   }
 
@@ -119,7 +119,7 @@ export class InProcess implements NativeProver, Library {
 
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
     const { wasm, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
-    const [r1cs, saveTo] = [anchored(preparation.r1cs), anchored(preparation.saveTo)];
+    const [r1cs, saveTo] = [absolutePath(preparation.r1cs), absolutePath(preparation.saveTo)];
     const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
     const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
     return this.run(this.preparations, files, async ({ key, program }) => {
@@ -172,7 +172,7 @@ export class InProcess implements NativeProver, Library {
   ): Promise<Result> {
     const wanted = Object.entries(files)
       .filter(([, file]) => file !== undefined)
-      .map(([kind, file]) => [kind as FileKind, anchored<NativeFile>(file)] as const);
+      .map(([kind, file]) => [kind as FileKind, absolutePath<NativeFile>(file)] as const);
     try {
       return await queue.run(async () => {
         const leases = await Promise.allSettled(wanted.map(([kind, file]) => this.lease(kind, file)));

@@ -11,11 +11,11 @@ export interface Limits {
   preparesUnasked: boolean;
 }
 
-function setting(name: string, least: number): number | undefined {
+function setting(name: string, min: number): number | undefined {
   const text = process.env[name];
   if (!text) return undefined;
-  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
-  throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${least}`);
+  if (/^\d+$/.test(text) && Number(text) >= min) return Number(text);
+  throw new ZkpError("invalid_argument", `${name} is '${text}', want a whole number of at least ${min}`);
 }
 
 function isOn(name: string, byDefault: boolean): boolean {

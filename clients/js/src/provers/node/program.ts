@@ -4,7 +4,7 @@ import type { Command, NativeFile, NativeProof, NativeProver, Report, Word } fro
 import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
 import { publicFlawsOf } from "../flaws.js";
-import { anchoredCommand, execute, OldProgram, withJsonOption } from "./command.js";
+import { withAbsolutePaths, execute, OldProgram, withJsonOption } from "./command.js";
 import type { Limits } from "./limits.js";
 
 const keyIn = (zkey: NativeFile): Word => ({ input: zkey, name: "the .zkey in memory" });
@@ -37,7 +37,7 @@ export class Program implements NativeProver {
     const into = (part: "proof" | "publicSignals"): Word => ({
       output: (bytes) => (made[part] = new TextDecoder().decode(bytes)),
     });
-    const command = anchoredCommand({ ...rest, words: [...words, into("proof"), into("publicSignals")] });
+    const command = withAbsolutePaths({ ...rest, words: [...words, into("proof"), into("publicSignals")] });
     // A program of release 3 or older has no report, and does not judge the key.
     const withoutReport = async (error: unknown): Promise<Report> => {
       if (!(error instanceof OldProgram)) throw error;

@@ -11,7 +11,7 @@ import { workerScript } from "#dist/built.js";
 import { ZkpError } from "../../base/errors.js";
 import { unpacked } from "../../formats/unpack.js";
 import { PIECE_BYTES, WorkerRefused, type Host, type Source, type StartWorker } from "../wasm/host.js";
-import { anchored } from "./files.js";
+import { absolutePath } from "./files.js";
 import { machine, type Limits } from "./limits.js";
 import { wantedPath } from "./loaded.js";
 
@@ -90,7 +90,7 @@ export const nodeHost = ({ cacheBytes }: Limits): Host => ({
   cacheBytes,
   startWorker,
   compile,
-  anchored,
+  absolutePath,
   wanted: wantedPath,
   open: openFile,
   openCache: (keyPath) => openFile(`${keyPath}.prepared`).catch(() => undefined),

@@ -2,14 +2,14 @@ import { ZkpError } from "../../base/errors.js";
 import type { Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
 import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
-import { about, MOST_FILES, nameOf, subjectOf, warnOfCache, type FileKind } from "../in_process.js";
+import { about, MAX_FILES, nameOf, subjectOf, warnOfCache, type FileKind } from "../in_process.js";
 import { sourceOf, type Host, type Source } from "./host.js";
 import { megabytes, type Held } from "./messages.js";
 import type { Team } from "./team.js";
 import type { CallOptions, Thread } from "./thread.js";
 
 /** An instance has 4 GiB, and a proof needs memory beside its key and cache. */
-export const MOST_HELD_BYTES = 3 * 2 ** 30;
+export const MAX_HELD_BYTES = 3 * 2 ** 30;
 
 const CALLS = {
   key: { holds: "holdsKey", free: "freeKey" },
@@ -55,7 +55,7 @@ async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>)
 /** The keys and witness programs that a team has loaded. They go from their source straight into a worker's memory. */
 export class Files {
   readonly cache: Cache<LoadedFile>;
-  private readonly mostBytes: number;
+  private readonly maxBytes: number;
   /** Of the loaded programs that are not yet translated. */
   private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
 
@@ -63,8 +63,8 @@ export class Files {
     private readonly host: Host,
     private readonly team: Team,
   ) {
-    this.cache = new Cache({ entries: MOST_FILES, bytes: host.cacheBytes });
-    this.mostBytes = Math.min(MOST_HELD_BYTES, host.memoryBytes / 2);
+    this.cache = new Cache({ entries: MAX_FILES, bytes: host.cacheBytes });
+    this.maxBytes = Math.min(MAX_HELD_BYTES, host.memoryBytes / 2);
   }
 
   lease(request: Request): Promise<Lease<LoadedFile>> {
@@ -103,7 +103,7 @@ export class Files {
   }
 
   private async load({ kind, file, thread, onSize, onProgress }: Request): Promise<LoadedFile> {
-    const { host, mostBytes } = this;
+    const { host, maxBytes } = this;
     const reading = new AbortController();
     const stop = () => reading.abort();
     this.team.signal.addEventListener("abort", stop);
@@ -111,10 +111,10 @@ export class Files {
       const open = (kind === "key" && host.openKey) || host.open;
       const source = typeof file === "string" ? await open(file, reading.signal) : sourceOf(file, nameOf(kind, file));
       const { name, sizeBytes = 0 } = source;
-      if (sizeBytes > mostBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(mostBytes)}`);
+      if (sizeBytes > maxBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(maxBytes)}`);
       onSize?.(sizeBytes);
       const held = await thread.offer({ ...source, pieces: counted(source, onProgress) }, (remote) =>
-        kind === "key" ? thread.run("loadKey", [remote, mostBytes]) : thread.run("loadProgram", [remote]),
+        kind === "key" ? thread.run("loadKey", [remote, maxBytes]) : thread.run("loadProgram", [remote]),
       );
       const loaded: LoadedFile = {
         thread,

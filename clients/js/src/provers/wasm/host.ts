@@ -40,7 +40,7 @@ export interface Host {
   compile(packed: string): Promise<WebAssembly.Module>;
 
   /** The same file after the working directory or the page's address has changed. */
-  anchored(path: string): string;
+  absolutePath(path: string): string;
   /** How a cache recognises what `load` makes of the file. */
   wanted<Value extends Loaded>(name: string, path: string, load: () => Promise<Value>): Promise<Wanted<Value>>;
   open(path: string, signal: AbortSignal): Promise<Source>;

@@ -2,7 +2,7 @@ import { ZkpError } from "../../base/errors.js";
 import type { Library, LibraryFunction } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
 import { Cache, type Loaded } from "../cache.js";
-import { about, MOST_VERIFIERS, sizeOfVerifier } from "../in_process.js";
+import { about, MAX_VERIFIERS, sizeOfVerifier } from "../in_process.js";
 import { WorkerRefused, type Host } from "./host.js";
 import { transferOf } from "./messages.js";
 import { Team } from "./team.js";
@@ -49,7 +49,7 @@ export class WasmLibrary implements Library {
   private run<Result>(work: (thread: Thread, verifiers: Verifiers) => Promise<Result>): Promise<Result> {
     const attempt = async (replacement?: Team) => {
       if (replacement || !this.current?.team.isAlive) {
-        this.current = { team: replacement ?? new Team(this.host), verifiers: new Cache(MOST_VERIFIERS) };
+        this.current = { team: replacement ?? new Team(this.host), verifiers: new Cache(MAX_VERIFIERS) };
       }
       return work(this.current.team.leader(), this.current.verifiers);
     };

@@ -7,13 +7,13 @@ import type { System } from "../../base/systems.js";
 import type { ProverOptions } from "../../base/types.js";
 import type { Lease } from "../cache.js";
 import { about, nameOf, warnOfCache } from "../in_process.js";
-import { Files, MOST_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
+import { Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
 import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
 import { Team } from "./team.js";
 
-const MOST_HELPERS = 16;
+const MAX_HELPERS = 16;
 const DEVICE_BYTES_PER_HELPER = 2 ** 29;
 /** Of a proof's progress. */
 const SHARE_OF_LOADING = 0.2;
@@ -56,8 +56,8 @@ export class WasmProver implements NativeProver {
   private idleTimer?: ReturnType<typeof setTimeout>;
 
   constructor(private readonly host: Host) {
-    const most = Math.min(host.cores, MOST_HELPERS, Math.floor(host.memoryBytes / DEVICE_BYTES_PER_HELPER));
-    this.helpers = host.startWorker && most > 1 ? most : 0;
+    const maxHelpers = Math.min(host.cores, MAX_HELPERS, Math.floor(host.memoryBytes / DEVICE_BYTES_PER_HELPER));
+    this.helpers = host.startWorker && maxHelpers > 1 ? maxHelpers : 0;
     this.wasmThreads = Math.max(1, this.helpers);
     this.library = new WasmLibrary(host);
   }
@@ -70,8 +70,8 @@ export class WasmProver implements NativeProver {
     _system: System,
     options: ProverOptions = {},
   ): Promise<NativeProof> {
-    const program = this.anchored(wasm);
-    return this.proveWith(this.anchored(zkey), nameOf("program", program), options, async (turn, helpers) =>
+    const program = this.absolutePath(wasm);
+    return this.proveWith(this.absolutePath(zkey), nameOf("program", program), options, async (turn, helpers) =>
       sourceOfOwn(await this.witness(turn, helpers, inputs, program, log), "the witness"),
     ).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
@@ -81,13 +81,13 @@ export class WasmProver implements NativeProver {
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, _system: System, options: ProverOptions = {}): Promise<NativeProof> {
-    const key = this.anchored(zkey);
+    const key = this.absolutePath(zkey);
     const name = `the witness for ${nameOf("key", key)}`;
     return this.proveWith(key, name, options, async () => sourceOf(witness, name));
   }
 
   calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
-    const program = this.anchored(wasm);
+    const program = this.absolutePath(wasm);
     const work = (turn: Turn) => this.witness(turn, this.helpers, inputs, program, log);
     return this.inTurn(nameOf("program", program), undefined, work);
   }
@@ -97,11 +97,11 @@ export class WasmProver implements NativeProver {
   }
 
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
-    const file = this.anchored(zkey);
-    const [r1cs, wasm] = [this.anchored(preparation.r1cs), this.anchored(preparation.wasm)];
-    const anchored = { ...preparation, r1cs, wasm, saveTo: this.anchored(preparation.saveTo) };
+    const file = this.absolutePath(zkey);
+    const [r1cs, wasm] = [this.absolutePath(preparation.r1cs), this.absolutePath(preparation.wasm)];
+    const absolute = { ...preparation, r1cs, wasm, saveTo: this.absolutePath(preparation.saveTo) };
     return this.inTurn(nameOf("key", file), preparation.signal, async (turn) => {
-      await both(this.makeCache(turn, file, anchored), this.translate(turn, wasm));
+      await both(this.makeCache(turn, file, absolute), this.translate(turn, wasm));
     }).catch((error: ZkpError) => {
       if (error?.code === "too_large") error.message += ". If only the preparation is too large, lower memoryBytes";
       throw error;
@@ -112,8 +112,8 @@ export class WasmProver implements NativeProver {
     await Promise.all([this.turns.run(async () => this.current?.team.end()), this.library.release()]);
   }
 
-  private anchored<File extends NativeFile | undefined>(file: File): File | string {
-    return typeof file === "string" ? this.host.anchored(file) : file;
+  private absolutePath<File extends NativeFile | undefined>(file: File): File | string {
+    return typeof file === "string" ? this.host.absolutePath(file) : file;
   }
 
   private async makeCache({ team, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<void> {
@@ -130,11 +130,11 @@ export class WasmProver implements NativeProver {
       return about(nameOf("program", file), () => thread.run("handleOfProgram", [held.id]));
     };
     const program = save && wasm ? await handleOf(wasm) : 0; // only the addon takes a translation from a cache
-    const mostBytes = Math.min(memoryBytes, MOST_HELD_BYTES - key.held.fileBytes);
+    const maxBytes = Math.min(memoryBytes, MAX_HELD_BYTES - key.held.fileBytes);
     const prepare = (constraints?: RemoteFile) =>
       logging(onProgress, (onProgress) =>
         about(nameOf("key", file), () =>
-          thread.run("prepare", [key.held.id, constraints, program, mostBytes], { onProgress }),
+          thread.run("prepare", [key.held.id, constraints, program, maxBytes], { onProgress }),
         ),
       );
     const constraints =

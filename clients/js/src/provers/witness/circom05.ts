@@ -14,8 +14,8 @@ interface Exports {
 }
 
 const PAGE_BYTES = 65536;
-const LEAST_PAGES = 2000;
-const MOST_PAGES = 64000;
+const MIN_PAGES = 2000;
+const MAX_PAGES = 64000;
 const STACK_PAGES = 1024;
 // In the second word of an element.
 const LONG = 0x80000000;
@@ -65,14 +65,14 @@ function checksOf(memory: WebAssembly.Memory): Imports {
 async function instantiate(
   module: WebAssembly.Module,
   logs: Imports,
-  pages = LEAST_PAGES,
+  pages = MIN_PAGES,
 ): Promise<[Exports, DataView]> {
   const memory = new WebAssembly.Memory({ initial: pages });
   let instance: WebAssembly.Instance;
   try {
     instance = await WebAssembly.instantiate(module, { env: { memory }, runtime: { ...checksOf(memory), ...logs } });
   } catch (error) {
-    if (error instanceof WebAssembly.RuntimeError && pages < MOST_PAGES) return instantiate(module, logs, 2 * pages);
+    if (error instanceof WebAssembly.RuntimeError && pages < MAX_PAGES) return instantiate(module, logs, 2 * pages);
     throw error;
   }
   if (!("getPWitness" in instance.exports)) throw noProgram();

@@ -1,4 +1,4 @@
-const LEAST_FREED_BYTES = 2 ** 15;
+const MIN_FREED_BYTES = 2 ** 15;
 
 let closed: MessagePort | undefined;
 
@@ -15,7 +15,7 @@ function freeByChannel(buffer: ArrayBuffer): void {
 export function discard(array: Uint8Array): void {
   array.fill(0);
   const buffer = array.buffer as ArrayBuffer & { transfer?(size: number): unknown };
-  if (array.length < LEAST_FREED_BYTES || array.length !== buffer.byteLength) return;
+  if (array.length < MIN_FREED_BYTES || array.length !== buffer.byteLength) return;
   // After transfer(0), Chromium still holds the bytes of a message, and no longer counts them toward a collection.
   if (buffer.transfer && !globalThis.navigator?.userAgent?.includes("Chrome/")) buffer.transfer(0);
   else freeByChannel(buffer);

@@ -27,8 +27,8 @@ export class Operations {
 
   // --- keys ---
 
-  async loadKey(file: RemoteFile, mostBytes: number): Promise<Held> {
-    const bytes = await receive(this.instance, this.read, file, mostBytes);
+  async loadKey(file: RemoteFile, maxBytes: number): Promise<Held> {
+    const bytes = await receive(this.instance, this.read, file, maxBytes);
     try {
       const [id] = this.instance.call("zkp_key_borrow", [bytes, 0], 1);
       this.keys.set(id, bytes);

@@ -27,15 +27,15 @@ export async function receive(
   instance: Instance,
   read: Read,
   file: RemoteFile,
-  mostBytes = 2 ** 32 - 1,
+  maxBytes = 2 ** 32 - 1,
 ): Promise<Block> {
-  let block = instance.allocate(Math.min(mostBytes, file.sizeBytes ?? 0));
+  let block = instance.allocate(Math.min(maxBytes, file.sizeBytes ?? 0));
   let size = 0;
   try {
     for await (const piece of read(file)) {
       const end = size + piece.length;
-      if (end > mostBytes) throw new ZkpError("out_of_memory", `the limit is ${megabytes(mostBytes)}`);
-      if (end > block.size) block = instance.resize(block, Math.min(mostBytes, end + Math.floor(end * GROWTH)));
+      if (end > maxBytes) throw new ZkpError("out_of_memory", `the limit is ${megabytes(maxBytes)}`);
+      if (end > block.size) block = instance.resize(block, Math.min(maxBytes, end + Math.floor(end * GROWTH)));
       instance.view(block).set(piece, size);
       discard(piece);
       size = end;

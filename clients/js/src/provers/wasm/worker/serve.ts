@@ -7,7 +7,7 @@ import { Programs } from "./programs.js";
 
 /** So many pieces are under way while the worker copies one. */
 const PIECES_AHEAD = 4;
-const LEAST_PROGRESS = 0.01;
+const MIN_PROGRESS = 0.01;
 
 type Piece = Extract<ToWorker, { type: "piece" }>;
 
@@ -72,7 +72,7 @@ class Server {
   }
 
   private report(fraction: number): void {
-    if (Math.abs(fraction - this.reported) < LEAST_PROGRESS && fraction < 1) return;
+    if (Math.abs(fraction - this.reported) < MIN_PROGRESS && fraction < 1) return;
     this.reported = fraction;
     this.post({ type: "progress", fraction });
   }
