@@ -14,6 +14,7 @@ QUALITY = ["scripts/ci", "quality", "--only", "base"]
         ("layering", SOURCE, '#include "prover/field/field.h"', "may not include"),
         ("messages", SOURCE, 'bool planted(Error e) { return e.message.starts_with("zkey"); }', "not by its text"),
         ("messages", "clients/js/src/planted.ts", "export const is = (e: Error) => /full/.test(e.message);", "not by its text"),
+        ("manifest", "package.json", " ", "is stale"),
         ("shellcheck", "scripts/setup", "echo $top", "SC2086"),
         ("workflows", WORKFLOW, "      - uses: actions/checkout@v4", "not pinned by commit"),
         ("workflows", WORKFLOW, "    runs-on: ubuntu-latest", "a runner is not pinned"),
@@ -39,7 +40,7 @@ def test_cppcheck_remembers_its_findings_too(copy):
 
 
 def test_the_linters_pass_without_a_fault(copy):
-    copy.passes(*QUALITY, "format", "layering", "messages", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
+    copy.passes(*QUALITY, "format", "layering", "messages", "manifest", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
 
 
 def test_a_weak_symbol_in_a_kernel_is_found(copy):

@@ -293,15 +293,3 @@ test("the templates are where tools look for those of snarkjs", (t) => {
     }
   }
 });
-
-test("the package of a git URL is the client's", () => {
-  const [root, client] = [".", "clients/js"].map((folder) => JSON.parse(readFileSync(join(top, folder, "package.json"))));
-  for (const key of ["type", "devDependencies"]) delete client[key];
-  assert.deepEqual(root, {
-    ...client,
-    version: /^project\(.* VERSION ([\d.]+)/m.exec(readFileSync(join(top, "CMakeLists.txt"), "utf8"))[1],
-    bin: { "zkp-network": client.bin["zkp-network"] }, // In a clone, `npx snarkjs` must not be ours.
-    files: client.files.filter((name) => name !== "src"),
-    scripts: { prepare: "node clients/js/prepare.mjs" },
-  });
-});
