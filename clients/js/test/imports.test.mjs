@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import typescript from "typescript";
 
 const source = fileURLToPath(new URL("../src", import.meta.url));
+const modules = readdirSync(source, { recursive: true }).filter((name) => name.endsWith(".ts"));
 
 const importsOf = (name) =>
   typescript
@@ -22,8 +23,15 @@ test("no module imports itself through others, not even for types", () => {
     for (const imported of importsOf(name)) visit(imported, [...importers, name]);
     checked.add(name);
   };
-  assert.ok(importsOf("api.ts").includes("base/connection.ts"), "the test sees imports of types");
-  for (const name of readdirSync(source, { recursive: true })) {
-    if (name.endsWith(".ts")) visit(name, []);
+  assert.ok(importsOf("api.ts").includes(join("base", "connection.ts")), "the test sees imports of types");
+  for (const name of modules) visit(name, []);
+});
+
+test("a part imports only the parts that README.md lists above it", () => {
+  const parts = ["base", "formats", "provers", "network", "snarkjs", "api.ts", "browser", "node", "cli"];
+  const rankOf = (name) => parts.indexOf(name.split(sep)[0]);
+  for (const name of modules) {
+    assert.ok(rankOf(name) >= 0, `${name} is in none of the parts`);
+    for (const imported of importsOf(name)) assert.ok(rankOf(imported) <= rankOf(name), `${name} imports ${imported}`);
   }
 });
