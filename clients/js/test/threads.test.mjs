@@ -1,17 +1,16 @@
 // configure() in worker threads. Each test runs an application of its own, because settings are global.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
+import { scratchFolder } from "./native.mjs";
 import { completed, startServer, task } from "./server.mjs";
 
-const folder = mkdtempSync(join(tmpdir(), "zkp-threads-"));
-after(() => rmSync(folder, { recursive: true }));
+const folder = scratchFolder();
 
 // `start()` makes a thread, and returns a function that evaluates an expression there.
 const application = join(folder, "application.cjs");

@@ -424,24 +424,19 @@ TEST_F(Library, DamagedJsonGivesAnErrorOrAnAnswer) {
 }
 
 TEST_F(Library, TellsWhetherAKeyIsUnsafe) {
-  const auto verdict_of = [](zkp_error* error) {
-    const std::unique_ptr<zkp_error, Free> owned(error);
-    return std::pair(zkp_error_code(error), std::string(zkp_error_message(error)));
-  };
-  EXPECT_EQ(verdict_of(zkp_key_check_safety(key)).first, ZKP_OK);
-  EXPECT_EQ(verdict_of(zkp_verifier_check_safety(verifier)).first, ZKP_OK);
-  EXPECT_EQ(verdict_of(zkp_key_check_safety(nullptr)).first, ZKP_INVALID_ARGUMENT);
-  EXPECT_EQ(verdict_of(zkp_verifier_check_safety(nullptr)).first, ZKP_INVALID_ARGUMENT);
-  EXPECT_EQ(verdict_of(zkp_key_check_safety(key_from(read(kCount + ".zkey")))).first,
-            ZKP_DEVELOPMENT_KEY);
+  EXPECT_EQ(finish(zkp_key_check_safety(key)), ZKP_OK);
+  EXPECT_EQ(finish(zkp_verifier_check_safety(verifier)), ZKP_OK);
+  EXPECT_EQ(finish(zkp_key_check_safety(nullptr)), ZKP_INVALID_ARGUMENT);
+  EXPECT_EQ(finish(zkp_verifier_check_safety(nullptr)), ZKP_INVALID_ARGUMENT);
+  EXPECT_EQ(finish(zkp_key_check_safety(open_key(kCount + ".zkey"))), ZKP_DEVELOPMENT_KEY);
 
-  const Loaded<zkp_key> first = key_from(read(kProduct + "product_0000.zkey"));
-  const auto unsafe = testing::Pair(ZKP_UNSAFE_KEY, HasSubstr("anyone can forge proofs"));
-  EXPECT_THAT(verdict_of(zkp_key_check_safety(first)), unsafe);
-  zkp_buffer* json = nullptr;
-  ASSERT_EQ(zkp_key_export_verification_key(first, &json), nullptr);
-  const std::unique_ptr<zkp_buffer, Free> owned(json);
-  EXPECT_THAT(verdict_of(zkp_verifier_check_safety(verifier_from(zkp_buffer_data(json)))), unsafe);
+  const auto first = open_key(kProduct + "product_0000.zkey");
+  const auto first_verifier = verifier_from(export_verification_key(first).bytes);
+  for (const Outcome& outcome :
+       {finish(zkp_key_check_safety(first)), finish(zkp_verifier_check_safety(first_verifier))}) {
+    EXPECT_EQ(outcome, ZKP_UNSAFE_KEY);
+    EXPECT_THAT(outcome.message, HasSubstr("anyone can forge proofs"));
+  }
 }
 
 }  // namespace

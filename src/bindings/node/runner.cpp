@@ -184,7 +184,7 @@ Runner& Runner::for_env(napi_env env) {
 
 napi_value Runner::run(Work work, const CallOptions& options) {
   if (stopped_) return nullptr;
-  std::vector<Thread*>& available = available_threads(options.in_idle_time);
+  std::vector<Thread*>& available = pool(options.in_idle_time);
   if (available.empty()) {
     available.reserve(threads_.size() + 1);  // Then receive() never has to allocate.
     available.push_back(
@@ -220,7 +220,7 @@ void Runner::receive(Thread& thread) {
   if (thread.listener != nullptr) {
     napi_delete_reference(env_, std::exchange(thread.listener, nullptr));
   }
-  available_threads(thread.is_for_idle_time).push_back(&thread);
+  pool(thread.is_for_idle_time).push_back(&thread);
   if (!thread.is_for_idle_time && --awaited_calls_ == 0)
     napi_unref_threadsafe_function(env_, signal_);
 }
@@ -228,7 +228,7 @@ void Runner::receive(Thread& thread) {
 void Runner::stop() {
   stopped_ = true;
   for (const auto& thread : threads_) thread->cancel();
-  for (auto& stack : available_threads_) stack.clear();
+  for (auto& stack : pools_) stack.clear();
   threads_.clear();
 }
 

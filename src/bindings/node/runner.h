@@ -44,9 +44,7 @@ class Runner {
  private:
   class Thread;
 
-  std::vector<Thread*>& available_threads(bool for_idle_time) {
-    return available_threads_[for_idle_time ? 1 : 0];
-  }
+  std::vector<Thread*>& pool(bool for_idle_time) { return pools_[for_idle_time ? 1 : 0]; }
   void receive(Thread& thread);
   void stop();
 
@@ -54,8 +52,8 @@ class Runner {
   // Threads call this when they have a line or an outcome.
   napi_threadsafe_function signal_ = nullptr;
   std::vector<std::unique_ptr<Thread>> threads_;
-  // These are stacks, so that the same few threads are reused and only their heaps grow.
-  std::vector<Thread*> available_threads_[2];
+  // The threads without a call. They form stacks, so few are used, and only their heaps grow.
+  std::vector<Thread*> pools_[2];
   std::size_t awaited_calls_ = 0;  // These calls keep the event loop alive.
   bool stopped_ = false;
   BeforeExit before_exit_{[this] { stop(); }};

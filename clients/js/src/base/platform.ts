@@ -46,8 +46,6 @@ export interface NativeProver {
   prove(witness: Uint8Array, zkey: NativeFile, system: System, options?: ProverOptions): Promise<NativeProof>;
   /** Only in process. Returns a .wtns file. */
   calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
-  /** Only in process. Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
-  verify?(key: string, publicSignals: string, proof: string): Promise<boolean>;
   /** Only in process. */
   prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
   /** Frees what is cached. Calls under way finish, and later ones work. */

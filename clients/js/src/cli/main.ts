@@ -2,13 +2,14 @@
 // The command `zkp-network`.
 import { parseArgs } from "node:util";
 
+import { SYSTEMS } from "../base/systems.js";
 import { findCommands } from "../provers/node/command.js";
 import { check } from "./check.js";
 import { endAs, run, type Ending } from "./child.js";
 import { findProject } from "./project/project.js";
 import { switchProject } from "./switch.js";
 
-const FILE_COMMANDS = ["groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"];
+const FILE_COMMANDS = [...Object.keys(SYSTEMS), "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"];
 
 const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm, Yarn or Bun.
 

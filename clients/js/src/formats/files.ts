@@ -1,5 +1,7 @@
 // The forms in which snarkjs takes files. Nothing here relies on instanceof: test runners such as Jest give the
 // application classes of its own, while Node's functions return objects of the original ones.
+import { concatBytes } from "@noble/hashes/utils.js";
+
 import { platform } from "../base/platform.js";
 import type { InputFile, MemoryFile, NamedFile, OutputFile, PagedFile, ZKArtifact } from "../base/types.js";
 
@@ -27,14 +29,7 @@ function joined(pages: unknown): Uint8Array | undefined {
   if (!Array.isArray(pages)) return undefined;
   const parts = Array.from(pages, bytesIn);
   if (!parts.every((part) => part !== undefined)) return undefined;
-  if (parts.length === 1) return parts[0];
-  const bytes = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
+  return parts.length === 1 ? parts[0] : concatBytes(...parts);
 }
 
 export function pathIn(file: unknown): string | undefined {

@@ -62,6 +62,12 @@ export class Cache<Value extends Loaded> {
     return this.leaseOf(entry, entry.value);
   }
 
+  /** Leases a value while `work` runs, and then trims the cache. */
+  async use<Result>(wanted: Wanted<Value>, work: (value: Value) => Promise<Result>): Promise<Result> {
+    const lease = await this.lease(wanted);
+    return work(lease.value).finally(() => lease.end().then(() => this.trim()));
+  }
+
   /** Negative if the limit is exceeded. */
   freeBytes(): number {
     return [...this.entries].reduce((free, { value }) => free - (value?.sizeBytes() ?? 0), this.limits.bytes);

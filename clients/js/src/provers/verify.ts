@@ -9,8 +9,11 @@ import { integerOf } from "../formats/integer.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { zkp } from "./zkp.js";
 
-const isAboutClaim = (error: unknown): boolean => ["proof", "public_signals"].includes(blameOf(error).subject!);
 const isAboutKey = (error: unknown): boolean => blameOf(error).subject === "verification_key";
+
+/** For catch(). A fault in the proof or its signals is a verdict, and not an error. */
+const falseIfClaimIsWrong = (error: unknown): false | Promise<never> =>
+  ["proof", "public_signals"].includes(blameOf(error).subject!) ? false : Promise.reject(error);
 
 /** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
 async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
@@ -21,25 +24,14 @@ async function isValid(protocol: System, key: object, publicSignals: unknown, pr
 
   const file = (name: string, text: string) => ({ input: new TextEncoder().encode(text), name });
   const files = [file("the verification key", keyText), file("the signals", signalsText), file("the proof", proofText)];
-  try {
-    await zkp([protocol, "verify", ...files]);
-    return true;
-  } catch (error) {
-    if (isAboutClaim(error)) return false;
-    throw error;
-  }
+  return zkp([protocol, "verify", ...files]).then(() => true, falseIfClaimIsWrong);
 }
 
 /** Whether the proof and its signals are well-formed for Groth16. Without the library, that is not known. */
 async function isWellFormed(publicSignals: unknown, proof: object): Promise<boolean> {
   const texts = [proof, publicSignals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
-  try {
-    await (await platform().findLibrary())?.call("zkp_js_check_proof", texts);
-    return true;
-  } catch (error) {
-    if (isAboutClaim(error)) return false;
-    throw error;
-  }
+  const library = await platform().findLibrary();
+  return library?.call("zkp_js_check_proof", texts).then(() => true, falseIfClaimIsWrong) ?? true;
 }
 
 /** A copy of lists that are `depth` deep, with decimal texts in them. What is something else becomes null. */

@@ -90,16 +90,9 @@ export class InProcess implements NativeProver, Library {
   }
 
   verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
+    const verify = async ({ handle }: LoadedVerifier) => this.addon.verify(handle, publicSignals, proof);
     return this.verifications.run(() =>
-      about("the verification key", async () => {
-        const lease = await this.verifiers.lease(wantedVerifier(this.addon, key));
-        try {
-          return await this.addon.verify(lease.value.handle, publicSignals, proof);
-        } finally {
-          await lease.end();
-          await this.verifiers.trim();
-        }
-      }),
+      about("the verification key", () => this.verifiers.use(wantedVerifier(this.addon, key), verify)),
     );
   }
 

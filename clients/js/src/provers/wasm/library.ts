@@ -24,13 +24,8 @@ export class WasmLibrary implements Library {
           const handle = await thread.run("loadVerifier", [key]);
           return { handle, sizeBytes: () => sizeOfVerifier(key), free: () => thread.run("freeVerifier", [handle]) };
         };
-        const lease = await verifiers.lease({ name: key, compare: () => "same", load });
-        try {
-          return await thread.run("verify", [lease.value.handle, publicSignals, proof]);
-        } finally {
-          await lease.end();
-          await verifiers.trim();
-        }
+        const verify = ({ handle }: { handle: number }) => thread.run("verify", [handle, publicSignals, proof]);
+        return verifiers.use({ name: key, compare: () => "same", load }, verify);
       }),
     );
   }

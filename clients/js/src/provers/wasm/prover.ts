@@ -92,10 +92,6 @@ export class WasmProver implements NativeProver {
     return this.inTurn(nameOf("program", program), undefined, work);
   }
 
-  verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
-    return this.library.verify(key, publicSignals, proof);
-  }
-
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
     const file = this.absolutePath(zkey);
     const [r1cs, wasm] = [this.absolutePath(preparation.r1cs), this.absolutePath(preparation.wasm)];
