@@ -100,31 +100,30 @@ zkp_stage stage_of(prover::Stage stage) {
 
 }  // namespace zkp::bindings
 
+using zkp::bindings::out_of_memory_error;
+
 const char* zkp_version() { return ZKP_VERSION; }
 
 zkp_code zkp_error_code(const zkp_error* error) {
-  if (error == zkp::bindings::out_of_memory_error()) return ZKP_OUT_OF_MEMORY;
+  if (error == out_of_memory_error()) return ZKP_OUT_OF_MEMORY;
   return error == nullptr ? ZKP_OK : error->code;
 }
 
 const char* zkp_error_message(const zkp_error* error) {
-  if (error == zkp::bindings::out_of_memory_error()) return "out of memory";
+  if (error == out_of_memory_error()) return "out of memory";
   return error == nullptr ? "" : error->message.c_str();
 }
 
 const char* zkp_error_reason(const zkp_error* error) {
-  return error == nullptr || error == zkp::bindings::out_of_memory_error() ? ""
-                                                                           : name_of(error->reason);
+  return error == nullptr || error == out_of_memory_error() ? "" : name_of(error->reason);
 }
 
 const char* zkp_error_subject(const zkp_error* error) {
-  return error == nullptr || error == zkp::bindings::out_of_memory_error()
-             ? ""
-             : name_of(error->subject);
+  return error == nullptr || error == out_of_memory_error() ? "" : name_of(error->subject);
 }
 
 void zkp_error_free(zkp_error* error) {
-  if (error != zkp::bindings::out_of_memory_error()) delete error;
+  if (error != out_of_memory_error()) delete error;
 }
 
 const char* zkp_buffer_data(const zkp_buffer* buffer) {

@@ -119,8 +119,7 @@ napi_value size_of(Arguments& arguments) {
 napi_value free_handle(Arguments& arguments) {
   Resource* resource = arguments.handle(0);
   if (resource == nullptr) return nullptr;
-  return start(arguments,
-               [reference = std::exchange(*resource, {})](const zkp_job*) { return true; });
+  return start(arguments, [last = std::exchange(*resource, {})](const zkp_job*) { return true; });
 }
 
 // --- circuits ---

@@ -196,7 +196,7 @@ napi_value Runner::run(Work work, const CallOptions& options) {
   if (options.listener != nullptr) {
     napi_create_reference(env_, options.listener, 1, &thread.listener);
   }
-  if (!options.in_idle_time && ++awaited_calls_ == 1) napi_ref_threadsafe_function(env_, signal_);
+  if (!options.in_idle_time && ++awaited_ == 1) napi_ref_threadsafe_function(env_, signal_);
   available.pop_back();
   thread.start(std::move(work), options);
   return promise;
@@ -221,8 +221,7 @@ void Runner::receive(Thread& thread) {
     napi_delete_reference(env_, std::exchange(thread.listener, nullptr));
   }
   pool(thread.is_for_idle_time).push_back(&thread);
-  if (!thread.is_for_idle_time && --awaited_calls_ == 0)
-    napi_unref_threadsafe_function(env_, signal_);
+  if (!thread.is_for_idle_time && --awaited_ == 0) napi_unref_threadsafe_function(env_, signal_);
 }
 
 void Runner::stop() {

@@ -224,15 +224,13 @@ TEST_F(Rapidsnark, AdvisesFourBytesAnd82ForEachPublicSignal) {
   const std::pair<std::string, Size> cases[] = {
       {zkey, 86}, {piped_through("gzip", zkey), 86}, {read(kCount + ".zkey"), 4}};
   for (const auto& [key, expected] : cases) {
-    Size size_from_bytes = 0, size_from_file = 0;
-    EXPECT_EQ(
-        groth16_public_size_for_zkey_buf(key.data(), key.size(), &size_from_bytes, nullptr, 0),
-        PROVER_OK);
-    EXPECT_EQ(
-        groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &size_from_file, nullptr, 0),
-        PROVER_OK);
-    EXPECT_EQ(size_from_bytes, expected);
-    EXPECT_EQ(size_from_file, expected);
+    Size from_bytes = 0, from_file = 0;
+    EXPECT_EQ(groth16_public_size_for_zkey_buf(key.data(), key.size(), &from_bytes, nullptr, 0),
+              PROVER_OK);
+    EXPECT_EQ(groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &from_file, nullptr, 0),
+              PROVER_OK);
+    EXPECT_EQ(from_bytes, expected);
+    EXPECT_EQ(from_file, expected);
   }
 }
 
