@@ -55,7 +55,11 @@ export async function fflonkCallData(pub: PublicSignals, proof: FflonkProof): Pr
 }
 
 /** Texts in EJS, which get the fields of the verification key. They run as code. */
-export type Templates = Partial<Record<System, string>>;
+export interface Templates {
+  groth16?: string;
+  plonk?: string;
+  fflonk?: string;
+}
 
 // Templates for FFLONK also get powers of the roots of unity: w4_3 is w4^3.
 function powersOfRoots(key: Untyped): Record<string, string> {
@@ -70,7 +74,7 @@ function powersOfRoots(key: Untyped): Record<string, string> {
 }
 
 async function render(vk: Untyped, flaws: string[], templates: Templates, logger?: Logger | null): Promise<string> {
-  const template = templates?.[vk.protocol as System];
+  const template = templates?.[vk.protocol as keyof Templates];
   if (typeof template !== "string") {
     const file = `templates/verifier_${vk.protocol}.sol.ejs`;
     throw new ZkpError(
