@@ -40,7 +40,8 @@ def test_cppcheck_remembers_its_findings_too(copy):
 
 
 def test_the_linters_pass_without_a_fault(copy):
-    copy.passes(*QUALITY, "format", "layering", "messages", "manifest", "workflows", "flawfinder", "cppcheck", "eslint", "ruff", "tsc", "mypy")
+    copy.passes(*QUALITY, "format", "layering", "messages", "manifest", "workflows", "flawfinder", "cppcheck")
+    copy.passes(*QUALITY, "eslint", "ruff", "tsc", "mypy")
 
 
 def test_a_weak_symbol_in_a_kernel_is_found(copy):
