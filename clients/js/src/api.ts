@@ -1,35 +1,35 @@
-import { explain } from "./explain.js";
-import * as ceremony from "./key_ceremony.js";
-import { lenient } from "./lenient.js";
-import * as powers from "./powers_of_tau.js";
-import { proversOf } from "./proving.js";
-import * as constraints from "./r1cs.js";
-import { orSnarkjs } from "./snarkjs.js";
-import { exportSolidityVerifier, fflonkCallData, groth16CallData, plonkCallData, renderVerifier } from "./solidity.js";
-import { fflonkSetup, newZKey, plonkSetup } from "./setup.js";
-import { verifierOf } from "./verify.js";
-import { calculate, check, debug, exportJson } from "./wtns.js";
-import { exportVerificationKey } from "./zkey.js";
+import { verifierOf } from "./provers/verify.js";
+import { explain } from "./snarkjs/explain.js";
+import * as ceremony from "./snarkjs/key_ceremony.js";
+import { lenient } from "./snarkjs/lenient.js";
+import { orSnarkjs } from "./snarkjs/original.js";
+import * as powers from "./snarkjs/powers_of_tau.js";
+import { proversOf } from "./snarkjs/proving.js";
+import * as constraints from "./snarkjs/r1cs.js";
+import { fflonkSetup, newZKey, setupOf } from "./snarkjs/setup.js";
+import { exportSolidityVerifier, fflonkCallData, groth16CallData, plonkCallData, renderVerifier } from "./snarkjs/solidity.js";
+import { exportVerificationKey } from "./snarkjs/verification_key.js";
+import { calculate, check, debug, exportJson } from "./snarkjs/wtns.js";
 
-export type { BatchOptions, Outcome, ProofRequest } from "./batch.js";
-export { Client } from "./client.js";
-export type { DeletedCircuit, RegisterOptions } from "./client.js";
-export { curves } from "./curves.js";
-export { ZkpError } from "./errors.js";
-export type { InputError, Reason, Subject } from "./errors.js";
-export type { Explanation } from "./explain.js";
-export type { Connection, NetworkProof, Receipt, Settings } from "./network.js";
-export { configure, where } from "./place.js";
-export type { Place } from "./place.js";
-export { prepareKey } from "./prepare.js";
-export type { PrepareOptions } from "./prepare.js";
-export { provePrivately } from "./private/prove.js";
-export type { PrivateOptions } from "./private/prove.js";
-export type { Operator, Operators, PrivateCircuit } from "./private/operators.js";
-export { verifyReceipt } from "./receipt.js";
-export type { ProveOptions } from "./tasks.js";
-export type * from "./types.js";
-export type { Amounts, Usage, UsageOptions, UsageRow } from "./usage.js";
+export type { BatchOptions, Outcome, ProofRequest } from "./network/batch.js";
+export { Client } from "./network/client.js";
+export type { DeletedCircuit, RegisterOptions } from "./network/client.js";
+export { curves } from "./snarkjs/curve/curves.js";
+export { ZkpError } from "./base/errors.js";
+export type { InputError, Reason, Subject } from "./base/errors.js";
+export type { Explanation } from "./snarkjs/explain.js";
+export type { Connection, NetworkProof, Receipt, Settings } from "./base/connection.js";
+export { configure, where } from "./snarkjs/place.js";
+export type { Place } from "./snarkjs/place.js";
+export { prepareKey } from "./snarkjs/prepare.js";
+export type { PrepareOptions } from "./snarkjs/prepare.js";
+export { provePrivately } from "./network/private/prove.js";
+export type { PrivateOptions } from "./network/private/prove.js";
+export type { Operator, Operators, PrivateCircuit } from "./network/private/operators.js";
+export { verifyReceipt } from "./network/receipt.js";
+export type { ProveOptions } from "./network/tasks.js";
+export type * from "./base/types.js";
+export type { Amounts, Usage, UsageOptions, UsageRow } from "./network/usage.js";
 
 // These are plain objects, as in snarkjs, because automatic mocks and spies leave out getters.
 export const groth16 = lenient({
@@ -39,7 +39,7 @@ export const groth16 = lenient({
 });
 export const plonk = lenient({
   ...proversOf("plonk"),
-  ...orSnarkjs("plonk", { setup: plonkSetup, verify: verifierOf("plonk") }),
+  ...orSnarkjs("plonk", { setup: setupOf("plonk"), verify: verifierOf("plonk") }),
   exportSolidityCallData: plonkCallData,
 });
 export const fflonk = lenient({

@@ -39,7 +39,7 @@ struct Argument {
         size(bytes.size()) {}
 };
 
-// Calls a function in clients/js/src/command/host. Returns its result, or -1 and sets errno. In the
+// Calls a function in clients/js/src/cli/host. Returns its result, or -1 and sets errno. In the
 // prover, every call fails with ENOSYS. This function is thread-safe.
 int call(const char* function, std::initializer_list<Argument> arguments = {});
 

@@ -1,4 +1,4 @@
-// Progress, log lines, limits, cancellation and threads of zkp.h.
+// Tests progress, log lines, limits, cancellation and threads in zkp.h.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -34,7 +34,7 @@ class Job : public testing::Test {
     zkp_job_set_log(job, log, this);
   }
 
-  // The stages so far. Each must have grown from 0 to 1.
+  // Returns the stages so far, and checks that the progress of each has grown from 0 to 1.
   std::vector<zkp_stage> stages() const {
     std::vector<zkp_stage> result;
     for (auto first = steps.begin(); first != steps.end();) {
@@ -49,7 +49,7 @@ class Job : public testing::Test {
     return result;
   }
 
-  // Calculates without a job until the program is translated.
+  // Calculates witnesses without a job until the program has been translated to its faster form.
   static void translate(const zkp_program* slow, std::string_view inputs) {
     const std::uint64_t before = zkp_program_memory_bytes(slow);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(5);
@@ -75,7 +75,7 @@ class Job : public testing::Test {
  private:
   static void progress(void* context, zkp_stage stage, double fraction) {
     Job& self = *static_cast<Job*>(context);
-    self.alone([&] {
+    self.run_exclusively([&] {
       self.steps.push_back({stage, fraction});
       self.on_progress({stage, fraction});
     });
@@ -83,12 +83,12 @@ class Job : public testing::Test {
   static void log(void* context, const char* line, std::size_t size) {
     Job& self = *static_cast<Job*>(context);
     EXPECT_EQ(line[size], '\0');
-    self.alone([&] {
+    self.run_exclusively([&] {
       self.lines.emplace_back(line, size);
       self.on_line();
     });
   }
-  void alone(const std::function<void()>& callback) {
+  void run_exclusively(const std::function<void()>& callback) {
     ASSERT_FALSE(in_callback_.exchange(true)) << "two callbacks at once";
     threads.insert(std::this_thread::get_id());
     callback();
@@ -147,7 +147,7 @@ TEST_F(Job, AProgramCanBeFreedDuringItsTranslation) {
   }
 }
 
-TEST_F(Job, CallbacksCanBeTakenBack) {
+TEST_F(Job, CallbacksCanBeRemoved) {
   zkp_job_set_progress(job, nullptr, nullptr);
   zkp_job_set_log(job, nullptr, nullptr);
   EXPECT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
@@ -159,7 +159,7 @@ TEST_F(Job, ACallbackCanUseTheLibrary) {
   EXPECT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
 }
 
-TEST_F(Job, OneThreadIsTheCallers) {
+TEST_F(Job, ASingleThreadedJobRunsOnTheCallingThread) {
   zkp_job_set_threads(job, 1);
   for (int i = 0; i < 10; ++i) ASSERT_EQ(full_prove(key, program, kShortCount, job), ZKP_OK);
   EXPECT_THAT(threads, ElementsAre(std::this_thread::get_id()));
@@ -262,7 +262,7 @@ TEST_F(Job, CancellingEndsAllCallsThatShareTheJob) {
   for (auto& result : results) EXPECT_EQ(result.get(), ZKP_CANCELLED);
 }
 
-// The program is translated meanwhile.
+// The program is translated in the background during this test.
 TEST_F(Job, ManyThreadsShareAKeyAProgramAVerifierAndAJob) {
   const auto shared_job = new_job();
   const auto shared_key = open_key(kProduct + "product.zkey");

@@ -1,4 +1,4 @@
-// Prepared keys of zkp.h.
+// Tests the functions of zkp.h for prepared keys.
 #include <algorithm>
 #include <atomic>
 #include <functional>
@@ -20,15 +20,15 @@ class Prepared : public testing::Test {
   Outcome prepare(const zkp_job* with_job = nullptr) const {
     return finish(zkp_key_prepare(key, r1cs.data(), r1cs.size(), program, with_job));
   }
-  static Outcome check(const zkp_key* some) { return finish(zkp_key_check_cache(some)); }
-  static Outcome use(zkp_key* some, std::string_view cache, const zkp_job* with_job = nullptr) {
-    return finish(zkp_key_use_cache(some, cache.data(), cache.size(), with_job));
+  static Outcome check(const zkp_key* handle) { return finish(zkp_key_check_cache(handle)); }
+  static Outcome use(zkp_key* handle, std::string_view cache, const zkp_job* with_job = nullptr) {
+    return finish(zkp_key_use_cache(handle, cache.data(), cache.size(), with_job));
   }
-  testing::AssertionResult proves(const zkp_key* some) const {
-    return proves_product(prove(some, wtns));
+  testing::AssertionResult proves(const zkp_key* handle) const {
+    return proves_product(prove(handle, wtns));
   }
 
-  // A job whose callback records the fractions, and then calls on_progress.
+  // Returns a job whose callback records the fractions, and then calls on_progress.
   const zkp_job* watched_job() {
     const auto progress = [](void* self, zkp_stage stage, double fraction) {
       EXPECT_EQ(stage, ZKP_STAGE_PREPARATION);
@@ -60,9 +60,9 @@ TEST_F(Prepared, AKeyHasNoCacheUntilItIsAskedFor) {
 TEST_F(Prepared, ProvesWithAndWithoutConstraintsAndProgram) {
   const std::uint64_t plain_bytes = zkp_key_memory_bytes(key);
   for (const std::string& constraints : {std::string(), r1cs, piped_through("gzip", r1cs)}) {
-    for (const zkp_program* some : {program.handle.get(), static_cast<zkp_program*>(nullptr)}) {
+    for (const zkp_program* handle : {program.handle.get(), static_cast<zkp_program*>(nullptr)}) {
       const char* const data = constraints.empty() ? nullptr : constraints.data();
-      ASSERT_EQ(finish(zkp_key_prepare(key, data, constraints.size(), some, nullptr)), ZKP_OK);
+      ASSERT_EQ(finish(zkp_key_prepare(key, data, constraints.size(), handle, nullptr)), ZKP_OK);
       EXPECT_TRUE(proves_product(full_prove(key, program, kProductInputs)));
       EXPECT_EQ(check(key), ZKP_OK);
       EXPECT_GE(zkp_key_memory_bytes(key), plain_bytes + export_cache(key).bytes.size());
@@ -70,7 +70,7 @@ TEST_F(Prepared, ProvesWithAndWithoutConstraintsAndProgram) {
   }
 }
 
-TEST_F(Prepared, TheCacheGoesToOtherKeysAsBytesOrAsAFile) {
+TEST_F(Prepared, TheCacheCanBeCopiedToOtherKeysAsBytesOrAsAFile) {
   ASSERT_EQ(prepare(), ZKP_OK);
   const std::string cache = export_cache(key).bytes;
   const TemporaryFile file("an earlier cache");
@@ -134,7 +134,7 @@ TEST_F(Prepared, AWrongCacheBesideTheKeyIsIgnoredAndTheKeySaysWhy) {
 }
 
 TEST_F(Prepared, ACacheThatGivesAnInvalidProofIsDroppedAndTheKeySaysSo) {
-  // The points of another key, with the digest of this one and a checksum that fits.
+  // The forged cache has the points of another key, this key's digest, and a matching checksum.
   constexpr std::size_t kChecksumAt = 16, kKeyAt = 32, kDigestBytes = 16;
   std::string forged = cache_of(read(kProduct + "product_0000.zkey"));
   forged.replace(kKeyAt, kDigestBytes, cache_of(zkey), kKeyAt, kDigestBytes);
@@ -164,7 +164,7 @@ TEST_F(Prepared, RefusesTheFilesOfAnotherCircuit) {
   EXPECT_EQ(check(key), ZKP_NOT_FOUND);
 }
 
-TEST_F(Prepared, SavingReplacesNoFileOfACircuit) {
+TEST_F(Prepared, SavingNeverOverwritesCircuitFiles) {
   ASSERT_EQ(prepare(), ZKP_OK);
   for (const std::string& content : {zkey, piped_through("gzip", zkey), r1cs}) {
     const TemporaryFile file(content);

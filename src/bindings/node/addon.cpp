@@ -1,4 +1,5 @@
-// zkp.node: the functions of libzkp for JavaScript. clients/js/src/node/addon.ts describes them.
+// Implements zkp.node, the addon that makes libzkp available to Node. The functions are documented
+// in clients/js/src/provers/node/addon.ts.
 #include <algorithm>
 #include <array>
 #include <exception>
@@ -15,8 +16,8 @@
 namespace zkp::bindings::node {
 namespace {
 
-// Grows when the functions change, because the addon and its client are in two packages.
-constexpr std::uint32_t kInterfaceVersion = 4;
+// Increment this when the functions change: the addon and its client are in different packages.
+constexpr std::uint32_t kInterfaceVersion = 5;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -36,16 +37,16 @@ Outcome outcome_of(zkp_error* error) {
   return true;
 }
 
-// `load(&handle)` is a function of the library.
+// Calls `load(&handle)`, and returns the handle as a resource that `free` releases.
 template <typename T>
-Outcome loaded(const auto& load, auto free) {
+Outcome load_resource(const auto& load, auto free) {
   T* handle = nullptr;
   if (zkp_error* error = load(&handle)) return failure_of(error);
   return Resource(std::shared_ptr<T>(handle, std::move(free)));
 }
 
-// `make(&proof, &public_signals)` is a function of the library.
-Outcome proved(const auto& make) {
+// Calls `make(&proof, &public_signals)`, and returns the two texts.
+Outcome make_proof(const auto& make) {
   zkp_buffer* proof = nullptr;
   zkp_buffer* signals = nullptr;
   if (zkp_error* error = make(&proof, &signals)) return failure_of(error);
@@ -54,7 +55,7 @@ Outcome proved(const auto& make) {
 }
 
 napi_value start(const Arguments& arguments, Work work, const CallOptions& options = {}) {
-  return arguments.ok() ? Runner::of(arguments.env()).run(std::move(work), options) : nullptr;
+  return arguments.ok() ? Runner::for_env(arguments.env()).run(std::move(work), options) : nullptr;
 }
 
 // --- memory ---
@@ -65,7 +66,7 @@ napi_value allocate(Arguments& arguments) {
   return to_javascript(arguments.env(), Resource(std::make_shared<Bytes>(size)));
 }
 
-// For the arguments (bytes, offset, array): the array, and as many bytes from the offset on.
+// Two ranges of equal size: a JavaScript array, and the part of a Bytes that begins at an offset.
 struct Piece {
   std::span<char> array;
   std::span<char> bytes;
@@ -127,11 +128,11 @@ napi_value load_key(Arguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
       const auto load = [&](zkp_key** key) { return zkp_key_open(path.c_str(), job, key); };
-      return loaded<zkp_key>(load, zkp_key_free);
+      return load_resource<zkp_key>(load, zkp_key_free);
     });
   }
   return start(arguments, [bytes = arguments.resource<Bytes>(0)](const zkp_job* job) {
-    return loaded<zkp_key>(
+    return load_resource<zkp_key>(
         [&](zkp_key** key) { return zkp_key_borrow(bytes->data(), bytes->size(), job, key); },
         [borrowed = bytes](zkp_key* key) { zkp_key_free(key); });
   });
@@ -140,7 +141,7 @@ napi_value load_key(Arguments& arguments) {
 napi_value load_program(Arguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
-      return loaded<zkp_program>(
+      return load_resource<zkp_program>(
           [&](zkp_program** program) { return zkp_program_open(path.c_str(), job, program); },
           zkp_program_free);
     });
@@ -149,7 +150,7 @@ napi_value load_program(Arguments& arguments) {
     const auto load = [&](zkp_program** program) {
       return zkp_program_from_memory(bytes->data(), bytes->size(), job, program);
     };
-    return loaded<zkp_program>(load, zkp_program_free);
+    return load_resource<zkp_program>(load, zkp_program_free);
   });
 }
 
@@ -158,7 +159,7 @@ napi_value load_verifier(Arguments& arguments) {
     const auto load = [&](zkp_verifier** verifier) {
       return zkp_verifier_from_memory(json->data(), json->size(), verifier);
     };
-    return loaded<zkp_verifier>(load, zkp_verifier_free);
+    return load_resource<zkp_verifier>(load, zkp_verifier_free);
   });
 }
 
@@ -173,13 +174,14 @@ napi_value request_stop(Arguments& arguments) {
   return nullptr;
 }
 
-// For the arguments (key, stop, memoryBytes, r1cs, program).
+// Starts to prepare a key. The arguments are (key, stop, memoryBytes, r1cs, program).
 napi_value start_preparation(Arguments& arguments, CallOptions options) {
   if (const auto stop = arguments.resource<std::stop_source>(1)) options.stop = *stop;
   auto work = [key = arguments.resource<zkp_key>(0), memory_bytes = arguments.size(2),
                r1cs = arguments.optional_resource<Bytes>(3),
                program = arguments.optional_resource<zkp_program>(4)](zkp_job* job) {
-    zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));  // 0: the default
+    // Zero would select the default limit.
+    zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));
     return outcome_of(zkp_key_prepare(key.get(), r1cs ? r1cs->data() : nullptr,
                                       r1cs ? r1cs->size() : 0, program.get(), job));
   };
@@ -238,7 +240,7 @@ napi_value calculate_witness(Arguments& arguments) {
 napi_value prove(Arguments& arguments) {
   return start(arguments, [key = arguments.resource<zkp_key>(0),
                            wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
-    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+    return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
       return zkp_prove(key.get(), wtns->data(), wtns->size(), job, proof, signals);
     });
   });
@@ -247,7 +249,7 @@ napi_value prove(Arguments& arguments) {
 napi_value full_prove(Arguments& arguments) {
   auto work = [key = arguments.resource<zkp_key>(0), program = arguments.resource<zkp_program>(1),
                inputs = arguments.text(2)](const zkp_job* job) {
-    return proved([&](zkp_buffer** proof, zkp_buffer** signals) {
+    return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
       return zkp_full_prove(key.get(), program.get(), inputs->data(), inputs->size(), job, proof,
                             signals);
     });
@@ -271,17 +273,17 @@ napi_value verify(Arguments& arguments) {
 
 // --- for_javascript.h ---
 
-// For a function with `kCount` ranges, and as many handles of bytes.
+// Calls a function of for_javascript.h that takes `kCount` byte ranges, with handles of Bytes.
 template <auto function, std::size_t kCount>
 napi_value with_ranges(Arguments& arguments) {
   std::array<std::shared_ptr<Bytes>, kCount> inputs;
   for (std::size_t i = 0; i < kCount; ++i) inputs[i] = arguments.resource<Bytes>(i);
   return start(arguments, [inputs](const zkp_job*) -> Outcome {
     zkp_buffer* output = nullptr;
-    const auto words = [&](const auto&... bytes) {
+    const auto flatten = [&](const auto&... bytes) {
       return std::tuple_cat(std::pair(bytes->data(), bytes->size())..., std::tuple(&output));
     };
-    if (zkp_error* error = std::apply(function, std::apply(words, inputs)))
+    if (zkp_error* error = std::apply(function, std::apply(flatten, inputs)))
       return failure_of(error);
     return Resource(std::make_shared<Bytes>(view_of(Buffer(output, zkp_buffer_free))));
   });
@@ -289,7 +291,8 @@ napi_value with_ranges(Arguments& arguments) {
 
 // --- the module ---
 
-// The standard library throws if there is no memory or no thread left.
+// Wraps a function as a method of the addon. C++ exceptions, which mean that memory or threads have
+// run out, become JavaScript errors.
 template <napi_value (*function)(Arguments&)>
 napi_property_descriptor method(const char* name) {
   const napi_callback call = [](napi_env env, napi_callback_info info) -> napi_value {
@@ -336,7 +339,8 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<prove>("prove"),
       method<full_prove>("fullProve"),
       method<verify>("verify"),
-      method<with_ranges<zkp_js_complete_key, 1>>("zkp_js_complete_key"),
+      method<with_ranges<zkp_js_verification_key, 1>>("zkp_js_verification_key"),
+      method<with_ranges<zkp_js_calldata, 2>>("zkp_js_calldata"),
       method<with_ranges<zkp_js_check_proof, 2>>("zkp_js_check_proof"),
       method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),
       method<with_ranges<zkp_js_judge_zkey, 2>>("zkp_js_judge_zkey"),

@@ -1,4 +1,5 @@
-// The numbers and the rules for buffers are those of rapidsnark 81eddf1a.
+// Tests rapidsnark's interface. The codes and the rules for buffers are those of its commit
+// 81eddf1a.
 #include <algorithm>
 #include <functional>
 #include <thread>
@@ -8,7 +9,7 @@
 #include <rapidsnark/prover.h>
 
 #include "bindings/c/test_calls.h"
-#include "bindings/guest.h"
+#include "bindings/host_boundary.h"
 
 namespace zkp::bindings::calls {
 namespace {
@@ -16,7 +17,7 @@ namespace {
 using Size = unsigned long long;
 using testing::HasSubstr;
 
-// A caller's buffer. `size` is what the caller says of it, and may be less than there is.
+// A caller's buffer. `size` is the size that the caller declares, and may be below the real size.
 struct Buffer {
   static constexpr char kUntouched = '~';
   std::string bytes = std::string(2000, kUntouched);
@@ -43,8 +44,8 @@ int call(Function function, Buffers& out, Arguments... arguments) {
 
 using Prover = std::unique_ptr<void, decltype(&groth16_prover_destroy)>;
 
-// Each way from the bytes of a key and a witness to a proof.
-struct Way {
+// One way to get from the bytes of a key and a witness to a proof.
+struct EntryPoint {
   const char* name;
   int (*prove)(std::string_view zkey, std::string_view wtns, Buffers& out);
 };
@@ -54,7 +55,7 @@ int prove_and_destroy(void* object, std::string_view wtns, Buffers& out) {
   return call(groth16_prover_prove, out, object, wtns.data(), wtns.size());
 }
 
-const Way kWays[] = {
+const EntryPoint kEntryPoints[] = {
     {"prover",
      [](std::string_view zkey, std::string_view wtns, Buffers& out) {
        return call(groth16_prover, out, zkey.data(), zkey.size(), wtns.data(), wtns.size());
@@ -86,7 +87,7 @@ const Way kWays[] = {
 
 class Rapidsnark : public testing::Test {
  protected:
-  // Nothing is written but a message, and the sizes stay.
+  // Checks that only the error message was written, and that the sizes are unchanged.
   static void expect_only_a_message(const Buffers& after) {
     EXPECT_EQ(after.proof.written() + after.signals.written(), 0U);
     EXPECT_EQ(after.proof.size, Buffer().size);
@@ -100,12 +101,12 @@ class Rapidsnark : public testing::Test {
   Buffers out;
 };
 
-class RapidsnarkProof : public Rapidsnark, public testing::WithParamInterface<Way> {
+class RapidsnarkProof : public Rapidsnark, public testing::WithParamInterface<EntryPoint> {
  protected:
   int prove() { return GetParam().prove(zkey, wtns, out); }
 };
-INSTANTIATE_TEST_SUITE_P(, RapidsnarkProof, testing::ValuesIn(kWays),
-                         [](const auto& way) { return way.param.name; });
+INSTANTIATE_TEST_SUITE_P(, RapidsnarkProof, testing::ValuesIn(kEntryPoints),
+                         [](const auto& test) { return test.param.name; });
 
 TEST_P(RapidsnarkProof, IsCompactJsonWithAZeroThatTheSizeDoesNotCount) {
   ASSERT_EQ(prove(), PROVER_OK) << out.message.text();
@@ -139,7 +140,7 @@ TEST_P(RapidsnarkProof, AShortBufferGetsBothSizesWithTheirZerosAndNoBytes) {
 }
 
 // The numbers of the next proof may have more digits.
-TEST_P(RapidsnarkProof, FitsTheSizesThatAShortBufferGot) {
+TEST_P(RapidsnarkProof, FitsTheSizesReturnedForAShortBuffer) {
   for (int i = 0; i < 10; ++i) {
     out.proof.size = out.signals.size = 0;
     ASSERT_EQ(prove(), PROVER_ERROR_SHORT_BUFFER);
@@ -223,17 +224,17 @@ TEST_F(Rapidsnark, AdvisesFourBytesAnd82ForEachPublicSignal) {
   const std::pair<std::string, Size> cases[] = {
       {zkey, 86}, {piped_through("gzip", zkey), 86}, {read(kCount + ".zkey"), 4}};
   for (const auto& [key, expected] : cases) {
-    Size of_bytes = 0, of_file = 0;
-    EXPECT_EQ(groth16_public_size_for_zkey_buf(key.data(), key.size(), &of_bytes, nullptr, 0),
+    Size from_bytes = 0, from_file = 0;
+    EXPECT_EQ(groth16_public_size_for_zkey_buf(key.data(), key.size(), &from_bytes, nullptr, 0),
               PROVER_OK);
-    EXPECT_EQ(groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &of_file, nullptr, 0),
+    EXPECT_EQ(groth16_public_size_for_zkey_file(TemporaryFile(key).path(), &from_file, nullptr, 0),
               PROVER_OK);
-    EXPECT_EQ(of_bytes, expected);
-    EXPECT_EQ(of_file, expected);
+    EXPECT_EQ(from_bytes, expected);
+    EXPECT_EQ(from_file, expected);
   }
 }
 
-TEST_F(Rapidsnark, AdvisesNothingForAPartOfAKey) {
+TEST_F(Rapidsnark, AdvisesNoSizeForATruncatedKey) {
   for (const std::size_t size : {std::size_t{0}, std::size_t{30}, zkey.size() - 1}) {
     Buffers bytes, file;
     EXPECT_EQ(groth16_public_size_for_zkey_buf(zkey.data(), size, &bytes.signals.size,
@@ -298,14 +299,14 @@ TEST_F(Rapidsnark, AKeyFromAPathUsesOnlyAValidCacheBesideIt) {
 
     void* object = nullptr;
     ASSERT_EQ(groth16_prover_create_zkey_file(&object, files.key.path(), nullptr, 0), PROVER_OK);
-    // The interface has no function that tells.
+    // rapidsnark's interface cannot tell whether a cache is in use.
     EXPECT_EQ(static_cast<HeldKey*>(object)->cache->in_use().ok(), name == "valid");
     EXPECT_EQ(prove_and_destroy(object, wtns, loaded), PROVER_OK);
     EXPECT_TRUE(proves_product(loaded.made()));
   }
 }
 
-TEST_F(Rapidsnark, ManyThreadsShareAProverAlsoAfterErrors) {
+TEST_F(Rapidsnark, ManyThreadsShareAProverEvenAfterErrors) {
   void* object = nullptr;
   ASSERT_EQ(groth16_prover_create(&object, zkey.data(), zkey.size(), nullptr, 0), PROVER_OK);
   const Prover prover(object, groth16_prover_destroy);

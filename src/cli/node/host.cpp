@@ -1,5 +1,5 @@
 // Implements base/os/host.h for the commands in Node. The program runs on worker threads, and the
-// main thread only serves their calls, so it is free for signals (clients/js/src/command/zkp.ts).
+// main thread only serves their calls, so it is free for signals (clients/js/src/cli/zkp.ts).
 #include "base/os/host.h"
 
 #include <cerrno>

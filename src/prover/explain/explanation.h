@@ -106,7 +106,7 @@ struct Explanation {
 
 // Formats the explanation for people, without a final line feed. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
-// The type Explanation of clients/js/src/explain.ts describes the result.
+// The type Explanation of clients/js/src/snarkjs/explain.ts describes the result.
 nlohmann::ordered_json to_json(const Explanation& explanation);
 
 }  // namespace zkp::prover::explain

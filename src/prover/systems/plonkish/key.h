@@ -37,6 +37,8 @@ using FixedCoefficients = std::array<Elements, kFixedCount>;
 struct Key {
   // Reads the header and checks the size of each section. The only error is invalid_argument.
   static base::Result<Key> parse(base::ByteView zkey, const Dialect& dialect);
+  // Reads only sections 1 and 2, which contain the verification key.
+  static base::Result<VerifyingKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
   // Validates each number and point on the threads of the calling oneTBB arena, and checks that
   // proofs will hide their witness. KeyFiles explains the callback. Errors are invalid_argument.
   [[nodiscard]] base::Status check_elements(
