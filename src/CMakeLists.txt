@@ -49,7 +49,8 @@ zkp_module(prover/poly DEPS prover/curve)
 zkp_module(prover/team DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/circuit DEPS prover/field)
-zkp_module(prover/formats DEPS prover/curve prover/circuit base/json)
+zkp_module(prover/formats/generic DEPS base/os)
+zkp_module(prover/formats DEPS prover/formats/generic prover/curve prover/circuit base/json)
 zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover/formats)
 zkp_module(prover/witness/wasm DEPS prover/witness/circom)
 zkp_module(prover/witness/machine DEPS prover/witness/wasm)
@@ -77,10 +78,10 @@ zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
 zkp_module(prover/engine DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 target_include_directories(zkp_prover_engine SYSTEM PRIVATE ${ZKP_XXHASH})
-zkp_module(prover/judge DEPS prover/engine TEST_DEPS prover/ceremony/powers prover/systems/groth16/ceremony)
+zkp_module(prover/safety DEPS prover/engine TEST_DEPS prover/ceremony/powers prover/systems/groth16/ceremony)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
-zkp_module(bindings DEPS files prover/judge)
+zkp_module(bindings DEPS files prover/safety)
 zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
@@ -99,7 +100,8 @@ zkp_module(base/crypto WASM blake2b_wasm sha256_wasm DEPS base/os OpenSSL::Crypt
 zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
 
 # The ceremonies of the prover's wing.
-zkp_module(prover/ceremony DEPS prover/formats prover/job prover/poly base/crypto)
+zkp_module(prover/tools DEPS base/os)
+zkp_module(prover/ceremony DEPS prover/tools prover/formats prover/job prover/poly base/crypto)
 zkp_module(prover/ceremony/powers DEPS prover/ceremony)
 zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony
   TEST_DEPS prover/ceremony/powers)
@@ -107,7 +109,7 @@ if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches
   target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
 zkp_module(prover/explain DEPS prover/formats prover/witness)
-zkp_module(prover/audit DEPS prover/judge prover/solidity prover/systems/groth16/ceremony)
+zkp_module(prover/audit DEPS prover/safety prover/solidity prover/systems/groth16/ceremony)
 
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line report table voice
@@ -139,7 +141,7 @@ file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
 zkp_module(prover/checking
-  DEPS prover/judge prover/solidity prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
+  DEPS prover/safety prover/solidity prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
 zkp_module(prover/proving
   DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness/saved base/log)
 

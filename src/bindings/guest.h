@@ -8,7 +8,7 @@
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
 #include "prover/engine/prove.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 
 // What the bindings share. They are guests in another program: no exception leaves them, and they
 // rely on nothing that a main() of ours would have set up. Any thread.
@@ -47,7 +47,7 @@ struct HeldKey {
   files::HeldFile file;
   std::unique_ptr<const prover::LoadedKey> key;
   std::unique_ptr<KeyCache> cache;
-  prover::judge::Flaws flaws;
+  prover::safety::Flaws flaws;
 };
 
 // The message and the details, in one text.

@@ -1,4 +1,4 @@
-// Warnings about unsafe keys. libzkp finds their flaws: see src/prover/judge/judge_key.h.
+// Warnings about unsafe keys. libzkp finds their flaws: see src/prover/safety/flaws.h.
 import { warnOnce } from "./log.js";
 import { platform } from "./platform.js";
 import type { Logger, Untyped } from "./types.js";

@@ -41,8 +41,9 @@ base::Status prove(const Arguments& arguments) {
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                prover::groth16::proof_system().load_key(zkey.bytes()));
-  ZKP_TRY_FILE(const auto flaws, arguments.zkey, prover::judge::judge_key({.zkey = zkey.bytes()}));
-  for (const prover::judge::Flaw& flaw : prover::judge::public_flaws(flaws)) {
+  ZKP_TRY_FILE(const auto flaws, arguments.zkey,
+               prover::safety::find_flaws({.zkey = zkey.bytes()}));
+  for (const prover::safety::Flaw& flaw : prover::safety::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
   bindings::KeyCache cache(*key);

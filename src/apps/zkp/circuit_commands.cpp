@@ -128,11 +128,11 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
-  const auto flaws = prover::judge::judge_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
+  const auto flaws = prover::safety::find_flaws({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
   if (flaws.ok()) warn_of(options.zkey, *flaws);
   const bool has_unsafe_powers =
-      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::judge::Phase::powers_of_tau),
-                                       &prover::judge::Flaw::repaired_in) > 0;
+      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::safety::Phase::powers_of_tau),
+                                       &prover::safety::Flaw::repaired_in) > 0;
   if (prover::is_universal_key(zkey.bytes())) {
     ZKP_CHECK(check_tau(options, zkey, ptau));
     return has_unsafe_powers;

@@ -5,7 +5,7 @@
 #include "apps/zkp/files.h"
 #include "cli/output/table.h"
 #include "cli/output/voice.h"
-#include "prover/formats/outline.h"
+#include "prover/formats/generic/outline.h"
 
 namespace zkp::apps {
 namespace {

@@ -46,7 +46,7 @@ base::Status contribute(const ContributeArguments& arguments,
   ZKP_CHECK(out.save_pieces(write_key));
   progress.end();
   warn_of(arguments.out, after_contribution(flaws_of(arguments.in, {.zkey = zkey.bytes()}),
-                                            prover::judge::Phase::key, beacon.has_value()));
+                                            prover::safety::Phase::key, beacon.has_value()));
   report_hash("circuit", made.circuit_hash);
   report_hash("contribution", made.contribution_hash);
   if (beacon) {
@@ -79,11 +79,11 @@ struct VerifyKeyArguments {
 };
 
 // Refuses an unsafe key, unless the arguments allow it. Returns the last line of the report.
-base::Result<std::string> judge_verified_key(const prover::judge::Evidence& evidence,
+base::Result<std::string> judge_verified_key(const prover::safety::Evidence& evidence,
                                              const VerifyKeyArguments& arguments) {
-  ZKP_TRY(const prover::judge::Flaws flaws, prover::judge::judge_key(evidence));
-  for (const prover::judge::Flaw& flaw : flaws) {
-    const bool is_first = flaw.kind == prover::judge::Flaw::Kind::no_phase_2;
+  ZKP_TRY(const prover::safety::Flaws flaws, prover::safety::find_flaws(evidence));
+  for (const prover::safety::Flaw& flaw : flaws) {
+    const bool is_first = flaw.kind == prover::safety::Flaw::Kind::no_phase_2;
     if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
     return ceremony::invalid_key(flaw.text +
                                  ", or accept it for tests with --allow-insecure-setup or "

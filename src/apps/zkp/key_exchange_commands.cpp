@@ -37,8 +37,8 @@ base::Status export_key_json(const KeyExportArguments& arguments, const Environm
 }
 
 // Leaves out the flaws that the next contribution repairs.
-void warn_of_lasting_flaws(const std::string& path, const prover::judge::Evidence& evidence) {
-  warn_of(path, after_contribution(flaws_of(path, evidence), prover::judge::Phase::key, false));
+void warn_of_lasting_flaws(const std::string& path, const prover::safety::Evidence& evidence) {
+  warn_of(path, after_contribution(flaws_of(path, evidence), prover::safety::Phase::key, false));
 }
 
 base::Status export_key_bellman(const KeyExportArguments& arguments,
@@ -139,11 +139,11 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
       {{base::Subject::zkey, arguments.zkey}, {base::Subject::mpcparams, arguments.parameters}},
       environment, write));
   progress.end();
-  prover::judge::Flaws flaws = flaws_of(arguments.zkey, {.zkey = zkey.bytes()});
+  prover::safety::Flaws flaws = flaws_of(arguments.zkey, {.zkey = zkey.bytes()});
   if (added.empty()) {
     warn({arguments.parameters, "there is no new contribution"});
   } else {
-    flaws = after_contribution(std::move(flaws), prover::judge::Phase::key, false);
+    flaws = after_contribution(std::move(flaws), prover::safety::Phase::key, false);
   }
   warn_of(arguments.out, flaws);
   for (const ceremony::KeyContribution& contribution : added) {

@@ -4,21 +4,21 @@
 
 namespace zkp::apps {
 
-namespace judge = prover::judge;
+namespace safety = prover::safety;
 
-judge::Flaws flaws_of(const std::string& path, const judge::Evidence& evidence) {
-  auto flaws = judge::judge_key(evidence);
+safety::Flaws flaws_of(const std::string& path, const safety::Evidence& evidence) {
+  auto flaws = safety::find_flaws(evidence);
   if (flaws.ok()) return *std::move(flaws);
   warn({path, "it is not known whether this is safe: " + flaws.error().message});
   return {};
 }
 
-void warn_of(const std::string& path, std::span<const judge::Flaw> flaws) {
-  for (const judge::Flaw& flaw : flaws) warn({path, flaw.text}, base::Reason::unsafe_key);
+void warn_of(const std::string& path, std::span<const safety::Flaw> flaws) {
+  for (const safety::Flaw& flaw : flaws) warn({path, flaw.text}, base::Reason::unsafe_key);
 }
 
-void warn_if_unsafe(const std::string& path, const judge::Evidence& evidence) {
-  warn_of(path, judge::public_flaws(flaws_of(path, evidence)));
+void warn_if_unsafe(const std::string& path, const safety::Evidence& evidence) {
+  warn_of(path, safety::public_flaws(flaws_of(path, evidence)));
 }
 
 }  // namespace zkp::apps

@@ -3,17 +3,17 @@
 #include <span>
 #include <string>
 
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 
 // How commands tell the flaws of a key. They still succeed, because tests need such keys.
 namespace zkp::apps {
 
 // The flaws of the file `path`. If the evidence cannot be read, this warns about that and returns none.
-prover::judge::Flaws flaws_of(const std::string& path, const prover::judge::Evidence& evidence);
+prover::safety::Flaws flaws_of(const std::string& path, const prover::safety::Evidence& evidence);
 
-void warn_of(const std::string& path, std::span<const prover::judge::Flaw> flaws);
+void warn_of(const std::string& path, std::span<const prover::safety::Flaw> flaws);
 
 // Warns about all flaws except that of a development key.
-void warn_if_unsafe(const std::string& path, const prover::judge::Evidence& evidence);
+void warn_if_unsafe(const std::string& path, const prover::safety::Evidence& evidence);
 
 }  // namespace zkp::apps

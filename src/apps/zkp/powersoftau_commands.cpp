@@ -12,7 +12,7 @@
 #include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/verify_powers.h"
 #include "prover/formats/ptau_layout.h"
-#include "prover/judge/ceremony_record.h"
+#include "prover/safety/ceremony_record.h"
 
 namespace zkp::apps {
 namespace {
@@ -74,7 +74,7 @@ void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
                                     "contributions do not cover this file",
                                     report.power, report.ceremony_power)});
   }
-  if (!report.is_prepared) {
+  if (!report.has_bases) {
     say_as_zkp(stdout, {"Not prepared for phase 2"});
     say_as_snarkjs(stdout,
                    {"this file does not contain phase2 precalculated values. Please run: \n"
@@ -90,7 +90,7 @@ void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
 bool lists_no_contribution(base::ByteView ptau) {
   const auto layout = prover::formats::PtauLayout::parse_powers(ptau);
   if (!layout.ok()) return false;
-  const auto record = prover::judge::read_phase_1_record(layout->contributions);
+  const auto record = prover::safety::read_phase_1_record(layout->contributions);
   return record.ok() && record->listed_count == 0;
 }
 
@@ -103,7 +103,7 @@ base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersR
   ZKP_TRY_FILE(const auto report, arguments.ptau,
                ceremony::verify_powers(ptau.bytes(), run.job, run.pieces));
   run.progress.end();
-  const prover::judge::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
+  const prover::safety::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
   warn_of(arguments.ptau, flaws);
   report_hash("next_challenge", report.next_challenge);
   report_contributions(report);
@@ -119,7 +119,7 @@ struct TruncateArguments {
 base::Status truncate_powers(const TruncateArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ZKP_TRY_FILE(const auto layout, arguments.ptau,
-               prover::formats::PtauLayout::parse_prepared(ptau.bytes()));
+               prover::formats::PtauLayout::parse_with_bases(ptau.bytes()));
   const std::string prefix = arguments.prefix.value_or(
       std::filesystem::path(arguments.ptau).replace_extension().native() + "_");
   std::vector<Output> outputs;
@@ -203,7 +203,7 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen) {
       },
       start_powers);
   add_powers_contribution_commands(*group, chosen);
-  add_powers_preparation_commands(*group, chosen);
+  add_powers_bases_commands(*group, chosen);
   add_powers_export_commands(*group, chosen);
   add_powers_command<TruncateArguments>(
       *group, chosen, "truncate", "Write a prepared file again for each smaller power",

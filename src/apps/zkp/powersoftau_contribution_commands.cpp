@@ -53,7 +53,7 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
   }
   warn_of(arguments.out,
           after_contribution(flaws_of(arguments.in, {.ptau = ptau.bytes()}),
-                             prover::judge::Phase::powers_of_tau, beacon.has_value()));
+                             prover::safety::Phase::powers_of_tau, beacon.has_value()));
   say_response_hash(out.messages(), made);
   say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
   return {};

@@ -91,6 +91,6 @@ class PtauOutput {
 };
 
 void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen);
-void add_powers_preparation_commands(CLI::App& powersoftau, Chosen& chosen);
+void add_powers_bases_commands(CLI::App& powersoftau, Chosen& chosen);
 
 }  // namespace zkp::apps

@@ -5,8 +5,8 @@
 #include "apps/zkp/r1cs_file.h"
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/voice.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs_export.h"
-#include "prover/formats/sym.h"
 
 namespace zkp::apps {
 namespace {

@@ -10,8 +10,8 @@
 #include "prover/circuit/satisfaction.h"
 #include "prover/explain/explain.h"
 #include "prover/explain/fit.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs.h"
-#include "prover/formats/sym.h"
 #include "prover/formats/wtns.h"
 
 namespace zkp::apps {

@@ -26,10 +26,10 @@ base::Status export_key(const std::string& zkey, const Output& output,
   ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
   const prover::ProofSystem& system = engine::system_of_key(file.bytes());
   ZKP_TRY_FILE(std::string text, zkey, system.verification_key_json(file.bytes()));
-  const prover::judge::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
+  const prover::safety::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
   warn_of(zkey, flaws);
   const bool is_contract = output.kind == Kind::solidity;
-  if (is_contract) text = prover::solidity::contract_for(text, prover::judge::texts_of(flaws));
+  if (is_contract) text = prover::solidity::contract_for(text, prover::safety::texts_of(flaws));
   ZKP_CHECK(out.save({base::as_bytes(text)}));
   say_as_snarkjs(out.messages(), {"EXPORT VERIFICATION KEY STARTED",
                                   fmt::format("> Detected protocol: {}", system.name()),

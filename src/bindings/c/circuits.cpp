@@ -43,21 +43,21 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   ZKP_TRY(auto verifier,
           prover::engine::system_of_json(file.text())
               .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
-  ZKP_TRY(auto flaws, prover::judge::judge_key({.verification_key_json = file.text()}));
+  ZKP_TRY(auto flaws, prover::safety::find_flaws({.verification_key_json = file.text()}));
   return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
 }
 
 // `flaws` is null if the handle `name` is.
-zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name, base::Subject subject) {
-  namespace judge = prover::judge;
-  const auto is_development = [](const judge::Flaw& flaw) {
-    return flaw.kind == judge::Flaw::Kind::development;
+zkp_error* error_for(const prover::safety::Flaws* flaws, const char* name, base::Subject subject) {
+  namespace safety = prover::safety;
+  const auto is_development = [](const safety::Flaw& flaw) {
+    return flaw.kind == safety::Flaw::Kind::development;
   };
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(flaws, name));
     if (flaws->empty()) return {};
     return base::Error{base::ErrorCode::failed_precondition,
-                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))}
+                       fmt::format("{}", fmt::join(safety::texts_of(*flaws), "\n"))}
         .with(base::Reason::unsafe_key, subject);
   };
   const bool is_unsafe = flaws != nullptr && !std::ranges::all_of(*flaws, is_development);

@@ -39,8 +39,8 @@ std::unique_ptr<zkp_buffer> shares_of(const private_proving::Attempt& attempt) {
   return buffer;
 }
 
-zkp::base::Status list_flaws(const zkp::prover::judge::Evidence& evidence, zkp_buffer** lines) {
-  ZKP_TRY(const auto flaws, zkp::prover::judge::judge_key(evidence));
+zkp::base::Status list_flaws(const zkp::prover::safety::Evidence& evidence, zkp_buffer** lines) {
+  ZKP_TRY(const auto flaws, zkp::prover::safety::find_flaws(evidence));
   std::string text;
   for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
   *lines = buffer_of(zkp::base::as_bytes(text)).release();

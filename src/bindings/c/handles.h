@@ -41,7 +41,7 @@ struct zkp_program {
 
 struct zkp_verifier {
   std::shared_ptr<const zkp::prover::Verifier> verifier;
-  zkp::prover::judge::Flaws flaws;
+  zkp::prover::safety::Flaws flaws;
 };
 
 namespace zkp::bindings {

@@ -8,14 +8,14 @@
 #include "prover/ceremony/verify_powers.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/judge/ceremony_record.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/ceremony_record.h"
+#include "prover/safety/flaws.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::prover::audit {
 namespace {
 
-using judge::Flaw;
+using safety::Flaw;
 
 // Otherwise, a damaged circuit would look like that of another key.
 base::Status check_readable(const File& r1cs) {
@@ -25,9 +25,10 @@ base::Status check_readable(const File& r1cs) {
 }
 
 // Returns the flaws, which the report has got.
-base::Result<judge::Flaws> audit_flaws(const File& file, judge::Evidence evidence, Report& report) {
+base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evidence,
+                                        Report& report) {
   evidence.is_thorough = true;
-  auto flaws = judge::judge_key(evidence);
+  auto flaws = safety::find_flaws(evidence);
   if (!flaws.ok()) return file.blame(std::move(flaws).error());
   for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
   if (flaws->empty()) {
@@ -37,7 +38,7 @@ base::Result<judge::Flaws> audit_flaws(const File& file, judge::Evidence evidenc
   return flaws;
 }
 
-void audit_record(const File& file, const judge::CeremonyRecord& record, Report& report) {
+void audit_record(const File& file, const safety::CeremonyRecord& record, Report& report) {
   if (record.secret_count == 1) {
     report.warning(
         "single_contributor", file,
@@ -52,7 +53,7 @@ void audit_record(const File& file, const judge::CeremonyRecord& record, Report&
 base::Status audit_powers(const File& ptau, Options options, const Job& job, Report& report) {
   const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
   if (!layout.ok()) return ptau.blame(layout.error());
-  const auto record = judge::read_phase_1_record(layout->contributions);
+  const auto record = safety::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.blame(record.error());
   if (record->secret_count == 0) return {};  // a flaw, which the report has
   audit_record(ptau, *record, report);
@@ -90,7 +91,7 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
 base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job, Report& report) {
   const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.universal_system() == nullptr;
   ZKP_TRY(const File* ptau, powers_of(key, files, report));
-  ZKP_TRY(const judge::Flaws flaws,
+  ZKP_TRY(const safety::Flaws flaws,
           audit_flaws(key.file,
                       {.zkey = is_zkey ? key.file.bytes : base::ByteView(),
                        .verification_key_json = key.json,
@@ -98,7 +99,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
                       report));
   if (is_groth16 && is_zkey) {
     const auto layout = groth16::ZkeyLayout::parse(key.file.bytes).value();
-    audit_record(key.file, judge::read_phase_2_record(layout.contributions).value(), report);
+    audit_record(key.file, safety::read_phase_2_record(layout.contributions).value(), report);
   } else if (is_groth16) {
     report.needs_file(fmt::format(
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",

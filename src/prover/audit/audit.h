@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "prover/audit/report.h"
 #include "prover/job/job.h"
+#include "prover/tools/audit_report.h"
 
 // Answers whether the files of one circuit are safe to ship, as far as files can show that.
 namespace zkp::prover::audit {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
 
@@ -89,7 +89,7 @@ void audit_exported_warnings(const File& contract, Report& report) {
   for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
     text.remove_prefix(at + kMark.size());
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
-    if (judge::tells_of_flaw(line)) {
+    if (safety::tells_of_flaw(line)) {
       report.error("exported_warning", contract, fmt::format("it says: {}", line));
     }
     text.remove_prefix(line.size());

@@ -36,7 +36,7 @@ base::Error mismatch(std::string message) {
   return {base::ErrorCode::failed_precondition, std::move(message)};
 }
 
-// Returns the number of wires. For Groth16, this leaves points at infinity to judge::judge_key().
+// Returns the number of wires. For Groth16, this leaves points at infinity to safety::find_flaws().
 base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::ByteView> r1cs,
                                         const Job& job) {
   if (key.universal_system() != nullptr) {
@@ -153,7 +153,7 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
       groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
   if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared all of it
   const bool has_powers =
-      ptau != nullptr && (!is_groth16 || formats::PtauLayout::parse_prepared(ptau->bytes).ok());
+      ptau != nullptr && (!is_groth16 || formats::PtauLayout::parse_with_bases(ptau->bytes).ok());
   if (!files.r1cs || !has_powers) {
     std::vector<const char*> missing;
     if (!files.r1cs) missing.push_back("the .r1cs");

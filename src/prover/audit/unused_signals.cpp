@@ -4,8 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "prover/curve/same_ratio.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/formats/sym.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::prover::audit {

@@ -6,7 +6,7 @@
 
 #include "base/random.h"
 #include "prover/ceremony/chacha.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/job/job.h"
 
 // The parameters of a contribution, and the generator that its secret is drawn from. The same for

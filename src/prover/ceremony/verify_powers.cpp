@@ -58,7 +58,7 @@ class Verifier {
         options_(options),
         rho_(Fr::random(options.random)),
         meter_(options.progress,
-               static_cast<double>(powers_bytes(layout.power)) * (layout.is_prepared() ? 3 : 1)) {}
+               static_cast<double>(powers_bytes(layout.power)) * (layout.has_bases() ? 3 : 1)) {}
 
   // Returns the hash of the last response and the powers: the challenge for the next contributor.
   base::Result<TranscriptHash> run() {
@@ -74,7 +74,7 @@ class Verifier {
     ZKP_CHECK(check_start(section));
     if (!section.has_bases()) return {};
     ZKP_CHECK(check_ratio(section, at_tau.back()));
-    for (std::size_t log = 0; layout_.is_prepared() && log < at_tau.size(); ++log) {
+    for (std::size_t log = 0; layout_.has_bases() && log < at_tau.size(); ++log) {
       ZKP_TRY(const auto by_basis, evaluate_with_basis(section, log));
       if (by_basis != at_tau[log]) {
         return invalid_powers(fmt::format("section {} is not the Lagrange bases of section {}",
@@ -212,7 +212,7 @@ base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options
   ZKP_TRY(const PtauLayout layout, PtauLayout::parse_whole(ptau));
   PowersReport report{.power = layout.power,
                       .ceremony_power = layout.ceremony_power,
-                      .is_prepared = layout.is_prepared(),
+                      .has_bases = layout.has_bases(),
                       .first_challenge = first_challenge(layout.ceremony_power)};
   ZKP_TRY(report.contributions, read_powers_contributions(layout));
   ZKP_CHECK(verify_powers_chain(report.contributions, layout.ceremony_power, options));

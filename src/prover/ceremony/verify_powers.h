@@ -9,7 +9,7 @@ namespace zkp::prover::ceremony {
 struct PowersReport {
   std::uint32_t power = 0;
   std::uint32_t ceremony_power = 0;  // if larger than `power`: truncated, not covered by a hash
-  bool is_prepared = false;          // for phase 2
+  bool has_bases = false;            // for phase 2
   TranscriptHash first_challenge{};
   TranscriptHash next_challenge{};  // computed from the points in the file
   std::vector<PowersContribution> contributions;

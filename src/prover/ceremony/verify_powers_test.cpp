@@ -43,11 +43,11 @@ TEST(VerifyPowers, AcceptsCeremoniesOfSnarkjs) {
     base::SystemRandom random;
     const auto prepared = verify_powers(test_file("product.ptau"), {*choice.kernels, random});
     ASSERT_TRUE(prepared.ok()) << prepared.error().message;
-    EXPECT_TRUE(prepared->is_prepared);
+    EXPECT_TRUE(prepared->has_bases);
     EXPECT_EQ(prepared->contributions.size(), 1U);
     const auto closed = verify_powers(with_beacon(), {*choice.kernels, random});
     ASSERT_TRUE(closed.ok()) << closed.error().message;
-    EXPECT_FALSE(closed->is_prepared);
+    EXPECT_FALSE(closed->has_bases);
     ASSERT_EQ(closed->contributions.size(), 2U);
     EXPECT_EQ(closed->contributions[1].parameters.beacon->value.size(), 16U);
     EXPECT_EQ(closed->next_challenge, closed->contributions[1].next_challenge);

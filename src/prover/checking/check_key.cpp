@@ -7,7 +7,7 @@
 #include "prover/checking/universal_key.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
 #include "prover/witness/circom/input_names.h"
 #include "prover/witness/machine/image.h"
@@ -31,9 +31,9 @@ Error in_file(const std::string& pointer, Error error) {
 
 // Tools make repeatable development keys with a beacon alone, and their users must still be able to
 // register these and prove by name (docs/decisions/0056-one-judge-for-keys.md).
-bool makes_insecure(const judge::Flaw& flaw) {
-  return flaw.kind != judge::Flaw::Kind::development &&
-         flaw.kind != judge::Flaw::Kind::only_beacons;
+bool makes_insecure(const safety::Flaw& flaw) {
+  return flaw.kind != safety::Flaw::Kind::development &&
+         flaw.kind != safety::Flaw::Kind::only_beacons;
 }
 
 struct ProgramFacts {
@@ -89,8 +89,8 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
   const base::Status verified = verify();
   if (verified.ok()) {
     ZKP_TRY(const auto flaws,
-            judge::judge_key({.zkey = files.key, .ptau = options_.trusted_powers}));
-    return judge::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
+            safety::find_flaws({.zkey = files.key, .ptau = options_.trusted_powers}));
+    return safety::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
   }
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
   base::log_info("A key was not made from the trusted powers of tau: {}", verified.error().message);
@@ -108,12 +108,12 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .forget = options.forget},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
-  const auto flaws = judge::judge_key({.zkey = files.key});
+  const auto flaws = safety::find_flaws({.zkey = files.key});
   if (!facts.ok()) {
     Error error = std::move(facts).error();
     // Powers without a contribution give points at infinity, which alone would not tell the cause.
     if (flaws.ok() &&
-        std::ranges::count(*flaws, judge::Flaw::Kind::no_phase_1, &judge::Flaw::kind) > 0) {
+        std::ranges::count(*flaws, safety::Flaw::Kind::no_phase_1, &safety::Flaw::kind) > 0) {
       error.message += "; " + flaws->front().text;
     }
     const char* const pointer = error.subject == base::Subject::r1cs ? "/r1cs" : "/zkey";

@@ -9,7 +9,7 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/witness/circom/input_names.h"
@@ -163,15 +163,16 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const judge::Flaws flaws, judge::judge_key({.zkey = zkey}));
-  return judge::texts_of(flaws);
+  ZKP_TRY(const safety::Flaws flaws, safety::find_flaws({.zkey = zkey}));
+  return safety::texts_of(flaws);
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view verification_key_json,
                                                              statement::SetupKind label) const {
-  const auto flaws = judge::judge_key({.verification_key_json = verification_key_json});
+  const auto flaws = safety::find_flaws({.verification_key_json = verification_key_json});
   if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
-  if (!flaws->empty() || label >= statement::SetupKind::contributed) return judge::texts_of(*flaws);
+  if (!flaws->empty() || label >= statement::SetupKind::contributed)
+    return safety::texts_of(*flaws);
   if (label == statement::SetupKind::development) {
     return std::vector<std::string>{
         "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "

@@ -3,7 +3,7 @@
 #include <array>
 
 #include "base/json/json_text.h"
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 #include "prover/systems/plonk/plonk.h"

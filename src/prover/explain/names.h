@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "prover/explain/explanation.h"
-#include "prover/formats/sym.h"
+#include "prover/formats/generic/sym.h"
 
 // These functions take apart the names of a .sym file, such as "main.step[2].out[0]".
 namespace zkp::prover::explain {

@@ -5,8 +5,8 @@
 
 #include "base/os/file.h"
 #include "base/test_source_path.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs.h"
-#include "prover/formats/sym.h"
 #include "prover/witness/program.h"
 
 namespace zkp::prover::explain {

@@ -2,11 +2,11 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "prover/formats/json_stream.h"
-#include "prover/formats/outline.h"
+#include "prover/formats/generic/json_stream.h"
+#include "prover/formats/generic/outline.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_export.h"
-#include "prover/formats/sym.h"
 #include "prover/formats/test_files.h"
 
 // test/interop/exports.mjs compares these texts with those of snarkjs.

@@ -1,5 +1,5 @@
-#include "prover/formats/container.h"
-#include "prover/formats/outline.h"
+#include "prover/formats/generic/container.h"
+#include "prover/formats/generic/outline.h"
 
 using namespace zkp::prover::formats;  // NOLINT: the entry point stands outside of it
 

@@ -7,7 +7,7 @@
 #include "base/unaligned_span.h"
 #include "prover/backend/kernels.h"
 #include "prover/curve/point.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 // Curve points as .zkey and .ptau files store them: affine coordinates in Montgomery form,
 // little-endian, all zeros for infinity. AffinePoint has the same layout in memory, so reading is

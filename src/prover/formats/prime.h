@@ -5,7 +5,7 @@
 
 #include "prover/field/field.h"
 #include "prover/field/prime_name.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 // How the files identify a field: the size of an element in bytes (u32), then the modulus.
 namespace zkp::prover::formats {

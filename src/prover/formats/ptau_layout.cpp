@@ -52,7 +52,7 @@ base::Result<PtauLayout> PtauLayout::parse_powers(base::ByteView bytes) {
   return layout;
 }
 
-base::Result<PtauLayout> PtauLayout::parse_prepared(base::ByteView bytes) {
+base::Result<PtauLayout> PtauLayout::parse_with_bases(base::ByteView bytes) {
   ZKP_TRY(PtauLayout layout, parse_powers(bytes));
   ZKP_CHECK(layout.find_lagrange_bases());
   return layout;

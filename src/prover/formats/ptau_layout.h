@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 // The sections of a .ptau v1, for a ceremony of n = 2^power:
 //   2   tau^i G1, i < 2n - 1        3   tau^i G2, i < n
@@ -25,11 +25,11 @@ struct PtauLayout {
   // Reads sections 1 to 7.
   static base::Result<PtauLayout> parse_powers(base::ByteView bytes);
   // Reads all sections of a prepared file, also of an old one. `lagrange_tau_g1` is the whole section.
-  static base::Result<PtauLayout> parse_prepared(base::ByteView bytes);
+  static base::Result<PtauLayout> parse_with_bases(base::ByteView bytes);
   // For verification: reads all sections. Those of phase 2 are empty if the file is not prepared.
   static base::Result<PtauLayout> parse_whole(base::ByteView bytes);
 
-  [[nodiscard]] bool is_prepared() const { return !lagrange_tau_g1.empty(); }
+  [[nodiscard]] bool has_bases() const { return !lagrange_tau_g1.empty(); }
 
   Container file;
   std::uint32_t power = 0;

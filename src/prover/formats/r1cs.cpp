@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/formats/prime.h"
 #include "prover/formats/r1cs_layout.h"
 

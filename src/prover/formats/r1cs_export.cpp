@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/formats/json_stream.h"
+#include "prover/formats/generic/json_stream.h"
 
 namespace zkp::prover::formats {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "prover/field/field.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/formats/prime.h"
 
 // The sections of an .r1cs v1, the numbers in its header, and an iterator over its constraints.

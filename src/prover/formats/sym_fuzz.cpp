@@ -1,7 +1,7 @@
 #include "base/assert.h"
 #include "base/bytes.h"
 #include "base/control_characters.h"
-#include "prover/formats/sym.h"
+#include "prover/formats/generic/sym.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (const auto names =

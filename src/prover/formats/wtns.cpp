@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/formats/prime.h"
 
 namespace zkp::prover::formats {

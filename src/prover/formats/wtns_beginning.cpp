@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/size.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/formats/prime.h"
 #include "prover/formats/wtns.h"
 

@@ -14,7 +14,7 @@ namespace zkp::prover::ceremony::powers {
 base::Status write_new(std::uint32_t power, const base::Append& out, const Job& job);
 
 // Writes the part of a prepared file that circuits of up to 2^power constraints need. Does not look
-// at the points. REQUIRES: `layout` is parse_prepared(ptau), 1 <= power < layout.power.
+// at the points. REQUIRES: `layout` is parse_with_bases(ptau), 1 <= power < layout.power.
 base::Status truncate(base::ByteView ptau, const formats::PtauLayout& layout, std::uint32_t power,
                       const base::Append& out, const Job& job, const Pieces& pieces = {});
 

@@ -1,6 +1,6 @@
 #include "base/assert.h"
 #include "prover/ceremony/powers/copies.h"
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 #include "prover/ceremony/powers_contributions.h"
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
@@ -18,7 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     written.insert(written.end(), piece.begin(), piece.end());
     return zkp::base::Status();
   };
-  if (const auto layout = formats::PtauLayout::parse_prepared(file); layout && layout->power > 1) {
+  if (const auto layout = formats::PtauLayout::parse_with_bases(file);
+      layout && layout->power > 1) {
     ZKP_ASSERT(powers::truncate(file, *layout, layout->power - 1, append, job).ok());
     ZKP_ASSERT(formats::PtauLayout::parse_whole(written).ok());
   }
@@ -30,6 +31,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   (void)powers::export_json(file, append, job);
   (void)powers::export_challenge(file, append, job);
-  (void)powers::Preparation::plan(file, powers::Preparation::Bases::largest, job);
+  (void)powers::LagrangeWriter::plan(file, powers::LagrangeWriter::Bases::largest, job);
   return 0;
 }

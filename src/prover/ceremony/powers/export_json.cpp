@@ -8,7 +8,7 @@
 #include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/ceremony/powers_sections.h"
-#include "prover/formats/json_stream.h"
+#include "prover/formats/generic/json_stream.h"
 #include "prover/formats/prime.h"
 #include "prover/job/progress_meter.h"
 
@@ -79,7 +79,7 @@ std::string name_of_bases(std::string name) {
 base::Status export_json(base::ByteView ptau, const base::Append& out, const Job& job,
                          const Pieces& pieces) {
   constexpr std::size_t kPointsAtOnce = 4096;
-  ZKP_TRY(const auto layout, formats::PtauLayout::parse_prepared(ptau));
+  ZKP_TRY(const auto layout, formats::PtauLayout::parse_with_bases(ptau));
   ZKP_TRY(const auto contributions, read_powers_contributions(layout));
   const PieceReader reader(ptau, pieces, job);
   ProgressMeter meter(job.progress, static_cast<double>(std::uint64_t{13} << layout.power));

@@ -3,10 +3,10 @@
 #include <span>
 
 #include "prover/ceremony/pieces.h"
-#include "prover/ceremony/powers/work_file.h"
 #include "prover/ceremony/powers_sections.h"
 #include "prover/ceremony/transcript.h"
 #include "prover/job/progress_meter.h"
+#include "prover/tools/work_file.h"
 
 // Calculates Lagrange bases from powers, in a file, and continues where an earlier process stopped.
 //

@@ -5,7 +5,7 @@
 #include "base/os/test_files.h"
 #include "prover/ceremony/powers/contribute.h"
 #include "prover/ceremony/powers/copies.h"
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 #include "prover/ceremony/testing.h"
 #include "prover/ceremony/verify_powers.h"
 
@@ -52,7 +52,7 @@ inline base::Result<Bytes> with_beacon(const Bytes& ptau, const Pieces& pieces =
   });
 }
 
-// The files of a preparation, which stay from one run to the next.
+// The files of a writer, which stay from one run to the next.
 struct Workplace {
   WorkFile out = WorkFile::open_unnamed(std::filesystem::temp_directory_path()).value();
   WorkFile notes = WorkFile::open_unnamed(std::filesystem::temp_directory_path()).value();
@@ -60,10 +60,10 @@ struct Workplace {
 
   base::Result<Bytes> prepare(const Bytes& ptau, const Pieces& pieces = {},
                               const Job& job = fast_job(),
-                              Preparation::Bases bases = Preparation::Bases::all) {
-    ZKP_TRY(const Preparation preparation, Preparation::plan(ptau, bases, job, pieces));
-    ZKP_TRY(found, preparation.run(out, notes));
-    Bytes file(preparation.size_bytes());
+                              LagrangeWriter::Bases bases = LagrangeWriter::Bases::all) {
+    ZKP_TRY(const LagrangeWriter writer, LagrangeWriter::plan(ptau, bases, job, pieces));
+    ZKP_TRY(found, writer.run(out, notes));
+    Bytes file(writer.size_bytes());
     ZKP_CHECK(out.read(0, file));
     return file;
   }

@@ -1,6 +1,6 @@
 #include "prover/systems/fflonk/fflonk.h"
 
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/poly/roots.h"
 #include "prover/systems/fflonk/protocol.h"
 

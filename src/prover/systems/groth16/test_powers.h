@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "prover/curve/msm.h"
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 #include "prover/poly/domain.h"

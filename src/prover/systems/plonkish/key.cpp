@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
-#include "prover/formats/zkey_protocol.h"
 
 namespace zkp::prover::plonkish {
 namespace {
@@ -173,7 +173,7 @@ base::Status Key::check_elements(const Dialect& dialect,
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
   // A ceremony without contributions has tau = 1, which shows only the first row. Tests use such
-  // keys, and get the warning of judge::judge_key().
+  // keys, and get the warning of safety::find_flaws().
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }

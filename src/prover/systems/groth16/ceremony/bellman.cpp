@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
 #include "prover/poly/point_ntt.h"
 #include "prover/poly/roots.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"

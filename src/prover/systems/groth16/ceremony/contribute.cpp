@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "prover/curve/scale.h"
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
 #include "prover/job/progress_meter.h"
 #include "prover/systems/groth16/ceremony/delta.h"
 

@@ -9,10 +9,10 @@
 #include <fmt/format.h>
 
 #include "base/size.h"
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/formats/zkey_protocol.h"
 #include "prover/job/progress_meter.h"
 #include "prover/parallel/loops.h"
 #include "prover/systems/groth16/ceremony/circuit_hash.h"

@@ -1,6 +1,6 @@
 #include <array>
 
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 

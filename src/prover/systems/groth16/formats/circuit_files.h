@@ -37,7 +37,7 @@ struct CircuitCheckOptions {
 // form that every key has: entries within their sizes, and last rows that bind the public signals.
 //
 // Not checked: whether the points of A, B, C and H belong to these matrices (ceremony::verify_key
-// does this), and whether proofs can be forged (judge::judge_key does this).
+// does this), and whether proofs can be forged (safety::judge_key does this).
 // Reads each file from front to back, and the matrices a second time if there is no .r1cs. Runs on
 // the threads of the calling tbb arena. Allocates a few MiB, plus 32 bytes for every 1024 wires and
 // rows.

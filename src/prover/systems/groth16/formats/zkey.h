@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/prove.h"
 
-// Reads a .zkey v1 for Groth16. Errors: see prover/formats/container.h.
+// Reads a .zkey v1 for Groth16. Errors: see prover/formats/generic/container.h.
 namespace zkp::prover::groth16 {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 #include "prover/systems/groth16/keys.h"

@@ -1,6 +1,6 @@
 #include "prover/systems/groth16/system/groth16_system.h"
 
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"

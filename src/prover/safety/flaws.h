@@ -12,7 +12,7 @@
 
 // Decides whether a key is unsafe. Every command, library and service asks here, so that all say the
 // same. A key without a flaw is not thereby safe: no file shows whether a contributor has kept a secret.
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 
 enum class Phase : std::uint8_t { powers_of_tau, key };
 
@@ -51,7 +51,7 @@ struct Evidence {
 };
 
 // Reads only a few pages of each file, and does not check the rest. invalid_argument for a damaged one.
-base::Result<Flaws> judge_key(const Evidence& evidence);
+base::Result<Flaws> find_flaws(const Evidence& evidence);
 
 // Whether a text has the words that all flaws have. Only they mark a flaw in the comments of a contract,
 // and in the warnings that the JavaScript client reads from the program.
@@ -68,4 +68,4 @@ Flaws public_flaws(Flaws flaws);
 
 std::vector<std::string> texts_of(std::span<const Flaw> flaws);
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

@@ -9,7 +9,7 @@ namespace zkp::prover::ceremony::powers {
 
 // Prepares a ceremony for phase 2: adds the Lagrange bases of all domains to its .ptau. The result
 // equals that of snarkjs byte for byte. Uses the threads of the calling tbb arena.
-class Preparation {
+class LagrangeWriter {
  public:
   enum class Bases {
     all,
@@ -19,8 +19,8 @@ class Preparation {
 
   // Checks the whole input, and writes nothing. Errors: invalid_argument, cancelled.
   // REQUIRES: `ptau` and `job` outlive the result.
-  static base::Result<Preparation> plan(base::ByteView ptau, Bases bases, const Job& job,
-                                        const Pieces& pieces = {});
+  static base::Result<LagrangeWriter> plan(base::ByteView ptau, Bases bases, const Job& job,
+                                           const Pieces& pieces = {});
 
   [[nodiscard]] const formats::PtauLayout& input() const { return layout_; }
   [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }  // of the result
@@ -42,7 +42,8 @@ class Preparation {
     std::size_t point_bytes;
   };
 
-  Preparation(base::ByteView ptau, formats::PtauLayout layout, const Job& job, const Pieces& pieces)
+  LagrangeWriter(base::ByteView ptau, formats::PtauLayout layout, const Job& job,
+                 const Pieces& pieces)
       : ptau_(ptau), layout_(std::move(layout)), job_(job), pieces_(pieces) {}
   void lay_out(Bases bases);
   base::Status check_and_hash();

@@ -4,10 +4,10 @@
 
 #include "base/unaligned_span.h"
 #include "prover/curve/point.h"
-#include "prover/judge/ceremony_record.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/ceremony_record.h"
+#include "prover/safety/flaws.h"
 
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 
 // Collects the flaws of one key, with the rules that all proof systems share. One mistake shows in many
 // places, so this keeps only the first reason why the secrets of a phase are known.
@@ -46,4 +46,4 @@ class Findings {
   Flaws flaws_;
 };
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

@@ -6,7 +6,7 @@
 #include "prover/curve/point.h"
 
 // The guesses with which anybody would try to find the secret of a point.
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 
 // The k for which `point` is k or -k times `base`, if there is one below 2^bits. It may also find a
 // slightly larger one. Takes 2^(bits / 2 + 1) additions. REQUIRES: `base` is not infinity; bits <= 40.
@@ -27,4 +27,4 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point);
 // recognises such keys in files that do not list their contributions.
 bool is_of_known_beacon(const curve::G2Affine& tau_beta_or_delta);
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

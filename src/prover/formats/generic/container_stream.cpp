@@ -1,4 +1,4 @@
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 
 #include <string>
 

@@ -1,10 +1,10 @@
-#include "prover/judge/ceremony_record.h"
+#include "prover/safety/ceremony_record.h"
 
 #include <algorithm>
 
 #include "prover/formats/points.h"
 
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 namespace {
 
 constexpr std::size_t kHashBytes = 64, kSavedHashBytes = 216;
@@ -50,4 +50,4 @@ base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section) {
   return read_record(section, kHashBytes, 3 * kG1Bytes + kG2Bytes + kHashBytes);
 }
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

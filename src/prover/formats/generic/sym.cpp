@@ -1,4 +1,4 @@
-#include "prover/formats/sym.h"
+#include "prover/formats/generic/sym.h"
 
 #include <algorithm>
 #include <charconv>

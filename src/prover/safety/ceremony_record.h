@@ -6,7 +6,7 @@
 #include "base/result.h"
 
 // What the list of contributions in a file claims. Only the verification of a ceremony shows that it is true.
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 
 struct CeremonyRecord {
   std::uint32_t listed_count = 0;
@@ -19,4 +19,4 @@ struct CeremonyRecord {
 base::Result<CeremonyRecord> read_phase_1_record(base::ByteView section);
 base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section);
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

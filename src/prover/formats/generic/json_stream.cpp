@@ -1,4 +1,4 @@
-#include "prover/formats/json_stream.h"
+#include "prover/formats/generic/json_stream.h"
 
 #include <utility>
 

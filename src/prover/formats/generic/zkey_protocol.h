@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 // Section 1 of a .zkey names its proof system.
 namespace zkp::prover::formats {

@@ -1,4 +1,4 @@
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 
 #include <rapidcheck.h>
 
@@ -9,8 +9,8 @@
 #include "prover/ceremony/parameters.h"
 #include "prover/ceremony/powers/test_ceremonies.h"
 #include "prover/formats/r1cs.h"
-#include "prover/judge/guessing.h"
 #include "prover/poly/roots.h"
+#include "prover/safety/guessing.h"
 #include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/ceremony/test_keys.h"
@@ -20,7 +20,7 @@
 #include "prover/systems/plonk/plonk.h"
 
 // test/interop/forgeable.mjs forges proofs with such keys, and checks what each interface says.
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 namespace {
 
 using base::Bytes;
@@ -45,7 +45,7 @@ std::string kinds_of(const Flaws& flaws) {
   }
   return kinds;
 }
-std::string verdict(const Evidence& evidence) { return kinds_of(judge_key(evidence).value()); }
+std::string verdict(const Evidence& evidence) { return kinds_of(find_flaws(evidence).value()); }
 
 template <class Change>
 std::string verdict_after(const Change& change, bool is_thorough = false) {
@@ -143,7 +143,7 @@ TEST(JudgeKey, FindsThatBeaconsAreNoContributions) {
   EXPECT_EQ(verdict({.ptau = ceremony::powers::with_beacon(ceremony::powers::new_ptau(2)).value()}),
             "only_beacons");
 
-  const Flaws of_first = judge_key({.zkey = first}).value();
+  const Flaws of_first = find_flaws({.zkey = first}).value();
   EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::key, true)), "only_beacons");
   EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::key, false)), "");
   EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::powers_of_tau, false)), "no_phase_2");
@@ -190,12 +190,12 @@ TEST(JudgeKey, FindsATauThatIsARootOfUnity) {
 TEST(JudgeKey, CallsFilesWithoutARecordThoseOfDevelopment) {
   const Bytes zkey = groth16::write_zkey(groth16::setup(product(), fast_job()).value());
   EXPECT_EQ(verdict({.zkey = zkey}), "development");
-  EXPECT_EQ(kinds_of(public_flaws(judge_key({.zkey = zkey}).value())), "");
+  EXPECT_EQ(kinds_of(public_flaws(find_flaws({.zkey = zkey}).value())), "");
   EXPECT_EQ(verdict({.ptau = powers_of(Fr::random(fast_job().random), 2)}), "development");
 }
 
 TEST(JudgeKey, RefusesDamagedFiles) {
-  EXPECT_FALSE(judge_key({}).ok());
+  EXPECT_FALSE(find_flaws({}).ok());
   const std::string key = test_text("verification_key.json");
   const Bytes section = [] {
     const Bytes zkey = test_file("product.zkey");
@@ -203,8 +203,8 @@ TEST(JudgeKey, RefusesDamagedFiles) {
   }();
   EXPECT_EQ(verdict({.verification_key_json = key, .contributions = section}), "");
   for (std::size_t size = 1; size < section.size(); size += 37) {
-    EXPECT_FALSE(judge_key({.verification_key_json = key,
-                            .contributions = base::ByteView(section).first(size)})
+    EXPECT_FALSE(find_flaws({.verification_key_json = key,
+                             .contributions = base::ByteView(section).first(size)})
                      .ok());
   }
 }
@@ -236,4 +236,4 @@ TEST(Guessing, FindsEachRootOfUnity) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

@@ -4,7 +4,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 #include "cli/output/voice.h"
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 
 namespace zkp::apps {
 namespace {
@@ -16,7 +16,7 @@ struct PreparePowersArguments {
 };
 
 // Returns the fraction of the work that was found finished.
-base::Result<double> prepare_into_file(const powers::Preparation& preparation,
+base::Result<double> prepare_into_file(const powers::LagrangeWriter& writer,
                                        const std::filesystem::path& path,
                                        const std::string& input) {
   constexpr std::size_t kMaxNameBytes = 230;
@@ -32,7 +32,7 @@ base::Result<double> prepare_into_file(const powers::Preparation& preparation,
   }
   ZKP_TRY(auto part, powers::WorkFile::open(part_path));
   ZKP_TRY(auto notes, powers::WorkFile::open(notes_path));
-  const auto found = preparation.run(part, notes);
+  const auto found = writer.run(part, notes);
   if (!found.ok()) {
     base::Error error = found.error();
     const bool is_cancelled = error.code == base::ErrorCode::cancelled;
@@ -45,25 +45,24 @@ base::Result<double> prepare_into_file(const powers::Preparation& preparation,
   return found;
 }
 
-base::Result<double> prepare_into_stream(const powers::Preparation& preparation, PtauOutput& out) {
+base::Result<double> prepare_into_stream(const powers::LagrangeWriter& writer, PtauOutput& out) {
   ZKP_TRY(auto part, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
   ZKP_TRY(auto notes, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
-  ZKP_TRY(const double found, preparation.run(part, notes));
-  ZKP_CHECK(out.stream(preparation.size_bytes(),
+  ZKP_TRY(const double found, writer.run(part, notes));
+  ZKP_CHECK(out.stream(writer.size_bytes(),
                        [&](auto offset, auto piece) { return part.read(offset, piece); }));
   return found;
 }
 
-template <powers::Preparation::Bases kBases>
+template <powers::LagrangeWriter::Bases kBases>
 base::Status prepare_powers(const PreparePowersArguments& arguments, const PowersRun& run) {
   // The new file may replace the old one: it has all its content.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
-  const auto preparation = powers::Preparation::plan(ptau.bytes(), kBases, run.job, run.pieces);
-  if (!preparation.ok()) return about_input(arguments.in, preparation.error());
-  ZKP_TRY(const double found, out.file()
-                                  ? prepare_into_file(*preparation, *out.file(), arguments.in)
-                                  : prepare_into_stream(*preparation, out));
+  const auto writer = powers::LagrangeWriter::plan(ptau.bytes(), kBases, run.job, run.pieces);
+  if (!writer.ok()) return about_input(arguments.in, writer.error());
+  ZKP_TRY(const double found, out.file() ? prepare_into_file(*writer, *out.file(), arguments.in)
+                                         : prepare_into_stream(*writer, out));
   run.progress.end();
   if (found > 0) {
     say(out.messages(),
@@ -71,7 +70,7 @@ base::Status prepare_powers(const PreparePowersArguments& arguments, const Power
                      100 * found)});
   }
   warn_of(arguments.out, flaws_of(arguments.in, {.ptau = ptau.bytes()}));
-  if (preparation->input().power < preparation->input().ceremony_power) {
+  if (writer->input().power < writer->input().ceremony_power) {
     warn({arguments.out, "it does not say that its input was truncated, so `verify` refuses it"});
   }
   return {};
@@ -79,8 +78,8 @@ base::Status prepare_powers(const PreparePowersArguments& arguments, const Power
 
 }  // namespace
 
-void add_powers_preparation_commands(CLI::App& powersoftau, Chosen& chosen) {
-  using Bases = powers::Preparation::Bases;
+void add_powers_bases_commands(CLI::App& powersoftau, Chosen& chosen) {
+  using Bases = powers::LagrangeWriter::Bases;
   const auto declare = [](CLI::App& command, PreparePowersArguments& arguments) {
     command.add_option("in", arguments.in, "Powers of tau (.ptau)")->required();
     command.add_option("out", arguments.out, "Prepared powers of tau to write (.ptau)")->required();

@@ -1,12 +1,12 @@
-#include "prover/judge/findings.h"
+#include "prover/safety/findings.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "prover/judge/guessing.h"
+#include "prover/safety/guessing.h"
 
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 namespace {
 
 using curve::G1Affine;
@@ -105,4 +105,4 @@ void Findings::check_record(Phase phase, const CeremonyRecord& record) {
   }
 }
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

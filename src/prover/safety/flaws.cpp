@@ -1,4 +1,4 @@
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 
 #include <algorithm>
 #include <numeric>
@@ -8,13 +8,13 @@
 #include "prover/engine/systems.h"
 #include "prover/engine/universal.h"
 #include "prover/formats/ptau_layout.h"
-#include "prover/judge/findings.h"
-#include "prover/judge/guessing.h"
+#include "prover/safety/findings.h"
+#include "prover/safety/guessing.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/plonkish/json.h"
 
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 namespace {
 
 using base::UnalignedSpan;
@@ -151,7 +151,7 @@ const ProofSystem& system_of(const Evidence& evidence) {
 
 }  // namespace
 
-base::Result<Flaws> judge_key(const Evidence& evidence) {
+base::Result<Flaws> find_flaws(const Evidence& evidence) {
   const bool has_key = !evidence.zkey.empty() || !evidence.verification_key_json.empty();
   const auto* const universal = engine::as_universal(system_of(evidence));
   Findings findings(evidence.is_thorough);
@@ -221,4 +221,4 @@ std::vector<std::string> texts_of(std::span<const Flaw> flaws) {
   return texts;
 }
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

@@ -1,4 +1,4 @@
-#include "prover/judge/guessing.h"
+#include "prover/safety/guessing.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include "prover/curve/msm.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::judge {
+namespace zkp::prover::safety {
 namespace {
 
 using curve::AffinePoint;
@@ -125,4 +125,4 @@ bool is_of_known_beacon(const G2Affine& tau_beta_or_delta) {
   return std::ranges::count(kFingerprints, fingerprint_of(tau_beta_or_delta)) > 0;
 }
 
-}  // namespace zkp::prover::judge
+}  // namespace zkp::prover::safety

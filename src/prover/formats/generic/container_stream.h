@@ -4,7 +4,7 @@
 #include <initializer_list>
 
 #include "base/os/new_file.h"
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 namespace zkp::prover::formats {
 

@@ -1,4 +1,4 @@
-#include "prover/ceremony/powers/work_file.h"
+#include "prover/tools/work_file.h"
 
 #include <cerrno>
 #include <fcntl.h>

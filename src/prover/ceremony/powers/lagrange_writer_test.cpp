@@ -1,4 +1,4 @@
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 
 #include "prover/ceremony/powers/test_ceremonies.h"
 #include "prover/curve/msm.h"
@@ -9,16 +9,16 @@ namespace {
 
 using field::Fr;
 
-TEST(Preparation, MakesTheFileOfSnarkjs) {
+TEST(LagrangeWriter, MakesTheFileOfSnarkjs) {
   const Bytes prepared = test_file("product.ptau");
   EXPECT_EQ(Workplace().prepare(prepared).value(), prepared);
   EXPECT_EQ(Workplace().prepare(prepared, kTinyPieces).value(), prepared);
 }
 
-TEST(Preparation, IsValidAlsoWhenTruncated) {
+TEST(LagrangeWriter, IsValidAlsoWhenTruncated) {
   const Bytes prepared = Workplace().prepare(with_beacon(new_ptau(4)).value()).value();
   EXPECT_EQ(verdict_on(prepared, {.max_bytes = 1000}), "valid");
-  const auto layout = formats::PtauLayout::parse_prepared(prepared).value();
+  const auto layout = formats::PtauLayout::parse_with_bases(prepared).value();
   Bytes smaller;
   ASSERT_TRUE(truncate(prepared, layout, 2, append_to(smaller), fast_job(), kTinyPieces).ok());
   EXPECT_EQ(verdict_on(smaller), "valid");
@@ -26,7 +26,7 @@ TEST(Preparation, IsValidAlsoWhenTruncated) {
             "ptau: it was truncated from 2^4 to 2^2 powers, so nobody can contribute to it");
 }
 
-TEST(Preparation, ConvertsAnOldFile) {
+TEST(LagrangeWriter, ConvertsAnOldFile) {
   const Bytes prepared = test_file("product.ptau");
   const std::size_t begin = offset_of(prepared, 12), end = offset_of(prepared, 13) - 12;
   const std::size_t old_size = (end - begin - sizeof(G1Affine)) / 2;
@@ -34,12 +34,12 @@ TEST(Preparation, ConvertsAnOldFile) {
   old.erase(old.begin() + std::ptrdiff_t(begin + old_size), old.begin() + std::ptrdiff_t(end));
   put(old, begin - 8, std::uint64_t{old_size});
   EXPECT_TRUE(verdict_on(old).ends_with("run `zkp powersoftau convert`")) << verdict_on(old);
-  EXPECT_EQ(Workplace().prepare(old, {}, fast_job(), Preparation::Bases::largest).value(),
+  EXPECT_EQ(Workplace().prepare(old, {}, fast_job(), LagrangeWriter::Bases::largest).value(),
             prepared);
 }
 
 // Each run is stopped a little further than the one before it.
-TEST(Preparation, ContinuesAfterEachInterruption) {
+TEST(LagrangeWriter, ContinuesAfterEachInterruption) {
   const Bytes ptau = with_beacon(new_ptau(3)).value();
   Workplace place;
   for (int tenths = 1; tenths < 10; ++tenths) {
@@ -57,7 +57,7 @@ TEST(Preparation, ContinuesAfterEachInterruption) {
   EXPECT_LT(place.found, 1);
 }
 
-TEST(Preparation, TrustsNoDamagedPiece) {
+TEST(LagrangeWriter, TrustsNoDamagedPiece) {
   const Bytes ptau = with_beacon(new_ptau(2)).value();
   Workplace place;
   const Bytes want = place.prepare(ptau).value();
@@ -74,7 +74,7 @@ TEST(Preparation, TrustsNoDamagedPiece) {
   }
 }
 
-TEST(Preparation, TakesNoPieceOfAnotherInput) {
+TEST(LagrangeWriter, TakesNoPieceOfAnotherInput) {
   const Bytes first = with_beacon(new_ptau(2)).value();
   Bytes second = first;
   put(second, offset_of(second, 5) + 3 * sizeof(G1Affine), curve::g1_generator());
@@ -85,7 +85,7 @@ TEST(Preparation, TakesNoPieceOfAnotherInput) {
   }
 }
 
-TEST(Preparation, ReportsAFullDisk) {
+TEST(LagrangeWriter, ReportsAFullDisk) {
   Workplace place;
   const Bytes ptau = new_ptau(1);
   const base::InjectedFault full(base::file_faults()[0]);

@@ -1,11 +1,11 @@
-#include "prover/formats/outline.h"
+#include "prover/formats/generic/outline.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 
 namespace zkp::prover::formats {
 namespace {

@@ -1,4 +1,4 @@
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,17 +9,17 @@
 
 namespace zkp::prover::ceremony::powers {
 
-base::Result<Preparation> Preparation::plan(base::ByteView ptau, Bases bases, const Job& job,
-                                            const Pieces& pieces) {
+base::Result<LagrangeWriter> LagrangeWriter::plan(base::ByteView ptau, Bases bases, const Job& job,
+                                                  const Pieces& pieces) {
   ZKP_TRY(auto layout, bases == Bases::all ? formats::PtauLayout::parse_powers(ptau)
-                                           : formats::PtauLayout::parse_prepared(ptau));
-  Preparation preparation(ptau, std::move(layout), job, pieces);
-  preparation.lay_out(bases);
-  ZKP_CHECK(preparation.check_and_hash());
-  return preparation;
+                                           : formats::PtauLayout::parse_with_bases(ptau));
+  LagrangeWriter writer(ptau, std::move(layout), job, pieces);
+  writer.lay_out(bases);
+  ZKP_CHECK(writer.check_and_hash());
+  return writer;
 }
 
-void Preparation::lay_out(Bases bases) {
+void LagrangeWriter::lay_out(Bases bases) {
   size_bytes_ = file_head({0, 0}).size();
   const auto add_part = [&](std::uint32_t id, base::ByteView copied) -> Part& {
     size_bytes_ += section_head(0, 0).size();
@@ -46,7 +46,7 @@ void Preparation::lay_out(Bases bases) {
   });
 }
 
-base::Status Preparation::check_and_hash() {
+base::Status LagrangeWriter::check_and_hash() {
   const PieceReader reader(ptau_, pieces_, job_);
   ProgressMeter meter(job_.progress, static_cast<double>(powers_bytes(layout_.power)));
   Transcript hash;
@@ -65,7 +65,7 @@ base::Status Preparation::check_and_hash() {
   return {};
 }
 
-base::Status Preparation::copy_sections(WorkFile& out) const {
+base::Status LagrangeWriter::copy_sections(WorkFile& out) const {
   const PieceReader reader(ptau_, pieces_, job_);
   ProgressMeter meter(job_.progress, static_cast<double>(ptau_.size()));
   for (const Part& part : parts_) {
@@ -80,7 +80,7 @@ base::Status Preparation::copy_sections(WorkFile& out) const {
   return {};
 }
 
-base::Result<double> Preparation::run(WorkFile& out, WorkFile& notes) const {
+base::Result<double> LagrangeWriter::run(WorkFile& out, WorkFile& notes) const {
   double work = 0;
   std::uint64_t seals_bytes = 0, scratch_bytes = 0;
   for (const auto& [basis, point_bytes] : tasks_) {

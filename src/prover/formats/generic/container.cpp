@@ -1,4 +1,4 @@
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 
 #include <algorithm>
 #include <cstring>
